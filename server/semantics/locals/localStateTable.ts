@@ -76,8 +76,8 @@ interface LocalShape {
   readonly numbers: Map<Canonical, number>[]
   /** Index of the input with which the nodes started and will start again; 0 if this makes no difference. */
   readonly input: number
-  /** Last steps that may repeat with other contexts, by cause: the type of an event, or the index of a timer. */
-  readonly repeated: Map<string | number, Repeated>
+  /** Steps that may repeat with other contexts, by cause: the type of an event, or the index of a timer. */
+  readonly repeated: Map<string | number, Repeated[]>
 }
 
 export class LocalStateTable {

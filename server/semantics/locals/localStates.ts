@@ -141,14 +141,18 @@ export class LocalStates {
   }
 
   onMessage(local: number, envelope: number): Step {
-    const known = this.#onMessage.get(local, envelope)
+    const { isPassing } = this.all[local]
+    const known = isPassing ? -1 : this.#onMessage.get(local, envelope)
     if (known === ignored) return this.#maker.ignored[local] as Step
     if (known >= 0) return this.#steps[known - 1]
     const reads = clockReads()
     const step = this.#maker.deliver(local, envelope)
+    const isOfItsMoment = this.isOfItsMoment(reads)
+    // Only simulations have passing states, and they count deliveries themselves.
+    if (isPassing) return step
     const { to, event } = this.envelopes.all[envelope]
     this.coverage.delivered(event.type, this.nodes[to].role, step.handled)
-    if (this.isOfItsMoment(reads)) return step
+    if (isOfItsMoment) return step
     this.#onMessage.add(local, envelope, step === this.#maker.ignored[local] ? ignored : this.#steps.push(step))
     return step
   }

@@ -1,80 +1,158 @@
 /**
- * Repeats steps that differ from an earlier one only in the context: a clock that counts its ticks, for example. Only
- * the guards and assignments of the author run again.
+ * Repeats steps that differ from an earlier one only in the context, and in what they send and emit: those of a server
+ * that counts its answers, for example. Only the guards and actions of the author run again.
  */
 import type { EventObject } from 'xstate'
-import type { Repeated } from '../machine/courses/cachedCourse.js'
-import { contextAfter } from '../machine/courses/courseCache.js'
+import type { Envelopes } from '../environment/network.js'
+import type { CachedCourse, Repeated } from '../machine/courses/cachedCourse.js'
+import { contextAlong, type End } from '../machine/courses/course.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import { NondeterminismError } from '../machine/machineError.js'
 import type { LocalStateTable } from './localStateTable.js'
-import type { Step } from './steps.js'
+import { type Effects, Step } from './steps.js'
 
-export class Repeater {
-  /** @param where describes a step in an error */
-  constructor(
-    readonly table: LocalStateTable,
-    readonly runs: DoubleRuns,
-    readonly where: (node: number, before: number, occasion: string) => string,
-  ) {}
+/** Type of an event, or index of a timer. */
+type Cause = string | number
 
-  /**
-   * A step with the effects of the last one on the same cause in the same states, if only the context differs.
-   * `undefined` if the effects may differ, too.
-   */
-  again(before: number, event: EventObject, cause: string | number): Step | undefined {
-    const { node, shape } = this.table.all[before]
-    const repeated = shape.repeated.get(cause)
-    if (!repeated) return undefined
-    const after = this.#contextAfter(before, event, repeated)
-    if (!after) return undefined
-    const next = this.#next(before, after, repeated)
-    if (next === undefined) return undefined
-    if (this.runs.counts() && !this.#isSame(after, this.#contextAfter(before, event, repeated))) {
-      const occasion =
-        typeof cause === 'number' ? `when timer "${this.table.all[before].timers[cause].name}" fires` : `on "${cause}"`
-      throw new NondeterminismError(this.where(node, before, occasion))
-    }
-    return repeated.step.to(next)
-  }
-
-  #isSame(context: object, other: object | undefined): boolean {
-    try {
-      return other !== undefined && this.table.values.areSame(context, other)
-    } catch {
-      return false
-    }
-  }
-
-  /** Context after a step that only changes the context; `undefined` if the step may do anything else. */
-  #contextAfter(before: number, event: EventObject, repeated: Repeated): object | undefined {
-    const { node, context } = this.table.all[before]
-    try {
-      return contextAfter(repeated, this.table.nodes[node].stepper, context, event)
-    } catch {
-      // The machine's own step runs into the same error, and reports it.
-      return undefined
-    }
-  }
-
-  /** Local state with the context after a repeated step; `undefined` if the step may have changed nothing. */
-  #next(before: number, after: object, repeated: Repeated): number | undefined {
-    const { table } = this
-    const { node, context } = table.all[before]
-    const { step } = repeated
-    if (repeated.fresh >= mostFresh && table.values.differInPrimitives(context, after))
-      return table.passing(step.next, node, after)
-    const { length } = table.all
-    let next: number
-    try {
-      next = table.withContext(step.next, node, table.values.of(after, 'context'))
-    } catch {
-      return undefined
-    }
-    repeated.fresh = table.all.length > length ? repeated.fresh + 1 : 0
-    return table.areSame(next, before) ? undefined : next
-  }
+/** The part of the maker of steps that a repeater needs. */
+interface Maker {
+  /** Describes a step in an error. */
+  where(node: number, before: number, occasion: string): string
+  /** The same effects with other messages and observations. @throws if these are not plain */
+  effects(node: number, like: Effects, end: End): Effects
 }
 
 /** Number of new local states in turn after which a repeated step is expected to lead to new ones only. */
 const mostFresh = 200
+/** Limit on {@link CachedCourse.faults}. An error takes longer than a step of XState. */
+const mostFaults = 20
+
+export class Repeater {
+  constructor(
+    readonly table: LocalStateTable,
+    readonly envelopes: Envelopes,
+    readonly runs: DoubleRuns,
+    readonly maker: Maker,
+  ) {}
+
+  /** A step that takes the course of an earlier one on the same cause in the same states; `undefined` if none does. */
+  again(before: number, event: EventObject, cause: Cause): Step | undefined {
+    const all = this.table.all[before].shape.repeated.get(cause)
+    if (!all) return undefined
+    for (let i = 0; i < all.length; i++) {
+      const end = this.#end(before, event, all[i].cached)
+      if (!end) continue
+      const step = this.#step(before, all[i], end)
+      if (step && this.runs.counts()) this.#compare(before, event, cause, all[i], step)
+      return step
+    }
+    return undefined
+  }
+
+  /** Is a step on this course new, and does it change timers only as every step on the course does? */
+  canLearn(before: number, event: EventObject, cause: Cause, cached: CachedCourse): boolean {
+    const all = this.table.all[before].shape.repeated.get(cause)
+    return !all?.some((each) => each.cached === cached) && this.#end(before, event, cached) !== undefined
+  }
+
+  /** Remembers a step for which {@link canLearn} is true. */
+  learn(before: number, cause: Cause, cached: CachedCourse, step: Step): void {
+    const { repeated } = this.table.all[before].shape
+    repeated.set(cause, [...(repeated.get(cause) ?? []), { cached, step, effects: [], fresh: 0 }])
+  }
+
+  /** Result of the functions of the author; `undefined` if the step takes another course, or may do anything else. */
+  #end(before: number, event: EventObject, cached: CachedCourse): End | undefined {
+    if (!cached.questions) return undefined
+    const { node, context } = this.table.all[before]
+    try {
+      const end = this.table.nodes[node].stepper.ask(contextAlong, cached.questions, context, event)
+      if (cached.faults > 0) cached.faults--
+      return end
+    } catch {
+      // If it is a fault of the machine, the machine's own step runs into it, too, and reports it.
+      if (++cached.faults > mostFaults) cached.questions = undefined
+      return undefined
+    }
+  }
+
+  /** @returns `undefined` if a value is not plain, which the machine's own step then reports */
+  #step(before: number, repeated: Repeated, end: End): Step | undefined {
+    try {
+      const next = this.#next(before, repeated, end.context)
+      return new Step(next, this.#effects(this.table.all[before].node, repeated, end, next === before))
+    } catch {
+      return undefined
+    }
+  }
+
+  /** Local state with the context after a repeated step. */
+  #next(before: number, repeated: Repeated, after: object): number {
+    const { table } = this
+    const { node, context, shape, isPassing } = table.all[before]
+    const like = repeated.step.next
+    const difference = after === context ? 'none' : table.values.difference(context, after)
+    if (difference === 'none' && table.all[like].shape === shape) return before
+    if (difference !== 'unknown' && (isPassing || repeated.fresh >= mostFresh)) return table.passing(like, node, after)
+    const { length } = table.all
+    const next = table.withContext(like, node, table.values.of(after, 'context'))
+    repeated.fresh = table.all.length > length ? repeated.fresh + 1 : 0
+    return table.areSame(next, before) ? before : next
+  }
+
+  /** @param stays true if the local state is the same after the step */
+  #effects(node: number, repeated: Repeated, end: End, stays: boolean): Effects {
+    const { effects } = repeated.step
+    const isQuiet = end.sent.length + end.observed.length === 0
+    const silent = stays && isQuiet && !effects.timers.put.some(({ from }) => from < 0)
+    if (silent === effects.silent && isQuiet && effects.sent.length + effects.observed.length === 0) return effects
+    repeated.effects[node] ??= new Map()
+    const receiver = end.sent[0]?.to
+    const latest = repeated.effects[node].get(receiver)
+    if (latest?.silent === silent && this.#hasOutputs(latest, end)) return latest
+    const made = this.maker.effects(node, { ...effects, silent }, end)
+    repeated.effects[node].set(receiver, made)
+    return made
+  }
+
+  /** Do these effects of the same node have the messages and observations of `end`? `true` is certain. */
+  #hasOutputs({ sent, observed }: Effects, end: End): boolean {
+    if (sent.length !== end.sent.length || observed.length !== end.observed.length) return false
+    const { all, ids } = this.envelopes
+    for (let i = 0; i < sent.length; i++) {
+      const envelope = all[sent[i]]
+      if (ids[envelope.to] !== end.sent[i].to || !isCopy(end.sent[i].event, envelope.sent)) return false
+    }
+    for (let i = 0; i < observed.length; i++) if (!isCopy(end.observed[i], observed[i])) return false
+    return true
+  }
+
+  /** Runs the functions of the author again. @throws NondeterminismError if they have another result */
+  #compare(before: number, event: EventObject, cause: Cause, repeated: Repeated, step: Step): void {
+    const { node, timers } = this.table.all[before]
+    const end = this.#end(before, event, repeated.cached)
+    let isSame = false
+    try {
+      isSame =
+        end !== undefined &&
+        this.table.values.areSame(this.table.all[step.next].context, end.context) &&
+        this.#effects(node, repeated, end, step.next === before) === step.effects
+    } catch {}
+    if (isSame) return
+    const occasion = typeof cause === 'number' ? `when timer "${timers[cause].name}" fires` : `on "${cause}"`
+    throw new NondeterminismError(this.maker.where(node, before, occasion))
+  }
+}
+
+/** Is an object plain, with the keys of a canonical one in the same order, and with identical values? */
+function isCopy(object: object, canonical: object): boolean {
+  if (Object.getPrototypeOf(object) !== Object.prototype) return false
+  const names = Object.keys(object)
+  const others = Object.keys(canonical)
+  if (names.length !== others.length) return false
+  for (let i = 0; i < names.length; i++) {
+    const name = names[i] as never
+    if (name !== others[i] || !Object.is(object[name], canonical[name])) return false
+  }
+  return Object.getOwnPropertySymbols(object).length === 0
+}

@@ -9,6 +9,7 @@ import { clockStart, isTime } from '../../wire/text/times.js'
 import type { Coverage } from '../coverage.js'
 import { heldBack } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
+import type { End } from '../machine/courses/course.js'
 import { type CourseCache, RetracedStep, stepLike } from '../machine/courses/courseCache.js'
 import { ignores } from '../machine/descriptors.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
@@ -48,6 +49,8 @@ export class StepMaker {
   readonly values: CanonicalValues
   readonly coverage: Coverage
   readonly #effects: AllEffects
+  /** Effects of an event that a local state ignores. */
+  readonly #ignoring: Effects
   readonly #repeater: Repeater
 
   constructor(
@@ -62,7 +65,11 @@ export class StepMaker {
     this.values = table.values
     this.coverage = table.coverage
     this.#effects = new AllEffects(table.values)
-    this.#repeater = new Repeater(table, runs, (node, before, occasion) => this.where(node, before, occasion))
+    this.#ignoring = this.#effects.of({ ...nothingElse, handled: false, silent: true })
+    this.#repeater = new Repeater(table, envelopes, runs, {
+      where: (node, before, occasion) => this.where(node, before, occasion),
+      effects: (node, like, end) => this.#effects.of({ ...like, ...this.#outputs(node, end) }),
+    })
   }
 
   /** Number of distinct effects of steps. */
@@ -198,8 +205,9 @@ export class StepMaker {
   #compute(local: number, event: EventObject, occasion: string, fired?: number): Step {
     const { node, chart, timers } = this.all[local]
     if (fired === undefined && (chart?.status !== 'active' || ignores(chart, event))) {
-      this.ignored[local] ??= this.#unhandled(local)
-      return this.ignored[local]
+      const step = this.ignored[local] ?? new Step(local, this.#ignoring)
+      if (!this.all[local].isPassing) this.ignored[local] = step
+      return step
     }
     const pending = () => (fired === undefined ? pendingBefore(timers) : afterFiring(timers, fired))
     const { courses } = this
@@ -208,7 +216,7 @@ export class StepMaker {
       return this.#taken(node, local, occasion, () => {
         const step = courses.step(this.nodes[node], this.all[local], event, pending())
         return step instanceof RetracedStep
-          ? this.#recordRetraced(node, local, step, cause)
+          ? this.#recordRetraced(node, local, step, event, cause)
           : this.#record(node, local, step)
       })
     }
@@ -247,7 +255,7 @@ export class StepMaker {
   }
 
   /** Messages and observations of a step, as the tables know them. */
-  #outputs(node: number, step: LocalStep): Pick<Effects, 'sent' | 'observed' | 'observations'> {
+  #outputs(node: number, step: Pick<End, 'sent' | 'observed'>): Pick<Effects, 'sent' | 'observed' | 'observations'> {
     const sent = step.sent.map(({ to, event }) => {
       const receiver = this.nodes.findIndex(({ id }) => id === to)
       return this.#envelope(node, receiver, event)
@@ -276,9 +284,14 @@ export class StepMaker {
    *
    * @param cause cause of the step. Later steps on the same cause may repeat it (see {@link Repeater}).
    */
-  #recordRetraced(node: number, before: number, step: RetracedStep, cause: string | number): Step {
+  #recordRetraced(node: number, before: number, step: RetracedStep, event: EventObject, cause: string | number): Step {
     const { cached, context, timers } = step
     const { shape } = this.all[before]
+    if (this.#repeater.canLearn(before, event, cause, cached)) {
+      const recorded = this.#record(node, before, step)
+      this.#repeater.learn(before, cause, cached, recorded)
+      return recorded
+    }
     const like = stepLike(cached, shape, timers)
     if (like) {
       const next = this.table.withContext(like.next, node, this.values.of(context, 'context'))
@@ -288,9 +301,7 @@ export class StepMaker {
       }
     }
     const recorded = this.#record(node, before, step)
-    if (recorded.silent) return recorded
-    cached.last = { shape, timers, step: recorded }
-    if (cached.questions) shape.repeated.set(cause, { cached, step: recorded, fresh: 0 })
+    if (!recorded.silent) cached.last = { shape, timers, step: recorded }
     return recorded
   }
 
@@ -311,11 +322,6 @@ export class StepMaker {
         : this.all[before]
     this.#checkDurable(node, context)
     return storage.after(survivors ?? [storage.of(context)], context, step.synced, step.snapshot.context)
-  }
-
-  /** Step on an event that the local state ignores. */
-  #unhandled(local: number): Step {
-    return this.#step(local, { ...nothingElse, handled: false, silent: true })
   }
 
   #step(next: number, effects: Effects): Step {

@@ -216,32 +216,31 @@ export class LocalStepper {
   }
 
   /**
-   * Runs functions that only make a context.
+   * As {@link perform}, for work that runs very often. The lists of the result are valid until the next step.
    *
    * @param work gets the three other parameters, because a closure for each step would cost time
-   * @returns `undefined` if the functions do anything else
+   * @returns `undefined` if `work` does, or if it sets a timer, turns the clock or sends an event to the node itself
    */
   ask<Q>(
     work: (scope: AnyActorScope, questions: Q, context: object, event: EventObject) => object | undefined,
     questions: Q,
-    context: object,
+    before: object,
     event: EventObject,
-  ): object | undefined {
-    this.#snapshot = undefined
+  ): (Pick<Effects, 'sent' | 'observed'> & { readonly context: object }) | undefined {
     if (this.#hasMore()) this.#reset([])
+    if (this.#sent.length > 0) this.#sent = []
+    if (this.#observed.length > 0) this.#observed = []
+    this.#snapshot = undefined
+    this.#event = event
     showClock(this.time)
-    const after = work(this.#scope, questions, context, event)
-    return this.#hasMore() ? undefined : after
+    const context = work(this.#scope, questions, before, event)
+    if (!context) return undefined
+    this.#runDeferred()
+    return this.#hasMore() ? undefined : { context, sent: this.#sent, observed: this.#observed }
   }
 
   #hasMore(): boolean {
-    return (
-      this.#sent.length > 0 ||
-      this.#observed.length > 0 ||
-      this.#deferred.length > 0 ||
-      this.#mailbox.length > 0 ||
-      this.#timersSet.length > 0
-    )
+    return this.#deferred.length > 0 || this.#mailbox.length > 0 || this.#timersSet.length > 0 || clockTurned() !== 0
   }
 
   /**

@@ -120,22 +120,23 @@ export class CanonicalValues {
   }
 
   /**
-   * Does an object differ from a canonical one in primitive values only? Then it is plain, too.
+   * Compares a canonical object with a copy. If only primitive values differ, the copy is plain, too.
    *
    * @param other copy of the canonical object in which values may have changed and keys without symbols may be new
    */
-  differInPrimitives(canonical: object, other: object): boolean {
-    if (this.forgotten) return false
+  difference(canonical: object, other: object): 'none' | 'primitives' | 'unknown' {
+    if (this.forgotten) return 'unknown'
     let isOther = false
     for (const name in other) {
       const value = other[name as never] as unknown
       const before = canonical[name as never] as unknown
-      if (before === undefined && !Object.hasOwn(canonical, name)) return false
+      if (before === undefined && !Object.hasOwn(canonical, name)) return 'unknown'
       if (Object.is(value, before)) continue
-      if (value !== null && !primitives.has(typeof value)) return false
+      if (typeof value === 'object' ? value !== null : typeof value === 'function' || typeof value === 'symbol')
+        return 'unknown'
       isOther = true
     }
-    return isOther
+    return isOther ? 'primitives' : 'none'
   }
 
   #visit(value: unknown): Canonical {
@@ -380,8 +381,6 @@ export class CanonicalValues {
 class NotPlain extends Error {}
 
 const tooDeep = `is nested more than ${mostLevels} levels deep; keep a list of parts instead of one inside another`
-
-const primitives: ReadonlySet<string> = new Set(['number', 'string', 'boolean', 'undefined', 'bigint'])
 
 /** Text of a place in the value around it: `.log`, `[2]`, `.get("x")`. */
 function placeIn(around: object, place: string | number | Canonical): string {

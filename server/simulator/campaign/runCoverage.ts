@@ -123,7 +123,8 @@ export class RunCoverage {
     this.#useMemory(memory)
     const cause = kind === ActionKind.timer ? b : eventOf(memory, before, kind, a, b)
     const known = this.#knownSteps.get(step.effects)
-    const [from, to] = [all[before].shape, all[step.next].shape]
+    const from = all[before].shape
+    const to = all[step.next].shape
     if (known?.before === from && known.next === to && known.cause === cause && all[before].up) {
       this.#local(memory, memory.model.nodes[node].role, step.next)
       return

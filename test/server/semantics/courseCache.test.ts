@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, cancel, type EventObject, emit, enqueueActions, raise, setup } from 'xstate'
-import { type Protocol, protocol, send } from '../../../protocols/model/index.js'
+import { broadcast, type Protocol, protocol, reply, send } from '../../../protocols/model/index.js'
 import { CanonicalValues, CourseCache, Model, type Step } from '../../../server/semantics/index.js'
 
 type Event = { type: 'add'; n: number } | { type: 'stop'; n: number } | { type: 'ring'; n: number } | { type: 'own' }
@@ -184,4 +184,97 @@ test('a step on a counter that has counted for long is the one that XState does'
     }),
     { seed: 1, numRuns: 150 },
   )
+})
+
+test('a counter that also sends, emits and ignores does what XState does, which hardly runs', () => {
+  type Heard = { type: string; from: string; n: number }
+  const counts = assign<{ n: number }, Heard, undefined, Heard, never>({ n: ({ context }) => context.n + 1 })
+  const server = setup({ types: { context: {} as { n: number }, events: {} as Heard } }).createMachine({
+    context: { n: 0 },
+    initial: 'one',
+    on: {
+      same: { actions: [counts, reply({ type: 'ok' }), emit({ type: 'answered' })] },
+      echo: { actions: reply(({ event }) => ({ type: 'ok', n: event.n === 3 ? -0 : event.n, list: [event.n] })) },
+      order: { actions: reply(({ event }) => (event.n % 2 ? { type: 'ok', a: 1, b: 2 } : { type: 'ok', b: 2, a: 1 })) },
+      all: { actions: broadcast({ type: 'ok' }, { to: ({ event }) => ['server2', 'server3'].slice(event.n % 3) }) },
+      rare: { guard: ({ event }) => event.n === 0, actions: emit(({ context }) => ({ type: 'count', n: context.n })) },
+      maybe: {
+        actions: enqueueActions(({ event, enqueue }) => {
+          if (event.n === 0) enqueue.raise({ type: 'same', from: 'server2', n: 0 }, { delay: 5, id: 'late' })
+          if (event.n === 1) enqueue.cancel('late')
+          if (event.n === 2) enqueue(counts)
+        }),
+      },
+      faulty: { actions: reply(({ event }) => ({ type: 'ok', n: event.n === 0 ? () => 0 : 0 })) },
+    },
+    states: { one: { on: { turn: 'two' } }, two: { on: { turn: 'one' }, after: { 3: 'one' } } },
+  })
+  const declared = protocol({ name: 'Server', nodes: { server: { machine: server, count: 3 } } }) as unknown as Protocol
+  const models = [new Model(declared), new Model(declared)]
+  const [known, plain] = models
+  known.localStates.courses = new CourseCache()
+  const deliver = ({ localStates, envelopes }: Model, local: number, from: number, message: EventObject) => {
+    try {
+      return localStates.onMessage(local, envelopes.intern(from, 0, message))
+    } catch (error) {
+      return String(error)
+    }
+  }
+  const { machine } = known.nodes[0].stepper
+  const { transition } = machine
+  let asked = 0
+  machine.transition = function (...args) {
+    asked++
+    return transition.apply(this, args)
+  }
+  const counted = models.map((model) => {
+    let { next } = model.localStates.initial(0)
+    for (let n = 0; n < 600; n++) next = (deliver(model, next, 1 + (n % 2), { type: 'same' }) as Step).next
+    return next
+  })
+  assert.ok(known.localStates.all[counted[0]].isPassing)
+  assert.ok(asked < 10, `XState was asked ${asked} times`)
+  const type = fc.constantFrom('same', 'echo', 'order', 'all', 'rare', 'maybe', 'faulty', 'turn', 'unknown')
+  const messages = fc.array(fc.tuple(fc.constantFrom(1, 2), fc.record({ type, n: fc.nat(4) })), { maxLength: 40 })
+  const texts = ({ envelopes }: Model, { sent }: Step) => sent.map((each) => JSON.stringify(envelopes.all[each].sent))
+  fc.assert(
+    fc.property(messages, (all) => {
+      let [one, other] = counted
+      for (const [from, message] of all) {
+        const [first, second] = [deliver(known, one, from, { ...message }), deliver(plain, other, from, { ...message })]
+        if (typeof first === 'string' || typeof second === 'string') {
+          assert.equal(first, second)
+          continue
+        }
+        assert.deepEqual(told(known, first), told(plain, second))
+        assert.deepEqual(texts(known, first), texts(plain, second))
+        assert.equal(first.next === one, second.next === other)
+        one = first.next
+        other = second.next
+      }
+    }),
+    { seed: 1, numRuns: 400 },
+  )
+})
+
+test('an eventless transition repeats while it enqueues a change, although it did not in an earlier step', () => {
+  const draining = setup({
+    types: { context: {} as { left: number }, events: {} as { type: 'fill'; n: number } },
+  }).createMachine({
+    context: { left: 0 },
+    on: { fill: { actions: assign({ left: ({ event }) => event.n }) } },
+    always: {
+      actions: enqueueActions(({ context, enqueue }) => {
+        if (context.left > 0) enqueue.assign({ left: context.left - 1 })
+      }),
+    },
+  })
+  const declared = protocol({ name: 'Draining', nodes: { tank: { machine: draining } } }) as unknown as Protocol
+  const { localStates } = new Model(declared)
+  localStates.courses = new CourseCache()
+  const { next } = localStates.initial(0)
+  for (const n of [0, 3, 1, 2, 0, 3]) {
+    const step = localStates.onEvent(next, { type: 'fill', n } as EventObject) as Step
+    assert.deepEqual(localStates.all[step.next].context, { left: 0 })
+  }
 })

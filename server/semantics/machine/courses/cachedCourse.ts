@@ -1,6 +1,6 @@
 /** Courses of steps that are cached, and steps that repeat them. */
 
-import type { Step } from '../../locals/steps.js'
+import type { Effects, Step } from '../../locals/steps.js'
 import type { Pending } from '../../timers/timers.js'
 import type { LocalStep } from '../localStep.js'
 import type { Course, Questions } from './course.js'
@@ -10,8 +10,10 @@ export interface CachedCourse {
   readonly course: Course
   /** First step with this course. */
   readonly found: LocalStep
-  /** Guards and assignments of the course; `undefined` if anything else depends on the context or the event. */
-  readonly questions: Questions | undefined
+  /** `undefined` if timers of the course depend on the context or the event. */
+  questions: Questions | undefined
+  /** Number of times that the questions have thrown an error, less the number of times that they have not; at least 0. */
+  faults: number
   /** Last step with this course that was not silent. */
   last?: { readonly shape: object; readonly timers: readonly Pending[]; readonly step: Step }
 }
@@ -23,6 +25,8 @@ export interface CachedCourse {
 export interface Repeated {
   readonly cached: CachedCourse
   readonly step: Step
+  /** Latest effects, by node and by the receiver of their first message. */
+  readonly effects: Map<string | undefined, Effects>[]
   /** Number of repetitions in turn that have led to a new local state. */
   fresh: number
 }

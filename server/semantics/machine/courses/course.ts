@@ -46,12 +46,17 @@ interface Acting {
 
 export type Course = readonly (Guarded | Acting)[]
 
+const enqueuing = 'xstate.enqueueActions'
+
 /** Kinds of actions whose effects depend on nothing but the functions of the author. */
-const timeless = ['xstate.assign', 'xstate.emit', 'xstate.sendTo', 'xstate.log', 'xstate.enqueueActions']
+const timeless = ['xstate.assign', 'xstate.emit', 'xstate.sendTo', 'xstate.log', enqueuing]
 const kinds = { timeless: new Set(timeless), timed: new Set([...timeless, 'xstate.raise', 'xstate.cancel']) }
 
-/** Guards and assignments of a course. */
-export type Questions = readonly (Guarded | Assigning)[]
+/** Kind of an action that XState's creators have made; `undefined` for a guard, and for a plain function. */
+const typeOf = (step: Guarded | Acting) => ('action' in step && 'resolve' in step.action ? step.action.type : undefined)
+
+/** A course without the actions that set or cancel the same timer whenever they run. */
+export type Questions = readonly (Guarded | Assigning | Acting)[]
 
 /** Keys with their new values, or with functions that make them; or a function that makes a part of the context. */
 interface Assigning {
@@ -60,17 +65,18 @@ interface Assigning {
     | ((args: object, params: undefined) => object)
 }
 
-/** @returns `undefined` if anything else in the course depends on the context or the event */
+/** @returns `undefined` if timers of the course depend on the context or the event */
 export function questionsOf(course: Course): Questions | undefined {
-  const questions: (Guarded | Assigning)[] = []
+  const questions: Questions[number][] = []
   for (const step of course) {
-    if ('guard' in step) questions.push(step)
-    else if ('resolve' in step.action && step.action.type === 'xstate.assign') {
-      const { assignment } = step.action
+    const type = typeOf(step)
+    if (type === 'xstate.assign') {
+      const { assignment } = (step as Acting).action as Builtin
       questions.push({
         assigners: typeof assignment === 'function' ? (assignment as never) : Object.entries(assignment as object),
       })
-    } else if (!isConstant(step)) return undefined
+    } else if (type === undefined || kinds.timeless.has(type)) questions.push(step)
+    else if (!isConstant(step as Acting)) return undefined
   }
   return questions
 }
@@ -133,10 +139,16 @@ export class Courses {
     try {
       const nodes = snapshot._nodes.map(({ id }: { id: string }) => machine.getStateNodeById(id))
       const before = { ...snapshot, machine, _nodes: nodes } as AnyMachineSnapshot
-      const run = (scope: AnyActorScope) => machine.transition(before, event, scope as never).context
+      let passed: AnyMachineSnapshot[] = []
+      const run = (scope: AnyActorScope) => {
+        passed = machine.microstep(before, event, scope as never)
+        return passed.at(-1)?.context as object
+      }
       if (this.kind === 'timeless') stepper.perform(run)
       else if (!stepper.retrace(event, [], run)) return undefined
-      return this.#course
+      // XState repeats an eventless transition until it changes nothing. With another context, it may enqueue a change.
+      const mayGoOn = passed.at(-1) === passed.at(-2) && this.#course.some((step) => typeOf(step) === enqueuing)
+      return mayGoOn ? undefined : this.#course
     } catch {
       return undefined
     } finally {
@@ -182,9 +194,10 @@ export class Courses {
 }
 
 /**
- * Context to which guards and assignments lead. It has no symbols as keys.
+ * Asks the questions of a course.
  *
- * @returns `undefined` if the step takes another course
+ * @returns the context to which they lead, which has no symbols as keys; `undefined` if the step takes another course
+ * @throws Error if an action enqueues a timer
  */
 export function contextAlong(
   scope: AnyActorScope,
@@ -198,6 +211,13 @@ export function contextAlong(
     const question = questions[i]
     if ('guard' in question) {
       if (Boolean(question.guard({ context: now, event }, undefined)) !== question.result) return undefined
+      continue
+    }
+    if ('action' in question) {
+      const follower = new Follower(scope, now, event, kinds.timeless)
+      follower.act(question.action, question.snapshot)
+      mayHaveSymbols ||= follower.context !== now
+      now = follower.context
       continue
     }
     const { assigners } = question
@@ -282,12 +302,12 @@ class Follower {
       if ('guard' in step) {
         const result = step.guard({ context: this.context, event: this.event }, undefined)
         if (Boolean(result) !== step.result) return undefined
-      } else this.#act(step.action, step.snapshot)
+      } else this.act(step.action, step.snapshot)
     }
     return this.context
   }
 
-  #act(action: Acting['action'], snapshot: AnyMachineSnapshot | undefined): void {
+  act(action: Acting['action'], snapshot: AnyMachineSnapshot | undefined): void {
     const { scope, context, event } = this
     if ('resolve' in action && action.type === 'xstate.assign') {
       this.context = assigned(scope, action.assignment, context, event)
@@ -301,7 +321,7 @@ class Follower {
     if (action.type === 'xstate.sendTo' && this.#send(action as unknown as SendTo, args)) return
     if (!this.known.has(action.type)) throw new Error('An action of another kind.')
     // Only `enqueueActions` reads the context of the snapshot, because its `check` evaluates guards.
-    const now = action.type === 'xstate.enqueueActions' ? { ...snapshot, context } : snapshot
+    const now = action.type === enqueuing ? { ...snapshot, context } : snapshot
     const resolved = action.resolve(scope, now, args, undefined, action, extra)
     if (snapshot && (action.type === 'xstate.raise' || action.type === 'xstate.sendTo')) {
       checkDelay(snapshot.machine, resolved[1] as never)
@@ -312,7 +332,7 @@ class Follower {
     for (let i = 0; i < actions.length; i++) {
       const next = actions[i]
       if (typeof next !== 'function') throw new Error('An action of another kind.')
-      this.#act(next as unknown as Acting['action'], snapshot)
+      this.act(next as unknown as Acting['action'], snapshot)
     }
   }
 

@@ -11,18 +11,8 @@ import type { Step } from '../../locals/steps.js'
 import type { Pending } from '../../timers/timers.js'
 import type { LocalStep, Retraced } from '../localStep.js'
 import { statesText } from '../snapshotKey.js'
-import type { CachedCourse, Repeated } from './cachedCourse.js'
-import { Courses, contextAlong, questionsOf, retrace } from './course.js'
-
-/**
- * Context after a step that does the same as an earlier one.
- *
- * @returns `undefined` if the step does something else
- */
-export function contextAfter({ cached }: Repeated, stepper: Node['stepper'], context: object, event: EventObject) {
-  const { questions } = cached
-  return questions && stepper.ask(contextAlong, questions, context, event)
-}
+import type { CachedCourse } from './cachedCourse.js'
+import { Courses, questionsOf, retrace } from './course.js'
 
 /** A step that follows a cached course. */
 export class RetracedStep implements LocalStep {
@@ -96,7 +86,7 @@ export class CourseCache {
     const course =
       found.snapshot.status === 'active' &&
       this.#coursesOf(stepper.machine).of(stepper, local.snapshot as AnyMachineSnapshot, event)
-    if (course) fork.courses.push({ course, found, questions: questionsOf(course) })
+    if (course) fork.courses.push({ course, found, questions: questionsOf(course), faults: 0 })
     return found
   }
 
