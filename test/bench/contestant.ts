@@ -89,6 +89,8 @@ async function protocolOf(model: string, first: number, second: number) {
     const { changRoberts } = await import('../models/changRoberts.js')
     return changRoberts(new Array<true>(first).fill(true)) as unknown as Protocol
   }
+  if (model === 'fifoRing')
+    return (await import('../models/dolevKlaweRodeh.js')).dolevKlaweRodeh(first) as unknown as Protocol
   return (await import('../models/twoPhaseCommit.js')).twoPhaseCommit(first) as unknown as Protocol
 }
 

@@ -17,7 +17,7 @@ import { hasSpin, spin } from './spin.js'
 
 interface Model {
   readonly name: string
-  readonly model: 'raft' | 'twoPhaseCommit' | 'paxos' | 'ring'
+  readonly model: 'raft' | 'twoPhaseCommit' | 'paxos' | 'ring' | 'fifoRing'
   readonly size: readonly number[]
   readonly promela?: { readonly file: string; readonly defines: readonly string[] }
   readonly tla?: { readonly module: string; readonly constants: Readonly<Record<string, number>> }
@@ -87,6 +87,13 @@ const ring = (size: number): Model => ({
   ordered: true,
 })
 
+/** Leader election on a ring with links that keep the order, by Dolev, Klawe and Rodeh. */
+const fifoRing = (size: number): Model => ({
+  ...ring(size),
+  name: `fifo ring election, ${size} nodes`,
+  model: 'fifoRing',
+})
+
 const large = process.argv.includes('--large')
 const models = [
   twoPhaseCommit(5, true),
@@ -94,6 +101,8 @@ const models = [
   twoPhaseCommit(9, false),
   paxos(3),
   ring(7),
+  fifoRing(7),
+  fifoRing(14),
   raft(2, 2, { naive: true }),
   raft(2, 3),
   raft(3, 2),
@@ -223,7 +232,7 @@ function judge(
       measured: value.toFixed(2),
       reached: value >= limit,
     })
-  if (model === 'ring' && ordered) most('with partial order', 1000, ordered.distinct, ' states')
+  if (ordered) most('with partial order', 1000, ordered.distinct, ' states')
   if (model === 'paxos' && two) most('2 threads', 2.5, two.seconds, ' s')
   if (model === 'twoPhaseCommit' && size[0] === 9) {
     if (two) most('2 threads', 25, two.seconds, ' s')

@@ -6,7 +6,7 @@
  * - one of the actions is no fault with a limit, is invisible to all properties and leads to a state that is not expanded
  *   yet, so that no action is postponed for ever (the proviso for breadth-first search of Bošnački, Leue, Lluch Lafuente,
  *   "Partial-Order Reduction for General State Exploring Algorithms", 2009). This is only necessary if a property has a
- *   predicate, or if the model has a bound, and
+ *   predicate, if the model has a bound, or if sets may come from {@link UsedLinks}, and
  * - all of the actions are invisible to the bound of the model (`within`), so that a run inside the bound stays inside
  *   if one of them comes first.
  *
@@ -20,6 +20,7 @@ import { SparesLittle } from '../refusal.js'
 import type { PersistentSet, PersistentSets } from './persistentSets.js'
 import type { Change } from './propertyReads.js'
 import type { NodeAction } from './reach.js'
+import type { UsedLinks } from './usedLinks.js'
 
 /** Actions that are enough in a state. */
 export interface Offer {
@@ -60,11 +61,14 @@ export class Offers {
   readonly #losesWithoutLimit: boolean
   /** Number of states for which an offer was wanted. */
   #states = 0
+  /** Number of offers from {@link links}. */
+  #ofLinks = 0
 
   /**
    * @param successors holds the state in question
    * @param properties sight of the properties
    * @param bound sight of the model's bound
+   * @param links further sets, if the sights can do without the local states of other nodes
    */
   constructor(
     readonly model: Model,
@@ -72,6 +76,7 @@ export class Offers {
     readonly sets: PersistentSets,
     readonly properties: Sight,
     readonly bound: Sight,
+    readonly links?: UsedLinks,
   ) {
     this.#losesWithoutLimit = model.protocol.network.loss === 'unbounded'
   }
@@ -85,7 +90,8 @@ export class Offers {
    * @throws SparesLittle if the reduction is not worth its effort
    */
   best(taken: number, isOpen: () => boolean): Offer | undefined {
-    const hasGivenUp = this.sets.isTooLaborious(taken)
+    const found = Math.max(0, taken - this.#ofLinks)
+    const hasGivenUp = this.sets.isTooLaborious(found) && !this.links
     if ((hasGivenUp || this.#states >= worth.first) && taken * worth.share < this.#states) {
       throw new SparesLittle(taken, this.#states)
     }
@@ -93,6 +99,12 @@ export class Offers {
     if (hasGivenUp) return undefined
     const { configuration, network } = this.successors
     const possible = this.sets.possible(configuration, network)
+    return this.#bestFollowed(possible, found, isOpen) ?? this.#bestOfLinks(possible, isOpen)
+  }
+
+  /** @param taken number of states in which such an offer was taken */
+  #bestFollowed(possible: readonly NodeAction[], taken: number, isOpen: () => boolean): Offer | undefined {
+    const { configuration, network } = this.successors
     let best: Offer | undefined
     let uncertain: Offer | undefined
     for (const first of possible) {
@@ -106,6 +118,16 @@ export class Offers {
       else if (!uncertain || set.actions.length < uncertain.set.actions.length) uncertain = offer
     }
     return best ?? uncertain
+  }
+
+  #bestOfLinks(possible: readonly NodeAction[], isOpen: () => boolean): Offer | undefined {
+    for (const set of this.links?.sets(possible, this.successors.configuration) ?? []) {
+      const offer = this.#offer(set, isOpen)
+      if (!offer) continue
+      this.#ofLinks++
+      return offer
+    }
+    return undefined
   }
 
   /** Visits some actions, with the losses and copies of messages that are delivered. */
@@ -146,7 +168,7 @@ export class Offers {
         inside.push(...changes)
       }
     }
-    if (!this.properties.any && !this.bound.any) return { set, unseen: [], inside }
+    if (!this.properties.any && !this.bound.any && !this.links) return { set, unseen: [], inside }
     for (const each of set.actions) {
       const unseen = this.#unseen(each, set.locals, isOpen)
       if (unseen) return { set, unseen, inside }

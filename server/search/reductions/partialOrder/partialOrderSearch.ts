@@ -8,6 +8,7 @@ import { PlainSearch } from '../../plainSearch.js'
 import { type Offer, Offers } from './offers.js'
 import { PersistentSets } from './persistentSets.js'
 import { PropertyReads } from './propertyReads.js'
+import { UsedLinks } from './usedLinks.js'
 import { Visibility } from './visibility.js'
 
 export class PartialOrderSearch extends PlainSearch {
@@ -17,6 +18,7 @@ export class PartialOrderSearch extends PlainSearch {
   readonly #offers: Offers
   readonly #properties: PropertyReads
   readonly #bound: PropertyReads
+  readonly #links: UsedLinks | undefined
   /** Offer that was taken in each state in which actions were postponed. */
   readonly #taken = new Map<number, Offer>()
 
@@ -27,8 +29,9 @@ export class PartialOrderSearch extends PlainSearch {
     super(model, successors, limits, complete)
     this.#properties = properties
     this.#bound = PropertyReads.ofBound(model)
+    this.#links = UsedLinks.of(model)
     const sightOf = (reads: PropertyReads) => new Visibility(reads, sets.actions)
-    this.#offers = new Offers(model, successors, sets, sightOf(properties), sightOf(this.#bound))
+    this.#offers = new Offers(model, successors, sets, sightOf(properties), sightOf(this.#bound), this.#links)
     for (let state = 0; state < this.states.size; state++) {
       this.load(state)
       for (const reads of [this.#properties, this.#bound]) reads.note(this.states.configuration(state), successors)
@@ -68,8 +71,7 @@ export class PartialOrderSearch extends PlainSearch {
   }
 
   #hasGrown(): boolean {
-    const sees = this.#properties.hasGrown()
-    return this.#bound.hasGrown() || sees
+    return [this.#properties.hasGrown(), this.#bound.hasGrown(), this.#links?.hasGrown()].includes(true)
   }
 
   /** Is the successor in the vectors of `successors` a state that is not expanded yet? */
@@ -84,13 +86,14 @@ export class PartialOrderSearch extends PlainSearch {
 
   /**
    * Expands states in full whose offers are no longer sound. An action that was invisible can become visible when a
-   * predicate reads something new.
+   * predicate reads something new, and a message can come on a new link.
    */
   #reconsider(): void {
     const { cursor } = this
-    for (const [state, { unseen, inside }] of this.#taken) {
+    for (const [state, { set, unseen, inside }] of this.#taken) {
       if (this.stopped) return
       const isSound =
+        (!set.isOfLinks || this.#links?.isSound(set)) &&
         unseen.every((change) => this.#properties.isBlindTo(change)) &&
         inside.every((change) => this.#bound.isBlindTo(change))
       if (isSound) continue

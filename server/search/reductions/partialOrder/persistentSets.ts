@@ -34,10 +34,12 @@ const patience = { once: 3000, first: 2000, more: 1500 }
 /** Persistent set. */
 export interface PersistentSet {
   readonly actions: readonly NodeAction[]
-  /** Local states that each node may have while no action of the set happens. */
+  /** Local states that each node may have while no action of the set happens; none if they are unknown. */
   readonly locals: readonly (readonly number[])[]
   /** Steps of nodes that are possible while no action of the set happens. */
   readonly steps: readonly Event[]
+  /** True for a set from `UsedLinks`. Its steps are unknown. */
+  readonly isOfLinks?: true
 }
 
 export class PersistentSets {

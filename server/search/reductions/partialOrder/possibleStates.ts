@@ -38,7 +38,8 @@ export class PossibleStates {
    * @returns `false` also if this is unknown
    */
   areBlindTo(change: LocalChange, locals: readonly (readonly number[])[]): boolean {
-    return this.predicates.every(({ predicate }) => this.#isBlindTo(predicate, change, locals))
+    const areKnown = locals.every(({ length }) => length > 0)
+    return this.predicates.every(({ predicate }) => areKnown && this.#isBlindTo(predicate, change, locals))
   }
 
   #isBlindTo(predicate: Named['predicate'], { node, pairs }: LocalChange, locals: readonly (readonly number[])[]) {

@@ -48,8 +48,20 @@ function textOf({ nodes, localStates, mailboxes, envelopes }: Model, configurati
 }
 
 test('small random protocols: the same findings and the same stuck states', () => {
+  compare(tables)
+})
+
+test('the same for machines that count, whose sets come from the links of a fifo network', () => {
+  const counting = tables.map((spec): Tables => {
+    const machines = spec.machines.map((machine) => ({ ...machine, counts: true }))
+    return { ...spec, order: 'fifo', machines }
+  })
+  assert.ok(compare(counting).smaller > numRuns / 50)
+})
+
+function compare(specs: fc.Arbitrary<Tables>) {
   const seen = { compared: 0, smaller: 0, full: 0, reduced: 0, found: 0, missing: 0 }
-  const property = fc.property(tables, (spec) => {
+  const property = fc.property(specs, (spec) => {
     const full = searched(PlainSearch, spec)
     if (!full) return
     let reduced: ReturnType<typeof searched>
@@ -72,4 +84,5 @@ test('small random protocols: the same findings and the same stuck states', () =
   })
   fc.assert(property, { seed, numRuns, includeErrorInReport: true })
   if (process.env.SHOW) console.log(seen)
-})
+  return seen
+}

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { assign, setup } from 'xstate'
+import { assign, createMachine, setup } from 'xstate'
 import { register } from '../../../../protocols/library/index.js'
 import {
   type Message,
@@ -25,6 +25,7 @@ import { Model, pure, Successors } from '../../../../server/semantics/index.js'
 import { raft } from '../../../bench/raft.js'
 import { ballot } from '../../../models/ballot.js'
 import { changRoberts } from '../../../models/changRoberts.js'
+import { dolevKlaweRodeh } from '../../../models/dolevKlaweRodeh.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { reorderable } from '../../../reference/reducible.js'
@@ -114,6 +115,37 @@ test('known models: the same verdicts from considerably fewer states and steps',
   assert.equal(ring.full.distinct, 875)
   // Each node starts, and each candidacy goes on until it is dropped: one order of these steps is enough.
   assert.equal(ring.reduced.distinct, 1 + 5 + 15)
+  const inOrder = await sizes(dolevKlaweRodeh(7) as unknown as Protocol)
+  assert.equal(inOrder.full.distinct, 995)
+  // Four messages go round the ring, or are replaced at each node: the first two values, the largest one, and the result.
+  assert.equal(inOrder.reduced.distinct, 1 + 4 * 7)
+})
+
+test('a message on a link that nobody had used may come before one that seemed to be the first', async () => {
+  const judge = createMachine({ initial: 'open', states: { open: { on: { a: 'a', b: 'b' } }, a: {}, b: {} } })
+  const early = createMachine({ entry: send('judge1', { type: 'a' }) })
+  const late = createMachine({
+    context: { n: 0 },
+    on: {
+      next: [
+        { guard: ({ context }) => context.n === 150, actions: send('judge1', { type: 'b' }) },
+        { actions: [assign({ n: ({ context }) => context.n + 1 }), send('relay1', { type: 'next' })] },
+      ],
+    },
+  })
+  const relay = createMachine({
+    entry: send('late1', { type: 'next' }),
+    on: { next: { actions: send('late1', { type: 'next' }) } },
+  })
+  const declared = protocol({
+    name: 'Late link',
+    nodes: { judge: { machine: judge }, early: { machine: early }, late: { machine: late }, relay: { machine: relay } },
+    network: { order: 'fifo' },
+    properties: ({ quiescent }) => ({ 'a comes first': quiescent(({ judge }) => judge[0]!.matches('a')) }),
+  })
+  const { verdict, statistics } = await check(declared, { reductions: { partialOrder: true } })
+  assert.ok(statistics.reductions?.partialOrder)
+  assert.equal(verdict, 'violated')
 })
 
 interface Asked {

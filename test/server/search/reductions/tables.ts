@@ -23,6 +23,8 @@ export interface Tables {
     readonly rows: readonly (readonly (Row | undefined)[])[]
     readonly timers: readonly (Row | undefined)[]
     readonly inputs: readonly (Row | undefined)[]
+    /** True if it counts the messages that it handles. Taken alone, it then has no end. */
+    readonly counts?: boolean
   }[]
   readonly inputs: number | 'unbounded'
   readonly order: 'fifo' | 'unordered'
@@ -112,13 +114,15 @@ const sendByRole =
     } as never)
 
 function machineOf(
-  { rows, timers, inputs }: Tables['machines'][number],
+  { rows, timers, inputs, counts }: Tables['machines'][number],
   sendTo: (to: number, type: string) => unknown,
 ): AnyStateMachine {
-  const transition = (row: Row | undefined) =>
+  const counting = counts ? [assign(({ context }) => ({ handled: (context.handled ?? 0) + 1 }))] : []
+  const transition = (row: Row | undefined, first: readonly unknown[] = []) =>
     row && {
       ...(row.target !== undefined && { target: states[row.target] }),
       actions: [
+        ...first,
         ...(row.mark ? [assign(markOf(row.mark) as never)] : []),
         ...row.sent.map(({ to, type }) => sendTo(to, types[type]!)),
       ],
@@ -127,7 +131,7 @@ function machineOf(
     name,
     {
       on: Object.fromEntries([
-        ...types.flatMap((type, at) => (rows[state]![at] ? [[type, transition(rows[state]![at])]] : [])),
+        ...types.flatMap((type, at) => (rows[state]![at] ? [[type, transition(rows[state]![at], counting)]] : [])),
         ...(inputs[state] ? [['go', transition(inputs[state])]] : []),
       ]),
       ...(timers[state] && { after: { 10: transition(timers[state]) } }),
