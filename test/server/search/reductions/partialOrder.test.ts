@@ -128,7 +128,7 @@ test('a message on a link that nobody had used may come before one that seemed t
     context: { n: 0 },
     on: {
       next: [
-        { guard: ({ context }) => context.n === 150, actions: send('judge1', { type: 'b' }) },
+        { guard: ({ context }) => context.n === 220, actions: send('judge1', { type: 'b' }) },
         { actions: [assign({ n: ({ context }) => context.n + 1 }), send('relay1', { type: 'next' })] },
       ],
     },
