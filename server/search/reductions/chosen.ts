@@ -15,13 +15,21 @@ import { severalOf } from './severalOf.js'
  */
 const most = { full: 100_000, ordered: 10_000, probe: 500 }
 
+/**
+ * Number of renamings from which symmetry alone saves time. It takes some ten times as long for a state as the search of
+ * all states, and that one has threads.
+ */
+const worthRenamings = 24
+
 /** Runs a check with other options. `reductions` is never `auto` there. */
 type Run = (options: CheckOptions) => Promise<CheckReport>
+
+type Limits = Pick<CheckOptions, 'states' | 'storage'>
 
 /** Checks a protocol without reductions. If it has many states, checks it again with the reductions that help. */
 export async function chosen(protocol: Protocol, options: CheckOptions, run: Run): Promise<CheckReport> {
   const left = secondsLeft(options)
-  const runWith = (reductions: Reductions | undefined, limits: { states?: number } = {}) =>
+  const runWith = (reductions: Reductions | undefined, limits: Limits = {}) =>
     run({ ...options, ...limits, ...left(), reductions })
   const why = whyNone(protocol, options)
   if (why) return noted(await runWith(undefined), [`No reduction is used: ${why}`])
@@ -31,7 +39,7 @@ export async function chosen(protocol: Protocol, options: CheckOptions, run: Run
   const refused = new Set<string>()
   const reduced = await new Attempts(protocol, states, refused, runWith).best()
   const report = reduced ? withTraces(reduced, first) : await runWith(undefined)
-  return noted(report, [...refused], reduced && most.full)
+  return noted(report, [...refused], report.statistics.reductions && most.full)
 }
 
 /** Did a limit of its own cut the search, and not the limit of the author? */
@@ -41,6 +49,8 @@ const isCut = ({ limits }: CheckReport, states: number, own: number): boolean =>
 class Attempts {
   /** Is partial-order reduction refused or useless, also without symmetry? */
   #needsAllOrders = false
+  /** Number of renamings of the roles that were accepted last. */
+  #renamings = 1
 
   constructor(
     readonly protocol: Protocol,
@@ -48,23 +58,37 @@ class Attempts {
     readonly states: number,
     /** Reasons why reductions are not used. */
     readonly refused: Set<string>,
-    readonly run: (reductions: Reductions, limits?: { states: number }) => Promise<CheckReport>,
+    readonly run: (reductions: Reductions | undefined, limits?: Limits) => Promise<CheckReport>,
   ) {}
 
-  /** Report with both reductions if possible, otherwise with one of them; `undefined` if none helps. */
+  /** Report with both reductions if possible, otherwise with one of them or none; `undefined` if there is none yet. */
   async best(): Promise<CheckReport | undefined> {
     const symmetry = await this.#symmetricRoles()
     let ordered = symmetry && (await this.#attempt({ symmetry, partialOrder: true }, most.ordered))
     if (!this.#needsAllOrders) ordered ??= await this.#attempt({ partialOrder: true }, most.ordered)
     if (ordered && !isCut(ordered, this.states, most.ordered)) return ordered
     if (ordered) this.refused.add(`The reduction \`partialOrder\` leaves more than ${number(most.ordered)} states.`)
-    return symmetry && this.#attempt({ symmetry })
+    return symmetry && ((await this.#soonerInFull()) ?? this.#attempt({ symmetry }))
+  }
+
+  /** Report on all states, if symmetry would only save room, and there is enough of it. */
+  async #soonerInFull(): Promise<CheckReport | undefined> {
+    if (this.#renamings >= worthRenamings) return undefined
+    const report = await this.run(undefined, { storage: 'exact' })
+    if (report.limits.some(({ limit }) => limit === 'memory' || limit === 'states')) return undefined
+    this.refused.add(
+      `The reduction \`symmetry\` is not used: with only ${this.#renamings} renamings, it is faster to visit all states.`,
+    )
+    return report
   }
 
   /** Roles whose nodes seem interchangeable: all, or those that are accepted one by one. */
   async #symmetricRoles(): Promise<true | readonly string[] | undefined> {
-    const isAccepted = async (symmetry: true | readonly string[]) =>
-      (await this.#attempt({ symmetry }, most.probe)) !== undefined
+    const isAccepted = async (symmetry: true | readonly string[]) => {
+      const report = await this.#attempt({ symmetry }, most.probe)
+      this.#renamings = report?.statistics.reductions?.symmetry?.renamings ?? this.#renamings
+      return report !== undefined
+    }
     if (await isAccepted(true)) return true
     const found: string[] = []
     const several = severalOf(this.protocol)

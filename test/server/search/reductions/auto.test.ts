@@ -5,6 +5,7 @@ import { type AnyStateMachine, createMachine } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import type { PropertyReport } from '../../../../server/wire/report.js'
+import { raft } from '../../../bench/raft.js'
 import { changRoberts } from '../../../models/changRoberts.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 
@@ -42,6 +43,17 @@ test('equal nodes are reduced by symmetry if partial order leaves too many state
   assert.equal(verdict, 'holds')
   assert.equal(statistics.distinct, 920)
   assert.match(statistics.reductions!.refused!.join(), /`partialOrder` is not used: it spares too little/)
+})
+
+test('few equal nodes are reduced by symmetry only if there is no room for all states', async () => {
+  const three = raft({ terms: 2, candidates: 3 }) as unknown as Protocol
+  const { statistics: all } = await check(three, { reductions: 'auto' })
+  assert.equal(all.distinct, 285_684)
+  assert.equal(all.reductions?.fullAbove, undefined)
+  assert.match(all.reductions!.refused!.join(), /`symmetry` is not used: with only 6 renamings/)
+  const { statistics, verdict } = await check(three, { reductions: 'auto', states: 120_000 })
+  assert.equal(verdict, 'holds')
+  assert.equal(statistics.distinct, 47_708)
 })
 
 test('equal nodes of one role are reduced if those of another role differ, together with partial order', async () => {
