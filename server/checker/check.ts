@@ -133,13 +133,11 @@ async function searchedWith(
     const parts = largeWithPlaces(search, progress.largeParts(search, growing))
     const large = await withSymmetry(parts, search, options, exploration.seconds)
     const liveness = new Liveness(search)
-    // Without stored states there is no graph in which to judge paths or to look for minimal runs.
-    const isExact = search.storage === undefined
-    const cut = isInterrupted ? ended : isExact ? await judgePaths(exploration, liveness) : undefined
+    const cut = isInterrupted ? ended : await judgePaths(exploration, liveness)
     const { seconds } = exploration
     // An interrupted search is saved after the report. Minimising would change the search, so it is skipped.
     const stays = isInterrupted && checkpoints.areWritten
-    const runs = isExact && !stays ? await minimalRuns(exploration) : new Map()
+    const runs = search.isIndexed && !stays ? await minimalRuns(exploration) : new Map()
     const early = { search: ended, paths: cut, growing, large }
     const report = checkpoints.withAssumption(reportOf(search, liveness, runs, options, early, seconds))
     if (isInterrupted) checkpoints.writeInterrupted(seconds)
@@ -162,6 +160,8 @@ const only = (protocol: Protocol, names: readonly string[] | undefined): Protoco
 
 /** Judges the properties about paths, in slices, until that is done or a limit is met. */
 async function judgePaths(exploration: Exploration, liveness: Liveness): Promise<Ended | undefined> {
+  // A search gives up its index if memory is full. Without it there is no graph in which to judge paths.
+  if (!exploration.search.isIndexed) return liveness.isNeeded ? 'memory' : undefined
   const most = secondsOf(exploration.search, exploration.options)
   // Judging takes about as long as the search, so it gets as many seconds again.
   const isOver = () => most !== undefined && exploration.ownSeconds >= 2 * most

@@ -18,7 +18,7 @@ export async function withSymmetry(
   options: CheckOptions,
   seconds: number,
 ): Promise<LargeParts | undefined> {
-  const isPlain = search.shortest && !search.storage && !search.model.relative && options.reductions === undefined
+  const isPlain = search.shortest && search.isIndexed && !search.model.relative && options.reductions === undefined
   const { protocol, nodes, localStates } = search.model
   if (!large || !isPlain || seconds < worthTrial.seconds) return large
   const several = Object.entries(protocol.nodes).filter(([, { count = 1 }]) => count > 1)

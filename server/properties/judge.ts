@@ -257,6 +257,7 @@ export class Judge {
   forget(): void {
     for (const predicate of [...this.#all.decisiveIfFalse, ...this.#all.decisiveIfTrue]) predicate.forget()
     for (const { allowed } of this.#all.stuck) allowed?.forget()
+    for (const refinement of this.#allRefinements) refinement.forget()
     this.#within?.forget()
     this.#sound.fill(0)
     this.#memory.fill(-1)

@@ -85,6 +85,11 @@ export class RefinementJudge {
     return state
   }
 
+  /** Clears the known abstract states, because configurations get new numbers. */
+  forget(): void {
+    this.#known.fill(unknown)
+  }
+
   #remember(configuration: number, state: number): void {
     if (configuration >= this.#known.length) {
       const larger = new Int32Array(configuration * 2).fill(unknown)

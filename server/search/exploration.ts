@@ -4,7 +4,6 @@ import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { type ForgottenOrders, Model, now, pause, pure, Slices, Successors, slice } from '../semantics/index.js'
 import type { CheckProgress } from '../wire/report.js'
 import { Checkpoints } from './checkpoint/checkpoints.js'
-import { CoreSearch } from './core/coreSearch.js'
 import {
   type CheckOptions,
   defaultMemory,
@@ -17,13 +16,22 @@ import {
 import { DepthFirstSearch } from './orders/depthFirstSearch.js'
 import { HuntSearch } from './orders/hunt/huntSearch.js'
 import { WalkingSearch } from './orders/walkingSearch.js'
+import { isOutOfMemory } from './outOfMemory.js'
 import { PlainSearch } from './plainSearch.js'
 import { Progress } from './progress/progress.js'
 import { reducedSearch } from './reductions/reducedSearch.js'
 import { RelativeSearch } from './relative/relativeSearch.js'
 import type { Search } from './search.js'
-import { beginAgain, canDegrade, degrade, type ReplaceableSearch } from './storage/degrading.js'
-import { FingerprintSearch } from './storage/fingerprintSearch.js'
+import { CompactSearch } from './storage/compactSearch.js'
+import {
+  beginAgain,
+  canDegrade,
+  degrade,
+  type ReplaceableSearch,
+  searchInCore,
+  searchWithFingerprints,
+} from './storage/degrading.js'
+import type { FingerprintSearch } from './storage/fingerprintSearch.js'
 
 const processors = os.availableParallelism()
 
@@ -122,17 +130,35 @@ export class Exploration implements ReplaceableSearch {
     if (!canDegrade(this.search, options)) return 'memory'
     if (ended === 'exhausted') pure(() => beginAgain(this, options.complete ?? false))
     else {
-      const most = this.checkpoints.until(secondsOf(this.search, options))
-      const cut = await this.complete(
+      if (this.search instanceof CompactSearch) return ended
+      const cut = await this.#store(
         degrade(this, options.complete ?? false),
-        () => ({ doing: 'storing', share: this.next?.shareOf(this.search) ?? 0 }),
-        () => most !== undefined && this.seconds >= most,
+        () => this.next?.shareOf(this.search) ?? 0,
       )
       if (cut) return cut
       if (this.search !== this.next) return ended
     }
     const atLast = await this.#explored()
     return atLast === 'exhausted' ? 'memory' : atLast
+  }
+
+  /** Moves states to disk, in slices. @param share progress of the work, from 0 to 1 */
+  #store(work: Iterator<void, void>, share: () => number): Promise<'seconds' | 'cancelled' | undefined> {
+    const most = this.checkpoints.until(secondsOf(this.search, this.options))
+    return this.complete(
+      work,
+      () => ({ doing: 'storing', share: share() }),
+      () => most !== undefined && this.seconds >= most,
+    )
+  }
+
+  /** Frees memory, if the search can do so by itself. @returns the limit that ends the search; `undefined` if there is room */
+  async #makeRoom(search: Search, isFull: () => boolean): Promise<Ended | undefined> {
+    if (search instanceof CompactSearch && canDegrade(search, this.options) && search.canCompact) {
+      const cut = await this.#store(search.compact(), () => search.share)
+      if (cut) return cut
+    } else if (!search.spill()) return 'memory'
+    return isFull() ? 'memory' : undefined
   }
 
   async #explored(): Promise<Ended | 'exhausted' | undefined> {
@@ -149,19 +175,20 @@ export class Exploration implements ReplaceableSearch {
     const most = checkpoints.until(secondsOf(search, options))
     const isOpen = isUnlimited(search, options)
     const endless = checkpoints.seconds + endlessSeconds
+    const isFull = () => search.isFull || search.bytes > memory
     let alone = true
     for (;;) {
       try {
         // If the last slice ended before the search was whole, this one ends as soon as it is. Otherwise the search
         // might never be whole between two slices.
         if (pure(() => search.run(now, now() + slice, !search.isWhole))) return undefined
+        const cut = search.isWhole && isFull() && (await this.#makeRoom(search, isFull))
+        if (cut) return cut
       } catch (error) {
         if (isOutOfMemory(error)) return 'exhausted'
         throw error
       }
       const { isWhole } = search
-      if (isWhole && (search.isFull || (search.bytes > memory && !(search.spill() && search.bytes <= memory))))
-        return 'memory'
       if (alone && (search.states.size > worthThreads.states || this.seconds > worthThreads.seconds)) {
         search.startThreads(threads)
         alone = false
@@ -196,21 +223,13 @@ function searchOf(
         `${storage === 'fingerprints' ? '`storage`' : '`order`'}, or \`growing\` of the protocol.`,
     )
   }
-  if (storage === 'fingerprints') return new FingerprintSearch(model, successors, options, complete).begin()
+  if (storage === 'fingerprints') return searchWithFingerprints(model, options, complete, true)
   const reduced = reducedSearch(model, successors, options)
   if (reduced) return reduced
   switch (order) {
     case 'breadth-first':
       if (model.relative && !datesMatter) return new RelativeSearch(model, successors, options, complete)
-      if (!CoreSearch.knows(model)) return new PlainSearch(model, successors, options, complete)
-      try {
-        return new CoreSearch(model, successors, options, complete)
-      } catch (error) {
-        // Some systems do not let a process reserve the core's memory. The arrays of a plain search need no
-        // reservation.
-        if (!isOutOfMemory(error)) throw error
-        return new PlainSearch(model, successors, options, complete)
-      }
+      return searchInCore(model, successors, options, complete) ?? new PlainSearch(model, successors, options, complete)
     case 'depth-first':
       return new DepthFirstSearch(model, successors, options, complete)
     case 'random':
@@ -220,7 +239,3 @@ function searchOf(
       return new HuntSearch(model, successors, options, complete, seed)
   }
 }
-
-/** Is the error a failed allocation? V8 throws a RangeError for an array buffer that is too large. */
-export const isOutOfMemory = (error: unknown): boolean =>
-  error instanceof RangeError && /allocat|Invalid typed array length|Array buffer/i.test(error.message)

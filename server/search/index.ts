@@ -1,7 +1,7 @@
 /** Searches of a protocol's state space. */
 
 export type { Finding } from '../properties/index.js'
-export { Exploration, isOutOfMemory } from './exploration.js'
+export { Exploration } from './exploration.js'
 export { ContentOrder } from './leastPaths/contentOrder.js'
 export {
   type CodedStep,
@@ -28,6 +28,7 @@ export {
   type Reductions,
   secondsOf,
 } from './options.js'
+export { isOutOfMemory } from './outOfMemory.js'
 export { PlainSearch } from './plainSearch.js'
 export { estimateOf } from './progress/estimate.js'
 export { writerOf } from './progress/growth/writer.js'

@@ -44,17 +44,17 @@ export interface CheckOptions<P extends string = string> extends Limits {
   readonly memory?: number
   /**
    * Storage of visited states.
-   * - Default: exact; when `memory` is full, the search continues with fingerprints.
+   * - Default: exact; when `memory` is full, the states go to the system's folder for temporary files, and the search
+   *   keeps at most 64 bits of each in memory. It stays exact if a state fits into them; otherwise they are fingerprints.
    * - `exact`: the search ends when `memory` is full.
    * - `fingerprints`: fingerprints from the start.
    *
-   * With fingerprints, the search keeps 64 bits of each visited state, and writes the states that it still has to
-   * expand to the system's folder for temporary files. Two states can have the same fingerprint, so that the search
-   * misses one of them. What it finds is real all the same: a violation, or a state that satisfies a `reachable`
-   * property. All other properties are `unknown`. The report gives the probability that a state was missed.
+   * Two states can have the same fingerprint, so that the search misses one of them. What it finds is real all the same:
+   * a violation, or a state that satisfies a `reachable` property. All other properties are `unknown`. The report gives
+   * the probability that a state was missed.
    *
-   * Fingerprints need a breadth-first search without reductions and without a checkpoint. They use one thread, and
-   * properties about paths cannot be judged with them.
+   * States on disk need a breadth-first search without reductions and without a checkpoint. Properties about paths
+   * cannot be judged with them.
    */
   readonly storage?: 'exact' | 'fingerprints'
   /**

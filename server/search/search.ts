@@ -144,6 +144,11 @@ export abstract class Search extends JudgedStates {
     return undefined
   }
 
+  /** Can `states.find` look up the number of a state? Judging paths and minimising runs need that. */
+  get isIndexed(): boolean {
+    return true
+  }
+
   /** What a hunt has covered; `undefined` for other searches. */
   get hunt(): HuntReport | undefined {
     return undefined

@@ -194,7 +194,10 @@ export interface CheckStatistics {
   readonly missProbability: number
   /** Number of macrosteps that XState computed. All other steps were found in a table. */
   readonly localSteps: number
-  /** Number of different configurations: combinations of the local states of all nodes. */
+  /**
+   * Number of different configurations: combinations of the local states of all nodes. May be too small after memory was
+   * full, and with fingerprints.
+   */
   readonly configurations: number
   /** True if every reachable state within the model was visited. */
   readonly complete: boolean

@@ -47,11 +47,15 @@ async function checker(model: string, [first = 1, second = 1]: readonly number[]
 }
 
 /** This checker with fingerprints, as it searches when memory is scarce. It never reports `holds`. */
-async function fingerprints(model: string, [first = 1, second = 1]: readonly number[]): Promise<Result> {
+async function fingerprints(
+  model: string,
+  [first = 1, second = 1]: readonly number[],
+  threads: number,
+): Promise<Result> {
   const { check } = await import('../../server/checker/check.js')
   const protocol = await protocolOf(model, first, second)
   const cpu = cpuSeconds()
-  const { limits, statistics } = await check(protocol, { complete: true, storage: 'fingerprints' })
+  const { limits, statistics } = await check(protocol, { complete: true, threads, storage: 'fingerprints' })
   if (limits.length !== 1) throw new Error(`${model}: ${limits.map(({ limit }) => limit).join(', ')}`)
   const { distinct, generated, outside, seconds, memoryBytes } = statistics
   return { distinct, generated: generated - outside, seconds, cpuSeconds: cpu(), bytes: memoryBytes }

@@ -33,7 +33,7 @@ interface Model {
   readonly ordered?: boolean
   /**
    * Is the model so large that the start-up time hardly matters? The goals for speed are measured on such models.
-   * Fingerprints and TLC do not take part, because they would take too long.
+   * TLC does not take part, because it would take too long.
    */
   readonly long?: boolean
 }
@@ -163,8 +163,8 @@ for (const model of models) {
   const [ours, two] = inTurns(model, threads)
   const results: [search: string, result: Measured][] = [['this checker, 1 thread', ours]]
   if (two) results.push([`this checker, ${threads} threads`, two])
-  const fingerprints = model.long ? undefined : contestant('fingerprints', model)
-  if (fingerprints) results.push(['this checker, fingerprints', fingerprints])
+  const fingerprints = contestant('fingerprints', model, threads)
+  results.push([`this checker, fingerprints, ${threads} threads`, fingerprints])
   const symmetric = model.symmetric ? contestant('symmetry', model) : undefined
   const ordered = model.ordered ? contestant('partialOrder', model) : undefined
   judge(model, ours, two, fingerprints, symmetric, ordered)
@@ -214,7 +214,7 @@ function judge(
   { name, model, size, long }: Model,
   one: Result,
   two: Result | undefined,
-  fingerprints: Result | undefined,
+  fingerprints: Result,
   symmetric: Result | undefined,
   ordered: Result | undefined,
 ): void {
@@ -237,6 +237,8 @@ function judge(
   if (model === 'twoPhaseCommit' && size[0] === 9) {
     if (two) most('2 threads', 25, two.seconds, ' s')
     if (two) most('memory', 600, two.bytes / 1e6, ' MB')
+    most('fingerprints', 20, fingerprints.seconds, ' s')
+    most('fingerprints', 8, fingerprints.bytes / fingerprints.distinct, ' bytes a state')
     if (symmetric) most('with symmetry', 0.5, symmetric.seconds, ' s')
   }
   // In shorter runs most of the time is start-up.
@@ -250,7 +252,7 @@ function judge(
   }
   most('exact storage', 24, one.bytes / one.distinct, ' bytes a state')
   if (two) most('exact storage, 2 threads', 24, two.bytes / two.distinct, ' bytes a state')
-  if (fingerprints) most('fingerprints', 12, fingerprints.bytes / fingerprints.distinct, ' bytes a state')
+  most('fingerprints', 12, fingerprints.bytes / fingerprints.distinct, ' bytes a state')
 }
 
 function row({ name }: Model, search: string, result: Measured, ours: Measured) {

@@ -13,19 +13,32 @@ import { Model, pure, Successors } from '../../server/semantics/index.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import type { Expected } from '../reference/agreement.js'
 import { replay } from '../reference/replay.js'
+import { searchedCompactly } from '../server/search/storage/compactSearches.js'
 
-/** Kind of the second search. `2 threads` and so on use the threads from the first level on. */
+/**
+ * Kind of the second search. `2 threads` and so on use the threads from the first level on. `2 compact`
+ * and so on are that many threads with a compact table.
+ */
 export type Engine =
   | 'plain'
   | '2 threads'
   | '3 threads'
   | '5 threads'
+  | '1 compact'
+  | '2 compact'
+  | '3 compact'
   | 'depth-first'
   | 'random'
   | 'priority'
   | 'hunt'
   | 'symmetry'
   | 'partial order'
+
+interface SearchKind {
+  /** 0 for the plain search in TypeScript. */
+  readonly threads: number
+  readonly isCompact?: boolean
+}
 
 /** @throws AssertionError if the engine and the reference disagree */
 export async function agreeOn(engine: Engine, protocol: Protocol, expected: Expected): Promise<void> {
@@ -41,9 +54,9 @@ export async function agreeOn(engine: Engine, protocol: Protocol, expected: Expe
     case 'partial order':
       return reduced({ partialOrder: true }, protocol, expected)
     case 'plain':
-      return levels(0, protocol, expected)
+      return levels({ threads: 0 }, protocol, expected)
     default:
-      return levels(Number(engine[0]), protocol, expected)
+      return levels({ threads: Number(engine[0]), isCompact: engine.endsWith('compact') }, protocol, expected)
   }
 }
 
@@ -114,11 +127,12 @@ async function walks(order: 'random' | 'priority' | 'hunt', protocol: Protocol, 
  * Compares the levels of the plain search, or of the core with several threads. With threads, also a search that stops
  * as soon as everything is decided must give the same numbers as the plain search.
  */
-async function levels(threads: number, protocol: Protocol, { ordered: answer, limits }: Expected) {
+async function levels(kind: SearchKind, protocol: Protocol, { ordered: answer, limits }: Expected) {
+  const { threads } = kind
   const decided = Object.entries(answer.properties).filter(
     ([, { length, repeats }]) => length !== undefined && !repeats,
   )
-  await searched(threads, protocol, limits, true, (search) => {
+  await searched(kind, protocol, limits, true, (search) => {
     assert.deepEqual(
       {
         distinct: search.states.size,
@@ -141,27 +155,27 @@ async function levels(threads: number, protocol: Protocol, { ordered: answer, li
   })
   if (threads === 0 || decided.length === 0) return
   const properties = Object.fromEntries(decided.map(([name]) => [name, protocol.properties[name]!]))
-  const ended = (count: number) =>
-    searched(count, { ...protocol, properties }, limits, false, (search) => {
+  const ended = (by: SearchKind) =>
+    searched(by, { ...protocol, properties }, limits, false, (search) => {
       const { configurations: _, ...counts } = search.counts
       return { counts, lengths: lengths(search) }
     })
-  assert.deepEqual(await ended(threads), await ended(0), `ended by what was asked, in ${threads} threads`)
+  assert.deepEqual(await ended(kind), await ended({ threads: 0 }), `ended by what was asked, in ${threads} threads`)
 }
 
 /**
  * Searches to the end.
  *
- * @param threads number of threads; 0 for the plain search in TypeScript
  * @param tell reads the result from the search
  */
 async function searched<T>(
-  threads: number,
+  { threads, isCompact }: SearchKind,
   protocol: Protocol,
   limits: Limits,
   complete: boolean,
   tell: (search: Search) => T,
 ): Promise<T> {
+  if (isCompact) return searchedCompactly(protocol, { threads, from: 5, limits, complete }, tell)
   const model = pure(() => new Model(protocol))
   const Kind = threads ? CoreSearch : PlainSearch
   const search = pure(() => new Kind(model, new Successors(model), limits, complete))

@@ -24,13 +24,20 @@ export const fuzzCase: fc.Arbitrary<FuzzCase> = fc.record({
   engine: fc.oneof(
     { weight: 8, arbitrary: fc.constantFrom<Engine>('plain', 'depth-first', 'random', 'priority', 'hunt') },
     { weight: 4, arbitrary: fc.constantFrom<Engine>('symmetry', 'partial order') },
-    { weight: 2, arbitrary: fc.constantFrom<Engine>('2 threads', '3 threads', '5 threads') },
+    {
+      weight: 4,
+      arbitrary: fc.constantFrom<Engine>('2 threads', '3 threads', '5 threads', '1 compact', '2 compact', '3 compact'),
+    },
   ),
 })
 
-/** The protocol, changed so that the engine's reduction does not refuse it. */
-const suited = (engine: Engine, spec: ProtocolSpec): ProtocolSpec =>
-  engine === 'symmetry' ? interchangeable(spec) : engine === 'partial order' ? reorderable(spec) : spec
+/** The protocol, changed so that the engine does not refuse it. */
+function suited(engine: Engine, spec: ProtocolSpec): ProtocolSpec {
+  if (engine === 'symmetry') return interchangeable(spec)
+  if (engine === 'partial order') return reorderable(spec)
+  // The core leaves inputs with a condition and full queues to the plain search.
+  return /threads|compact/.test(engine) ? { ...spec, condition: undefined, capacity: undefined } : spec
+}
 
 /**
  * Compares the checker with the reference on one case.

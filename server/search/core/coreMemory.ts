@@ -1,5 +1,6 @@
 /** WebAssembly module of the core, and its memory with tables and memos. */
 import { coreBinary } from './coreBinary.js'
+import { RecordFiles } from './recordFiles.js'
 
 /** Functions that the core calls; see assembly/imports.ts. */
 export interface CoreImports {
@@ -59,6 +60,13 @@ interface CoreExports {
   remembered(memo: number, a: number, b: number, c: number): number
   allocate(bytes: number): number
   free(at: number, bytes: number): void
+  freeBytes(): number
+  beginCompacting(): void
+  fingerprintPiece(): number
+  fingerprintBytes(): number
+  emptyConfigurations(): void
+  spillStates(from: number, to: number): void
+  fetchStates(from: number, to: number): void
 }
 
 /** Offsets of numbers in the header, in bytes. They must be equal to those in assembly/memory.ts. */
@@ -102,6 +110,7 @@ export const field = {
   keyBytes: 560,
   configurationBytes: 564,
   mostCombinations: 568,
+  mayMiss: 580,
   nextPart: 832,
   madeRoom: 836,
   mayWait: 896,
@@ -155,6 +164,7 @@ export class CoreMemory {
   /** The compiled module, from which other threads create their instance. */
   readonly module = compiled
   readonly shared: SharedMemory
+  readonly files = new RecordFiles()
   #words: Int32Array
   readonly #tables: number[] = []
   readonly #memos: number[] = []
@@ -162,10 +172,17 @@ export class CoreMemory {
   #small = 0
   #endOfSmall = 0
 
-  constructor(imports: CoreImports) {
+  constructor(checker: CoreImports) {
     const maximum = CoreMemory.mostBytes / pageBytes
     this.shared = new WebAssembly.Memory({ initial: 64, maximum, shared: true })
     this.#words = new Int32Array(this.shared.buffer)
+    const imports = {
+      ...checker,
+      readFile: (file: number, index: number, into: number, bytes: number) =>
+        this.files.read(file, index, this.#block(into, bytes)),
+      writeFile: (file: number, index: number, from: number, bytes: number) =>
+        this.files.write(file, index, this.#block(from, bytes)),
+    }
     this.core = new WebAssembly.Instance(compiled, { imports, env: { memory: this.shared } }).exports as CoreExports
     this.set(field.top, pageBytes)
     this.report = this.core.prepare()
@@ -180,15 +197,6 @@ export class CoreMemory {
   /** Number of bytes in use. */
   get bytes(): number {
     return this.get(field.top) >>> 0
-  }
-
-  /**
-   * Is less than 1/32 of the largest size left? The reserve is necessary because a search can only stop between two
-   * rounds.
-   */
-  get isFull(): boolean {
-    const { mostBytes } = CoreMemory
-    return mostBytes - this.bytes < mostBytes / 32
   }
 
   /**
@@ -240,6 +248,11 @@ export class CoreMemory {
     // Another thread may have enlarged the memory. `grow` makes this thread notice.
     this.shared.grow(0)
     return this.words
+  }
+
+  /** The bytes of a block. They are no copy. */
+  #block(address: number, bytes: number): Uint8Array {
+    return new Uint8Array(this.#reaching(address + bytes - 4).buffer, address >>> 0, bytes)
   }
 
   /** Allocates a block of zeros. @returns its address */

@@ -3,10 +3,10 @@
  * answers the core.
  */
 
-import { now, type StateVectors, slice } from '../../semantics/index.js'
+import { type CodedAction, now, type StateVectors, slice, vectorsAfter } from '../../semantics/index.js'
 import type { SavedSearch } from '../checkpoint/savedSearch.js'
 import type { Position } from '../search.js'
-import { field, isOutOfMemory, Trap } from './coreMemory.js'
+import { field, Trap } from './coreMemory.js'
 import { CoreStates } from './coreStates.js'
 import { closeGaps } from './gaps.js'
 import { type RoundReport, roundList } from './roundReport.js'
@@ -84,16 +84,11 @@ export class CoreSearch extends CoreStates {
   }
 
   protected advance(to: number, levelEnd: number): void {
-    try {
-      if (this.#repacking) this.#repacking = this.memory.core.repackPiece() === 0
-      else if (this.#restOfRound) this.#continueRound(this.#restOfRound)
-      else if (this.#postponed.length > 0) this.#expandPostponed()
-      else if (this.#rounds && this.#isRoundNext(this.#rounds, levelEnd)) this.#advanceInRound(this.#rounds, levelEnd)
-      else this.#advanceAlone(to)
-    } catch (error) {
-      if (isOutOfMemory(error)) throw new RangeError('Array buffer allocation failed', { cause: error })
-      throw error
-    }
+    if (this.#repacking) this.#repacking = this.memory.core.repackPiece() === 0
+    else if (this.#restOfRound) this.#continueRound(this.#restOfRound)
+    else if (this.#postponed.length > 0) this.#expandPostponed()
+    else if (this.#rounds && this.#isRoundNext(this.#rounds, levelEnd)) this.#advanceInRound(this.#rounds, levelEnd)
+    else this.#advanceAlone(to)
     this.#count()
     if (this.memory.get(field.cutByStates)) this.cutByStates = true
   }
@@ -238,8 +233,7 @@ export class CoreSearch extends CoreStates {
       const steps = report.list(roundList.unjudgedSteps)
       for (let at = 0; at < steps.length && !this.stopped; at += 5) {
         const action = { kind: steps[at + 1], a: steps[at + 2], b: steps[at + 3] }
-        const after = this.show(moved.get(steps[at + 4]) ?? steps[at + 4])
-        if (!this.judgeStepToShown(steps[at], action, after)) readNetwork = true
+        if (!this.#judgeStepAfter(steps[at], action, moved.get(steps[at + 4]) ?? steps[at + 4])) readNetwork = true
         yield
       }
     }
@@ -264,6 +258,19 @@ export class CoreSearch extends CoreStates {
       })
       yield
     }
+  }
+
+  /**
+   * Judges a transition of a round.
+   *
+   * @param successor {@link none} if the table is compact and does not know its number
+   * @returns `true` if the same action in the same configuration need not be judged again
+   */
+  #judgeStepAfter(parent: number, action: CodedAction, successor: number): boolean {
+    if (successor !== none) return this.judgeStepToShown(parent, action, this.show(successor)) !== 0
+    const isKnown = this.judgeStepTo(parent, action, vectorsAfter(this, parent, action))
+    this.updateFlags()
+    return isKnown
   }
 
   /** Is the successor in the vectors of `successors` inside `within` and the limit on messages in flight? */

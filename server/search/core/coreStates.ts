@@ -103,7 +103,12 @@ export abstract class CoreStates extends Search {
   }
 
   get bytes(): number {
-    return this.memory.bytes + this.components.bytes + this.networks.bytes + this.model.bytes
+    return this.coreBytes + this.components.bytes + this.networks.bytes + this.model.bytes
+  }
+
+  /** Size of the core's memory that is in use, in bytes. */
+  protected get coreBytes(): number {
+    return this.memory.bytes
   }
 
   /** Copies the vectors from the core, without giving the network a number. */
@@ -115,8 +120,9 @@ export abstract class CoreStates extends Search {
     return this.states.findVectors(this.successors.configuration, this.successors.network)
   }
 
+  /** A reserve of 1/32 is necessary, because a search can only stop between two rounds. */
   override get isFull(): boolean {
-    return this.memory.isFull
+    return this.coreBytes > (CoreMemory.mostBytes * 31) / 32
   }
 
   /**

@@ -39,10 +39,19 @@ export class Liveness {
 
   constructor(readonly search: Search) {}
 
+  /** Is any property about paths undecided? */
+  get isNeeded(): boolean {
+    return this.#open().length > 0
+  }
+
+  #open(): ForbiddenPath[] {
+    const { findings } = this.search
+    return forbiddenPaths(this.search).filter(([name]) => !findings.some(({ property }) => property === name))
+  }
+
   /** Judges the undecided properties. Pauses often. */
   *run(): Generator<void, void> {
-    const { findings } = this.search
-    const open = forbiddenPaths(this.search).filter(([name]) => !findings.some(({ property }) => property === name))
+    const open = this.#open()
     if (open.length > 0) {
       const stems = this.search.shortest ? new LeastStems(this.search) : undefined
       /** By fairness, because the fair components depend on it. */

@@ -74,7 +74,7 @@ export class Progress {
 
   /** If the states cannot be read at the moment, the parts are those of the last time. */
   #measured(search: Search, growing: Growing | undefined, isQuick = false): LargeParts | undefined {
-    if (search.isWhole && !search.storage) this.#large = largePartsOf(search, growing, isQuick)
+    if (search.isWhole && search.isIndexed) this.#large = largePartsOf(search, growing, isQuick)
     return this.#large
   }
 
@@ -116,7 +116,7 @@ export class Progress {
 function isUnread(search: Search, { of, unit }: Growing): boolean {
   // A path such as `log.entries` leads to a part of the key `log`.
   const [, key, role] = /^([^.[]+).* of (.*)$/s.exec(of) ?? []
-  if (unit === 'messages' || key === undefined || search.storage || search.reductions || search.model.relative)
+  if (unit === 'messages' || key === undefined || !search.isIndexed || search.reductions || search.model.relative)
     return false
   return !new Readers(search).reads({ role, key })
 }

@@ -1,7 +1,8 @@
 /**
- * Breadth-first search that keeps only the fingerprint of a visited state in memory (see fingerprints.ts). The states
- * that are still to be expanded, and a log of (predecessor, fingerprint), go to disk if it has room. Findings are
- * real, but a property without a finding is `unknown`, because the search may have missed a state.
+ * Breadth-first search with fingerprints in plain TypeScript, for models that the core cannot search. It keeps only the
+ * fingerprint of a visited state in memory (see fingerprints.ts). The states that are still to be expanded, and a log
+ * of (predecessor, fingerprint), go to disk if it has room. Findings are real, but a property without a finding is
+ * `unknown`, because the search may have missed a state.
  */
 import type { Finding } from '../../properties/index.js'
 import {
@@ -16,8 +17,9 @@ import type { StorageReport } from '../../wire/report.js'
 import type { Limits } from '../limits.js'
 import { Search } from '../search.js'
 import { Fingerprint, FingerprintSet, fingerprintBits, missProbability } from './fingerprints.js'
-import { RefoundRun } from './refoundRun.js'
-import { Spool, TemporaryFolder } from './spool.js'
+import { RefoundRun, type StateTest } from './refoundRun.js'
+import { Spool } from './spool.js'
+import { TemporaryFolder } from './temporaryFolder.js'
 
 /** Number of states between two pauses. */
 const stride = 4096
@@ -142,6 +144,10 @@ export class FingerprintSearch extends Search implements SuccessorSink {
 
   get bytes(): number {
     return this.#visited.bytes + this.#log.bytes + this.#queue.bytes + this.configurations.bytes + this.model.bytes
+  }
+
+  override get isIndexed(): boolean {
+    return false
   }
 
   override get storage(): StorageReport {
@@ -269,10 +275,13 @@ export class FingerprintSearch extends Search implements SuccessorSink {
   #runTo(state: number): RefoundRun {
     let run = this.#refound.get(state)
     if (!run) {
-      const chain: [high: number, low: number][] = []
+      const chain: StateTest[] = []
       for (let at = state; at !== none; at = this.states.predecessor(at)) {
         const [, high, low] = this.#log.at(at)
-        chain.push([high, low])
+        chain.push(({ configuration, network }) => {
+          this.#fingerprint.of(configuration, network)
+          return this.#fingerprint.high === high && this.#fingerprint.low === low
+        })
       }
       run = new RefoundRun(this, chain.reverse())
       this.#refound.set(state, run)

@@ -1,29 +1,24 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
+import type { VectorPair } from '../../semantics/index.js'
 import { RebuiltRun } from '../rebuiltRun.js'
 import type { Search } from '../search.js'
-import { Fingerprint } from './fingerprints.js'
 
-/** Run that is rebuilt from the fingerprints of its states. */
+/** Is a state the one that is wanted? */
+export type StateTest = (state: VectorPair) => boolean
+
+/** Run of a search that cannot look up the numbers of its states. Its states are recognised one after the other. */
 export class RefoundRun extends RebuiltRun {
-  readonly shortest = false
-  readonly #fingerprint = new Fingerprint()
+  readonly shortest: boolean
 
-  /** @param fingerprints fingerprints of the states in order, beginning with an initial one */
-  constructor(search: Search, fingerprints: readonly (readonly [high: number, low: number])[]) {
+  /** @param tests a test for each state, in order, beginning with an initial one */
+  constructor(search: Search, [first, ...others]: readonly StateTest[]) {
     // The judge remembers verdicts by the numbers of configurations, so the run has to use the same numbers.
     super(search, search.configurations)
-    const [first, ...others] = fingerprints
-    this.begin(() => this.#has(first))
+    this.shortest = search.shortest
+    this.begin(() => first(this.successors))
     for (const next of others) {
-      if (this.takeStep(() => this.#has(next))) continue
+      if (this.takeStep(() => next(this.successors))) continue
       throw new ProtocolError(`"${this.model.protocol.name}": a step of the counterexample cannot be repeated.`)
     }
-  }
-
-  /** Has the state in the vectors of `successors` this fingerprint? */
-  #has([high, low]: readonly [high: number, low: number]): boolean {
-    const fingerprint = this.#fingerprint
-    fingerprint.of(this.successors.configuration, this.successors.network)
-    return fingerprint.high === high && fingerprint.low === low
   }
 }

@@ -1,33 +1,9 @@
 /** Sequence of records in memory and on disk. Records are added at its end, and read nearly in order. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import type { TemporaryFolder } from './temporaryFolder.js'
 
 /** Approximate size of a chunk, in words of 4 bytes. */
 const chunkWords = 1 << 15
-
-/** Temporary folder of a search, in the system's folder for temporary files. */
-export class TemporaryFolder {
-  #path: string | undefined
-  readonly #remove = () => this.remove()
-
-  /** Path of a file in the folder. The first call creates the folder. */
-  file(name: string): string {
-    if (this.#path === undefined) {
-      this.#path = mkdtempSync(join(tmpdir(), 'protocol-notebook-search-'))
-      process.once('exit', this.#remove)
-    }
-    return join(this.#path, name)
-  }
-
-  /** Removes the folder and its files. */
-  remove(): void {
-    if (this.#path === undefined) return
-    rmSync(this.#path, { recursive: true, force: true })
-    process.off('exit', this.#remove)
-    this.#path = undefined
-  }
-}
 
 export class Spool {
   size = 0

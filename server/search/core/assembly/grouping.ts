@@ -1,6 +1,7 @@
 /** Chooses a new layout for keys. Small components are grouped if only few combinations of their values occur. */
+import { keyOfState } from './disk'
 import { addCombination, beginCombinations, combinationOf, endCombinations, freeCombinations, group, group_bits, group_bit, group_byte, group_count, group_meant, group_saved, groupBefore } from './tables/combinations'
-import { entry, size } from './tables/keys'
+import { size } from './tables/keys'
 import { layOut, noKey, repackKey, shortest, ungroup } from './tables/layout'
 import { allocate, field_components, field_keyBytes, field_states, field_words, get, header } from './memory'
 
@@ -40,10 +41,9 @@ function areFew(): bool {
 }
 
 function areFewOfStates(): bool {
-  const states = get(field_states)
-  const count = size(states)
+  const count = size(get(field_states))
   for (let id: u32 = 0; id < count; id++) {
-    const key = entry(states, id)
+    const key = keyOfState(id)
     if (load<u32>(key) !== noKey && !isAdded(key)) return false
   }
   return true

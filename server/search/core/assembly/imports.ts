@@ -1,5 +1,5 @@
 /**
- * Functions of the checker that the core calls if it needs a machine or a property. Only the first thread may call
+ * Functions of the checker that the core calls if it needs a machine, a property or a file. Only the first thread may call
  * them. Other threads postpone the state, and the first thread expands it later.
  *
  * While other threads work, the first thread only requests moves, and judgements of configurations and states. If a
@@ -51,3 +51,8 @@ export declare function judgeInRound(configuration: u32): bool
 export declare function judgeStep(parent: u32, kind: u32, a: u32, b: u32, configuration: u32): bool
 /** Judges a state in which only faults can happen. Can stop the search. */
 export declare function judgeStuck(state: u32): void
+
+/** Reads a record of a file into memory: `bytes` bytes, from the position `index * bytes` on. */
+export declare function readFile(file: u32, index: u32, into: u32, bytes: u32): void
+/** Writes a record of a file; see {@link readFile}. @returns `false` if the disk has no room */
+export declare function writeFile(file: u32, index: u32, from: u32, bytes: u32): bool

@@ -5,6 +5,7 @@
 import { prepareCombinations, storedKey } from './tables/combinations'
 import { numberOf, prepareConfigurations } from './tables/configurations'
 import { prepareGrouping } from './grouping'
+import { isCompact } from './tables/fingerprints'
 import { copyKey, entry, extra, hashOf } from './tables/keys'
 import { pack, unpack } from './tables/layout'
 import { allocate, field_components, field_configuration, field_configurations, field_done, field_states, field_stepsReadNetwork, field_threads, field_words, get, header } from './memory'
@@ -15,15 +16,18 @@ import { prepareRecent } from './tables/recent'
 import { prepareRepack } from './repack'
 import { prepareRows } from './rows'
 import { judgeFound, readState as readKey, settle, show } from './settling'
-import { find, intern, predecessor, prepareTables } from './tables/table'
+import { find, intern, prepareTables } from './tables/table'
 import { interrupted, joinOthers, leaveOthers, prepareThread, shown, takePutOff, takeUnjudged } from './thread'
 
 export { adapt, beginAdapting, repackPiece } from './adapting'
+export { beginCompacting, emptyConfigurations, fingerprintPiece } from './compacting'
+export { fetchStates, predecessorOf, spillStates } from './disk'
+export { fingerprintBytes } from './tables/fingerprints'
 export { size } from './tables/keys'
 export { forgetSteps } from './judgedSteps'
 export { layOut, outgrows } from './tables/layout'
 export { remember, rememberAll, remembered } from './tables/memo'
-export { allocate, free } from './memory'
+export { allocate, free, freeBytes } from './memory'
 export { run } from './moves'
 export { forgetRows } from './rows'
 export { asked, settle } from './settling'
@@ -31,6 +35,7 @@ export { indexed, makeRoom, reachFurther } from './tables/parts'
 export { isRoundOver, openRound, preparePortions } from './portions'
 export { furnish, moveLast } from './tables/table'
 export { cutByInFlight, generated, outside, prepareLists } from './thread'
+export { revisited } from './visited'
 
 /** Address of a key that is used to answer the checker. */
 let key: u32 = 0
@@ -109,17 +114,12 @@ export function readState(number: u32): void {
   show(key)
 }
 
-/** State from which a state was found first; 0xffffffff for the initial state. */
-export function predecessorOf(state: u32): u32 {
-  return predecessor(get(field_states), state)
-}
-
-/** Number of a state; -1 if it is not known. @param vector address of its components */
+/** Number of a state; -1 if it is not known, or if the table is compact. @param vector address of its components */
 export function findState(vector: u32): i32 {
   const states = get(field_states)
   packAll(vector, get(field_components))
   const stored = storedKey(key)
-  return stored === 0 ? -1 : find(states, stored, hashOf(states, stored))
+  return stored === 0 || isCompact() ? -1 : find(states, stored, hashOf(states, stored))
 }
 
 /** Adds the initial state. At this time, no components are grouped. */

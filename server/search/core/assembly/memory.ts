@@ -54,6 +54,15 @@ export const field_keyBytes: u32 = 560
 export const field_configurationBytes: u32 = 564
 export const field_mostCombinations: u32 = 568
 /**
+ * Address of the parts with the fingerprints of the states, number of bits in a fingerprint, and 1 if two keys could ever
+ * have the same one; see `tables/fingerprints.ts`. All are 0 unless the table of states is compact.
+ */
+export const field_fingerprints: u32 = 572
+export const field_fingerprintBits: u32 = 576
+export const field_mayMiss: u32 = 580
+/** Address of the first free page; see `tables/pages.ts`. */
+export const field_freePages: u32 = 840
+/**
  * Number of other threads that have ended their part of the round, and addresses of their reports; as in `threads.ts`.
  */
 export const field_done: u32 = 136
@@ -102,12 +111,17 @@ export function allocate(bytes: u32): u32 {
     }
     store<u32>(header + field_top, <u32>end - 16)
   }
-  atomic.store<u32>(header + field_allocating, 0)
+  unlock()
   return at
 }
 
-function lock(): void {
+/** Waits until no other thread changes a list of free memory. */
+export function lock(): void {
   while (atomic.cmpxchg<u32>(header + field_allocating, 0, 1) !== 0) if (get(field_exhausted)) unreachable()
+}
+
+export function unlock(): void {
+  atomic.store<u32>(header + field_allocating, 0)
 }
 
 /**
@@ -156,7 +170,14 @@ export function free(at: u32, bytes: u32): void {
   store<u32>(link, at)
   if (after !== 0 && at + size === after) join(at, after)
   if (before !== 0 && before + load<u32>(before) === at) join(before, at)
-  atomic.store<u32>(header + field_allocating, 0)
+  unlock()
+}
+
+/** Size of all free blocks, in bytes. Only while no other thread works. */
+export function freeBytes(): u32 {
+  let sum: u32 = 0
+  for (let block = get(field_free); block !== 0; block = load<u32>(block, 4)) sum += load<u32>(block)
+  return sum
 }
 
 /** Joins two free blocks that are neighbours. */

@@ -3,8 +3,8 @@
  * found itself. States that were found together have many successors in common, so these are mostly in the thread's own
  * caches. A thread without such portions takes those of other threads, from the end of the round on.
  */
-import { predecessorChunkOf } from './tables/keys'
-import { allocate, field_from, field_portions, field_states, field_to, get, header } from './memory'
+import { chunkBits, predecessorChunkOf } from './tables/keys'
+import { allocate, field_from, field_portions, field_states, field_threads, field_to, get, header } from './memory'
 import { makerOf, thisThread } from './predecessors'
 
 /** Binary logarithm of the number of states in a portion. */
@@ -62,13 +62,19 @@ export function beginPortions(): void {
 /** Takes the next portion. @returns `false` if there is none left */
 export function takePortion(): bool {
   const end = endOfPortions()
-  const states = get(field_states)
   while (own < end) {
     const index = own++
-    if (makerOf(predecessorChunkOf(states, index << portionBits)) === thisThread && take(index)) return true
+    if (ownerOf(index << portionBits) === thisThread && take(index)) return true
   }
   while (rest > firstPortion()) if (take(--rest)) return true
   return false
+}
+
+/** Thread that should expand a state. If the predecessors are on disk, the threads take the chunks in turns. */
+@inline
+function ownerOf(state: u32): u32 {
+  const chunk = predecessorChunkOf(get(field_states), state)
+  return chunk === 0 ? (state >> chunkBits) % get(field_threads) : makerOf(chunk)
 }
 
 /** Gives back the rest of the portion that was taken last. @param from its first state that is not expanded */

@@ -1,9 +1,12 @@
 /**
- * Repacks the keys of all tables by a new layout, and rebuilds the indexes, because the hashes change. That takes
- * seconds for a large table, so it is done piece by piece. Until the last piece is done, no table can be searched for a
- * key.
+ * Repacks the keys of all tables by a new layout, and rebuilds the indexes and fingerprints, because the hashes change.
+ * That takes seconds for a large table, so it is done piece by piece. Until the last piece is done, no table can be
+ * searched for a key.
  */
+import { beginFingerprints, fingerprintPiece } from './compacting'
+import { fetchKeys, spillKeys } from './disk'
 import { freeCombinations, groupBefore, storedKey, takeKey } from './tables/combinations'
+import { isCompact } from './tables/fingerprints'
 import { chunkBits, copyKey, entry, leaveChunk, moveChunk, size } from './tables/keys'
 import { noKey, repackKey } from './tables/layout'
 import { allocate, field_components, field_configuration, field_configurationBytes, field_configurations, field_keyBytes, field_states, field_words, get } from './memory'
@@ -55,6 +58,12 @@ function take(next: u32, count: u32, bytesFromNow: u32): void {
   packed = 0
   emptied = 0
   indexed = 0
+  if (hasFingerprints()) beginFingerprints()
+}
+
+/** Has the current table fingerprints in place of an index? */
+function hasFingerprints(): bool {
+  return table === get(field_states) && isCompact()
 }
 
 /** Repacks the next piece. @returns `true` if everything is done */
@@ -63,6 +72,8 @@ export function repackKeys(): bool {
   if (packed < keys) {
     const end = min(keys, packed + keysOfPiece)
     for (; packed < end; packed = min(end, packed + (1 << chunkBits))) repackChunk(packed, min(end - packed, 1 << chunkBits))
+  } else if (hasFingerprints()) {
+    if (fingerprintPiece() === 0) return endTable()
   } else if (emptied < partCount) {
     const end = emptied + partsOfPiece
     for (; emptied < end; emptied++) clearPart(table, emptied)
@@ -70,21 +81,27 @@ export function repackKeys(): bool {
     const end = min(keys, indexed + keysOfPiece)
     indexKeys(table, indexed, end)
     indexed = end
-  } else {
-    if (table === get(field_states)) {
-      freeCombinations(groupBefore)
-      return true
-    }
-    take(get(field_states), get(field_components), get(field_keyBytes))
+  } else return endTable()
+  return false
+}
+
+/** Goes on with the next table. @returns `true` if there is none */
+function endTable(): bool {
+  if (table === get(field_states)) {
+    freeCombinations(groupBefore)
+    return true
   }
+  take(get(field_states), get(field_components), get(field_keyBytes))
   return false
 }
 
 function repackChunk(first: u32, count: u32): void {
+  const wasOnDisk = hasFingerprints() && fetchKeys(first, bytesBefore)
   const old = bytes === bytesBefore ? entry(table, first) : moveChunk(table, first, bytes)
   const chunk = entry(table, first)
   for (let i: u32 = 0; i < count; i++) repackAt(old + i * bytesBefore, chunk + i * bytes)
   if (chunk !== old) leaveChunk(table, first, old, bytesBefore)
+  if (wasOnDisk) spillKeys(first, bytes)
 }
 
 function repackAt(from: u32, to: u32): void {

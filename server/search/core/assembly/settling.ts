@@ -2,6 +2,7 @@
  * Looks up rows in the table of states, adds the new states, and has them judged. The first thread does what only it
  * may do; other threads postpone the parents of such rows.
  */
+import { keyOfState } from './disk'
 import { group, storedKey, takeKey } from './tables/combinations'
 import { flag_decidesNothing, flag_depends, flagsOf, isOutside, numberOf, unknown } from './tables/configurations'
 import { isInside, judgeConfiguration, judgeInRound, judgeState, judgeStep } from './imports'
@@ -9,11 +10,13 @@ import { isStepAt, noteStepAt, placeOfStep } from './judgedSteps'
 import { component, unpack } from './tables/layout'
 import { remembered } from './tables/memo'
 import { field_bounded, field_components, field_configuration, field_contents, field_cutByStates, field_insideByCount, field_judgesNodes, field_mostInFlight, field_mostStates, field_nodes, field_observers, field_sound, field_states, field_steps, field_stepsReadNetwork, field_stopped, field_words, get, header } from './memory'
-import { entry, size } from './tables/keys'
+import { isCompact, placeOfFingerprint } from './tables/fingerprints'
+import { size } from './tables/keys'
 import { noteRecent } from './tables/recent'
-import { find, fresh, intern, keyAt, placeIn } from './tables/table'
+import { keyAt, placeIn } from './tables/table'
 import { alone, countCut, countGenerated, countOutside, leaveStep, leaveUnjudged, mayAsk, putOff, shown, stopAt } from './thread'
 import { countSkipped, leaveRows, rowBytes, row_a, row_b, row_before, row_configuration, row_flags, row_hash, row_key, row_kind, row_parent, row_place, row_putOff, row_skipped, row_skippedOutside, rows, settling, spareKey, takeRows } from './rows'
+import { fingerprintOfState, isNew, isVisited, visit } from './visited'
 
 /** Values of the memo that says whether a configuration with a number of messages in flight is inside `within`. */
 const byCount_outside: u32 = 1
@@ -102,15 +105,22 @@ function askForStates(count: u32): void {
   const bytes = rowBytes
   for (let at = rows; at < end; at += bytes) {
     const isAsked = load<u32>(at, row_putOff) === 0 && !(bounded && isOutside(load<u32>(at, row_flags)))
-    store<u32>(at, isAsked ? placeIn(table, load<u32>(at, row_hash)) : 0, row_place)
+    store<u32>(at, isAsked ? firstPlace(table, at) : 0, row_place)
   }
-  let sum = ask(end)
+  asked = ask(end)
+  if (isCompact()) return
   for (let at = rows; at < end; at += bytes) {
     const place = load<u32>(at, row_place)
     if (place !== 0) store<u32>(at, keyAt(table, load<u32>(at, row_hash), load<u32>(place)), row_place)
   }
-  sum += ask(end)
-  asked = sum
+  asked += ask(end)
+}
+
+/** Address at which the look-up of a row begins. */
+@inline
+function firstPlace(table: u32, at: u32): u32 {
+  if (isCompact()) return placeOfFingerprint(fingerprintOfState(storedKey(at + row_key)))
+  return placeIn(table, load<u32>(at, row_hash))
 }
 
 /** Reads one word at the place of each row. Rows without a place read address 0, which is allowed. */
@@ -166,18 +176,17 @@ function settleRow(index: u32): void {
     return
   }
   const hash = load<u32>(at, row_hash)
-  if (doubtful && find(states, storedKey(at + row_key), hash) < 0 && !isInsideHere(at)) {
+  if (doubtful && !isVisited(storedKey(at + row_key), hash) && !isInsideHere(at)) {
     countOutside(1)
     return
   }
   const mostStates = get(field_mostStates)
-  if (mostStates !== unknown && size(states) >= mostStates && find(states, storedKey(at + row_key), hash) < 0) {
+  if (mostStates !== unknown && size(states) >= mostStates && !isVisited(storedKey(at + row_key), hash)) {
     store<u32>(header + field_cutByStates, 1)
     store<u32>(header + field_stopped, 1)
     return
   }
-  const number = intern(states, storedKey(at + row_key), hash, load<u32>(at, row_parent))
-  const isNew = fresh
+  const number = visit(storedKey(at + row_key), hash, load<u32>(at, row_parent))
   noteRecent(at + row_key, hash)
   if (get(field_steps)) {
     judgeTransition(at, number)
@@ -221,8 +230,7 @@ export function show(key: u32): void {
 
 /** Copies the key of a state. @param into address of the copy; eight bytes after the key are overwritten */
 export function readState(number: u32, into: u32): void {
-  const states = get(field_states)
-  takeKey(group, entry(states, number), load<u32>(states), get(field_words), into)
+  takeKey(group, keyOfState(number), load<u32>(get(field_states)), get(field_words), into)
 }
 
 /**

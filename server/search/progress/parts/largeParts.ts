@@ -36,8 +36,8 @@ interface Candidate {
  */
 export function largePartsOf(search: Search, growing: Growing | undefined, isQuick = false): LargeParts | undefined {
   const { model } = search
-  // Walks visit too few states to compare them. Fingerprints do not keep the states. Relative states are one for several values of a part.
-  if (search.sampled || search.storage || model.relative || search.states.size < 2) return undefined
+  // Walks visit too few states to compare them. Fingerprints cannot look states up. Relative states are one for several values of a part.
+  if (search.sampled || !search.isIndexed || model.relative || search.states.size < 2) return undefined
   const sample = new StateSample(search, isQuick ? 0 : undefined)
   const isLarge = ({ factor }: LargePart) => factor >= worth && factor < Number.POSITIVE_INFINITY
   const isGrowing = ({ kind, name, role }: Candidate['part']) =>

@@ -3,7 +3,7 @@
  * `holds`.
  */
 import assert from 'node:assert/strict'
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -11,7 +11,6 @@ import fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { CoreMemory } from '../../../../server/search/core/coreMemory.js'
-import { CoreSearch } from '../../../../server/search/core/coreSearch.js'
 import { PlainSearch } from '../../../../server/search/plainSearch.js'
 import { degrade, type ReplaceableSearch } from '../../../../server/search/storage/degrading.js'
 import { FingerprintSearch } from '../../../../server/search/storage/fingerprintSearch.js'
@@ -69,21 +68,19 @@ test('a search that found nothing says how probable it is that a state was misse
     limits.map(({ limit }) => limit),
     ['fingerprints'],
   )
-  assert.match(reportText(report, unbroken), /fingerprints of 64 bits \(\d+\.\d bytes a state; a state is missed with/)
+  assert.match(reportText(report, unbroken), /fingerprints of 64 bits \([\d.]+ bytes a state; a state is missed with/)
 })
 
-test('where memory is full a check goes on with fingerprints, and states go to disk', async () => {
-  const folders = () => readdirSync(tmpdir()).filter((name) => name.startsWith('protocol-notebook-search-'))
-  const before = folders()
-  const report = await check(twoPhaseCommit(7), { complete: true, memory: 6 * 2 ** 20, threads: 1 })
-  const { distinct, generated, depth, storage, memoryBytes } = report.statistics
-  assert.deepEqual([distinct, generated, depth], [296_448, 2_744_706, 23])
+test('where memory is full and keys are long, a check goes on with fingerprints', async () => {
+  const options = { states: 400_000, threads: 1 }
+  const exact = await check(paxos(3, 3), options)
+  const report = await check(paxos(3, 3), { ...options, memory: 10 * 2 ** 20 })
+  const { distinct, generated, storage, memoryBytes } = report.statistics
+  assert.deepEqual([distinct, generated], [options.states, exact.statistics.generated])
   assert.ok(storage && storage.exactUntil! > 10_000 && storage.exactUntil! < distinct)
-  assert.ok(storage.diskBytes > 0)
-  assert.ok(memoryBytes <= 6 * 2 ** 20)
-  assert.equal(report.verdict, 'unknown')
-  assert.match(reportText(report, unbroken), /states were stored as fingerprints once 6 MB of memory were full/)
-  assert.deepEqual(folders(), before)
+  assert.ok(storage.diskBytes > 0 && storage.bytesPerState < 9)
+  assert.ok(memoryBytes <= 10 * 2 ** 20)
+  assert.match(reportText(report, unbroken), /states were stored as fingerprints once 10 MB of memory were full/)
 })
 
 test('where the core has no more memory, in the middle of a round or before one, a check goes on all the same', async () => {
@@ -93,8 +90,7 @@ test('where the core has no more memory, in the middle of a round or before one,
     const options = { complete: true, states: 250_000 }
     const { verdict, limits, statistics } = await check(twoPhaseCommit(7), { ...options, threads: 2 })
     assert.equal(statistics.distinct, options.states)
-    assert.deepEqual([verdict, limits.map(({ limit }) => limit)], ['unknown', ['states', 'fingerprints']])
-    assert.ok(statistics.storage!.exactUntil! < options.states)
+    assert.deepEqual([verdict, limits.map(({ limit }) => limit)], ['unknown', ['states']])
     const exact = await check(twoPhaseCommit(7), { ...options, threads: 2, storage: 'exact' })
     assert.deepEqual(exact.limits[0]?.limit, 'memory')
   } finally {
@@ -160,49 +156,46 @@ test('on random protocols: the same counts and violations, with runs that the re
   await fc.assert(property, { seed: 20261121, numRuns: 25 })
 })
 
-test('on random protocols: a search whose storage changes on the way ends like one that began so', async () => {
+test('on random protocols: a plain search that is replaced on the way ends like an exact one', async () => {
   const property = fc.asyncProperty(protocolSpec, fc.integer({ min: 0, max: 3 }), async (spec, slices) => {
     const random = protocolOf(spec)
     const exact: CheckReport | undefined = await check(random, { ...limits, complete: true }).catch(() => undefined)
     // Another test covers the errors of machines.
     if (!exact) return
-    for (const Exact of [PlainSearch, CoreSearch]) {
-      const model = new Model(random)
-      if (Exact === CoreSearch && !CoreSearch.knows(model)) continue
-      const at: ReplaceableSearch = { search: pure(() => new Exact(model, new Successors(model), limits, true)) }
-      const clock = () => 1
-      let ended = false
-      for (let slice = 0; slice < slices && !ended; slice++) ended = pure(() => at.search.run(clock, 0))
-      const findings = at.search.findings.length
-      pure(() => {
-        let share = 0
-        for (const pauses = degrade(at, true); !pauses.next().done; ) {
-          const before = share
-          share = at.next!.shareOf(at.search)
-          assert.ok(share > 0 && share >= before && share <= 1, `${before}, then ${share}`)
-        }
-      })
-      assert.ok(at.search instanceof FingerprintSearch && at.search.storage)
-      // Everything that can be on disk is removed from memory, and numbers of configurations are forgotten again and
-      // again.
-      if (slices % 2 === 1) at.search.otherDataBytes = 0
-      assert.equal(at.search.findings.length, findings)
-      while (!ended && !pure(() => at.search.run(clock, 0)));
-      const { states, generated, depth, outside } = at.search
-      const { distinct, ...counts }: CheckStatistics = exact.statistics
-      assert.deepEqual(
-        [states.size, generated, depth, outside],
-        [distinct, counts.generated, counts.depth, counts.outside],
-      )
-      for (const finding of at.search.findings) {
-        const { run } = pure(() => at.search.runTo(finding))
-        // A step that violates a property starts from the last state of the run. Any other finding is the last state
-        // itself.
-        const steps = run.states.size - 1 + (finding.last ? 1 : 0)
-        assert.equal(steps, exact.properties[finding.property]?.trace?.steps.length)
+    const model = new Model(random)
+    const at: ReplaceableSearch = { search: pure(() => new PlainSearch(model, new Successors(model), limits, true)) }
+    const clock = () => 1
+    let ended = false
+    for (let slice = 0; slice < slices && !ended; slice++) ended = pure(() => at.search.run(clock, 0))
+    const findings = at.search.findings.length
+    pure(() => {
+      let share = 0
+      for (const pauses = degrade(at, true); !pauses.next().done; ) {
+        const before = share
+        share = at.next!.shareOf(at.search)
+        assert.ok(share > 0 && share >= before && share <= 1, `${before}, then ${share}`)
       }
-      at.search.close()
+    })
+    assert.ok(at.search instanceof FingerprintSearch && at.search.storage)
+    // Everything that can be on disk is removed from memory, and numbers of configurations are forgotten again and
+    // again.
+    if (slices % 2 === 1) at.search.otherDataBytes = 0
+    assert.equal(at.search.findings.length, findings)
+    while (!ended && !pure(() => at.search.run(clock, 0)));
+    const { states, generated, depth, outside } = at.search
+    const { distinct, ...counts }: CheckStatistics = exact.statistics
+    assert.deepEqual(
+      [states.size, generated, depth, outside],
+      [distinct, counts.generated, counts.depth, counts.outside],
+    )
+    for (const finding of at.search.findings) {
+      const { run } = pure(() => at.search.runTo(finding))
+      // A step that violates a property starts from the last state of the run. Any other finding is the last state
+      // itself.
+      const steps = run.states.size - 1 + (finding.last ? 1 : 0)
+      assert.equal(steps, exact.properties[finding.property]?.trace?.steps.length)
     }
+    at.search.close()
   })
   await fc.assert(property, { seed: 20261121, numRuns: 20 })
 })

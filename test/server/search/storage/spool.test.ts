@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { Spool, TemporaryFolder } from '../../../../server/search/storage/spool.js'
+import { Spool } from '../../../../server/search/storage/spool.js'
+import { TemporaryFolder } from '../../../../server/search/storage/temporaryFolder.js'
 
 type Act = { readonly push: number } | { readonly forget: number } | 'spill' | 'read'
 

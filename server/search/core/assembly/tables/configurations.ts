@@ -7,7 +7,7 @@
 import { copyConfiguration } from './layout'
 import { allocate, field_configurations, field_configurationWords, get } from '../memory'
 import { extra, hashOf } from './keys'
-import { find, intern } from './table'
+import { find, forgetSpares, intern } from './table'
 import { mayAsk } from '../thread'
 
 /** Flags of a judged configuration: it is inside `within`, that depends on the network, or it decides no property. */
@@ -35,8 +35,9 @@ export function prepareConfigurations(): void {
   configurationKey = allocate(4096)
 }
 
-/** Empties the cache, because the layout of keys has changed. */
+/** Empties the cache and drops spare numbers, because the keys or the numbers of configurations have changed. */
 export function forgetConfigurations(): void {
+  forgetSpares(get(field_configurations))
   memory.fill(places, 0, 16 << placeBits)
 }
 

@@ -24,7 +24,7 @@ export const chunkBits: u32 = 10
 export const inChunk: u32 = (1 << chunkBits) - 1
 
 /** Largest number of keys in a table. */
-const mostKeys: u32 = 0x0ffffc00
+const mostKeys: u32 = 0x3ffffc00
 const chunksAtFirst: u32 = 1024
 
 @inline
@@ -35,6 +35,18 @@ export function size(table: u32): u32 {
 @inline
 function chunkOf(directory: u32, id: u32): u32 {
   return load<u32>(directory + ((id >> chunkBits) << 2))
+}
+
+/** Address of the word with the address of a key's chunk. */
+@inline
+export function placeOfKeys(table: u32, id: u32): u32 {
+  return load<u32>(table, directoryOf) + ((id >> chunkBits) << 2)
+}
+
+/** Address of the word with the address of the extra numbers of a key's chunk. */
+@inline
+export function placeOfExtras(table: u32, id: u32): u32 {
+  return load<u32>(table, extrasOf) + ((id >> chunkBits) << 2)
 }
 
 /** Address of a key. */
@@ -160,7 +172,7 @@ function furnishFor(table: u32, id: u32, extraNumber: u32): void {
     provideChunk(table, id, extraNumber)
     return
   }
-  const place = load<u32>(table, directoryOf) + ((id >> chunkBits) << 2)
+  const place = placeOfKeys(table, id)
   while (atomic.load<u32>(place) === 0) if (get(field_exhausted)) unreachable()
 }
 
@@ -195,6 +207,15 @@ export function giveBack(table: u32): void {
   freePredecessors(moveAway(load<u32>(table, extrasOf) + offset))
 }
 
+/** Removes all keys of a table without predecessors. Only while no other thread works. */
+export function dropKeys(table: u32): void {
+  for (let first: u32 = 0; first < size(table); first += 1 << chunkBits) {
+    free(moveAway(placeOfKeys(table, first)), load<u32>(table) << chunkBits)
+    free(moveAway(placeOfExtras(table, first)), extraChunkBytes(load<u32>(table, extraBytesOf)))
+  }
+  store<u32>(table, 0, sizeOf)
+}
+
 /** Sets a word to 0. @returns its old value */
 function moveAway(place: u32): u32 {
   const chunk = load<u32>(place)
@@ -210,7 +231,7 @@ function moveAway(place: u32): u32 {
  * @returns the address of the old chunk, which {@link leaveChunk} has to free
  */
 export function moveChunk(table: u32, first: u32, bytes: u32): u32 {
-  const place = load<u32>(table, directoryOf) + ((first >> chunkBits) << 2)
+  const place = placeOfKeys(table, first)
   const old = load<u32>(place)
   store<u32>(place, allocate(bytes << chunkBits))
   return old
@@ -223,8 +244,10 @@ export function moveChunk(table: u32, first: u32, bytes: u32): u32 {
 export function leaveChunk(table: u32, first: u32, old: u32, bytes: u32): void {
   free(old, bytes << chunkBits)
   const size = extraChunkBytes(load<u32>(table, extraBytesOf))
-  const place = load<u32>(table, extrasOf) + ((first >> chunkBits) << 2)
+  const place = placeOfExtras(table, first)
   const extras = load<u32>(place)
+  // The extra numbers may be on disk.
+  if (extras === 0) return
   const moved = allocate(size)
   memory.copy(moved, extras, size)
   store<u32>(place, moved)

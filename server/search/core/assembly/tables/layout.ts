@@ -199,6 +199,13 @@ function endConfiguration(bits: u32): void {
   store<u32>(header + field_configurationMask, bits & 31 ? (<u32>1 << (bits & 31)) - 1 : 0xffffffff)
 }
 
+/** Number of bits that a stored key uses. All bits after them are 0. */
+export function storedBits(): u32 {
+  let bits: u32 = 0
+  for (let i: u32 = 0; i < get(field_components); i++) bits += popcnt<u32>(load<u32>(layout + (i << 4), of_mask))
+  return bits - (load<u32>(group, group_saved) << 3)
+}
+
 /** Records a new number of a component. @returns `true` if it does not fit into the layout */
 export function outgrows(index: u32, value: u32): bool {
   const at = layout + (index << 4)

@@ -65,3 +65,9 @@ export function rememberAll(memo: u32, oldSlots: u32, oldCount: u32): void {
     if (second !== 0) put(slots, count, hash(<u32>first - 1, <u32>(first >> 32), <u32>second), first, second)
   }
 }
+
+/** Removes all entries. Only while no other thread works. */
+export function forgetAll(memo: u32): void {
+  memory.fill(load<u32>(memo, slotsOf), 0, load<u32>(memo, countOf) << 4)
+  store<u32>(memo, 0)
+}

@@ -6,6 +6,7 @@
  * A part is [address of the slots, number of slots, number of slots in use, mask of the bits in a slot that contain the
  * key's number].
  */
+import { enlargePart, isCompact, measureRoom } from './fingerprints'
 import { entry, hashOf, partsOf, reachKeys, reachOf, size } from './keys'
 import { noKey } from './layout'
 import { allocate, field_exhausted, field_expected, field_madeRoom, field_nextPart, field_spareSlots, field_states, field_threads, free, get, header } from '../memory'
@@ -68,6 +69,14 @@ export function provideParts(table: u32): void {
   const parts = allocate(partCount << 4)
   store<u32>(table, parts, partsOf)
   for (let i: u32 = 0; i < partCount; i++) provide(table, parts + (i << 4), slotsAtFirst + ((i * slotsAtFirst) >> partBits))
+}
+
+/** Frees the index of a table. */
+export function freeParts(table: u32): void {
+  const parts = load<u32>(table, partsOf)
+  for (let part = parts; part < parts + (partCount << 4); part += 16) free(slotAt(part, 0), load<u32>(part, part_count) << 2)
+  free(parts, partCount << 4)
+  store<u32>(table, 0, partsOf)
 }
 
 /** Allocates free slots for a part. The bits for numbers have room for half as many keys again, and more. */
@@ -145,7 +154,13 @@ function isOverfull(table: u32, part: u32): bool {
 @inline
 export function isCrowded(table: u32, part: u32, id: u32, together: bool): bool {
   if (together ? isOverfull(table, part) : isFull(part)) return true
-  return id + numbersAhead >= load<u32>(part, part_numberMask) || id + numbersAhead >= reachOf(table)
+  return id + numbersAhead >= load<u32>(part, part_numberMask) || isNearEnd(table, id)
+}
+
+/** Must the directories be enlarged before many more keys are added? @param id next number */
+@inline
+export function isNearEnd(table: u32, id: u32): bool {
+  return id + numbersAhead >= reachOf(table)
 }
 
 /** Enlarges the directories and rebuilds a part, if {@link isCrowded}. Only while no other thread works. */
@@ -246,18 +261,21 @@ export function reachFurther(table: u32): void {
 }
 
 /**
- * Enlarges the index of the states for a round. All threads call it, and share the parts. It returns when all parts
- * have room. The directories must be large enough already.
+ * Enlarges the index of the states, or their fingerprints, for a round. All threads call it, and share the parts. It
+ * returns when all parts have room. The directories must be large enough already.
  */
 export function shareMakingRoom(): void {
-  const expected = get(field_expected) >> partBits
+  const states = get(field_states)
+  const expected = get(field_expected)
   for (;;) {
     const index = atomic.add<u32>(header + field_nextPart, 1)
     if (index >= partCount) break
-    makeRoomIn(get(field_states), index, expected)
+    if (isCompact()) enlargePart(index, size(states) + expected)
+    else makeRoomIn(states, index, expected >> partBits)
   }
   atomic.add<u32>(header + field_madeRoom, 1)
   while (atomic.load<u32>(header + field_madeRoom) < get(field_threads)) if (get(field_exhausted)) unreachable()
+  if (isCompact()) measureRoom()
 }
 
 /** Enlarges a part for a round. @param expected number of keys that the part is expected to get */

@@ -9,6 +9,7 @@
  * the key. If another thread has claimed the slot first, the number is spare: its key is {@link noKey} until the same
  * thread uses the number for its next new key.
  */
+import { isCompact } from './fingerprints'
 import { copyKey, entry, extra, extraBytesOf, giveBack, hashOf, inChunk, isKey, predecessorChunkOf, provideChunks, reserve, reserveOfRun, size } from './keys'
 import { noKey } from './layout'
 import { allocate, field_crowded, field_states, get, header } from '../memory'
@@ -147,7 +148,7 @@ function claim(table: u32, part: u32, place: u32, id: u32, tag: u32, extraNumber
 }
 
 /** Predecessor that is stored with a key. */
-export function predecessor(table: u32, id: u32): u32 {
+function predecessor(table: u32, id: u32): u32 {
   return readPredecessor(predecessorChunkOf(table, id), id & inChunk)
 }
 
@@ -175,6 +176,11 @@ export function takeSpare(table: u32): i32 {
   return -1
 }
 
+/** Drops this thread's spare numbers of a table. */
+export function forgetSpares(table: u32): void {
+  while (takeSpare(table) >= 0) {}
+}
+
 /**
  * Gives the last key the unused number `to`, and removes the last number. If `to` is the last number, only removes it.
  * Only while no other thread works.
@@ -182,11 +188,15 @@ export function takeSpare(table: u32): i32 {
 export function moveLast(table: u32, to: u32): void {
   const last = size(table) - 1
   if (last !== to) {
-    const hash = hashOf(table, entry(table, last))
-    const place = placeOf(table, hash, last)
+    if (!isCompact()) renumber(table, last, to)
     copyKey(entry(table, last), entry(table, to), load<u32>(table))
     writePredecessor(predecessorChunkOf(table, to), to & inChunk, predecessor(table, last))
-    store<u32>(place, tagOf(hash, load<u32>(partOf(table, hash), part_numberMask)) | (to + 1))
   }
   giveBack(table)
+}
+
+/** Changes the number of a key in the index. */
+function renumber(table: u32, from: u32, to: u32): void {
+  const hash = hashOf(table, entry(table, from))
+  store<u32>(placeOf(table, hash, from), tagOf(hash, load<u32>(partOf(table, hash), part_numberMask)) | (to + 1))
 }

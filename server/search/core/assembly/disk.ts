@@ -1,0 +1,110 @@
+/**
+ * Chunks of a compact table of states that are on disk. Such a chunk has the address 0 in its directory. Only complete
+ * chunks go to disk, and only the first thread moves or reads them, while no other thread works.
+ *
+ * Keys come back to memory to be expanded. Predecessors never come back: they are read one at a time, for a run.
+ */
+import { readFile, writeFile } from './imports'
+import { allocate, field_states, free, get } from './memory'
+import { freePredecessors, readPredecessor } from './predecessors'
+import { chunkBits, inChunk, placeOfExtras, placeOfKeys, size } from './tables/keys'
+
+/** Number of the file with 4 bytes for each predecessor. The number of a file with keys is the size of a key. */
+const predecessorFile: u32 = 0
+const chunkSize: u32 = 1 << chunkBits
+const none: u32 = 0xffffffff
+
+/** Address of a chunk of predecessors in the form that they have on disk. */
+let predecessors: u32 = 0
+/** Address and size of a copy of a chunk of keys that is on disk, and the number of its first state. */
+let copy: u32 = 0
+let copyBytes: u32 = 0
+let firstOfCopy: u32 = none
+
+/** Allocates the memory for reading, so that states can be read when no memory is left. Again after each new layout. */
+export function prepareDisk(): void {
+  if (predecessors === 0) predecessors = allocate(4 * chunkSize)
+  else free(copy, copyBytes)
+  copyBytes = load<u32>(get(field_states)) << chunkBits
+  copy = allocate(copyBytes)
+  firstOfCopy = none
+}
+
+/** Address of a state's stored key. If the key is on disk, the next call may overwrite it. */
+@inline
+export function keyOfState(state: u32): u32 {
+  const states = get(field_states)
+  const chunk = load<u32>(placeOfKeys(states, state))
+  return (chunk !== 0 ? chunk : copyOfKeys(state & ~inChunk)) + (state & inChunk) * load<u32>(states)
+}
+
+function copyOfKeys(first: u32): u32 {
+  if (firstOfCopy !== first) {
+    firstOfCopy = none
+    readFile(copyBytes >> chunkBits, first >> chunkBits, copy, copyBytes)
+    firstOfCopy = first
+  }
+  return copy
+}
+
+/** State from which a state was found first; 0xffffffff for an initial state. */
+export function predecessorOf(state: u32): u32 {
+  const chunk = load<u32>(placeOfExtras(get(field_states), state))
+  if (chunk !== 0) return readPredecessor(chunk, state & inChunk)
+  readFile(predecessorFile, state, predecessors, 4)
+  return load<u32>(predecessors)
+}
+
+/** Moves the complete chunks between two states to disk. Chunks for which the disk has no room stay in memory. */
+export function spillStates(from: u32, to: u32): void {
+  const states = get(field_states)
+  const end = min(to, size(states))
+  for (let first = (from + inChunk) & ~inChunk; first + chunkSize <= end; first += chunkSize) {
+    if (!spillKeys(first, load<u32>(states)) || !spillPredecessors(first)) return
+  }
+}
+
+/** Brings the keys of the states from `from` to `to` (not included) into memory. */
+export function fetchStates(from: u32, to: u32): void {
+  const states = get(field_states)
+  const end = min(to, size(states))
+  for (let first = from & ~inChunk; first < end; first += chunkSize) fetchKeys(first, load<u32>(states))
+}
+
+/**
+ * Brings a chunk of keys into memory.
+ *
+ * @param first number of its first state
+ * @param bytes size of a key
+ * @returns `false` if it was there already
+ */
+export function fetchKeys(first: u32, bytes: u32): bool {
+  const place = placeOfKeys(get(field_states), first)
+  if (load<u32>(place) !== 0) return false
+  const chunk = allocate(bytes << chunkBits)
+  readFile(bytes, first >> chunkBits, chunk, bytes << chunkBits)
+  store<u32>(place, chunk)
+  return true
+}
+
+/** Moves a chunk of keys to disk; see {@link fetchKeys}. @returns `false` if the disk has no room */
+export function spillKeys(first: u32, bytes: u32): bool {
+  const place = placeOfKeys(get(field_states), first)
+  const chunk = load<u32>(place)
+  if (chunk === 0) return true
+  if (!writeFile(bytes, first >> chunkBits, chunk, bytes << chunkBits)) return false
+  store<u32>(place, 0)
+  free(chunk, bytes << chunkBits)
+  return true
+}
+
+function spillPredecessors(first: u32): bool {
+  const place = placeOfExtras(get(field_states), first)
+  const chunk = load<u32>(place)
+  if (chunk === 0) return true
+  for (let i: u32 = 0; i < chunkSize; i++) store<u32>(predecessors + (i << 2), readPredecessor(chunk, i))
+  if (!writeFile(predecessorFile, first >> chunkBits, predecessors, 4 * chunkSize)) return false
+  store<u32>(place, 0)
+  freePredecessors(chunk)
+  return true
+}

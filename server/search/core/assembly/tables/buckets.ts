@@ -1,0 +1,257 @@
+/**
+ * Set of evenly spread numbers that stores only some bits of each (after Cleary, "Compact Hash Tables Using
+ * Bidirectional Linear Probing", 1984). The first bits of a number select its home bucket, so only its last bits, the
+ * remainder, have to be stored. If the home is full, later attempts try other buckets. An entry is the remainder and the
+ * number of the attempt; together with its bucket it gives the whole number. So the set is exact.
+ *
+ * A number is in the upper bits of 64. A bucket is one cache line: the lowest byte of each entry (its tag), then the
+ * other bits of each entry, and in the last byte the count of entries. Several threads can add numbers at the same time:
+ * a thread locks the bucket, and writes the entry before it raises the count. Entries never move, so reading needs no
+ * lock.
+ *
+ * A set is a block [number of buckets, bits of a number, bits of a remainder, entries in a bucket, pages...].
+ */
+import { allocate, free } from '../memory'
+import { freePage, pageBytes, takePage } from './pages'
+
+const set_buckets: u32 = 0
+const set_bits: u32 = 4
+const set_remainderBits: u32 = 8
+const set_entries: u32 = 12
+const set_pages: u32 = 16
+
+const bucketBytes: u32 = 64
+const bucketsOfPage: u32 = pageBytes / bucketBytes
+const bucket_count: u32 = 63
+/** Bit of the count that is set while a thread writes to the bucket. */
+const locked: u32 = 0x80
+/** Largest number of entries in a bucket, so that all tags are in two words of 64 bits. */
+const mostEntries: u32 = 16
+/** Even in the fullest set, 64 attempts find only full buckets less than once in 10^10 times. */
+const attemptBits: u32 = 6
+
+/**
+ * Allocates an empty set.
+ *
+ * @param buckets a prime, so that the attempts lead to different buckets
+ * @param bits number of bits in a number; at most 58
+ */
+export function createSet(buckets: u32, bits: u32): u32 {
+  const set = allocate(set_pages + (pagesFor(buckets) << 2))
+  store<u32>(set, buckets, set_buckets)
+  store<u32>(set, bits, set_bits)
+  store<u32>(set, remainderBitsFor(buckets, bits), set_remainderBits)
+  store<u32>(set, entriesFor(buckets, bits), set_entries)
+  for (let page: u32 = 0; page < pagesFor(buckets); page++) store<u32>(set + (page << 2), takePage(), set_pages)
+  return set
+}
+
+export function freeSet(set: u32): void {
+  const pages = pagesFor(load<u32>(set, set_buckets))
+  for (let page: u32 = 0; page < pages; page++) freePage(load<u32>(set + (page << 2), set_pages))
+  free(set, set_pages + (pages << 2))
+}
+
+function pagesFor(buckets: u32): u32 {
+  return (buckets + bucketsOfPage - 1) / bucketsOfPage
+}
+
+/** Number of last bits in which all numbers with the same home differ. */
+function remainderBitsFor(buckets: u32, bits: u32): u32 {
+  return bits - (31 - clz<u32>(buckets))
+}
+
+/** Number of entries for which a bucket has room. */
+function entriesFor(buckets: u32, bits: u32): u32 {
+  return min(mostEntries, (8 * bucket_count) / (remainderBitsFor(buckets, bits) + attemptBits))
+}
+
+/** Number of entries for which a set would have room; see {@link createSet}. */
+export function capacityFor(buckets: u32, bits: u32): u32 {
+  return buckets * entriesFor(buckets, bits)
+}
+
+/** Number of entries for which a set has room. */
+export function capacityOf(set: u32): u32 {
+  return load<u32>(set, set_buckets) * load<u32>(set, set_entries)
+}
+
+/** Size of the buckets, in bytes. */
+export function bytesOf(set: u32): u32 {
+  return load<u32>(set, set_buckets) * bucketBytes
+}
+
+@inline
+function homeOf(set: u32, number: u64): u32 {
+  return <u32>(((number >> 32) * <u64>load<u32>(set, set_buckets)) >> 32)
+}
+
+@inline
+function bucketAt(set: u32, index: u32): u32 {
+  return load<u32>(set + ((index / bucketsOfPage) << 2), set_pages) + (index % bucketsOfPage) * bucketBytes
+}
+
+/** Address of the bucket in which the look-up of a number begins. */
+@inline
+export function homeBucket(set: u32, number: u64): u32 {
+  return bucketAt(set, homeOf(set, number))
+}
+
+/** Index of the bucket of the next attempt. The steps become longer, so that full buckets form no long rows. */
+@inline
+function nextIndex(set: u32, index: u32, attempt: u32): u32 {
+  const next = index + attempt + 1
+  const buckets = load<u32>(set, set_buckets)
+  return next < buckets ? next : next % buckets
+}
+
+@inline
+function lowBits(count: u32): u64 {
+  return ((<u64>1) << <u64>count) - 1
+}
+
+@inline
+function entryOf(set: u32, number: u64, attempt: u32): u64 {
+  const remainderBits = load<u32>(set, set_remainderBits)
+  const remainder = (number >> <u64>(64 - load<u32>(set, set_bits))) & lowBits(remainderBits)
+  return remainder | (<u64>attempt << <u64>remainderBits)
+}
+
+/** Number of bits in an entry without its tag. */
+@inline
+function restBitsOf(set: u32): u32 {
+  return load<u32>(set, set_remainderBits) + attemptBits - 8
+}
+
+/** Position in a bucket of the rest of an entry, in bits. */
+@inline
+function positionOf(set: u32, slot: u32): u32 {
+  return (load<u32>(set, set_entries) << 3) + slot * restBitsOf(set)
+}
+
+/** Offset of eight bytes that contain the rest of an entry. They end in the bucket, because the next one is not locked. */
+@inline
+function wordAt(position: u32): u32 {
+  return min(position >> 3, bucketBytes - 8)
+}
+
+@inline
+function readEntry(set: u32, bucket: u32, slot: u32): u64 {
+  const position = positionOf(set, slot)
+  const word = wordAt(position)
+  const rest = (load<u64>(bucket + word) >> <u64>(position - (word << 3))) & lowBits(restBitsOf(set))
+  return (rest << 8) | <u64>load<u8>(bucket + slot)
+}
+
+@inline
+function writeEntry(set: u32, bucket: u32, slot: u32, entry: u64): void {
+  const position = positionOf(set, slot)
+  const word = wordAt(position)
+  store<u64>(bucket + word, load<u64>(bucket + word) | ((entry >> 8) << <u64>(position - (word << 3))))
+  store<u8>(bucket + slot, <u8>entry)
+}
+
+/** Is an entry among the first `count` of a bucket? Eight tags are compared at once. */
+@inline
+function hasEntry(set: u32, bucket: u32, count: u32, entry: u64): bool {
+  const ones: u64 = 0x0101010101010101
+  for (let first: u32 = 0; first < count; first += 8) {
+    const differences = load<u64>(bucket + first) ^ ((entry & 0xff) * ones)
+    for (let zeros = (differences - ones) & ~differences & (ones << 7); zeros !== 0; zeros &= zeros - 1) {
+      const slot = first + (<u32>ctz<u64>(zeros) >> 3)
+      if (slot < count && readEntry(set, bucket, slot) === entry) return true
+    }
+  }
+  return false
+}
+
+export function has(set: u32, number: u64): bool {
+  let index = homeOf(set, number)
+  for (let attempt: u32 = 0; attempt >> attemptBits === 0; attempt++) {
+    const bucket = bucketAt(set, index)
+    const count = <u32>atomic.load<u8>(bucket, bucket_count) & ~locked
+    if (hasEntry(set, bucket, count, entryOf(set, number, attempt))) return true
+    if (count < load<u32>(set, set_entries)) break
+    index = nextIndex(set, index, attempt)
+  }
+  return false
+}
+
+/**
+ * Adds a number.
+ *
+ * @returns `true` if it is new
+ * @throws (a trap) if all attempts find full buckets
+ */
+@inline
+export function add(set: u32, number: u64): bool {
+  let index = homeOf(set, number)
+  let attempt: u32 = 0
+  while (attempt >> attemptBits === 0) {
+    const bucket = bucketAt(set, index)
+    const count = <u32>atomic.load<u8>(bucket, bucket_count) & ~locked
+    const entry = entryOf(set, number, attempt)
+    if (hasEntry(set, bucket, count, entry)) return false
+    if (count === load<u32>(set, set_entries)) index = nextIndex(set, index, attempt++)
+    else if (<u32>atomic.cmpxchg<u8>(bucket, <u8>count, <u8>(count | locked), bucket_count) === count) {
+      writeEntry(set, bucket, count, entry)
+      atomic.store<u8>(bucket, <u8>(count + 1), bucket_count)
+      return true
+    }
+  }
+  return unreachable()
+}
+
+/** Copies all numbers into an empty set. No other thread may use one of the two sets. */
+export function copySet(from: u32, to: u32): void {
+  const buckets = load<u32>(from, set_buckets)
+  const remainderBits = <u64>load<u32>(from, set_remainderBits)
+  for (let index: u32 = 0; index < buckets; index++) {
+    const bucket = bucketAt(from, index)
+    const count = <u32>load<u8>(bucket, bucket_count)
+    const firstAtHome = firstOf(index, buckets)
+    for (let slot: u32 = 0; slot < count; slot++) {
+      const entry = readEntry(from, bucket, slot)
+      const attempt = <u32>(entry >> remainderBits)
+      const first = attempt === 0 ? firstAtHome : firstOf(homeBefore(index, attempt, buckets), buckets)
+      put(to, numberOf(from, first, entry))
+    }
+  }
+}
+
+/** Smallest number of 64 bits with a home. */
+@inline
+function firstOf(home: u32, buckets: u32): u64 {
+  return (((<u64>home << 32) + <u64>(buckets - 1)) / <u64>buckets) << 32
+}
+
+/** Home from which an attempt leads to a bucket; see {@link nextIndex}. */
+@inline
+function homeBefore(index: u32, attempt: u32, buckets: u32): u32 {
+  const distance = (attempt * (attempt + 1)) >> 1
+  return distance <= index ? index - distance : (index + buckets - (distance % buckets)) % buckets
+}
+
+/** The first number from `first` on that has the remainder of an entry. */
+@inline
+function numberOf(set: u32, first: u64, entry: u64): u64 {
+  const unused = 64 - load<u32>(set, set_bits)
+  return first + (((entry << <u64>unused) - first) & lowBits(unused + load<u32>(set, set_remainderBits)))
+}
+
+/** Does the same as {@link add} for a new number, while no other thread uses the set. */
+@inline
+function put(set: u32, number: u64): void {
+  let index = homeOf(set, number)
+  for (let attempt: u32 = 0; attempt >> attemptBits === 0; attempt++) {
+    const bucket = bucketAt(set, index)
+    const count = <u32>load<u8>(bucket, bucket_count)
+    if (count < load<u32>(set, set_entries)) {
+      writeEntry(set, bucket, count, entryOf(set, number, attempt))
+      store<u8>(bucket, <u8>(count + 1), bucket_count)
+      return
+    }
+    index = nextIndex(set, index, attempt)
+  }
+  unreachable()
+}

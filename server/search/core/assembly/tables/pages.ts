@@ -1,0 +1,35 @@
+/**
+ * Pages: blocks of one size that begin at a cache line. A table that consists of pages can grow a little at a time,
+ * because each page that it gives back fits any later request. Free pages are in a list of their own.
+ */
+import { allocate, field_freePages, get, header, lock, unlock } from '../memory'
+
+export const pageBytes: u32 = 4096
+const lineBytes: u32 = 64
+/** Number of pages that are allocated together, so that their alignment wastes little. */
+const together: u32 = 4
+
+/** Takes a page of zeros. @returns its address */
+export function takePage(): u32 {
+  lock()
+  const page = get(field_freePages)
+  if (page !== 0) store<u32>(header + field_freePages, load<u32>(page))
+  unlock()
+  if (page === 0) return allocatePages()
+  memory.fill(page, 0, pageBytes)
+  return page
+}
+
+/** Allocates several pages. @returns the first one; the others are free */
+function allocatePages(): u32 {
+  const first = (allocate(together * pageBytes + lineBytes) + lineBytes - 1) & ~(lineBytes - 1)
+  for (let i: u32 = 1; i < together; i++) freePage(first + i * pageBytes)
+  return first
+}
+
+export function freePage(page: u32): void {
+  lock()
+  store<u32>(page, get(field_freePages))
+  store<u32>(header + field_freePages, page)
+  unlock()
+}

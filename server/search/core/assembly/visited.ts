@@ -1,0 +1,70 @@
+/** Look-ups of states: in the index of their table or, if the table is compact, among their fingerprints. */
+import { keyOfState } from './disk'
+import { field_crowded, field_states, get, header } from './memory'
+import { writePredecessor } from './predecessors'
+import { addFingerprint, enlargeParts, fingerprintOf, hasFingerprint, isCompact, placeOfFingerprint, roomForStates } from './tables/fingerprints'
+import { copyKey, entry, inChunk, predecessorChunkOf, reserve, reserveOfRun, size } from './tables/keys'
+import { isNearEnd, reachFurther } from './tables/parts'
+import { crowded, find, fresh, intern } from './tables/table'
+import { alone } from './thread'
+
+/** Result of {@link visit} for a known state of a compact table, which does not store its number. */
+const unnumbered: u32 = 0xffffffff
+/** Number of states whose fingerprints are added together; see `askForStates` in `settling.ts`. */
+const batch: u32 = 64
+
+/** Did the last call of {@link visit} add a new state? */
+export let isNew: bool = false
+
+/** Is the state with a stored key in the table? */
+export function isVisited(key: u32, hash: u32): bool {
+  return isCompact() ? hasFingerprint(fingerprintOfState(key)) : find(get(field_states), key, hash) >= 0
+}
+
+/** Finds the state with a stored key, or adds it. @returns its number, or {@link unnumbered} */
+@inline
+export function visit(key: u32, hash: u32, parent: u32): u32 {
+  if (isCompact()) {
+    isNew = addFingerprint(fingerprintOfState(key))
+    return isNew ? append(key, parent) : unnumbered
+  }
+  const number = intern(get(field_states), key, hash, parent)
+  isNew = fresh
+  return number
+}
+
+@inline
+export function fingerprintOfState(key: u32): u64 {
+  return fingerprintOf(key, load<u32>(get(field_states)))
+}
+
+/** Stores a new state in a compact table, and sees to it that there is room for more. @returns its number */
+function append(key: u32, parent: u32): u32 {
+  const states = get(field_states)
+  const number = alone ? reserve(states, parent) : reserveOfRun(parent)
+  copyKey(key, entry(states, number), load<u32>(states))
+  writePredecessor(predecessorChunkOf(states, number), number & inChunk, parent)
+  if (number < roomForStates && !isNearEnd(states, number)) return number
+  if (alone) {
+    reachFurther(states)
+    enlargeParts(size(states))
+  } else store<u32>(header + field_crowded, crowded)
+  return number
+}
+
+/**
+ * Sum of the words that were read in advance. It is exported, because the compiler would remove the reads if nothing
+ * used them.
+ */
+export let revisited: u32 = 0
+
+/** Adds the fingerprints of stored states. @param end end of the states (not included) */
+export function revisit(first: u32, end: u32): void {
+  for (let from = first; from < end; from += batch) {
+    const to = min(from + batch, end)
+    let sum: u32 = 0
+    for (let state = from; state < to; state++) sum += load<u32>(placeOfFingerprint(fingerprintOfState(keyOfState(state))))
+    revisited = sum
+    for (let state = from; state < to; state++) addFingerprint(fingerprintOfState(keyOfState(state)))
+  }
+}

@@ -1,0 +1,160 @@
+/** Compares searches with compact tables with the plain search: the same states in the same levels, and real runs. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { type TestContext, test } from 'node:test'
+import fc from 'fast-check'
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { check } from '../../../../server/checker/check.js'
+import { Components } from '../../../../server/search/core/components.js'
+import { RecordFiles } from '../../../../server/search/core/recordFiles.js'
+import type { Limits } from '../../../../server/search/limits.js'
+import { PlainSearch } from '../../../../server/search/plainSearch.js'
+import type { Search } from '../../../../server/search/search.js'
+import { Model, pure, Successors } from '../../../../server/semantics/index.js'
+import type { CheckReport } from '../../../../server/wire/report.js'
+import { counters, ranks } from '../../../models/counters.js'
+import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
+import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
+import { replay } from '../../../reference/replay.js'
+import { described } from '../../checker/described.js'
+import { searchedCompactly } from './compactSearches.js'
+
+/** Parts of a result that depend neither on the storage nor on the number of threads. */
+function outcome(search: Search) {
+  const { generated, outside, cutByDepth, cutByInFlight, depth, findings } = search
+  const levels: number[] = []
+  const states = Array.from({ length: search.states.size }, (_, state) => {
+    levels[state] = (levels[search.states.predecessor(state)] ?? 0) + 1
+    return `${levels[state]} ${described(search, state)}`
+  })
+  const decided = findings.map((finding) => {
+    const { run, finding: found } = search.runTo(finding)
+    let length = found.last ? 1 : 0
+    for (let state = found.state; state >= 0; state = run.states.predecessor(state)) length++
+    return `${finding.property} ${length}`
+  })
+  return { generated, outside, cutByDepth, cutByInFlight, depth, decided: decided.sort(), states: states.sort() }
+}
+
+function plainOutcome(protocol: Protocol, limits: Limits = {}) {
+  return pure(() => {
+    const model = new Model(protocol)
+    const search = new PlainSearch(model, new Successors(model), limits, true)
+    search.run(() => 0, 1)
+    return outcome(search)
+  })
+}
+
+const counts = ({ statistics: { distinct, generated, depth } }: CheckReport) => [distinct, generated, depth]
+/** Counts of two-phase commit with 7 resource managers. */
+const seven = [296_448, 2_744_706, 23]
+/** Memory that is too little for the indexed table of these states, in bytes. */
+const memory = 5 * 2 ** 20
+
+/** Makes the system's folder for temporary files another one, until the test ends. */
+function useTemporaryFolder(context: TestContext, inside = ''): string {
+  const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
+  const names = ['TMPDIR', 'TEMP']
+  const before = names.map((name) => process.env[name])
+  for (const name of names) process.env[name] = join(folder, inside)
+  context.after(() => {
+    names.forEach((name, index) => {
+      if (before[index] === undefined) delete process.env[name]
+      else process.env[name] = before[index]
+    })
+    rmSync(folder, { recursive: true })
+  })
+  return folder
+}
+
+for (const [name, protocol, mostCombinations, isExact] of [
+  ['keys that get new layouts to the end', counters(2, 9, 130), 1024, true],
+  ['keys that become shorter by a group', ranks(30), 1024, false],
+  ['keys that become longer, because a group has too many combinations', ranks(30), 48, false],
+] as const) {
+  test(`states go to disk and come back: ${name}`, async (context) => {
+    const before = Components.mostCombinations
+    context.after(() => {
+      Components.mostCombinations = before
+    })
+    Components.mostCombinations = mostCombinations
+    const expected = plainOutcome(protocol as unknown as Protocol)
+    for (const run of [
+      { threads: 1, from: 0, packedAtOnce: 1 << 20 },
+      { threads: 2, from: 3000 },
+    ]) {
+      await searchedCompactly(protocol as unknown as Protocol, run, (search) => {
+        assert.deepEqual(outcome(search), expected, JSON.stringify(run))
+        assert.ok(search.states.memory.files.mostBytes > 0)
+        if (isExact || run.from === 0) assert.equal(search.storage === undefined, isExact)
+        assert.equal(search.shortest, search.storage === undefined)
+      })
+    }
+  })
+}
+
+test('on random protocols', async () => {
+  const run = fc.record({ threads: fc.integer({ min: 1, max: 3 }), from: fc.constantFrom(0, 20, 1200) })
+  const property = fc.asyncProperty(protocolSpec, run, async (spec, run) => {
+    // The core leaves inputs with a condition and full queues to the plain search.
+    const protocol = protocolOf({ ...spec, condition: undefined, capacity: undefined })
+    const first = await check(protocol, { inFlight: 4, states: 4000, complete: true }).catch(() => undefined)
+    // Other tests cover the errors of machines.
+    if (!first) return
+    const limits = { inFlight: 4, depth: Math.max(1, first.statistics.depth - 1) }
+    const expected = plainOutcome(protocol, limits)
+    assert.deepEqual(await searchedCompactly(protocol, { ...run, limits }, outcome), expected)
+  })
+  await fc.assert(property, { seed: 20261225, numRuns: 15 })
+})
+
+test('short keys stay exact when memory is full, so that a property holds', async (context) => {
+  const folder = useTemporaryFolder(context)
+  const report = await check(twoPhaseCommit(7), { memory, threads: 2 })
+  assert.deepEqual(counts(report), seven)
+  assert.deepEqual([report.verdict, report.limits], ['holds', []])
+  const { storage, missProbability, memoryBytes } = report.statistics
+  assert.deepEqual([storage, missProbability], [undefined, 0])
+  assert.ok(memoryBytes <= memory)
+  assert.deepEqual(readdirSync(folder), [])
+})
+
+test('after memory was full, a run is real and the shortest, and paths are not judged', async () => {
+  type State = { readonly rm: readonly { matches(state: never): boolean }[] }
+  const allCommit = (now: object) => (now as State).rm.every((node) => node.matches('committed' as never))
+  const protocol = (twoPhaseCommit(7) as unknown as Protocol).with({
+    properties: ({ always, eventually }): Protocol['properties'] => ({
+      state: always((now) => !allCommit(now)),
+      path: eventually(allCommit),
+    }),
+  })
+  const { properties, limits } = await check(protocol, { memory, threads: 2 })
+  const { verdict, trace } = properties.state!
+  assert.deepEqual([verdict, trace?.steps.length, trace?.shortest], ['violated', 22, true])
+  replay(protocol, trace!)
+  assert.equal(properties.path!.verdict, 'unknown')
+  assert.deepEqual(
+    limits.map(({ limit }) => limit),
+    ['memory'],
+  )
+})
+
+test('states for which the disk has no room stay in memory, until that is full, too', async (context) => {
+  const { roomBytes } = RecordFiles
+  context.after(() => {
+    RecordFiles.roomBytes = roomBytes
+  })
+  RecordFiles.roomBytes = 50_000
+  const protocol = counters(2, 9, 130) as unknown as Protocol
+  assert.deepEqual(await searchedCompactly(protocol, { threads: 2, from: 0 }, outcome), plainOutcome(protocol))
+  const { verdict, limits } = await check(twoPhaseCommit(7), { memory: 3 * 2 ** 20, threads: 1 })
+  assert.deepEqual([verdict, limits.map(({ limit }) => limit)], ['unknown', ['memory']])
+})
+
+test('without a folder for temporary files, a check ends when memory is full', async (context) => {
+  useTemporaryFolder(context, 'missing')
+  const { verdict, limits } = await check(twoPhaseCommit(7), { memory: 3 * 2 ** 20, threads: 1 })
+  assert.deepEqual([verdict, limits.map(({ limit }) => limit)], ['unknown', ['memory']])
+})
