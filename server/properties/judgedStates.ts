@@ -9,6 +9,7 @@ import {
   type StateVectors,
   type Successors,
   type Vectors,
+  type Views,
 } from '../semantics/index.js'
 import { codeOf, Judge } from './judge.js'
 
@@ -40,11 +41,13 @@ export abstract class JudgedStates {
   readonly #localsBefore: Int32Array
   readonly #mailboxesBefore: Int32Array
 
+  /** @param views makes the views of states that properties read */
   constructor(
     readonly model: Model,
     readonly successors: Successors,
+    views?: Views,
   ) {
-    this.judge = new Judge(model)
+    this.judge = new Judge(model, views)
     const { configuration, network } = successors
     this.#locals = new Int32Array(configuration.length)
     this.#mailboxes = new Int32Array(network.length)

@@ -2,7 +2,7 @@
 
 import { ProtocolError } from '../../protocols/model/index.js'
 import { type Finding, JudgedStates, type ReplayableStates } from '../properties/index.js'
-import type { Model, Successors } from '../semantics/index.js'
+import type { Model, Successors, Views } from '../semantics/index.js'
 import type { HuntReport } from '../wire/hunt.js'
 import type { ReductionReport, StorageReport } from '../wire/report.js'
 import type { SavedSearch } from './checkpoint/savedSearch.js'
@@ -80,14 +80,18 @@ export abstract class Search extends JudgedStates {
   #whole: Counts | undefined
   #fault: ProtocolError | undefined
 
-  /** @param complete `true`: the search goes on after all properties are decided */
+  /**
+   * @param complete `true`: the search goes on after all properties are decided
+   * @param views makes the views of states that properties read
+   */
   constructor(
     model: Model,
     successors: Successors,
     readonly limits: Limits,
     readonly complete: boolean,
+    views?: Views,
   ) {
-    super(model, successors)
+    super(model, successors, views)
     this.#mostStates = limits.states ?? Number.POSITIVE_INFINITY
   }
 

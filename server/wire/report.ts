@@ -195,8 +195,8 @@ export interface CheckStatistics {
   /** Number of macrosteps that XState computed. All other steps were found in a table. */
   readonly localSteps: number
   /**
-   * Number of different configurations: combinations of the local states of all nodes. May be too small after memory was
-   * full, and with fingerprints.
+   * Number of different configurations: combinations of the local states of all nodes. A large search counts only those
+   * that it keeps to judge them.
    */
   readonly configurations: number
   /** True if every reachable state within the model was visited. */

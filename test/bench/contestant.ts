@@ -24,6 +24,7 @@ export interface Result {
 
 const contestants: Record<string, (model: string, size: readonly number[], threads: number) => Promise<Result>> = {
   checker,
+  scarce,
   fingerprints,
   symmetry,
   partialOrder,
@@ -31,22 +32,28 @@ const contestants: Record<string, (model: string, size: readonly number[], threa
   graph,
 }
 
-/** This checker. */
-async function checker(model: string, [first = 1, second = 1]: readonly number[], threads: number): Promise<Result> {
+/** This checker. @param memory limit in bytes */
+async function checker(
+  model: string,
+  [first = 1, second = 1]: readonly number[],
+  threads: number,
+  memory = 16 * 2 ** 30,
+): Promise<Result> {
   const { check } = await import('../../server/checker/check.js')
   const protocol = await protocolOf(model, first, second)
   const cpu = cpuSeconds()
-  const { verdict, statistics } = await check(protocol, {
-    complete: true,
-    threads,
-    memory: 16 * 2 ** 30,
-  })
+  const { verdict, statistics } = await check(protocol, { complete: true, threads, memory })
   if (verdict !== 'holds') throw new Error(`${model}: ${verdict}`)
   const { distinct, generated, outside, seconds, memoryBytes } = statistics
   return { distinct, generated: generated - outside, seconds, cpuSeconds: cpu(), bytes: memoryBytes }
 }
 
-/** This checker with fingerprints, as it searches when memory is scarce. It never reports `holds`. */
+/** This checker in 100 MB. The states that do not fit go to disk, and the result has to be exact all the same. */
+function scarce(model: string, size: readonly number[], threads: number): Promise<Result> {
+  return checker(model, size, threads, 100e6)
+}
+
+/** This checker with fingerprints from the start. It never reports `holds`. */
 async function fingerprints(
   model: string,
   [first = 1, second = 1]: readonly number[],

@@ -36,6 +36,8 @@ interface Model {
    * TLC does not take part, because it would take too long.
    */
   readonly long?: boolean
+  /** Is the model also searched with too little memory for its indexed states? */
+  readonly scarce?: boolean
 }
 
 const twoPhaseCommit = (resourceManagers: number, single: boolean): Model => ({
@@ -98,7 +100,7 @@ const large = process.argv.includes('--large')
 const models = [
   twoPhaseCommit(5, true),
   twoPhaseCommit(7, large),
-  twoPhaseCommit(9, false),
+  { ...twoPhaseCommit(9, false), scarce: true },
   paxos(3),
   ring(7),
   fifoRing(7),
@@ -165,6 +167,7 @@ for (const model of models) {
   if (two) results.push([`this checker, ${threads} threads`, two])
   const fingerprints = contestant('fingerprints', model, threads)
   results.push([`this checker, fingerprints, ${threads} threads`, fingerprints])
+  if (model.scarce) results.push([`this checker, 100 MB, ${threads} threads`, contestant('scarce', model, threads)])
   const symmetric = model.symmetric ? contestant('symmetry', model) : undefined
   const ordered = model.ordered ? contestant('partialOrder', model) : undefined
   judge(model, ours, two, fingerprints, symmetric, ordered)

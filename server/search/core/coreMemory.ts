@@ -51,6 +51,8 @@ interface CoreExports {
   readConfiguration(number: number): void
   marks(configuration: number): number
   mark(configuration: number, marks: number): void
+  beginHarmless(components: number, width: number): void
+  markHarmless(configuration: number): void
   furnish(table: number, bytes: number): void
   makeRoom(table: number): void
   reachFurther(table: number): void

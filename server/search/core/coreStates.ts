@@ -12,8 +12,10 @@ import type { Limits } from '../limits.js'
 import { type Counts, Search } from '../search.js'
 import { Components } from './components.js'
 import { CoreMemory, field, Trap } from './coreMemory.js'
+import { HarmlessExcerpts } from './harmlessExcerpts.js'
 import { CoreConfigurations, LoggedStates } from './loggedStates.js'
 import { MoveLists } from './moveLists.js'
+import { RoleViews } from './roleViews.js'
 
 /** Facts about a configuration, as bits; see assembly/tables/configurations.ts. */
 const flag = { judged: 1, inside: 2, depends: 4, decidesNothing: 8 } as const
@@ -40,6 +42,7 @@ export abstract class CoreStates extends Search {
   protected readonly components: Components
   protected readonly memory: CoreMemory
   protected readonly moves: MoveLists
+  readonly #harmless: HarmlessExcerpts
   /** Vectors of the state that the core shows. */
   readonly #vectors: { locals: Int32Array; network: Int32Array }
   /** Time after which a round judges no more states. */
@@ -54,7 +57,10 @@ export abstract class CoreStates extends Search {
   protected faultInRound: unknown
 
   constructor(model: Model, successors: Successors, limits: Limits, complete: boolean) {
-    super(model, successors, limits, complete)
+    const views = new RoleViews(model)
+    super(model, successors, limits, complete, views)
+    // A bound and step properties need the number of each configuration, so excerpts would spare little.
+    if (model.protocol.within || this.judge.judgesSteps) views.unread.clear()
     const { configuration, network } = this.successors
     const memory = new CoreMemory({
       fill: (what, node, position) => this.#unlessAtFault(() => this.moves.fill(what, node, position), 0),
@@ -69,6 +75,7 @@ export abstract class CoreStates extends Search {
       judgeStuck: (state) => this.judgeStuck(state),
     })
     this.memory = memory
+    this.#harmless = new HarmlessExcerpts(memory, views)
     this.#vectors = { locals: new Int32Array(configuration.length), network: new Int32Array(network.length) }
     const components = new Components(memory, model)
     this.components = components
@@ -195,6 +202,7 @@ export abstract class CoreStates extends Search {
     if (!this.judge.knowsState(number)) return
     core.mark(number, core.marks(number) | flag.decidesNothing)
     this.#rememberSound(locals)
+    if (this.judge.judgesNodes) this.#harmless.add(number)
   }
 
   /** Records that the observers' states in a configuration violate nothing. */

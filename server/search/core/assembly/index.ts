@@ -6,6 +6,7 @@ import { prepareCombinations, storedKey } from './tables/combinations'
 import { numberOf, prepareConfigurations } from './tables/configurations'
 import { prepareGrouping } from './grouping'
 import { isCompact } from './tables/fingerprints'
+import { addHarmless } from './tables/harmless'
 import { copyKey, entry, extra, hashOf } from './tables/keys'
 import { pack, unpack } from './tables/layout'
 import { allocate, field_components, field_configuration, field_configurations, field_done, field_states, field_stepsReadNetwork, field_threads, field_words, get, header } from './memory'
@@ -23,6 +24,7 @@ export { adapt, beginAdapting, repackPiece } from './adapting'
 export { beginCompacting, emptyConfigurations, fingerprintPiece } from './compacting'
 export { fetchStates, predecessorOf, spillStates } from './disk'
 export { fingerprintBytes } from './tables/fingerprints'
+export { beginHarmless } from './tables/harmless'
 export { size } from './tables/keys'
 export { forgetSteps } from './judgedSteps'
 export { layOut, outgrows } from './tables/layout'
@@ -143,9 +145,19 @@ export function configurationOf(state: u32): u32 {
 
 /** Shows a configuration to the checker. */
 export function readConfiguration(number: u32): void {
+  unpack(keyOfConfiguration(number), get(field_configuration), shown)
+}
+
+/** Records that the excerpt of a configuration is harmless; see tables/harmless.ts. */
+export function markHarmless(configuration: u32): void {
+  addHarmless(keyOfConfiguration(configuration))
+}
+
+/** Copies the key of a configuration. @returns the address of the copy */
+function keyOfConfiguration(number: u32): u32 {
   const table = get(field_configurations)
   copyKey(entry(table, number), key, load<u32>(table))
-  unpack(key, get(field_configuration), shown)
+  return key
 }
 
 function packAll(vector: u32, count: u32): void {

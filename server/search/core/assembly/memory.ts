@@ -60,6 +60,8 @@ export const field_mostCombinations: u32 = 568
 export const field_fingerprints: u32 = 572
 export const field_fingerprintBits: u32 = 576
 export const field_mayMiss: u32 = 580
+/** Address of the set of harmless excerpts; 0 if there is none. See `tables/harmless.ts`. */
+export const field_harmless: u32 = 584
 /** Address of the first free page; see `tables/pages.ts`. */
 export const field_freePages: u32 = 840
 /**

@@ -6,7 +6,7 @@ import { fill, judgeStuck, observe, putIn, what } from './imports'
 import { component, setComponent } from './tables/layout'
 import { remembered } from './tables/memo'
 import { allocate, field_bounded, field_configuration, field_contents, field_crowded, field_global, field_judgesStuck, field_mailboxMoves, field_mayWait, field_messageBytes, field_messages, field_nodes, field_observed, field_observers, field_outgrown, field_own, field_receivers, field_steps, field_stopped, field_with, field_words, get, header } from './memory'
-import { batch, beginState, dropRows, endState, furnishRows, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount } from './rows'
+import { batch, beginState, dropRows, endState, furnishRows, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoop } from './rows'
 import { readState, settle, show } from './settling'
 import { crowded } from './tables/table'
 import { alone, interrupted, leaveStuck, mayAsk, putOff, setState, state, stateKey, stopAt, stoppedAt } from './thread'
@@ -166,6 +166,10 @@ function applyMessages(nodes: u32): bool {
           const isDelivery = kind === deliver
           const place = message + (isDelivery ? message_delivered : messageBytes - 4)
           if (load<u32>(place) === 0 && !asked(isDelivery ? what.delivered : what.lost, node, position)) return false
+          if (load<u32>(place) - 1 === component(stateKey, first + node) && changesNothing(move, node, nodes) && skipLoop()) {
+            if (load<u32>(move) & isProgress) progress = true
+            continue
+          }
           begin(move, nodes)
           setComponent(row + row_key, first + node, load<u32>(place) - 1)
         } else begin(move, nodes)
@@ -177,6 +181,17 @@ function applyMessages(nodes: u32): bool {
     }
   }
   return true
+}
+
+/** Does a move leave all components as they are, apart from the mailbox of its message? */
+@inline
+function changesNothing(move: u32, node: u32, nodes: u32): bool {
+  return (
+    load<u32>(move, move_local) === component(stateKey, node) &&
+    load<u32>(move, move_kind) >> 16 === 0 &&
+    load<u32>(move, move_surroundings) === component(stateKey, nodes) &&
+    (load<u32>(move, move_observations) === 0 || get(field_observers) === 0)
+  )
 }
 
 /** Address of the contents of a node's mailbox; 0 if they are not recorded. */

@@ -5,7 +5,7 @@
 import { storedKey } from './tables/combinations'
 import { foundFlags, isOutside, lookUp, unknown } from './tables/configurations'
 import { repackKey } from './tables/layout'
-import { allocate, field_bounded, field_components, field_layouts, field_states, field_words, free, get, header } from './memory'
+import { allocate, field_bounded, field_components, field_layouts, field_mostInFlight, field_states, field_words, free, get, header } from './memory'
 import { hashOf, size } from './tables/keys'
 import { forgetRecent, isEnough, isRecent, refreshRecent } from './tables/recent'
 import { alone, countGenerated, countOutside, stateKey } from './thread'
@@ -111,6 +111,15 @@ export function keepRow(): bool {
   store<u32>(row, 0, row_skippedOutside)
   rowCount++
   row += rowBytes
+  return true
+}
+
+/** Counts a successor that is the current state itself. @returns `false` if it needs a row all the same */
+@inline
+export function skipLoop(): bool {
+  // An initial state may have too many messages in flight.
+  if (!isEnough() || get(field_mostInFlight) !== 0xffffffff) return false
+  skipped++
   return true
 }
 

@@ -11,6 +11,7 @@ import { component, unpack } from './tables/layout'
 import { remembered } from './tables/memo'
 import { field_bounded, field_components, field_configuration, field_contents, field_cutByStates, field_insideByCount, field_judgesNodes, field_mostInFlight, field_mostStates, field_nodes, field_observers, field_sound, field_states, field_steps, field_stepsReadNetwork, field_stopped, field_words, get, header } from './memory'
 import { isCompact, placeOfFingerprint } from './tables/fingerprints'
+import { isHarmless } from './tables/harmless'
 import { size } from './tables/keys'
 import { noteRecent } from './tables/recent'
 import { keyAt, placeIn } from './tables/table'
@@ -192,7 +193,8 @@ function settleRow(index: u32): void {
     judgeTransition(at, number)
     at = rows + index * rowBytes
   }
-  if (!isNew || decidesNothing(at + row_key, get(field_judgesNodes) ? configurationOf(at) : unknown)) return
+  if (!isNew || isPlainlySound(at + row_key)) return
+  if (get(field_judgesNodes) && decidesNothing(configurationOf(at))) return
   if (mayAsk) show(at + row_key)
   if (alone) judgeState(number, configurationOf(at))
   else if (!mayAsk || !judgeInRound(configurationOf(at))) leaveUnjudged(number)
@@ -201,8 +203,9 @@ function settleRow(index: u32): void {
 /** Judges a state that another thread has found. If it decides a property, it is judged again after the round. */
 export function judgeFound(number: u32): void {
   readState(number, spareKey)
+  if (isPlainlySound(spareKey)) return
   const configuration = numberOf(spareKey, true)
-  if (decidesNothing(spareKey, configuration)) return
+  if (decidesNothing(configuration)) return
   show(spareKey)
   if (!judgeInRound(configuration)) leaveUnjudged(number)
 }
@@ -233,14 +236,20 @@ export function readState(number: u32, into: u32): void {
   takeKey(group, keyOfState(number), load<u32>(get(field_states)), get(field_words), into)
 }
 
-/**
- * Is it known that a new state decides no property? Either its configuration shows that, or only observers are left to
- * judge, and all of them are in states that violate nothing.
- *
- * @param configuration number of the configuration; only used if more than observers is judged
- */
-function decidesNothing(key: u32, configuration: u32): bool {
-  if (get(field_judgesNodes)) return (flagsOf(configuration) & flag_decidesNothing) !== 0
+/** Is it known that a new state decides no property, without the number of its configuration? */
+function isPlainlySound(key: u32): bool {
+  return (!get(field_judgesNodes) || isHarmless(key)) && areObserversSound(key)
+}
+
+/** Is it known that no state with a configuration decides a property? */
+@inline
+function decidesNothing(configuration: u32): bool {
+  return (flagsOf(configuration) & flag_decidesNothing) !== 0
+}
+
+/** Are all observers in states that are known to violate nothing? */
+@inline
+function areObserversSound(key: u32): bool {
   const first = get(field_nodes) + 1
   const observers = get(field_observers)
   for (let observer: u32 = 0; observer < observers; observer++) {

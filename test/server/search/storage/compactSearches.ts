@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { Components } from '../../../../server/search/core/components.js'
+import { HarmlessExcerpts } from '../../../../server/search/core/harmlessExcerpts.js'
 import type { Limits } from '../../../../server/search/limits.js'
 import { CompactSearch } from '../../../../server/search/storage/compactSearch.js'
 import { Model, pure, Successors } from '../../../../server/semantics/index.js'
@@ -23,11 +24,16 @@ export async function searchedCompactly<T>(
   { threads, from, limits = {}, complete = true, packedAtOnce = 0 }: CompactRun,
   tell: (search: CompactSearch) => T,
 ): Promise<T> {
-  const before = { allowed: CompactSearch.allowed, packedAtOnce: Components.packedAtOnce }
+  const before = {
+    allowed: CompactSearch.allowed,
+    packedAtOnce: Components.packedAtOnce,
+    worth: HarmlessExcerpts.worth,
+  }
   const model = pure(() => new Model(protocol))
   const search = pure(() => new CompactSearch(model, new Successors(model), limits, complete))
   CompactSearch.allowed = { queued: 500, configurations: 8 }
   Components.packedAtOnce = packedAtOnce
+  HarmlessExcerpts.worth = 0
   search.startThreads(threads, 1)
   try {
     while (threads > 1 && !search.threadsReady) await sleep(1)
@@ -42,5 +48,6 @@ export async function searchedCompactly<T>(
     search.close()
     CompactSearch.allowed = before.allowed
     Components.packedAtOnce = before.packedAtOnce
+    HarmlessExcerpts.worth = before.worth
   }
 }

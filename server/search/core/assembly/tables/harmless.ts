@@ -1,0 +1,77 @@
+/**
+ * Set of harmless excerpts. An excerpt is the values of those components that predicates have read so far, in 64 bits.
+ * It is harmless if a state with it has decided no property. Then no other state with it decides one, so that its
+ * configuration needs neither a number nor a judgement. Predicates often read one role only, and then there are far
+ * fewer excerpts than configurations.
+ *
+ * The set is a block [number of components, number of entries, address of the slots, components...]. It has a fixed
+ * size. Only the first thread adds entries, and it writes each at once, so that other threads can read at the same time.
+ */
+import { allocate, field_harmless, get, header } from '../memory'
+import { component } from './layout'
+
+const set_width: u32 = 0
+const set_count: u32 = 4
+const set_slots: u32 = 8
+const set_components: u32 = 12
+
+const slotBits: u32 = 17
+const mostEntries: u32 = 3 << (slotBits - 2)
+
+/**
+ * Replaces the set by an empty one. The old one is not freed, because other threads may read it.
+ *
+ * @param components address of the components of an excerpt
+ * @param width number of these components
+ */
+export function beginHarmless(components: u32, width: u32): void {
+  const set = allocate(set_components + (width << 2))
+  store<u32>(set, width, set_width)
+  store<u32>(set, allocate(8 << slotBits), set_slots)
+  memory.copy(set + set_components, components, width << 2)
+  atomic.store<u32>(header + field_harmless, set)
+}
+
+/** Excerpt of a key, after a bit that is 1; 0 if a value has too many bits. It does not depend on the layout. */
+function excerptOf(set: u32, key: u32): u64 {
+  const width = load<u32>(set, set_width)
+  const bits = <u64>(63 / max(width, 1))
+  let excerpt: u64 = 1
+  for (let i: u32 = 0; i < width; i++) {
+    const value = <u64>component(key, load<u32>(set + (i << 2), set_components))
+    if (value >> bits !== 0) return 0
+    excerpt = (excerpt << bits) | value
+  }
+  return excerpt
+}
+
+/** Address of the slot that has an excerpt, or of a slot that was free for it. */
+function placeOf(set: u32, excerpt: u64): u32 {
+  const slots = load<u32>(set, set_slots)
+  const hash = excerpt * 0x9e3779b97f4a7c15
+  let slot = <u32>(((hash ^ (hash >> 32)) * 0xbf58476d1ce4e5b9) >> <u64>(64 - slotBits))
+  while (true) {
+    const stored = atomic.load<u64>(slots + (slot << 3))
+    if (stored === 0 || stored === excerpt) return slots + (slot << 3)
+    slot = (slot + 1) & ((1 << slotBits) - 1)
+  }
+}
+
+/** Is the excerpt of a key known to be harmless? */
+export function isHarmless(key: u32): bool {
+  const set = atomic.load<u32>(header + field_harmless)
+  if (set === 0) return false
+  const excerpt = excerptOf(set, key)
+  return excerpt !== 0 && atomic.load<u64>(placeOf(set, excerpt)) === excerpt
+}
+
+/** Adds the excerpt of a key, if there is room. Only for the first thread. */
+export function addHarmless(key: u32): void {
+  const set = get(field_harmless)
+  const count = load<u32>(set, set_count)
+  const excerpt = count < mostEntries ? excerptOf(set, key) : 0
+  if (excerpt === 0) return
+  const place = placeOf(set, excerpt)
+  if (load<u64>(place) === 0) store<u32>(set, count + 1, set_count)
+  atomic.store<u64>(place, excerpt)
+}
