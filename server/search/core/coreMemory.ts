@@ -1,6 +1,7 @@
 /** WebAssembly module of the core, and its memory with tables and memos. */
+
+import { RecordFiles } from '../storage/recordFiles.js'
 import { coreBinary } from './coreBinary.js'
-import { RecordFiles } from './recordFiles.js'
 
 /** Functions that the core calls; see assembly/imports.ts. */
 export interface CoreImports {

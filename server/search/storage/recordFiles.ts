@@ -1,6 +1,6 @@
-/** Files of the core: it moves records between them and its memory; see assembly/disk.ts. */
+/** Files of the core: it moves records between them and its memory; see core/assembly/disk.ts. */
 import { closeSync, openSync, readSync, rmSync, writeSync } from 'node:fs'
-import { TemporaryFolder } from '../storage/temporaryFolder.js'
+import { TemporaryFolder } from './temporaryFolder.js'
 
 interface OpenFile {
   readonly descriptor: number
