@@ -11,6 +11,7 @@ import { fileAddress } from '../wire/editor/fileAddress.js'
 import { type Reported, tracesOfReport } from '../wire/outputTraces.js'
 import type { PaletteName } from '../wire/text/palettes.js'
 import type { TextFormat } from '../wire/trace/traceFormats.js'
+import { importerIn } from './importerIn.js'
 import { chartsOf, type LayoutChart } from './machineCharts.js'
 
 /** Code that draws traces and charts. */
@@ -70,7 +71,8 @@ async function around(
   { viewerPath, layout }: Drawing,
 ): Promise<Surroundings> {
   const bundle = fileAddress(resolve(dirname(viewerPath), 'svg.js'))
-  const { svgOf }: { svgOf?: Surroundings['picture'] } = format === 'svg' ? await import(bundle) : {}
+  const { svgOf }: { svgOf?: Surroundings['picture'] } =
+    format === 'svg' ? await importerIn(dirname(viewerPath))(bundle) : {}
   return {
     viewer: () => readFileSync(viewerPath, 'utf8'),
     charts: format === 'html' ? await chartsOf(report, layout) : {},

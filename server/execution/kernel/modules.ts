@@ -6,11 +6,12 @@ import { dirname, extname, isAbsolute, join, resolve } from 'node:path'
 import { Writable } from 'node:stream'
 // biome-ignore lint/style/noRestrictedImports: `import.meta.url` is what Node.js makes it
 import { pathToFileURL } from 'node:url'
-import { constants, Script } from 'node:vm'
+import { Script } from 'node:vm'
 import { isNotebook, partOfNotebook } from '../../language/notebookFile.js'
 import { twinRegister } from '../../traces/index.js'
 import { fileAddress, filePath } from '../../wire/editor/fileAddress.js'
 import { type Disk, localDisk, type SentFile } from '../cluster/disk.js'
+import { importerIn } from '../importerIn.js'
 import type { CompiledCell, CompiledModule, ReadFile } from './kernelMessages.js'
 import { registerScript, SourceError } from './stacks.js'
 
@@ -251,15 +252,6 @@ async function run(file: string, code: string, names: Record<string, unknown>): 
   const head = `(async function (${Object.keys(names).join(', ')}) {`
   const script = new Script(`${head}${code}\n})`, { filename: file, columnOffset: -head.length })
   await script.runInThisContext()(...Object.values(names))
-}
-
-/** The `import()` of Node.js, resolved from a folder. */
-function importerIn(folder: string): (specifier: string) => Promise<Exports> {
-  const script = new Script('(specifier) => import(specifier)', {
-    filename: join(folder, 'notebook.mjs'),
-    importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
-  })
-  return script.runInThisContext()
 }
 
 /** Exports of a module for compiled code. For a CommonJS package they include names that Node.js did not recognise. */

@@ -1,4 +1,5 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
+import { bundleOf } from '../../execution/bundleOf.js'
 import type { TypeService } from '../../language/types/typeService.js'
 import { startTypeService } from '../../language/types/typeServiceThread.js'
 import { ResultCache } from '../cache/resultCache.js'
@@ -89,6 +90,7 @@ function runOptionsOf(
   return {
     ...{ ...common, update, typesFail: command.types === 'fail' },
     ...(grep !== undefined && { choose: (cells) => matchingCells(cells, grep, parts) }),
-    ...(cache && cacheFolder !== undefined && { cache: new ResultCache(cacheFolder, [kernelPath, types.worker]) }),
+    ...(cache &&
+      cacheFolder !== undefined && { cache: new ResultCache(cacheFolder, [kernelPath, types.worker].map(bundleOf)) }),
   }
 }
