@@ -114,6 +114,7 @@ function clientOptions(file: (name: string) => string): LanguageClientOptions {
     const settings = workspace.getConfiguration('protocolNotebook')
     const megabytes = settings.get<number>('kernelMemory')
     const redis = settings.get<string>('redis')
+    const store = settings.get<string>('store')
     return {
       trusted: workspace.isTrusted,
       typesRoot: file('types'),
@@ -122,6 +123,7 @@ function clientOptions(file: (name: string) => string): LanguageClientOptions {
       ...(l10n.bundle && { translations: l10n.bundle }),
       ...(megabytes && { memoryLimit: megabytes * 2 ** 20 }),
       ...(redis && { redis }),
+      ...(store && { store }),
     }
   }
   return {

@@ -19,8 +19,12 @@ import { ForgottenOrders, now, OrderMatters, placed, refuseUnknownOrder } from '
 import { type MinimalRun, Minimiser } from '../traces/index.js'
 import type { CheckReport } from '../wire/report.js'
 import { listed } from '../wire/text/amounts.js'
+import { checkOnCluster } from './cluster/clusterCheck.js'
+import { refuseOnCluster } from './cluster/refusal.js'
+import type { Cluster } from './cluster/tasks.js'
 import { growingWithPlace, largeWithPlaces } from './growthPlaces.js'
 import { type HunterPool, huntTogether } from './hunting/together.js'
+import { only } from './only.js'
 import { reportOf } from './report.js'
 import { withSymmetry } from './symmetryGain.js'
 import { withoutBound } from './withoutBound.js'
@@ -53,16 +57,24 @@ export async function check<R extends Machines, P extends string>(
   protocol: Protocol<R, P>,
   options: CheckOptions<NoInfer<P>> = {},
 ): Promise<CheckReport<P>> {
-  return checkWith(undefined, protocol, options)
+  return checkWith({}, protocol, options)
 }
 
-/**
- * Does the same as {@link check}.
- *
- * @param hunters other threads, which take part if the check is a hunt
- */
+/** Threads and machines that help with a check. */
+interface Helpers {
+  /** Other threads, which take part if the check is a hunt. */
+  readonly hunters?: HunterPool
+  /** Connects to other machines, if the option `cluster` asks for them. @returns `undefined` if there can be none */
+  readonly machines?: () => Promise<Cluster | undefined>
+}
+
+async function noMachines(): Promise<undefined> {
+  console.warn('Only notebooks can share a check with other machines, so this machine checks alone.')
+}
+
+/** Does the same as {@link check}, with helpers. */
 export async function checkWith<R extends Machines, P extends string>(
-  hunters: HunterPool | undefined,
+  { hunters, machines = noMachines }: Helpers,
   protocol: Protocol<R, P>,
   options: CheckOptions<NoInfer<P>>,
 ): Promise<CheckReport<P>> {
@@ -75,6 +87,11 @@ export async function checkWith<R extends Machines, P extends string>(
   const asked = only(protocol as unknown as Protocol, options.only)
   try {
     refuseUnknownOrder(asked)
+    if (options.cluster) {
+      refuseOnCluster(asked, options)
+      const cluster = await machines()
+      return (await searched(asked, options, cluster).finally(() => cluster?.close())) as CheckReport<P>
+    }
     const { reductions } = options
     const run = async (wanted: CheckOptions) => {
       const report = await (wanted.order === 'hunt' && hunters
@@ -96,14 +113,16 @@ export async function checkWith<R extends Machines, P extends string>(
 }
 
 /** Ignores the order of Sets, Maps and keys. If an order turns out to matter, begins again and keeps it. */
-async function searched(protocol: Protocol, options: CheckOptions): Promise<CheckReport> {
+async function searched(protocol: Protocol, options: CheckOptions, cluster?: Cluster): Promise<CheckReport> {
   validateStorage(options)
   const started = now()
   let forgotten: ForgottenOrders | undefined = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
   let datesMatter = false
   for (;;) {
     try {
-      return await searchedWith(forgotten, datesMatter, protocol, options, started)
+      if (!cluster) return await searchedWith(forgotten, datesMatter, protocol, options, started)
+      const report = await checkOnCluster(cluster, protocol, options, forgotten, started)
+      return forgotten ? report : { ...report, assumptions: [...report.assumptions, ordersMatterNote] }
     } catch (error) {
       if (error instanceof DatesMatter) {
         datesMatter = true
@@ -151,12 +170,6 @@ async function searchedWith(
     exploration.close()
   }
 }
-
-/** The protocol with only the named properties. */
-const only = (protocol: Protocol, names: readonly string[] | undefined): Protocol =>
-  names
-    ? { ...protocol, properties: Object.fromEntries(names.map((name) => [name, protocol.properties[name]])) }
-    : protocol
 
 /** Judges the properties about paths, in slices, until that is done or a limit is met. */
 async function judgePaths(exploration: Exploration, liveness: Liveness): Promise<Ended | undefined> {

@@ -3,6 +3,8 @@
 export { assumptionsOf } from './assumptions.js'
 export { protocolCard } from './card.js'
 export { type CheckOptions, check, checkWith } from './check.js'
+export { serveLevels } from './cluster/serveLevels.js'
+export type { Cluster, LevelResult, LevelTask, Store, TaskProgress } from './cluster/tasks.js'
 export { frontier } from './frontier/frontier.js'
 export type { FrontierOptions, UpTo } from './frontier/options.js'
 export { DistantHunter, serveHunter } from './hunting/port.js'

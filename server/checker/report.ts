@@ -34,6 +34,8 @@ import { allVisited, noneSatisfies, roundingText, sentenceOf, stoppedAt } from '
 /**
  * @param runs minimal runs by property, shown in place of the runs that the search found
  * @param seconds wall time of the search
+ * @param idle conditions that were never true. In a reduced search a state stands for others, and a condition may be
+ * true in one of those.
  */
 export function reportOf(
   search: Search,
@@ -42,14 +44,13 @@ export function reportOf(
   options: CheckOptions,
   ended: EndedEarly,
   seconds: number,
+  idle = search.reductions ? [] : neverTrueConditions(search),
 ): CheckReport {
   const { model, states, counts } = search
   const { protocol } = model
   const ofSearch = limitsMet(search, options, ended.search)
   const complete = search.done && ofSearch.length === 0
   const limits = ofSearch.length === 0 ? limitsMet(search, options, ended.paths) : ofSearch
-  // In a reduced search a state stands for others, and the condition may be true in one of those.
-  const idle = search.reductions ? [] : neverTrueConditions(search)
   const bound = search.outside > 0 ? ' within the declared bound' : ''
   const properties: Record<string, PropertyReport> = {}
   for (const [name, property] of propertiesOf(protocol)) {

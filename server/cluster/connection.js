@@ -46,3 +46,9 @@ export const resultKey = (task) => `protocol-notebook:result:${task}`
 
 /** Time after which the server forgets data and results that nobody uses, in seconds. */
 export const lifetime = 3600
+
+/** Key that exists as long as a worker gives signs of life. @param {string} worker */
+export const aliveKey = (worker) => `protocol-notebook:alive:${worker}`
+
+/** Name of the queue of one worker. @param {string} queue name of the shared queue @param {string} worker */
+export const ownQueue = (queue, worker) => `${queue}-${worker}`

@@ -1,6 +1,8 @@
 /**
- * The queue between machines that share simulations: BullMQ on Redis. This package knows nothing of simulations. Tasks
- * and results are bytes; `server/execution/cluster/clusterPackage.ts` has the types.
+ * The queue between machines that share simulations and checks: BullMQ on Redis; and a store on an S3-compatible
+ * server. This package knows nothing of protocols. Tasks, results and files are bytes;
+ * `server/execution/cluster/clusterPackage.ts` has the types.
  */
+export { openBucket } from './bucket.js'
 export { coordinate } from './coordinator.js'
 export { work } from './worker.js'

@@ -1,6 +1,11 @@
 /** Searches of a protocol's state space. */
 
 export type { Finding } from '../properties/index.js'
+export { digestOf, isOfAuthor } from './checkpoint/closures.js'
+export { Dictionary, type SharedAction } from './cluster/dictionary.js'
+export { JoinedSearch, type Totals } from './cluster/joinedSearch.js'
+export { PartitionSearch } from './cluster/partitionSearch.js'
+export { ShardReader } from './cluster/shards.js'
 export { Exploration } from './exploration.js'
 export { ContentOrder } from './leastPaths/contentOrder.js'
 export {
@@ -19,18 +24,22 @@ export { forbiddenBy, isOneValue } from './liveness/forbidden.js'
 export { type FairViolation, Liveness } from './liveness/liveness.js'
 export {
   type CheckOptions,
+  type ClusterOptions,
   checkFields,
   defaultMemory,
   type Ended,
   type EndedEarly,
   endlessSeconds,
   explorationFields,
+  isUnlimited,
+  mostPartitions,
   type Reductions,
   secondsOf,
 } from './options.js'
 export { isOutOfMemory } from './outOfMemory.js'
 export { PlainSearch } from './plainSearch.js'
 export { estimateOf } from './progress/estimate.js'
+export { Growth } from './progress/growth/growth.js'
 export { writerOf } from './progress/growth/writer.js'
 export { Progress } from './progress/progress.js'
 export { Random } from './random.js'
@@ -38,5 +47,5 @@ export { chosen } from './reductions/chosen.js'
 export { verified } from './reductions/verified.js'
 export { withReductions } from './reductions/withReductions.js'
 export { DatesMatter } from './relative/invariance.js'
-export { type Run, Search } from './search.js'
+export { type Counts, type Run, Search } from './search.js'
 export { validateStorage } from './storage/degrading.js'

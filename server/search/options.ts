@@ -30,6 +30,23 @@ export interface Reductions {
   readonly partialOrder?: boolean
 }
 
+/** Details of a check on many machines; see {@link CheckOptions}. */
+export interface ClusterOptions {
+  /**
+   * Number of parts into which the states are divided, at most 256. One thread works on a part, and keeps it in at most
+   * 4 GiB of memory. Default: the number of threads that the workers have when the check begins.
+   */
+  readonly partitions?: number
+  /**
+   * Name of the check's folder in the store. A folder of another protocol is refused. Default: a hash of the protocol,
+   * so that a changed protocol begins anew.
+   */
+  readonly folder?: string
+}
+
+/** Largest number of partitions of a check on many machines. */
+export const mostPartitions = 256
+
 /** Limits, order, storage and expected verdicts of a check. */
 export interface CheckOptions<P extends string = string> extends Limits {
   /**
@@ -111,6 +128,15 @@ export interface CheckOptions<P extends string = string> extends Limits {
    * little, the check goes on without it, and the report says so.
    */
   readonly reductions?: Reductions | 'auto' | 'verify'
+  /**
+   * Lets workers on other machines share the search (`protocol-notebook worker`). Only in notebooks, and only if the
+   * addresses of a Redis server and of a store are set. Verdicts and counts are those of one machine. The store has a
+   * checkpoint after each level, from which the next check of the same protocol goes on. Default: `false`.
+   *
+   * Throws a `ProtocolError` with the reason for properties of the long run, and for `states`, `order`, `reductions`,
+   * `checkpoint` and fingerprints.
+   */
+  readonly cluster?: boolean | ClusterOptions
   /** `true`: the search goes on after all properties are decided. Default: `false`. */
   readonly complete?: boolean
   /** Names of the properties to judge, for example the one that a wrong variant should violate. Default: all. */
@@ -133,6 +159,17 @@ const reductions = ({ nodes }: Protocol): Fields<Reductions> => ({
     else that('true, false or a list of roles', (each) => typeof each === 'boolean')(value, path, fail)
   },
   partialOrder: flag,
+})
+
+const cluster = object<ClusterOptions>({
+  partitions: that(
+    `a whole number from 1 to ${mostPartitions}`,
+    (value) => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= mostPartitions,
+  ),
+  folder: that(
+    'a name of letters, digits, - and _',
+    (value) => typeof value === 'string' && /^[\w-]{1,100}$/.test(value),
+  ),
 })
 
 /** Shapes of the options that `check` and `frontier` share. */
@@ -169,6 +206,7 @@ export function checkFields(protocol: Protocol): Fields<CheckOptions> {
     reductions: (value, path, fail) => {
       if (value !== 'verify' && value !== 'auto') common.reductions(value, path, fail)
     },
+    cluster: (value, path, fail) => (typeof value === 'object' ? cluster(value, path, fail) : flag(value, path, fail)),
     complete: flag,
     expect: byName(propertiesOf(protocol), verdict),
   }

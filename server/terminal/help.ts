@@ -18,7 +18,7 @@ Usage: protocol-notebook run [options] FILE...
 
 FILE... may also be a folder, or a pattern such as 'notebooks/**/raft*.protocol.md'.
 RESULT is a file of --reporter json=FILE.
-worker helps with simulations on other machines, as docs/cluster.md describes.
+worker helps with simulations and checks on other machines, as docs/cluster.md describes.
 mcp gives AI assistants the tools that docs/agents.md describes.
 
   --reporter NAME      form of the results: ${reporterNames.join(', ')} (text);

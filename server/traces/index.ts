@@ -1,9 +1,9 @@
 /** Turns a finding of a search into a trace with an explanation. */
 
-export { neverTrueConditions } from './explain/antecedents.js'
+export { type IdleCondition, neverTrueConditions } from './explain/antecedents.js'
 export { partsAlong } from './explain/explanation.js'
 export { directlyBefore } from './explain/happensBefore.js'
-export { type MinimalRun, Minimiser } from './explain/minimise.js'
+export { type MinimalRun, Minimiser, mostMinimised } from './explain/minimise.js'
 export type { Replayed } from './explain/replayed.js'
 export { type TwinKind, type TwinRow, twinRegister } from './explain/twins.js'
 export { machinesOf, outlineOf } from './outline.js'

@@ -3,7 +3,8 @@
  * in a process of its own. For each model all numbers of states must be equal, except for searches with reductions.
  * `--large` adds models with more than 100 million states, which take gigabytes and many minutes, and gives the larger
  * two-phase commit also to the searches of a single machine. Then the script compares the results with this checker's
- * goals, and measures how long interrupted checks take to return, and how fast `drive` passes messages on. TLC and Stateright take part if the environment
+ * goals, and measures how long interrupted checks take to return, how fast `drive` passes messages on,
+ * and how fast workers share a check. TLC and Stateright take part if the environment
  * variables `TLA2TOOLS_JAR` and `STATERIGHT_DIR` name them.
  */
 import { execFileSync } from 'node:child_process'
@@ -200,7 +201,7 @@ console.log(
 console.table(rows)
 console.log('What is to be reached, and what was:')
 console.table(reached)
-for (const script of ['interrupts.js', 'driver.js', 'hunts.js']) {
+for (const script of ['interrupts.js', 'driver.js', 'hunts.js', 'cluster.js']) {
   execFileSync(process.execPath, [fileURLToPath(new URL(script, import.meta.url))], { stdio: 'inherit' })
 }
 if (!withSpin)

@@ -3,11 +3,13 @@
  * after `npm run package` has made dist/.
  */
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { after, test } from 'node:test'
 import ts from 'typescript'
+import { commit } from '../../out/test/server/cluster/commit.js'
+import { RedisServer } from '../../out/test/server/cluster/redis.js'
 import { repository, scratchFolder } from '../host/locations.mjs'
 
 const project = scratchFolder('protocol-notebook-installed')
@@ -124,5 +126,35 @@ test('every way to resolve modules finds the declarations', () => {
       ...[options, ts.sys, undefined, undefined, from],
     )
     assert.equal(path.basename(resolvedModule?.resolvedFileName ?? 'nothing'), found)
+  }
+})
+
+test('with the package of the queue, a worker takes part in a check, also in a second start', async (context) => {
+  const { address } = await RedisServer.started(context)
+  const linked = file('node_modules/protocol-notebook-cluster')
+  fs.symlinkSync(path.join(repository, 'server/cluster'), linked, 'junction')
+  // A second start runs from the code that the first has compiled into the cache.
+  const variables = {
+    PROTOCOL_NOTEBOOK_REDIS: address,
+    PROTOCOL_NOTEBOOK_STORE: file('store'),
+    XDG_CACHE_HOME: file('cache'),
+  }
+  const options = { cwd: project, env: { ...process.env, ...variables }, encoding: 'utf8' }
+  const program = file('node_modules/protocol-notebook/dist/cli.js')
+  const worker = spawn(process.execPath, [program, 'worker'], { ...options, stdio: 'ignore' })
+  context.after(() => {
+    worker.kill('SIGKILL')
+    fs.rmSync(linked)
+  })
+  const cell = `${commit}\nawait check(twoPhaseCommit(4), { cluster: true })`
+  fs.writeFileSync(file('shared.protocol.md'), `\`\`\`ts protocol\n${cell}\n\`\`\`\n`)
+  for (const _ of ['first', 'second']) {
+    const { stdout, stderr } = spawnSync(
+      process.execPath,
+      [program, 'run', '--no-cache', 'shared.protocol.md'],
+      options,
+    )
+    assert.match(stdout, /All 1,568 reachable states were visited/)
+    assert.doesNotMatch(stdout + stderr, /machines that are left|checks alone/)
   }
 })

@@ -1,4 +1,5 @@
 # A Redis server and workers on one machine: docker compose up --build --scale worker=4
+# The folder `store` beside this file is the store of checks. WORKER_USER is its owner, such as $(id -u):$(id -g).
 name: protocol-notebook
 services:
   redis:
@@ -9,8 +10,11 @@ services:
     restart: unless-stopped
   worker:
     build: .
+    user: ${WORKER_USER:-1000:1000}
     environment:
       PROTOCOL_NOTEBOOK_REDIS: redis://redis:6379
+      PROTOCOL_NOTEBOOK_STORE: /store
+    volumes: ["./store:/store"]
     depends_on: [redis]
     stop_grace_period: 30s
     restart: unless-stopped

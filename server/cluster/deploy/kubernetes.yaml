@@ -1,5 +1,8 @@
 # Workers in Kubernetes. The secret has the address of the Redis server:
 # kubectl create secret generic protocol-notebook --from-literal=redis=rediss://:PASSWORD@HOST:6379
+# For checks, a second secret has the address of a bucket and its keys:
+# kubectl create secret generic protocol-notebook-store --from-literal=PROTOCOL_NOTEBOOK_STORE=https://HOST/BUCKET \
+#   --from-literal=AWS_ACCESS_KEY_ID=ID --from-literal=AWS_SECRET_ACCESS_KEY=KEY --from-literal=AWS_REGION=REGION
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -26,12 +29,17 @@ spec:
                 secretKeyRef:
                   name: protocol-notebook
                   key: redis
+          envFrom:
+            - secretRef:
+                name: protocol-notebook-store
+                optional: true
           resources:
             requests:
               cpu: "2"
               memory: 1Gi
             limits:
-              memory: 2Gi
+              # Each thread keeps a partition of a check, which may take 4 GiB.
+              memory: 9Gi
           securityContext:
             runAsNonRoot: true
             runAsUser: 1000

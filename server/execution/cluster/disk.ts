@@ -49,6 +49,6 @@ export function sentCompiler(files: readonly SentFile[]): (source: string) => Pr
   return async (source) => {
     const content = known.get(source)
     if (content && 'compiled' in content) return content.compiled
-    throw new Error(`${source} was not sent with the simulation.`)
+    throw new Error(`${source} was not sent with the cells.`)
   }
 }

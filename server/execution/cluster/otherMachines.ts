@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { DistantRunner, type OtherMachines, type Result } from '../../simulator/index.js'
 import type { ThreadStart } from '../kernel/thread.js'
 import { type Coordinator, clusterPackage, redisAddress } from './clusterPackage.js'
-import { hashOf, packed, queueOf, type SentSimulation, unpacked } from './sentSimulation.js'
+import { hashOf, packed, queueOf, type SentSimulation, unpacked } from './sentWork.js'
 
 /** Time between two looks for new workers, in milliseconds. */
 const interval = 250
@@ -41,7 +41,8 @@ export async function otherMachines(
         (runner) => {
           let joined = 0
           timer = setInterval(() => {
-            for (; joined < queue.places(); joined++) join(runner())
+            const places = queue.workers().reduce((sum, worker) => sum + worker.places, 0)
+            for (; joined < places; joined++) join(runner())
           }, interval)
         },
         (error) => say(String(error)),

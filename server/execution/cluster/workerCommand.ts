@@ -1,10 +1,13 @@
-/** `protocol-notebook worker`: makes runs for simulations on other machines. */
+/** `protocol-notebook worker`: works for simulations and checks on other machines. */
 
 import os from 'node:os'
 import { parseArgs } from 'node:util'
+import type { LevelTask } from '../../checker/index.js'
 import { plural } from '../../wire/text/amounts.js'
 import { clusterPackage, redisAddress } from './clusterPackage.js'
-import { packed, queueOf, type SentSimulation, unpacked } from './sentSimulation.js'
+import { PartitionThreads } from './partitionThreads.js'
+import { packed, queueOf, type SentSimulation, unpacked } from './sentWork.js'
+import { openStore, storeAddress } from './store.js'
 import { WorkerThreads } from './workerThreads.js'
 
 interface CommandOptions {
@@ -12,7 +15,7 @@ interface CommandOptions {
   readonly kernelPath: string
   readonly out: { write(text: string): unknown }
   readonly errors: { write(text: string): unknown }
-  /** Ends the worker after the runs that it has begun. */
+  /** Ends the worker after the tasks that it has begun. */
   readonly signal: AbortSignal
 }
 
@@ -37,25 +40,35 @@ export async function runWorker(
       )
     }
     const { work } = await clusterPackage(process.cwd())
+    const store = storeAddress()
+    // A wrong address is reported now, not by the first check.
+    if (store) await openStore(store, process.cwd())
     const helpers = new WorkerThreads(kernelPath)
+    const partitions = new PartitionThreads(kernelPath)
     const queue = queueOf(kernelPath)
     out.write(`Works with ${plural(places, 'thread')} for the queue ${queue}. Ctrl+C ends it.\n`)
     await work({
       ...{ address, queue, places, say, signal },
-      async perform(data, message, load) {
+      async perform(data, message, context) {
         const simulation = async () => {
-          const bytes = await load()
+          const bytes = await context.load()
           if (!bytes) throw new Error('The simulation has ended.')
           return (await unpacked(bytes)) as SentSimulation
         }
         try {
-          return await packed(await helpers.answer(data, (await unpacked(message)) as object, simulation))
+          const asked = (await unpacked(message)) as { readonly level?: LevelTask }
+          return await packed(
+            await (asked.level
+              ? partitions.answer(data, asked.level, context)
+              : helpers.answer(data, asked, simulation)),
+          )
         } catch (error) {
           throw new Error(`${os.hostname()}: ${(error as Error).message}`)
         }
       },
     })
     helpers.end()
+    partitions.end()
     return 0
   } catch (error) {
     say((error as Error).message)

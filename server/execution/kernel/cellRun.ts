@@ -4,7 +4,14 @@
  */
 import { resolve } from 'node:path'
 import { isProtocol, type Protocol, type SimulationOptions } from '../../../protocols/model/index.js'
-import { type CheckOptions, checkWith, type FrontierOptions, frontier, type HunterPool } from '../../checker/index.js'
+import {
+  type CheckOptions,
+  type Cluster,
+  checkWith,
+  type FrontierOptions,
+  frontier,
+  type HunterPool,
+} from '../../checker/index.js'
 import { conforms, type GrowingLog, replay } from '../../conformance/index.js'
 import { type DriveOptions, drive } from '../../driver/index.js'
 import { type ExploreOptions, type Walk, walkOf } from '../../explorer/index.js'
@@ -53,6 +60,8 @@ export interface RunSettings {
   readonly threadPool: (call: number, point?: number) => ThreadPool
   /** Returns the machines that help with one of the cell's calls; `undefined` if there can be none. */
   readonly machines: (call: number, point?: number) => Promise<OtherMachines | undefined>
+  /** Returns the machines that help with a check, which is one of the cell's calls; `undefined` if there can be none. */
+  readonly cluster: (call: number) => Promise<Cluster | undefined>
   /** Returns threads that help with a hunt, which is one of the cell's calls, counted from 0. */
   readonly hunters: (call: number) => HunterPool
 }
@@ -88,9 +97,10 @@ export class CellRun implements CellFunctions {
     const sink = { ...this.#sink, output: ignore, subject: ignore }
     // Threads evaluate only the cells of this notebook, so they cannot reach a simulation in another one.
     const noThreads = { most: 1, start: () => [], end: ignore }
+    const nobody = async () => undefined
     return new CellRun(
       sink,
-      { ...this.#settings, threadPool: () => noThreads, machines: async () => undefined, hunters: () => noThreads },
+      { ...this.#settings, threadPool: () => noThreads, hunters: () => noThreads, machines: nobody, cluster: nobody },
       this.#stop,
     )
   }
@@ -99,9 +109,10 @@ export class CellRun implements CellFunctions {
   check(protocol: Protocol, options: CheckOptions = {}): Promise<CheckReport> {
     return this.#call(async (call) => {
       this.#admit('check', protocol)
-      const { trial, hunters } = this.#settings
+      const { trial, hunters, cluster } = this.#settings
       const bounded = trial ? tried(options, trial) : options
-      const found = await checkWith(hunters(call), protocol, { ...bounded, ...this.#searchOptions(options) })
+      const helpers = { hunters: hunters(call), machines: () => cluster(call) }
+      const found = await checkWith(helpers, protocol, { ...bounded, ...this.#searchOptions(options) })
       return this.#shown(withAdvice(found, options.memory))
     })
   }
@@ -305,10 +316,10 @@ function withAdvice<T extends CheckReport | FrontierReport>(report: T, asked = N
   return { ...report, limits }
 }
 
-/** Options of a check in a look-ahead run: a short time, one thread, no checkpoint and no second search. */
+/** Options of a check in a look-ahead run: a short time, one thread, no other machine, no checkpoint and no second search. */
 function tried({ checkpoint: _, reductions, ...options }: CheckOptions, { milliseconds }: Trial): CheckOptions {
   const seconds = Math.min(options.seconds ?? Number.POSITIVE_INFINITY, milliseconds / 1000)
-  return { ...options, seconds, threads: 1, ...(typeof reductions === 'object' && { reductions }) }
+  return { ...options, seconds, threads: 1, cluster: false, ...(typeof reductions === 'object' && { reductions }) }
 }
 
 /** Commands that the author has seen, each as a text. */

@@ -5,6 +5,7 @@ import type { WalkRequest } from '../../wire/exploring/exploring.js'
 import { OpenRequests } from '../../wire/openRequests.js'
 import type { CellOutput } from '../../wire/output.js'
 import { type CellFunctions, cellFunctions } from '../cellFunctions.js'
+import { checkingMachines } from '../cluster/checkingMachines.js'
 import { otherMachines } from '../cluster/otherMachines.js'
 import { cellSpecifier } from '../compile/cellSpecifier.js'
 import { CellRun, Interrupted, type RunSink } from './cellRun.js'
@@ -119,6 +120,10 @@ export class CellServer {
         this.#walks.remember(value)
       },
     }
+    const sentStart = (call: number, point?: number): ThreadStart => ({
+      ...this.#threadStart({ cell, answers: run.answers }, call, point),
+      files: this.#modules.loaded,
+    })
     const run: CellRun = new CellRun(sink, {
       folder: this.#folder,
       memoryBytes: this.#memoryBytes,
@@ -130,11 +135,8 @@ export class CellServer {
           this.#memoryBytes,
           this.#compile,
         ),
-      machines: (call, point) =>
-        otherMachines(this.#folder, label, () => ({
-          ...this.#threadStart({ cell, answers: run.answers }, call, point),
-          files: this.#modules.loaded,
-        })),
+      machines: (call, point) => otherMachines(this.#folder, label, () => sentStart(call, point)),
+      cluster: (call) => checkingMachines(this.#folder, label, sentStart(call)),
       hunters: (call) =>
         threadPoolOf(
           DistantHunter,

@@ -1,5 +1,5 @@
 /**
- * A thread that helps with a simulation or a hunt. Machines are functions, which cannot be sent to a thread. So the
+ * A thread that helps with a simulation or a check. Machines are functions, which cannot be sent to a thread. So the
  * thread evaluates the cell and all cells that it needs, up to the call that needs help. There it has the same protocol
  * and options, and makes runs for the kernel. It gets the results of earlier calls (`check`, `simulate`, ...)
  * from the kernel, so that nothing is searched twice.
@@ -11,6 +11,7 @@ import { pointOf, type SweepOptions, serve } from '../../simulator/index.js'
 import { OpenRequests } from '../../wire/openRequests.js'
 import { type CellFunctions, cellFunctions } from '../cellFunctions.js'
 import { type Disk, localDisk, type SentFile, sentCompiler, sentDisk } from '../cluster/disk.js'
+import { servePartition } from '../cluster/servePartition.js'
 import { cellSpecifier } from '../compile/cellSpecifier.js'
 import type { CompiledCell, CompiledModule } from './kernelMessages.js'
 import { librariesWith } from './libraries.js'
@@ -77,7 +78,8 @@ export function startThread(): void {
     process.exit(1)
   }
   evaluate(cells, { folder, compile, disk }, call, (name, protocol, options) => {
-    if (name === 'check') work = serveHunter(protocol, options as CheckOptions, port)
+    if (name === 'check')
+      work = (options.cluster ? servePartition : serveHunter)(protocol, options as CheckOptions, port)
     else {
       const wanted = point === undefined ? { protocol, options } : pointOf(protocol, options as SweepOptions, point)
       work = serve(wanted.protocol, wanted.options, port)

@@ -13,19 +13,23 @@ interface Reader {
   bytes(bytes: Uint8Array): void
 }
 
-/** Digest of values. Equal values have the same digest in every process. */
-export function digestOf(values: readonly unknown[]): string {
+/** Digest of values. Equal values have the same digest in every process. @param isRead default: all scopes are read */
+export function digestOf(values: readonly unknown[], isRead?: (scope: Scope) => boolean): string {
   const hash = createHash('sha256')
-  read(values, {
+  const reader: Reader = {
     // The length keeps two texts in a row apart from two others.
     text: (kind, text) => hash.update(`${kind} ${text.length} ${text}\n`),
     bytes: (bytes) => hash.update(bytes),
-  })
+  }
+  read(values, reader, isRead)
   return hash.digest('hex')
 }
 
 /** Variable by which the outermost scope of this program is recognised once all its files are one. */
 const scopeOfThisProgram = Symbol()
+
+/** Is this another scope than the outermost one of this program, whose variables change while it runs? */
+export const isOfAuthor = (scope: Scope): boolean => scope.object.scopeOfThisProgram !== scopeOfThisProgram
 
 /**
  * Numbers in the code of an author: those that functions close over, and those in their source text. Variables of this
@@ -33,7 +37,6 @@ const scopeOfThisProgram = Symbol()
  */
 export function numbersIn(values: readonly unknown[]): number[] {
   const found = new Set<number>()
-  const isOwn = (scope: Scope) => scope.object.scopeOfThisProgram === scopeOfThisProgram
   const reader: Reader = {
     text: (kind, text) => {
       if (kind === 'number') found.add(Number(text))
@@ -42,7 +45,7 @@ export function numbersIn(values: readonly unknown[]): number[] {
     },
     bytes: () => {},
   }
-  read(values, reader, (scope) => !isOwn(scope))
+  read(values, reader, isOfAuthor)
   return [...found].filter(Number.isFinite)
 }
 

@@ -26,6 +26,11 @@ interface CoreExports {
   readonly generated: { value: number }
   readonly outside: { value: number }
   readonly cutByInFlight: { value: number }
+  readonly outbox: { readonly value: number }
+  readonly outboxBytes: { value: number }
+  beginSending(states: number): void
+  endSending(): void
+  receive(from: number, count: number, predecessor: number): void
   prepare(): number
   prepareLists(thread: number): void
   preparePortions(mostStates: number): void

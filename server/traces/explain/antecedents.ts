@@ -9,7 +9,7 @@ import { antecedentOf } from './functions.js'
 import { type Twin, twinOf, type ValueReporter } from './twins.js'
 
 /** A condition that was true in no state. */
-interface Idle {
+export interface IdleCondition {
   readonly property: string
   /** Source text of the condition. */
   readonly text: string
@@ -24,25 +24,31 @@ const longest = 1000
 /** Number of states between two looks at the clock. */
 const stride = 4096
 
-export function neverTrueConditions(search: Search): Idle[] {
+/**
+ * @param from first state that is examined
+ * @param among conditions that are examined. Default: all
+ */
+export function neverTrueConditions(search: Search, from = 0, among?: readonly IdleCondition[]): IdleCondition[] {
   const end = now() + longest
   return pure(() =>
     propertiesOf(search.model.protocol).flatMap(([property, declared]) =>
-      conditionsOf(declared).flatMap(({ text, condition }) =>
-        isNeverTrue(search, property, condition, end) ? [{ property, text }] : [],
-      ),
+      conditionsOf(declared)
+        .filter(({ text }) => among?.some((each) => each.property === property && each.text === text) ?? true)
+        .flatMap(({ text, condition }) =>
+          isNeverTrue(search, property, condition, from, end) ? [{ property, text }] : [],
+        ),
     ),
   )
 }
 
 /** @returns `false` also if the time is up, or if the condition throws */
-function isNeverTrue(search: Search, property: string, condition: Condition, end: number): boolean {
+function isNeverTrue(search: Search, property: string, condition: Condition, from: number, end: number): boolean {
   const { states, configurations, networks, model, judge } = search
   const predicate = judge.predicate(property, condition)
   const locals = new Int32Array(model.width)
   const mailboxes = new Int32Array(model.nodes.length)
   try {
-    for (let state = 0; state < states.size; state++) {
+    for (let state = from; state < states.size; state++) {
       if (state % stride === 0 && now() > end) return false
       const configuration = states.configuration(state)
       const known = predicate.knownValue(configuration)

@@ -66,7 +66,7 @@ const stride = 64
  * Largest number of states that are expanded, so that minimising takes seconds. A count and no time, so that
  * every machine finds the same run.
  */
-const mostStates = 100_000
+export const mostMinimised = 100_000
 
 export class Minimiser {
   /** Minimal runs by property. A property is missing if its minimisation was not finished. */
@@ -103,7 +103,7 @@ export class Minimiser {
       const after = { from: end, to: levelEnds[level + 1] ?? states.size, labels: ahead }
       const targets = this.#targets.filter(({ length, property }) => length === level + (isStuck(property) ? 0 : 1))
       for (const [state, label] of labels) {
-        if (++count > mostStates) return
+        if (++count > mostMinimised) return
         this.#expand(state, label, targets, after)
         if (count % stride === 0) yield
       }

@@ -67,7 +67,7 @@ const shares: Record<Kind, number> = {
 }
 const drawnKinds = Object.entries(shares).flatMap(([kind, share]) => new Array<Kind>(share).fill(kind as Kind))
 
-export const claim: fc.Arbitrary<Claim> = fc.oneof(
+export const anyClaim: fc.Arbitrary<Claim> = fc.oneof(
   fc.record({
     claim: fc.constantFrom('n' as const, 'inFlight' as const, 'collected' as const, 'ofType' as const),
     atMost: fc.nat(3),
@@ -115,8 +115,8 @@ export const fairness = fc.record(
 
 export const propertySpec: fc.Arbitrary<PropertySpec> = fc.record({
   kind: fc.constantFrom(...drawnKinds),
-  claim,
-  other: claim,
+  claim: anyClaim,
+  other: anyClaim,
   step: stepClaim,
   monitor: monitorSpec,
   refinement: refinementSpec,

@@ -20,7 +20,15 @@ import {
 import type { AnyView } from '../view.js'
 import { inputTypes } from './randomActions.js'
 import { type MachineSpec, machineOf, machineSpec, sometimes } from './randomMachine.js'
-import { type Claim, claim, fairness, holds, type PropertySpec, propertyOf, propertySpec } from './randomProperties.js'
+import {
+  anyClaim,
+  type Claim,
+  fairness,
+  holds,
+  type PropertySpec,
+  propertyOf,
+  propertySpec,
+} from './randomProperties.js'
 
 interface TimingSpec {
   readonly kind: 'synchronous' | 'partially synchronous'
@@ -143,14 +151,14 @@ export const protocolSpec: fc.Arbitrary<ProtocolSpec> = fc.record({
     { minLength: 1, maxLength: 3 },
   ),
   fairness,
-  within: sometimes(35, claim),
+  within: sometimes(35, anyClaim),
   properties: fc.array(propertySpec, { maxLength: 5 }),
   starts: sometimes(
     20,
     fc.record({
       role: fc.nat(1),
       counts: fc.constantFrom([0, 1], [0, 2], [1, 0, 1], [0, 1, 2]),
-      initially: sometimes(50, claim),
+      initially: sometimes(50, anyClaim),
     }),
   ),
   links: sometimes(
@@ -167,7 +175,7 @@ export const protocolSpec: fc.Arbitrary<ProtocolSpec> = fc.record({
       { maxLength: 3 },
     ),
   ) as fc.Arbitrary<Network['links']>,
-  condition: sometimes(20, claim),
+  condition: sometimes(20, anyClaim),
   membership: sometimes(
     20,
     fc.record({

@@ -1,11 +1,13 @@
-/** The editor starts and follows a shared simulation like any other. */
+/** The editor starts and follows a shared simulation or check like any other. */
 import assert from 'node:assert/strict'
-import { writeFile } from 'node:fs/promises'
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { cellOutput, cellProgress, runCells } from '../../../server/wire/editor/messages.js'
 import type { CellOutput } from '../../../server/wire/output.js'
 import { Editor } from '../features/editor.js'
+import { commit } from './commit.js'
 import { RedisServer } from './redis.js'
 import { service, simulation, Workers } from './workers.js'
 
@@ -35,4 +37,30 @@ test('the setting of the editor leads to the workers, and progress comes as for 
   assert.equal(report.count, 2000)
   assert.equal(report.statistics.threads, 2)
   assert.ok(reports > 0)
+})
+
+test('the settings of the editor lead a check to the workers and the store', async (context) => {
+  const { address } = await RedisServer.started(context)
+  const store = await mkdtemp(join(tmpdir(), 'protocol-notebook-'))
+  context.after(() => rm(store, { recursive: true }))
+  await new Workers(context, address).start({ PROTOCOL_NOTEBOOK_STORE: store })
+  const editor = await Editor.start({ trusted: true, redis: address, store })
+  context.after(() => editor.close())
+  const outputs: CellOutput[] = []
+  editor.connection.onNotification(cellOutput.method, ({ output }: { output: CellOutput }) => {
+    outputs.push(output)
+  })
+  const notebook = await editor.open('shared.protocol.md', [
+    commit,
+    'await check(twoPhaseCommit(3), { cluster: true })',
+  ])
+  await editor.connection.sendRequest(runCells.method, {
+    notebook: notebook.uri,
+    cells: [0, 1].map((at) => notebook.cell(at)),
+  })
+  assert.deepEqual(
+    outputs.map((output) => (output.type === 'check' ? output.report.statistics.distinct : output)),
+    [288],
+  )
+  assert.deepEqual(await readdir(store), ['protocol-notebook-checks'])
 })

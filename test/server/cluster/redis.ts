@@ -16,7 +16,7 @@ export class RedisServer {
   private constructor(readonly program: string) {}
 
   /** Starts a server that ends with the test. */
-  static async started(context: TestContext): Promise<RedisServer> {
+  static async started(context: Pick<TestContext, 'after'>): Promise<RedisServer> {
     const { stdout, status } = spawnSync(process.execPath, [installer], {
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'inherit'],

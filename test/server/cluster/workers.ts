@@ -42,7 +42,7 @@ export class Workers {
   readonly #all: ChildProcess[] = []
 
   constructor(
-    context: TestContext,
+    context: Pick<TestContext, 'after'>,
     readonly address: string,
   ) {
     context.after(() => {
@@ -50,9 +50,9 @@ export class Workers {
     })
   }
 
-  /** Starts a worker, and waits until it works. */
-  async start(): Promise<ChildProcess> {
-    const env = { ...process.env, PROTOCOL_NOTEBOOK_REDIS: this.address }
+  /** Starts a worker, and waits until it works. @param variables more of its environment */
+  async start(variables: NodeJS.ProcessEnv = {}): Promise<ChildProcess> {
+    const env = { ...process.env, PROTOCOL_NOTEBOOK_REDIS: this.address, ...variables }
     const worker = spawn(process.execPath, [program, 'worker', '--threads', '1'], { env, stdio: ['ignore', 'pipe', 2] })
     this.#all.push(worker)
     await new Promise((resolve) => worker.stdout?.once('data', resolve))

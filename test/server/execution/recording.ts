@@ -23,7 +23,7 @@ export class Recording {
   #cells: { id: string; text: string }[] = []
   #waiting: (() => void)[] = []
 
-  constructor(context: TestContext, options: Partial<SessionOptions> = {}) {
+  constructor(context: Pick<TestContext, 'after'>, options: Partial<SessionOptions> = {}) {
     this.session = new NotebookSession(
       {
         kernelPath,

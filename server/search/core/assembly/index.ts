@@ -25,6 +25,8 @@ export { beginCompacting, emptyConfigurations, fingerprintPiece } from './compac
 export { fetchStates, predecessorOf, spillStates } from './disk'
 export { fingerprintBytes } from './tables/fingerprints'
 export { beginHarmless } from './tables/harmless'
+export { receive } from './receiving'
+export { beginSending, endSending, outbox, outboxBytes } from './sending'
 export { size } from './tables/keys'
 export { forgetSteps } from './judgedSteps'
 export { layOut, outgrows } from './tables/layout'

@@ -2,6 +2,7 @@
 import { adapt } from './adapting'
 import { addCombination, combinationOf } from './tables/combinations'
 import { numberOf, unknown } from './tables/configurations'
+import { noteRequest } from './sending'
 import { fill, judgeStuck, observe, putIn, what } from './imports'
 import { component, setComponent } from './tables/layout'
 import { remembered } from './tables/memo'
@@ -217,6 +218,7 @@ function effectsOf(node: u32, nodes: u32, word: u32): u32 {
  */
 function asked(what: u32, node: u32, position: u32): bool {
   if (mayAsk) {
+    noteRequest(what)
     show(stateKey)
     if (fill(what, node, position)) return !hasNoRoom()
   }
@@ -349,7 +351,7 @@ function pass(nodes: u32): void {
  * @returns `false` if the state has to be left, or if the search has stopped
  */
 @inline
-function kept(): bool {
+export function kept(): bool {
   while (!keepRow()) if (!isAdded()) return false
   return rowCount < room || makeRoomForRows() || settled()
 }
@@ -431,6 +433,7 @@ function moveObservers(nodes: u32, observations: u32): void {
     const before = component(row + row_key, place)
     let after = remembered(get(field_observed), observer, before, observations)
     if (after === 0) {
+      noteRequest(what.effects)
       if (mayAsk) after = observe(observer, before, observations) + 1
       if (after === 0) missing = true
       if (missing || hasNoRoom()) return

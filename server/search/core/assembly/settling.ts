@@ -5,6 +5,7 @@
 import { keyOfState } from './disk'
 import { group, storedKey, takeKey } from './tables/combinations'
 import { flag_decidesNothing, flag_depends, flagsOf, isOutside, numberOf, unknown } from './tables/configurations'
+import { askForSent, isSending, send, wasSent } from './sending'
 import { isInside, judgeConfiguration, judgeInRound, judgeState, judgeStep } from './imports'
 import { isStepAt, noteStepAt, placeOfStep } from './judgedSteps'
 import { component, unpack } from './tables/layout'
@@ -33,7 +34,8 @@ export let asked: u32 = 0
 export function settle(): void {
   const count = takeRows()
   if (!alone && (get(field_bounded) | get(field_stepsReadNetwork))) putOffThoseThatWait(count)
-  askForStates(count)
+  if (isSending) asked = askForSent(count)
+  else askForStates(count)
   for (let i: u32 = 0; i < count; i++) {
     const at = rows + i * rowBytes
     if (load<u32>(at, row_putOff)) continue
@@ -179,6 +181,15 @@ function settleRow(index: u32): void {
   const hash = load<u32>(at, row_hash)
   if (doubtful && !isVisited(storedKey(at + row_key), hash) && !isInsideHere(at)) {
     countOutside(1)
+    return
+  }
+  if (isSending) {
+    if (!wasSent(at + row_key, hash)) {
+      readState(load<u32>(at, row_parent), spareKey)
+      send(load<u32>(at, row_parent), spareKey, at + row_key, hash)
+    }
+    noteRecent(at + row_key, hash)
+    if (get(field_steps)) judgeTransition(at, unknown)
     return
   }
   const mostStates = get(field_mostStates)

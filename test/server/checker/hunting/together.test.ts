@@ -41,7 +41,7 @@ test('hunters that find nothing give one report of all, which is unknown', async
   const stop = new AbortController()
   const options = { order: 'hunt', threads: 3, seed: 11, signal: stop.signal } as const
   const pool = poolOf(protocol, options, () => setTimeout(() => stop.abort(), 2000))
-  const report = await checkWith(pool, protocol, options)
+  const report = await checkWith({ hunters: pool }, protocol, options)
   assert.equal(report.verdict, 'unknown')
   const { hunt } = report.statistics
   assert.equal(hunt?.threads, 3)
@@ -56,11 +56,7 @@ test('hunters that find nothing give one report of all, which is unknown', async
 test('the first violation ends all hunters, and can be followed', async () => {
   const { protocol, property } = plantedMistakes.find(({ name }) => name.startsWith('Paxos'))!
   const options = { order: 'hunt', threads: 2, only: [property], seconds: 600 } as const
-  const report = await checkWith(
-    poolOf(protocol, options, () => {}),
-    protocol,
-    options,
-  )
+  const report = await checkWith({ hunters: poolOf(protocol, options, () => {}) }, protocol, options)
   const { verdict, trace } = report.properties[property]!
   assert.equal(verdict, 'violated')
   replay(protocol, trace!)

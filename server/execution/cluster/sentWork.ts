@@ -1,11 +1,16 @@
-/** A simulation as it travels to other machines, and the messages about its runs. */
+/** A simulation or a check as it travels to other machines, and the messages about its tasks. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { deserialize, serialize } from 'node:v8'
 import { deflate, inflate } from 'node:zlib'
 import type { Result } from '../../simulator/index.js'
+import { bundleOf } from '../bundleOf.js'
 import type { ThreadStart } from '../kernel/thread.js'
+
+export interface SentCheck {
+  readonly start: ThreadStart
+}
 
 export interface SentSimulation {
   readonly start: ThreadStart
@@ -23,9 +28,9 @@ export const unpacked = async (bytes: Uint8Array): Promise<unknown> => deseriali
 export const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')
 
 /**
- * Name of the queue. It contains a hash of the kernel, because all machines must simulate in the same way.
+ * Name of the queue. It contains a hash of the kernel, because all machines must work in the same way.
  *
  * @param kernelPath file of the kernel's bundle
  */
 export const queueOf = (kernelPath: string): string =>
-  `protocol-notebook-${hashOf(readFileSync(kernelPath)).slice(0, 8)}`
+  `protocol-notebook-${hashOf(readFileSync(bundleOf(kernelPath))).slice(0, 8)}`

@@ -1,0 +1,305 @@
+/**
+ * A breadth-first check on many machines. This machine gives out one task for each partition and level, and writes a
+ * checkpoint when all tasks of a level are done. Only the results that it has accepted count, so a task may be done
+ * twice. It takes all lessons of the dictionary, so that its model knows what was exercised, and which orders matter.
+ */
+import { randomUUID } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import {
+  type CheckOptions,
+  type ClusterOptions,
+  Dictionary,
+  defaultMemory,
+  type Ended,
+  endlessSeconds,
+  isUnlimited,
+  JoinedSearch,
+  Liveness,
+  mostPartitions,
+  PlainSearch,
+} from '../../search/index.js'
+import { type ForgottenOrders, Model, now, OrderMatters, pure, Slices, Successors } from '../../semantics/index.js'
+import { type MinimalRun, neverTrueConditions } from '../../traces/index.js'
+import type { CheckReport, LimitReport } from '../../wire/report.js'
+import { reportOf } from '../report.js'
+import { CheckFolder, hashOf } from './checkFolder.js'
+import { ClusterProgress } from './clusterProgress.js'
+import { identityOf, ordersOf } from './identity.js'
+import { type End, Levels } from './levels.js'
+import { PartitionWorker } from './partitionWorker.js'
+import { addRun, minimise } from './runs.js'
+import type { Cluster, LevelResult, LevelTask, Orders, TaskProgress } from './tasks.js'
+
+/** Time between two reports of progress and looks at the limits, in milliseconds. */
+const interval = 250
+
+interface Checkpoint {
+  readonly identity: string
+  readonly build: string
+  readonly partitions: number
+  readonly orders: Orders
+  /** Wall time of the search so far. */
+  readonly seconds: number
+  readonly results: readonly (readonly LevelResult[])[]
+}
+
+/**
+ * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined`: it ignores none
+ * @param started moment at which the check began
+ * @throws OrderMatters if the check has to begin again
+ */
+export async function checkOnCluster(
+  cluster: Cluster,
+  protocol: Protocol,
+  options: CheckOptions,
+  forgotten: ForgottenOrders | undefined,
+  started: number,
+): Promise<CheckReport> {
+  const wanted: ClusterOptions = typeof options.cluster === 'object' ? options.cluster : {}
+  const [identity, { build }] = [identityOf(protocol, options), cluster]
+  const folder = new CheckFolder(cluster.store, wanted.folder ?? hashOf(`${identity} ${build} ${wanted.partitions}`))
+  await folder.removeAbandoned()
+  const saved = (await folder.getCheckpoint()) as Checkpoint | undefined
+  const other = saved && difference(saved, identity, build, wanted)
+  if (other) {
+    throw new ProtocolError(`"${folder.path}" in the store ${other}. Choose another \`folder\`, or delete that one.`)
+  }
+  if (saved) adopt(saved.orders, forgotten)
+  const orders = ordersOf(forgotten)
+  const checkpoint = saved && isDeepStrictEqual(saved.orders, orders) ? saved : undefined
+  const empty = { identity, build, orders, seconds: 0, results: [], partitions: wanted.partitions ?? 0 }
+  const model = pure(() => new Model(protocol, undefined, forgotten))
+  return new ClusterCheck(cluster, folder, checkpoint ?? empty, model, options, started).report()
+}
+
+/** Reason why a check cannot go on from a checkpoint; `undefined` if it can. */
+function difference(saved: Checkpoint, identity: string, build: string, wanted: ClusterOptions): string | undefined {
+  if (saved.build !== build) return 'was made by another version of this program'
+  if (saved.identity !== identity) return 'is of another protocol, or of a check with other limits'
+  if (saved.partitions !== (wanted.partitions ?? saved.partitions)) return 'has another number of partitions'
+  return undefined
+}
+
+/** Learns what an earlier check has found out about orders. */
+function adopt(orders: Orders, forgotten: ForgottenOrders | undefined): void {
+  if (!forgotten) return
+  if (!orders) throw new OrderMatters()
+  if (orders.collections) forgotten.learn('collections')
+  forgotten.learn(orders.keys)
+}
+
+class ClusterCheck {
+  readonly #id = randomUUID()
+  /** Has the initial states, and at the end the runs to the findings. */
+  readonly #search: PlainSearch
+  readonly #dictionary: Dictionary
+  readonly #levels: Levels
+  readonly #progress: ClusterProgress
+  /** Number of local steps before the first level, and after each level whose pages were read. */
+  readonly #localSteps: number[]
+  /** Workers for the partitions that no other machine takes. */
+  readonly #own: PartitionWorker[] = []
+  /** Stops the search. Its reason is the limit that was met. */
+  readonly #stop = new AbortController()
+  /** The latest call of `#read`. A call may outlast the level that has made it, if the search is stopped. */
+  #reading = Promise.resolve()
+  /** 0 until the workers are counted. */
+  #partitions: number
+
+  constructor(
+    readonly cluster: Cluster,
+    readonly folder: CheckFolder,
+    readonly checkpoint: Checkpoint,
+    readonly model: Model,
+    readonly options: CheckOptions,
+    readonly started: number,
+  ) {
+    const { depth, inFlight, complete = false } = options
+    const search = pure(() => new PlainSearch(model, new Successors(model), { depth, inFlight }, complete))
+    this.#search = search
+    this.#dictionary = new Dictionary(search)
+    this.#localSteps = [model.localStates.computed]
+    this.#partitions = checkpoint.partitions
+    const decided = search.findings.map(({ property }) => property)
+    const start = { counts: search.counts, decided, idle: neverTrueConditions(search) }
+    const needed = (!complete && Object.keys(model.protocol.properties).length) || Number.POSITIVE_INFINITY
+    this.#levels = new Levels(start, needed, complete)
+    for (const results of checkpoint.results) this.#levels.add(results)
+    this.#progress = new ClusterProgress(model, this.#levels)
+  }
+
+  get #seconds(): number {
+    return this.checkpoint.seconds + (now() - this.started) / 1000
+  }
+
+  async report(): Promise<CheckReport> {
+    const { options, folder } = this
+    const cancel = () => this.#stop.abort('cancelled' satisfies Ended)
+    if (options.signal?.aborted) cancel()
+    options.signal?.addEventListener('abort', cancel)
+    const timer = setInterval(() => this.#look(), interval)
+    const end = await this.#explore()
+      .catch(async (error) => {
+        if (error instanceof OrderMatters) await folder.remove()
+        throw error
+      })
+      .finally(() => {
+        clearInterval(timer)
+        options.signal?.removeEventListener('abort', cancel)
+      })
+    const report = await this.#reportOf(end)
+    if (end) await folder.remove()
+    return report
+  }
+
+  /** @returns `undefined` if a limit has stopped the search */
+  async #explore(): Promise<End | undefined> {
+    const levels = this.#levels
+    const { signal } = this.#stop
+    const stopped = new Promise<undefined>((resolve) => signal.addEventListener('abort', () => resolve(undefined)))
+    const unlessStopped = <T>(work: () => Promise<T>) => (signal.aborted ? undefined : Promise.race([work(), stopped]))
+    for (;;) {
+      const end = await this.#end()
+      if (end) {
+        // A step in the last pages may still show that an order matters.
+        await this.#read(end.decidedIn ?? levels.count)
+        return end
+      }
+      if (levels.count > 0) await this.#save()
+      this.#partitions ||= Math.min(mostPartitions, (await unlessStopped(() => this.cluster.threads())) || 1)
+      const results = await unlessStopped(() => this.#nextLevel())
+      if (results?.some(({ isFull }) => isFull)) this.#stop.abort('memory' satisfies Ended)
+      if (!results || signal.aborted) return undefined
+      levels.add(results)
+      this.#progress.tasks.clear()
+    }
+  }
+
+  /** As `Levels.end`. The check of a protocol with a fault is not continued, so its folder is removed. */
+  async #end(): Promise<End | undefined> {
+    try {
+      return this.#levels.end()
+    } catch (error) {
+      await this.folder.remove()
+      throw error
+    }
+  }
+
+  #save(): Promise<void> {
+    const { results } = this.#levels
+    return this.folder.putCheckpoint({
+      ...this.checkpoint,
+      partitions: this.#partitions,
+      seconds: this.#seconds,
+      results,
+    })
+  }
+
+  /** Has all partitions do the next level, and reads the pages of the earlier ones meanwhile. */
+  async #nextLevel(): Promise<LevelResult[]> {
+    const tasks = Array.from({ length: this.#partitions }, (_, partition) => this.#perform(this.#taskOf(partition)))
+    const reading = this.#read(this.#levels.count, this.#stop.signal)
+    // After an error, no task may write into a folder that is removed.
+    await Promise.allSettled([reading, ...tasks])
+    await reading
+    return Promise.all(tasks)
+  }
+
+  #taskOf(partition: number): LevelTask {
+    const levels = this.#levels
+    const { identity, orders } = this.checkpoint
+    const { decided, idle, hasFault, results } = levels
+    return {
+      ...{ search: this.#id, identity, folder: this.folder.name, orders, partition, partitions: this.#partitions },
+      ...{ decided, idle, expands: !hasFault },
+      parcels: results.map((_, before) => levels.parcels(before + 1, partition)),
+    }
+  }
+
+  async #perform(task: LevelTask): Promise<LevelResult> {
+    const { cluster, model, options } = this
+    const { partition, partitions } = task
+    const progress = (now: TaskProgress) => {
+      if (task.parcels.length === this.#levels.count) this.#progress.tasks.set(partition, now)
+    }
+    let result = await cluster.perform(task, progress)
+    if (result) delete this.#own[partition]
+    else {
+      const own = { ...options, memory: (options.memory ?? defaultMemory) / partitions, signal: this.#stop.signal }
+      own.signal.throwIfAborted()
+      this.#own[partition] ??= new PartitionWorker(model.protocol, own, cluster.store)
+      result = await this.#own[partition].perform(task, progress)
+    }
+    progress({ distinct: result.distinct, expanded: result.distinct, generated: result.generated })
+    return result
+  }
+
+  /** Reads the pages of the dictionary up to those of a level. @param signal ends the reading between two levels */
+  #read(last: number, signal?: AbortSignal): Promise<void> {
+    const { places } = this.#dictionary
+    this.#reading = this.#reading.then(async () => {
+      while (places.length < last && !signal?.aborted) {
+        const pages = await this.folder.pages(this.#levels.results[places.length].map(({ page }) => page))
+        await new Slices().run(this.#dictionary.read(pages, true))
+        this.#localSteps.push(this.model.localStates.computed)
+      }
+    })
+    return this.#reading
+  }
+
+  #look(): void {
+    const { options } = this
+    const progress = this.#progress.measure()
+    const seconds = (now() - this.started) / 1000
+    if (seconds >= (options.seconds ?? Number.POSITIVE_INFINITY)) this.#stop.abort('seconds' satisfies Ended)
+    if (seconds >= endlessSeconds && progress.growing && isUnlimited(this.#search, options))
+      this.#stop.abort('endless' satisfies Ended)
+    options.progress?.(progress)
+  }
+
+  async #reportOf(end: End | undefined): Promise<CheckReport> {
+    const { options } = this
+    const levels = this.#levels
+    const seconds = this.#seconds
+    await this.#read(Math.max(0, ...levels.findings.map(({ level }) => level - 1)))
+    const localSteps = this.#localSteps[(end?.decidedIn ?? 0) - 1] ?? this.#localSteps.at(-1)!
+    const runs = await this.#runs()
+    const joined = pure(() => new JoinedSearch(this.#search, levels.totals(end, localSteps)))
+    const ended = {
+      search: end ? undefined : this.#stop.signal.reason,
+      paths: undefined,
+      growing: this.#progress.growing,
+    }
+    const report = reportOf(joined, new Liveness(joined), runs, options, ended, seconds, [...levels.idle])
+    const states = report.vacuity.states.filter((state) => !levels.isEntered(state))
+    return { ...report, limits: report.limits.map(withAdvice), vacuity: { ...report.vacuity, states } }
+  }
+
+  /** Gives the search of this machine the findings, and the runs to them. @returns the minimal runs */
+  async #runs(): Promise<Map<string, MinimalRun>> {
+    const [search, levels, { signal }] = [this.#search, this.#levels, this.options]
+    const runs = new Map<string, MinimalRun>()
+    const work = minimise(search, levels, runs)
+    const untilCancelled = function* () {
+      while (!signal?.aborted && !work.next().done) yield
+    }
+    await new Slices().run(untilCancelled())
+    const { decided } = levels
+    search.findings.splice(
+      0,
+      Number.POSITIVE_INFINITY,
+      ...search.findings.filter(({ property }) => decided.includes(property)),
+    )
+    for (const found of levels.findings) {
+      if (search.findings.some(({ property }) => property === found.property)) continue
+      search.findings.push(await addRun(search, found, levels, this.#dictionary, this.folder))
+    }
+    return runs
+  }
+}
+
+const withAdvice = (limit: LimitReport): LimitReport =>
+  limit.limit === 'memory'
+    ? { limit: 'memory', cut: limit.cut, advice: 'A partition is full. Raise `memory`, or `partitions` of `cluster`.' }
+    : limit

@@ -1,0 +1,165 @@
+/**
+ * The completed levels of a check on many machines, and what follows from them. One machine judges a state when it
+ * expands the parent; a partition judges it a level later, when it receives the state. So the expansion of a level and
+ * the receiving of the next one together are what one machine does in a level.
+ */
+import type { Counts, Totals } from '../../search/index.js'
+import { OrderMatters } from '../../semantics/index.js'
+import type { IdleCondition } from '../../traces/index.js'
+import { errorOf } from './partitionWorker.js'
+import type { LevelFinding, LevelResult, Parcel, Stage } from './tasks.js'
+
+export interface PlacedFinding extends LevelFinding {
+  readonly level: number
+  readonly partition: number
+  /** Level in whose expansion one machine makes the finding. */
+  readonly foundIn: number
+}
+
+/** What is known before the first level is expanded. */
+export interface Start {
+  readonly counts: Counts
+  readonly decided: readonly string[]
+  readonly idle: readonly IdleCondition[]
+}
+
+/** End of a search. `decidedIn`: level in which the last property was decided; `undefined` if no states are left. */
+export interface End {
+  readonly decidedIn: number | undefined
+}
+
+type Counted = 'distinct' | 'generated' | 'outside' | 'cutByDepth' | 'cutByInFlight' | 'configurations' | 'bytes'
+
+export class Levels {
+  /** Results by level, from 0 on, and by partition. */
+  readonly results: (readonly LevelResult[])[] = []
+  /** The first finding of each property that no initial state decides. */
+  readonly findings: PlacedFinding[] = []
+  /** Number of states up to the end of each level. */
+  readonly ends: number[] = []
+  idle: readonly IdleCondition[]
+  #unentered: readonly string[] | undefined
+
+  /**
+   * @param needed number of decided properties at which the search ends
+   * @param complete `true`: the search ends at the first fault
+   */
+  constructor(
+    readonly start: Start,
+    readonly needed: number,
+    readonly complete: boolean,
+  ) {
+    this.idle = start.idle
+  }
+
+  get count(): number {
+    return this.results.length
+  }
+
+  get decided(): string[] {
+    return [...this.start.decided, ...this.findings.map(({ property }) => property)]
+  }
+
+  /** Has a machine failed in the last level? Then the states of the next one are judged, but not expanded. */
+  get hasFault(): boolean {
+    return this.#stages(this.count, 'expanding').some(({ fault }) => fault)
+  }
+
+  add(results: readonly LevelResult[]): void {
+    const level = this.results.push(results)
+    this.ends.push((this.ends.at(-1) ?? 0) + this.#sum('distinct', level))
+    for (const stage of ['receiving', 'expanding'] as const) {
+      const foundIn = stage === 'receiving' ? level - 1 : level
+      for (const [partition, { findings }] of this.#stages(level, stage).entries()) {
+        const fresh = findings.filter(({ property }) => !this.decided.includes(property))
+        this.findings.push(...fresh.map((finding) => ({ ...finding, level, partition, foundIn })))
+      }
+    }
+    for (const { idle, unentered } of results) {
+      this.idle = this.idle.filter((one) =>
+        idle.some((each) => each.property === one.property && each.text === one.text),
+      )
+      this.#unentered = unentered.filter((state) => !this.isEntered(state))
+    }
+  }
+
+  /** Has any partition seen a state of a machine entered? @param state as in the report */
+  isEntered(state: string): boolean {
+    return this.#unentered !== undefined && !this.#unentered.includes(state)
+  }
+
+  /** Parcels that a partition has got from the expansion of a level, by sender. */
+  parcels(level: number, partition: number): Parcel[] {
+    return this.results[level - 1].map(({ page, shards }) => ({ page, shards: shards[partition] ?? [] }))
+  }
+
+  /**
+   * Has the search ended with the last level?
+   *
+   * @returns `undefined` if it has not
+   * @throws OrderMatters or ProtocolError, if one machine would throw it before all properties are decided
+   */
+  end(): End | undefined {
+    const level = this.count
+    const [received, expanded] = [this.#stages(level, 'receiving'), this.#stages(level, 'expanding')]
+    raiseOrders(received)
+    if (level > 0 && this.#isDecidedIn(level - 1)) return { decidedIn: level - 1 }
+    raiseFault([...this.#stages(level - 1, 'expanding'), ...received])
+    raiseOrders(expanded)
+    if (this.#isDecidedIn(level)) return { decidedIn: level }
+    const hasMore = level === 0 || this.results[level - 1].some(({ shards }) => shards.some(({ length }) => length > 0))
+    if (!hasMore || this.complete) raiseFault(expanded)
+    return hasMore ? undefined : { decidedIn: undefined }
+  }
+
+  /**
+   * Counts as one machine gives them: if the search has not visited all states, those at the start of a level.
+   *
+   * @param end `undefined` if the search has not ended
+   */
+  totals(end: End | undefined, localSteps: number): Totals {
+    const { counts: initial } = this.start
+    const isDone = end !== undefined && end.decidedIn === undefined
+    const last = end?.decidedIn ?? this.count
+    const levelEnds = last === 0 ? [initial.distinct] : [...new Set(this.ends.slice(0, last))]
+    const distinct = levelEnds.at(-1)!
+    const expanded = (name: Counted) => {
+      let sum = 0
+      for (let level = isDone ? last : last - 1; level > 0; level--) sum += this.#sum(name, level)
+      return sum
+    }
+    const counts = {
+      ...{ distinct, depth: levelEnds.length, localSteps },
+      generated: initial.generated + expanded('generated'),
+      outside: initial.outside + expanded('outside'),
+      cutByDepth: expanded('cutByDepth'),
+      cutByInFlight: expanded('cutByInFlight'),
+      configurations: Math.max(initial.configurations, this.#sum('configurations', last)),
+    }
+    const queue = isDone ? 0 : distinct - (levelEnds.at(-2) ?? 0)
+    return { counts, levelEnds, queue, bytes: this.#sum('bytes', this.count), endedInLevel: Boolean(end?.decidedIn) }
+  }
+
+  #isDecidedIn(level: number): boolean {
+    const found = this.findings.filter(({ foundIn }) => foundIn <= level)
+    return this.start.decided.length + found.length >= this.needed
+  }
+
+  #stages(level: number, stage: 'receiving' | 'expanding'): Stage[] {
+    return (this.results[level - 1] ?? []).map((result) => result[stage])
+  }
+
+  #sum(name: Counted, level: number): number {
+    return (this.results[level - 1] ?? []).reduce((sum, result) => sum + result[name], 0)
+  }
+}
+
+function raiseOrders(stages: readonly Stage[]): void {
+  for (const { orderMatters } of stages) if (orderMatters) throw new OrderMatters(orderMatters.moved)
+}
+
+/** Throws the fault with the least message, as one machine does. */
+function raiseFault(stages: readonly Stage[]): void {
+  const [least] = stages.flatMap(({ fault }) => fault ?? []).sort((a, b) => (a.message < b.message ? -1 : 1))
+  if (least) throw errorOf(least)
+}

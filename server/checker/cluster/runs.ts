@@ -1,0 +1,78 @@
+/** Brings the runs to the findings of a check on many machines into a search on this machine. */
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { type Dictionary, type Finding, type PlainSearch, ShardReader } from '../../search/index.js'
+import { now, pure } from '../../semantics/index.js'
+import { type MinimalRun, Minimiser, mostMinimised } from '../../traces/index.js'
+import type { CheckFolder } from './checkFolder.js'
+import type { Levels, PlacedFinding } from './levels.js'
+
+/**
+ * Searches the first levels again, as far as one machine chooses among the shortest runs. So the runs are those of one
+ * machine. Pauses often.
+ *
+ * @param search has the initial states
+ * @param runs gets the minimal runs, by property
+ */
+export function* minimise(search: PlainSearch, levels: Levels, runs: Map<string, MinimalRun>): Generator<void, void> {
+  const near = levels.findings.filter(({ foundIn }) => levels.ends[foundIn - 1] <= mostMinimised)
+  if (near.length === 0) return
+  const isFound = ({ property }: PlacedFinding) => search.findings.some((each) => each.property === property)
+  let minimiser: Minimiser | undefined
+  try {
+    while (!near.every(isFound) && !search.run(now, 0)) yield
+    minimiser = new Minimiser(search)
+    yield* minimiser.run()
+  } catch (error) {
+    // A machine or predicate can fail in a state beyond the findings. That is no fault of the check.
+    if (!(error instanceof ProtocolError)) throw error
+  }
+  for (const [property, run] of minimiser?.runs ?? []) runs.set(property, run)
+}
+
+/** Follows the parents of a finding's state through the shards, and adds these states to the search. */
+export async function addRun(
+  search: PlainSearch,
+  found: PlacedFinding,
+  levels: Levels,
+  dictionary: Dictionary,
+  folder: CheckFolder,
+): Promise<Finding> {
+  const contents: number[][] = []
+  let { partition, position } = found
+  for (let level = found.level - 1; level > 0; level--) {
+    const shards = levels
+      .parcels(level, partition)
+      .flatMap(({ shards }, sender) => shards.map((each) => ({ ...each, sender })))
+    let at = 0
+    for (; position >= shards[at].states; at++) position -= shards[at].states
+    partition = shards[at].sender
+    const shard = new ShardReader(await folder.get(shards[at].name), dictionary.places[level - 1][partition])
+    contents.unshift(contentAt(shard, position, dictionary))
+    position = shard.parent
+  }
+  const { configurations, networks, states, successors, model } = search
+  let state = position
+  for (const content of contents) {
+    const configuration = configurations.intern(Int32Array.from(content.slice(0, model.width)))
+    const network = networks.intern(Int32Array.from(content.slice(model.width)))
+    states.add(configuration, network, state)
+    state = states.find(configuration, network)
+  }
+  const { property, last } = found
+  if (!last) return { property, state }
+  search.load(state)
+  const outcomes = pure(() => dictionary.outcomesOf([...successors.configuration, ...successors.network]))
+  return { property, state, last: dictionary.outcomeBy(last, outcomes).action }
+}
+
+/** Reads a shard up to the state at a position. @returns the model's numbers of its components */
+function contentAt(shard: ShardReader, position: number, { components, meanings }: Dictionary): number[] {
+  const content: number[] = []
+  for (let at = 0; at <= position; at++) {
+    for (let left = shard.next(); left > 0; left--) {
+      const entry = shard.entry()
+      content[components[entry]] = meanings[entry]
+    }
+  }
+  return content
+}

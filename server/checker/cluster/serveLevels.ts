@@ -1,0 +1,29 @@
+import type { Protocol } from '../../../protocols/model/index.js'
+import type { CheckOptions } from '../../search/index.js'
+import { only } from '../only.js'
+import { identityOf } from './identity.js'
+import { PartitionWorker } from './partitionWorker.js'
+import type { LevelResult, LevelTask, Store, TaskProgress } from './tasks.js'
+
+/**
+ * The side of a worker in a check on many machines.
+ *
+ * @param whole protocol as the cells of the notebook make it on this machine
+ * @returns a function that does a task of one partition. It fails if the protocol is another one than that of the task.
+ */
+export function serveLevels(
+  whole: Protocol,
+  options: CheckOptions,
+  store: Store,
+): (task: LevelTask, progress: (now: TaskProgress) => void) => Promise<LevelResult> {
+  const protocol = only(whole, options.only)
+  const identity = identityOf(protocol, options)
+  // The signal of the check belongs to the machine with the notebook.
+  const worker = new PartitionWorker(protocol, { ...options, signal: undefined }, store)
+  return async (task, progress) => {
+    if (task.identity === identity) return worker.perform(task, progress)
+    throw new Error(
+      'The cells make another protocol there. Do its functions use a module of Node, or a value from the clock, a file or chance?',
+    )
+  }
+}

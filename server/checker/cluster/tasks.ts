@@ -1,0 +1,116 @@
+/** What the machine with the notebook and the workers of a check tell each other. */
+import type { SharedAction } from '../../search/index.js'
+import type { IdleCondition } from '../../traces/index.js'
+
+/** Files that all machines can read and write. Names are paths with `/`. */
+export interface Store {
+  /** Writes a file. Readers see all of it or nothing. */
+  put(name: string, bytes: Uint8Array): Promise<void>
+  /** @returns `undefined` if there is no such file */
+  get(name: string): Promise<Uint8Array | undefined>
+  /** All files in a folder and below it, with the time of their last change in milliseconds since 1970. */
+  list(folder: string): Promise<{ readonly name: string; readonly modified: number }[]>
+  remove(names: readonly string[]): Promise<void>
+}
+
+/** Other machines that share a check. */
+export interface Cluster {
+  readonly store: Store
+  /** Name of the build of this program. Another build does not go on from its checkpoints. */
+  readonly build: string
+  /** Number of the workers' threads. It waits a while for the first worker. */
+  threads(): Promise<number>
+  /** Lets a worker do a task. @returns `undefined` if none can, so that this machine has to */
+  perform(task: LevelTask, progress: (now: TaskProgress) => void): Promise<LevelResult | undefined>
+  /** Ends the check for the workers. */
+  close(): Promise<void>
+}
+
+/** Orders that a search ignores; see `ForgottenOrders`. `undefined` if it ignores none. */
+export type Orders = { readonly collections: boolean; readonly keys: readonly string[] } | undefined
+
+export interface Shard {
+  readonly name: string
+  readonly states: number
+}
+
+/** What one partition has written for another one in a level. */
+export interface Parcel {
+  /** Name of the page of the dictionary; `undefined` if it is empty. */
+  readonly page: string | undefined
+  readonly shards: readonly Shard[]
+}
+
+/** One level of one partition. The task is complete in itself, so that any worker can do it. */
+export interface LevelTask {
+  /** Id of the search. Within a search, the `parcels` of a partition's tasks only get longer. */
+  readonly search: string
+  /** Digest of the protocol and its limits. */
+  readonly identity: string
+  readonly folder: string
+  readonly partition: number
+  readonly partitions: number
+  readonly orders: Orders
+  /** Parcels for this partition, by earlier level and by sender. */
+  readonly parcels: readonly (readonly Parcel[])[]
+  /** Properties that earlier levels have decided. */
+  readonly decided: readonly string[]
+  /** Conditions that were true in no state so far. */
+  readonly idle: readonly IdleCondition[]
+  /** `false`: the states of the level are only judged, because the check ends afterwards. */
+  readonly expands: boolean
+}
+
+export interface TaskProgress {
+  /** Number of new states in the level, and of those that are expanded. */
+  readonly distinct: number
+  readonly expanded: number
+  readonly generated: number
+}
+
+/** A finding in a state of the level. */
+export interface LevelFinding {
+  readonly property: string
+  /** Position of the state among all that the partition received in the level. */
+  readonly position: number
+  /** Action of the transition; `undefined` if the state decides the property. */
+  readonly last?: SharedAction
+}
+
+/** Error of a machine or predicate. */
+export interface Fault {
+  readonly message: string
+  /** Stack of the author's function; `undefined` if none has failed. */
+  readonly stack: string | undefined
+}
+
+/** Result of receiving the states of a level, or of expanding them. */
+export interface Stage {
+  readonly findings: readonly LevelFinding[]
+  readonly fault?: Fault
+  /** Set if an order matters that the search ignores; see `OrderMatters`. The stage is incomplete then. */
+  readonly orderMatters?: { readonly moved: 'collections' | readonly string[] | undefined }
+}
+
+export interface LevelResult {
+  readonly receiving: Stage
+  readonly expanding: Stage
+  /** True if the partition's memory is full. The level is incomplete then. */
+  readonly isFull: boolean
+  /** Counts of this level. */
+  readonly distinct: number
+  readonly generated: number
+  readonly outside: number
+  readonly cutByDepth: number
+  readonly cutByInFlight: number
+  /** Sizes of the partition's tables. */
+  readonly configurations: number
+  readonly bytes: number
+  readonly page: string | undefined
+  /** Shards, by the partition that receives them. */
+  readonly shards: readonly (readonly Shard[])[]
+  /** Conditions of the task that were true in no state of the level. */
+  readonly idle: readonly IdleCondition[]
+  /** States of machines that the partition has never seen entered. Only partitions run abstract machines. */
+  readonly unentered: readonly string[]
+}

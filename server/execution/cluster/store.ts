@@ -1,0 +1,77 @@
+/** The store of a check on many machines: a folder that all of them have, or a bucket of an S3-compatible server. */
+import { randomUUID } from 'node:crypto'
+import fs from 'node:fs/promises'
+import { dirname, isAbsolute, join } from 'node:path'
+import { ProtocolError } from '../../../protocols/model/index.js'
+import type { Store } from '../../checker/index.js'
+import { clusterPackage } from './clusterPackage.js'
+
+/** Address of the store; `undefined` if the user has set none. */
+export const storeAddress = (): string | undefined => process.env.PROTOCOL_NOTEBOOK_STORE || undefined
+
+/**
+ * @param packages folder in which the package for buckets is looked up
+ * @throws ProtocolError if the address is wrong. All errors of the store are such errors, too.
+ */
+export async function openStore(address: string, packages: string): Promise<Store> {
+  const store = isAbsolute(address) ? folderStore(address) : await bucketStore(address, packages)
+  const failed = (error: Error): never => {
+    throw new ProtocolError(`The store ${address} cannot be used: ${error.message}`)
+  }
+  return {
+    put: (name, bytes) => store.put(name, bytes).catch(failed),
+    get: (name) => store.get(name).catch(failed),
+    list: (folder) => store.list(folder).catch(failed),
+    remove: (names) => store.remove(names).catch(failed),
+  }
+}
+
+async function bucketStore(address: string, packages: string): Promise<Store> {
+  const url = URL.canParse(address) ? new URL(address) : undefined
+  const isBucket = url && /^https?:$/.test(url.protocol) && /^\/([^/]+\/?)?$/.test(url.pathname)
+  // The message leaves the address out, because it may contain a password.
+  if (!isBucket || url.username || url.password || url.search) {
+    throw new ProtocolError(
+      'PROTOCOL_NOTEBOOK_STORE takes the absolute path of a folder, or the address of a bucket without a password, such as https://HOST/BUCKET.',
+    )
+  }
+  const { AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey, AWS_REGION } = process.env
+  if (!accessKeyId || !secretAccessKey)
+    throw new ProtocolError(`The store ${address} needs keys in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.`)
+  const { openBucket } = await clusterPackage(packages)
+  return openBucket({ endpoint: address, accessKeyId, secretAccessKey, region: AWS_REGION || 'us-east-1' })
+}
+
+/** Handles an error: a missing file gives `undefined`. */
+function unlessMissing(error: NodeJS.ErrnoException): undefined {
+  if (error.code !== 'ENOENT') throw error
+}
+
+function folderStore(root: string): Store {
+  const list: Store['list'] = async (folder) => {
+    const entries = await fs.readdir(join(root, folder), { withFileTypes: true }).catch(unlessMissing)
+    const found = (entries ?? []).map(async (entry) => {
+      const name = `${folder}/${entry.name}`
+      if (entry.isDirectory()) return list(name)
+      const facts = await fs.lstat(join(root, name)).catch(unlessMissing)
+      return facts ? [{ name, modified: facts.mtimeMs }] : []
+    })
+    return (await Promise.all(found)).flat()
+  }
+  return {
+    list,
+    async put(name, bytes) {
+      const file = join(root, name)
+      const part = `${file}.${randomUUID()}.part`
+      await fs.mkdir(dirname(file), { recursive: true })
+      await fs.writeFile(part, bytes)
+      await fs.rename(part, file)
+    },
+    get: (name) => fs.readFile(join(root, name)).catch(unlessMissing),
+    async remove(names) {
+      await Promise.all(names.map((name) => fs.rm(join(root, name), { force: true })))
+      // A folder that still has files stays.
+      for (const folder of new Set(names.map(dirname))) await fs.rmdir(join(root, folder)).catch(() => {})
+    },
+  }
+}

@@ -1,0 +1,31 @@
+/**
+ * Hashes of contents, which are the same on every machine. They choose the partition of a state, and show if two
+ * machines compute different steps. They never decide whether two states are equal, so a collision does no harm.
+ */
+import { type Model, mix, mixPair, slot, statesText } from '../../semantics/index.js'
+
+/** Hash of a component's value; 0 for observers and mailboxes. @param value the model's number of the value */
+export function componentHash(model: Model, component: number, value: number): number {
+  const { nodes, localStates, surroundings, inputs, values } = model
+  if (component > nodes.length) return 0
+  let hash = component
+  if (component === nodes.length) {
+    for (let at = 0; at < slot.inputs + inputs.length; at++) hash = mixPair(hash, surroundings.at(value, at))
+  } else {
+    const { chart, context, timers } = localStates.all[value]
+    hash = mixPair(mixPair(hash, values.of(chart ? statesText(chart._nodes) : '').a), values.of(context).a)
+    for (const { left } of timers) hash = mixPair(hash, left?.latest ?? 1)
+  }
+  return mix(hash)
+}
+
+export const envelopeHash = ({ envelopes, values }: Model, envelope: number): number =>
+  mixPair(values.of(envelopes.all[envelope].event).a, envelopes.all[envelope].to)
+
+/**
+ * Partition of a state. It depends on the nodes and the surroundings only, so that one partition judges all states of a
+ * configuration, and evaluates most predicates once for all of them.
+ *
+ * @param sum sum of the hashes of the state's components
+ */
+export const partitionOf = (sum: number, partitions: number): number => (mix(sum) >>> 1) % partitions

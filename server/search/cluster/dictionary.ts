@@ -1,0 +1,208 @@
+/**
+ * The dictionary of a check on many machines. Each model numbers local states, messages and mailboxes in the order in
+ * which it meets them. So shards name contents by *entries*: numbers that are the same on every machine.
+ *
+ * The dictionary begins with the initial states. In each level, each partition adds a *page* with the contents that
+ * were new to it. Several entries may mean the same. A page is a sequence of:
+ * - mailboxes: the node plus 1, the number of messages, and the messages;
+ * - lessons: 0, the entries of a state, the number of new entries, and for each one an action of the state, a part of
+ *   its successor, and the hash of that part.
+ *
+ * A reader takes the actions of a lesson itself. So no snapshot is ever serialised, and the model's own tables decide
+ * which contents are equal.
+ */
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { ActionKind, type CodedAction, emptyMailbox, type Model, Successors } from '../../semantics/index.js'
+import type { Search } from '../search.js'
+import { componentHash, envelopeHash } from './contentHashes.js'
+import { VarintReader } from './varints.js'
+
+/**
+ * Place of a page in the dictionary. Its writer did not know the other pages of the level, so it numbered its new
+ * entries from `first` on. In the dictionary they stand `shift` places later.
+ */
+export interface PagePlace {
+  readonly first: number
+  readonly shift: number
+}
+
+/** An action in numbers that are the same on every machine: kind, entry or operand, time of the message, operand. */
+export type SharedAction = readonly [number, number, number, number]
+
+/** A successor, and the action that leads to it. */
+export interface Outcome {
+  readonly action: CodedAction
+  /** Components of the configuration, then the envelopes that the action sends. */
+  readonly parts: readonly number[]
+}
+
+export class Dictionary {
+  /** Component of each entry; {@link count} for a message. */
+  readonly components: number[] = []
+  /** The model's number of each entry's content. */
+  readonly meanings: number[] = []
+  /** Number of components of a state. */
+  readonly count: number
+  readonly model: Model
+  /** Places of the pages that were read, by level from 0 on, and by partition. */
+  readonly places: PagePlace[][] = []
+  /** First entry of each content, by component and by the model's number. */
+  readonly #entries: Map<number, number>[]
+  readonly #successors: Successors
+
+  /** @param search has the initial states, and no others */
+  constructor(search: Search) {
+    const { model, states, successors } = search
+    this.model = model
+    this.count = model.width + model.nodes.length
+    this.#entries = Array.from({ length: this.count + 1 }, () => new Map())
+    this.#successors = new Successors(model)
+    const addNew = (component: number, meaning: number) =>
+      this.entryOf(component, meaning) ?? this.add(component, meaning)
+    for (let state = 0; state < states.size; state++) {
+      search.load(state)
+      for (const [component, meaning] of [...successors.configuration, ...successors.network].entries())
+        addNew(component, meaning)
+      for (const mailbox of successors.network)
+        for (const envelope of this.envelopesIn(mailbox)) addNew(this.count, model.envelopes.all[envelope].content)
+    }
+  }
+
+  get size(): number {
+    return this.meanings.length
+  }
+
+  entryOf(component: number, meaning: number): number | undefined {
+    return this.#entries[component].get(meaning)
+  }
+
+  /** @returns the new entry */
+  add(component: number, meaning: number): number {
+    const entry = this.size
+    this.components.push(component)
+    this.meanings.push(meaning)
+    if (!this.#entries[component].has(meaning)) this.#entries[component].set(meaning, entry)
+    return entry
+  }
+
+  /** Removes the entries from `size` on. Each of them must be the only one of its content. */
+  truncate(size: number): void {
+    while (this.size > size) this.#entries[this.components.pop()!].delete(this.meanings.pop()!)
+  }
+
+  envelopesIn(mailbox: number): number[] {
+    const { mailboxes } = this.model
+    return Array.from({ length: mailboxes.count(mailbox) }, (_, position) => mailboxes.at(mailbox, position))
+  }
+
+  /** Entry of an envelope's message, and its time as a number; `undefined` if the message has no entry. */
+  sharedEnvelope(envelope: number): readonly [entry: number, time: number] | undefined {
+    const { content, left, arrived } = this.model.envelopes.all[envelope]
+    const entry = this.entryOf(this.count, content)
+    return entry === undefined ? undefined : [entry, left === undefined ? 0 : 1 + 2 * left + Number(arrived)]
+  }
+
+  /** @param action action of a state whose components have entries */
+  sharedAction({ kind, a, b }: CodedAction): SharedAction {
+    if (kind > ActionKind.lose) return [kind, a, 0, b]
+    // Only in a queue is the position of a message the same on every machine.
+    return [kind, ...this.sharedEnvelope(a)!, this.model.mailboxes.discipline === 'fifo' ? b : 0]
+  }
+
+  /** All successors of a state. @param state the model's numbers of its components */
+  outcomesOf(state: readonly number[]): Outcome[] {
+    const successors = this.#successors
+    const { configuration, network } = successors
+    configuration.set(state.slice(0, configuration.length))
+    network.set(state.slice(configuration.length))
+    const outcomes: Outcome[] = []
+    successors.expand({
+      successor: (kind, a, b, step) =>
+        outcomes.push({ action: { kind, a, b }, parts: [...configuration, ...(step?.sent ?? [])] }) > 0,
+    })
+    return outcomes
+  }
+
+  /** @throws ProtocolError if none of the outcomes has the action */
+  outcomeBy([kind, operand, time, b]: SharedAction, outcomes: readonly Outcome[]): Outcome {
+    const isMessage = kind <= ActionKind.lose
+    const a = isMessage ? this.#envelope(operand, time) : operand
+    const isAnywhere = isMessage && this.model.mailboxes.discipline !== 'fifo'
+    const found = outcomes.find(
+      ({ action }) => action.kind === kind && action.a === a && (isAnywhere || action.b === b),
+    )
+    if (!found) throw this.#otherSteps()
+    return found
+  }
+
+  /** Component of a part of an {@link Outcome}. */
+  componentOfPart(part: number): number {
+    return part < this.model.width ? part : this.count
+  }
+
+  hashOf(component: number, meaning: number): number {
+    return component === this.count ? envelopeHash(this.model, meaning) : componentHash(this.model, component, meaning)
+  }
+
+  /**
+   * Reads the pages of the next level. Pauses often.
+   *
+   * @param pages one page of each partition
+   * @param takesAll `true`: lessons without new entries are taken, too. Then the model has taken each step of a node
+   * that any partition has taken.
+   */
+  *read(pages: readonly Uint8Array[], takesAll: boolean): Generator<void, void> {
+    const first = this.size
+    const places: PagePlace[] = []
+    for (const page of pages) {
+      const place = { first, shift: this.size - first }
+      places.push(place)
+      for (const reader = new VarintReader(page); !reader.isAtEnd; yield) {
+        const node = reader.read() - 1
+        if (node < 0) this.#readLesson(reader, place, takesAll)
+        else this.#readMailbox(reader, place, node)
+      }
+    }
+    this.places.push(places)
+  }
+
+  #readMailbox(reader: VarintReader, place: PagePlace, node: number): void {
+    const { mailboxes, width } = this.model
+    let mailbox = emptyMailbox
+    for (let left = reader.read(); left > 0; left--)
+      mailbox = mailboxes.put(mailbox, this.#envelope(entryAt(place, reader.read()), reader.read()))
+    this.add(width + node, mailbox)
+  }
+
+  #readLesson(reader: VarintReader, place: PagePlace, takesAll: boolean): void {
+    // The state is of the level before, so its entries are on earlier pages.
+    const state = Array.from({ length: this.count }, () => this.meanings[reader.read()])
+    const news = reader.read()
+    const outcomes = news > 0 || takesAll ? this.outcomesOf(state) : []
+    for (let left = news; left > 0; left--) {
+      const [kind, operand, time, b, part, hash] = Array.from({ length: 6 }, () => reader.read())
+      const shared = kind <= ActionKind.lose ? entryAt(place, operand) : operand
+      const meaning = this.outcomeBy([kind, shared, time, b], outcomes).parts[part]
+      const component = this.componentOfPart(part)
+      if (meaning === undefined || this.hashOf(component, meaning) !== hash) throw this.#otherSteps()
+      this.add(component, meaning)
+    }
+  }
+
+  #envelope(entry: number, time: number): number {
+    const { envelopes } = this.model
+    const content = this.meanings[entry]
+    if (time === 0) return content
+    return envelopes.timedLike(content, { ...envelopes.all[content], left: (time - 1) >> 1, arrived: time % 2 === 0 })
+  }
+
+  #otherSteps(): ProtocolError {
+    return new ProtocolError(
+      `"${this.model.protocol.name}" takes other steps on another machine. Do its functions use a variable that changes, or a package in another version?`,
+    )
+  }
+}
+
+/** Entry that the writer of a page means by a number. */
+export const entryAt = ({ first, shift }: PagePlace, number: number): number =>
+  number < first ? number : number + shift

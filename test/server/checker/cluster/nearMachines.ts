@@ -1,0 +1,82 @@
+/** The workers of a check in this process, with a store in a folder. Only the queue between them is left out. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Protocol } from '../../../../protocols/model/index.js'
+import {
+  type CheckOptions,
+  type Cluster,
+  checkWith,
+  type LevelTask,
+  serveLevels,
+} from '../../../../server/checker/index.js'
+import { openStore } from '../../../../server/execution/cluster/store.js'
+import { Random } from '../../../../server/search/index.js'
+import type { CheckReport } from '../../../../server/wire/report.js'
+
+interface Conduct {
+  /** Seed by which tasks go to any of two workers, are done twice, or by nobody. Default: none of that happens. */
+  readonly chaos?: number
+  /** Called before each task. */
+  readonly before?: (task: LevelTask) => void
+}
+
+export class NearMachines {
+  readonly folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
+
+  /** Paths of all files in the store. */
+  get files(): string[] {
+    const entries = readdirSync(this.folder, { recursive: true, withFileTypes: true })
+    return entries.flatMap((entry) => (entry.isFile() ? [join(entry.parentPath, entry.name)] : []))
+  }
+
+  async check(protocol: object, options: CheckOptions, { chaos, before }: Conduct = {}): Promise<CheckReport> {
+    const store = await openStore(this.folder, this.folder)
+    const workers = new Map<string, ReturnType<typeof serveLevels>>()
+    const randoms = new Map<number, Random>()
+    const underWay: Promise<unknown>[] = []
+    const performOn = (worker: number, task: LevelTask) => {
+      const key = `${worker} ${task.partition}`
+      if (!workers.has(key)) workers.set(key, serveLevels(protocol as Protocol, options, store))
+      const result = workers.get(key)!(structuredClone(task), () => {})
+      underWay.push(result)
+      return result
+    }
+    const cluster: Cluster = {
+      ...{ store, build: 'test', threads: async () => 2 },
+      close: async () => void (await Promise.allSettled(underWay)),
+      async perform(task) {
+        before?.(task)
+        if (chaos === undefined) return performOn(0, task)
+        const random = randoms.get(task.partition) ?? new Random(chaos + task.partition)
+        randoms.set(task.partition, random)
+        while (random.below(6) === 0) await performOn(random.below(2), task)
+        return random.below(8) === 0 ? undefined : performOn(random.below(2), task)
+      },
+    }
+    return checkWith({ machines: async () => cluster }, protocol as Protocol, { cluster: true, ...options })
+  }
+
+  remove(): void {
+    rmSync(this.folder, { recursive: true })
+  }
+}
+
+/** What a report says of the protocol, without what depends on the machines or needs all states in one place. */
+export function resultOf({ statistics, large: _, estimate: __, growing: ___, limits, ...report }: CheckReport) {
+  const { distinct, generated, depth, outside, complete, wholeLevels } = statistics
+  const result = { ...report, distinct, generated, depth, outside, complete, wholeLevels }
+  // How far the last level has come depends on the order of its states.
+  const isCut = wholeLevels || limits.some(({ limit }) => limit === 'depth')
+  return {
+    ...result,
+    limits: limits.map(({ limit, value, cut }) => ({ limit, value, cut })),
+    ...(isCut && { vacuity: undefined, exercised: undefined }),
+  }
+}
+
+/** @throws AssertionError if two reports differ in more than {@link resultOf} leaves out */
+export function assertSame(together: CheckReport, alone: CheckReport): void {
+  assert.deepEqual(resultOf(together), resultOf(alone))
+}

@@ -1,0 +1,98 @@
+/** Checkpoints in the store, and what a check on many machines refuses. */
+import assert from 'node:assert/strict'
+import { mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { type TestContext, test } from 'node:test'
+import { type CheckOptions, check } from '../../../../server/checker/index.js'
+import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
+import { assertSame, NearMachines } from './nearMachines.js'
+
+const commit = twoPhaseCommit(4)
+
+/** Machines whose store has the first levels of a check that was interrupted. */
+async function interrupted(context: TestContext, options: CheckOptions = {}): Promise<NearMachines> {
+  const machines = new NearMachines()
+  context.after(() => machines.remove())
+  const stop = new AbortController()
+  const before = ({ parcels }: { readonly parcels: readonly unknown[] }) => parcels.length === 8 && stop.abort()
+  const { verdict, limits, statistics } = await machines.check(commit, { ...options, signal: stop.signal }, { before })
+  assert.deepEqual([verdict, limits.map(({ limit }) => limit), statistics.depth], ['unknown', ['cancelled'], 8])
+  return machines
+}
+
+test('an interrupted check goes on from its last completed level, and leaves nothing behind', async (context) => {
+  const machines = await interrupted(context)
+  const levels = new Set<number>()
+  const report = await machines.check(commit, {}, { before: ({ parcels }) => levels.add(parcels.length + 1) })
+  assert.equal(Math.min(...levels), 9)
+  assertSame(report, await check(commit))
+  assert.deepEqual(machines.files, [])
+})
+
+test('a changed protocol begins anew, and a named folder of another protocol is refused', async (context) => {
+  const other = twoPhaseCommit(3)
+  assertSame(await (await interrupted(context)).check(other, {}), await check(other))
+  const cluster = { folder: 'nightly' }
+  const machines = await interrupted(context, { cluster })
+  await assert.rejects(machines.check(other, { cluster }), /nightly" in the store is of another protocol/)
+  await assert.rejects(machines.check(commit, { cluster, depth: 30 }), /or of a check with other limits/)
+  await assert.rejects(
+    machines.check(commit, { cluster: { ...cluster, partitions: 3 } }),
+    /another number of partitions/,
+  )
+  assertSame(await machines.check(commit, { cluster }), await check(commit))
+})
+
+test('a file that is missing or damaged is an error, never a verdict', async (context) => {
+  const machines = await interrupted(context)
+  const shard = machines.files.find((file) => /[/\\]8-/.test(file))!
+  writeFileSync(shard, '')
+  await assert.rejects(machines.check(commit, {}), /8-\w+" in the store is damaged/)
+  rmSync(shard)
+  await assert.rejects(machines.check(commit, {}), /8-\w+" in the store is missing/)
+  writeFileSync(machines.files.find((file) => file.endsWith('checkpoint'))!, '{}')
+  await assert.rejects(machines.check(commit, {}), /checkpoint" in the store is damaged/)
+})
+
+test('the next check removes a folder that nobody has continued for a week, and nothing else', async (context) => {
+  const machines = await interrupted(context)
+  mkdirSync(join(machines.folder, 'own'))
+  writeFileSync(join(machines.folder, 'own', 'notes'), '')
+  const ageAndCheck = async (days: number) => {
+    const time = Date.now() / 1000 - days * 24 * 3600
+    for (const file of machines.files) utimesSync(file, time, time)
+    await machines.check(twoPhaseCommit(1), {})
+    return machines.files.map((file) => relative(machines.folder, file))
+  }
+  assert.ok((await ageAndCheck(6)).length > 8)
+  assert.deepEqual(await ageAndCheck(8), [join('own', 'notes')])
+})
+
+test('a full partition ends the check without a verdict', async (context) => {
+  const machines = await interrupted(context)
+  const { verdict, limits } = await machines.check(commit, { memory: 1000 })
+  assert.equal(verdict, 'unknown')
+  assert.match(limits[0].advice, /`partitions`/)
+  assert.equal((await machines.check(commit, {})).verdict, 'holds')
+})
+
+test('what a cluster cannot do is refused with the reason', async () => {
+  const refused: [CheckOptions<never>, RegExp][] = [
+    [{ order: 'hunt' }, /is breadth-first/],
+    [{ storage: 'fingerprints' }, /stores states exactly/],
+    [{ reductions: 'auto' }, /has no reductions/],
+    [{ checkpoint: 'file' }, /keeps its checkpoints in the store/],
+    [{ states: 10 }, /cannot stop at a number of states/],
+    [{ cluster: { partitions: 0 } }, /a whole number from 1 to 256/],
+    [{ cluster: { folder: '../other' } }, /a name of letters/],
+  ]
+  for (const [options, reason] of refused) await assert.rejects(check(commit, { cluster: true, ...options }), reason)
+  const ending = commit.with({
+    properties: ({ eventually }) => ({ ends: eventually(({ tm }) => !tm[0].matches('deciding')) }),
+  })
+  await assert.rejects(check(ending, { cluster: true }), /cannot judge "ends"/)
+  await assert.rejects(
+    check(commit.with({ network: { duplication: undefined }, capacity: { tm: { queue: 1 } } }), { cluster: true }),
+    /cannot hold full queues/,
+  )
+})
