@@ -10,7 +10,8 @@
  *   times (Henzinger, Manna, Pnueli, "What good are digital clocks?", ICALP 1992).
  * - **A message** has `delta` left when it is sent, and can be delivered at any moment while it is in flight. Each tick
  *   takes one tick off the time that it has left, down to 0. That time does not change while the receiver is down or
- *   the link is cut. Equal messages with different times left are different messages.
+ *   the link is cut; only `boot` and `retire` reach a node that is down. Equal messages with different times left are
+ *   different messages.
  * - **A timer** with a delay of d may fire after `floor(d * (1 - drift))` ticks and must fire at the latest after
  *   `ceil(d * (1 + drift))` ticks, where d is in ticks, too. A range from a to b (see {@link uniform}) means
  *   `a * (1 - drift)` to `b * (1 + drift)`. Each tick takes one off both numbers; the earlier number stops at 0. A

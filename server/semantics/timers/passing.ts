@@ -7,7 +7,7 @@ import { PairMemo } from '../interning/pairMemo.js'
 import type { Model } from '../model.js'
 
 export class Passing {
-  /** Mailboxes after a tick, by mailbox and partition in force. */
+  /** Mailboxes after a tick, by mailbox, and by the partition in force and whether the receiver is down. */
   readonly #mailboxes = new PairMemo()
 
   constructor(
@@ -44,17 +44,24 @@ export class Passing {
     const mailbox = network[node]
     const after = localStates.table.tick(local)
     if (after < 0) return undefined
-    if (mailbox === emptyMailbox || !localStates.all[local].isReachable) return { local: after, mailbox }
+    if (mailbox === emptyMailbox) return { local: after, mailbox }
     if (this.#waits(local, mailbox, inForce, protocol.network.unhandled === 'keep')) return undefined
-    return { local: after, mailbox: this.#ticked(mailbox, inForce) }
+    return { local: after, mailbox: this.#ticked(mailbox, inForce, localStates.all[local].isReachable) }
   }
 
-  /** Does the time that a message has left stand still? It does while the receiver is down or the link is cut. */
+  /**
+   * Does the time that a message has left stand still? It does while the link is cut, and while the receiver is down,
+   * unless the message is an order to start or stop it.
+   */
   standsStill(envelope: number, configuration: Int32Array): boolean {
     const { localStates, surroundings, nodes, envelopes } = this.model
-    const { from, to } = envelopes.all[envelope]
     const inForce = surroundings.at(configuration[nodes.length], slot.partition)
-    return !localStates.all[configuration[to]].isReachable || this.#blocks(inForce, from, to)
+    return this.#standsStill(envelope, inForce, localStates.all[configuration[envelopes.all[envelope].to]].isReachable)
+  }
+
+  #standsStill(envelope: number, inForce: number, isReachable: boolean): boolean {
+    const { from, to, order } = this.model.envelopes.all[envelope]
+    return !(isReachable || order) || this.#blocks(inForce, from, to)
   }
 
   /** Is there a message that is due and can be delivered? */
@@ -65,15 +72,15 @@ export class Passing {
       .some(({ due, step, from }) => due && step && !(keep && step.silent) && !this.#blocks(inForce, from, node))
   }
 
-  #ticked(mailbox: number, inForce: number): number {
-    let after = this.#mailboxes.get(mailbox, inForce)
+  #ticked(mailbox: number, inForce: number, isReachable: boolean): number {
+    const conditions = 2 * inForce + Number(isReachable)
+    let after = this.#mailboxes.get(mailbox, conditions)
     if (after < 0) {
       const { envelopes, mailboxes } = this.model
-      after = mailboxes.map(mailbox, (envelope) => {
-        const { from, to } = envelopes.all[envelope]
-        return this.#blocks(inForce, from, to) ? envelope : envelopes.ticked(envelope)
-      })
-      this.#mailboxes.add(mailbox, inForce, after)
+      after = mailboxes.map(mailbox, (envelope) =>
+        this.#standsStill(envelope, inForce, isReachable) ? envelope : envelopes.ticked(envelope),
+      )
+      this.#mailboxes.add(mailbox, conditions, after)
     }
     return after
   }

@@ -1,5 +1,5 @@
 /** The two actions of timed models: a tick, and the stabilisation of the network. */
-import type { Protocol } from '../../../protocols/model/index.js'
+import { orderOf, type Protocol } from '../../../protocols/model/index.js'
 import { distinct, type Envelope, type GlobalState, idsOf, isSet, keyOfState } from '../globalState.js'
 import { isDown, type Local } from '../localStep.js'
 import type { Successor } from '../successor.js'
@@ -10,9 +10,9 @@ import { afterTick, withoutDate } from './nodeClocks.js'
 export const isTimed = (protocol: Protocol, state: GlobalState) =>
   protocol.timing.kind === 'synchronous' || state.stabilised === true
 
-/** Is the message stuck, because its receiver is down or its link is blocked? */
-const standsStill = ({ nodes, blocked }: GlobalState, { from, to }: Envelope) =>
-  isDown(nodes[to]!) || blocked.some((link) => link[0] === from && link[1] === to)
+/** Is the message stuck, because its receiver is down or its link is blocked? An order also reaches a node that is down. */
+const standsStill = ({ nodes, blocked }: GlobalState, { from, to, event }: Envelope) =>
+  (isDown(nodes[to]!) && !orderOf(event)) || blocked.some((link) => link[0] === from && link[1] === to)
 
 /**
  * One tick. There is none if something is due first, or if the tick would change nothing, not even the date.

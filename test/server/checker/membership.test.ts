@@ -165,3 +165,28 @@ test('a simulation starts with the same nodes, and machines boot and retire them
   const [cause] = properties['one is enough'].causes
   assert.equal(cause.trace?.steps.at(-1)?.text, 'server2 joins: scaler1 boots it')
 })
+
+test('an order to start a crashed node arrives in time, like a message to a node that is up', async () => {
+  const supervisor = createMachine({
+    initial: 'waiting',
+    states: {
+      waiting: { after: { 10: { target: 'booting', actions: boot('worker1') } } },
+      booting: { after: { 20: 'sure' } },
+      sure: {},
+    },
+  })
+  const supervised = protocol({
+    name: 'Supervised',
+    nodes: { supervisor: { machine: supervisor }, worker: { machine: createMachine({}) } },
+    timing: synchronous({ delta: 10 }),
+    faults: { crash: { max: 1, nodes: ['worker'], restart: false } },
+    membership: {},
+    properties: ({ always, reachable }) => ({
+      'the order has arrived': always(
+        ({ supervisor: [one], messages }) => !one.matches('sure') || messages.length === 0,
+      ),
+      'it is on its way to a crashed node': reachable(({ worker: [one], messages }) => !one.up && messages.length > 0),
+    }),
+  })
+  assert.deepEqual(await verdicts(supervised), ['holds', 'holds'])
+})
