@@ -33,6 +33,7 @@ export type Engine =
   | 'hunt'
   | 'symmetry'
   | 'partial order'
+  | 'both reductions'
 
 interface SearchKind {
   /** 0 for the plain search in TypeScript. */
@@ -53,6 +54,8 @@ export async function agreeOn(engine: Engine, protocol: Protocol, expected: Expe
       return reduced({ symmetry: true }, protocol, expected)
     case 'partial order':
       return reduced({ partialOrder: true }, protocol, expected)
+    case 'both reductions':
+      return reduced({ symmetry: true, partialOrder: true }, protocol, expected)
     case 'plain':
       return levels({ threads: 0 }, protocol, expected)
     default:
@@ -85,7 +88,7 @@ async function depthFirst(protocol: Protocol, { answer, limits }: Expected) {
 
 /**
  * A search with a reduction, if the protocol allows it, must give the same verdicts with no more states, and traces
- * that are runs. With symmetry the lengths must be equal too. If a limit cuts the state space, the reduced space is a
+ * that are runs. With symmetry alone the lengths must be equal too. If a limit cuts the state space, the reduced space is a
  * different one, and only decided verdicts must agree.
  */
 async function reduced(reductions: Reductions, protocol: Protocol, { answer, limits }: Expected) {
@@ -103,7 +106,7 @@ async function reduced(reductions: Reductions, protocol: Protocol, { answer, lim
     const { verdict: known, length } = answer.properties[name]!
     const fits = verdict === known || (!whole && [verdict, known].includes('unknown'))
     assert.ok(fits, `${name} is ${known}, ${verdict} ${what}`)
-    if (whole && reductions.symmetry) assert.equal(trace?.steps.length, length, `${name} ${what}`)
+    if (whole && !reductions.partialOrder) assert.equal(trace?.steps.length, length, `${name} ${what}`)
     assert.equal(trace !== undefined, verdict === (kind === 'reachable' ? 'holds' : 'violated'), `${name} ${what}`)
     if (trace) replay(protocol, trace)
   }
