@@ -23,13 +23,10 @@ export class Outbox {
   readonly full: { readonly partition: number; readonly shard: ShardWriter }[] = []
   readonly #page: PageWriter
   readonly #shards: ShardWriter[]
-  /** For each component, the entry and the hash of each value, by the core's number. */
-  readonly #knownEntries: number[][]
-  readonly #knownHashes: number[][]
-  /** The latest successor: the core's numbers, entries and hashes of its components, and the sum of the hashes. */
-  readonly #numbers: Int32Array
+  /** For each component, the entry and the hash of each value, by the core's number. The entry is -1 until it is needed. */
+  readonly #known: Int32Array[]
+  /** Entries of the latest successor, and the sum of their hashes. */
   readonly #entries: Int32Array
-  readonly #hashes: Int32Array
   #sum = 0
   /** State of the latest lesson. */
   #taught = -1
@@ -46,11 +43,8 @@ export class Outbox {
     const { count } = dictionary
     this.#page = new PageWriter(dictionary)
     this.#shards = Array.from({ length: partitions }, () => new ShardWriter(count))
-    this.#knownEntries = Array.from({ length: count }, () => [])
-    this.#knownHashes = Array.from({ length: count }, () => [])
-    this.#numbers = new Int32Array(count).fill(-1)
+    this.#known = Array.from({ length: count }, () => new Int32Array(0))
     this.#entries = new Int32Array(count)
-    this.#hashes = new Int32Array(count)
   }
 
   /** Takes records of the core's outbox; see core/assembly/sending.ts. */
@@ -83,18 +77,21 @@ export class Outbox {
 
   /** Makes a successor the latest one. @returns `false` if a machine fails in its parent */
   #translate(records: Int32Array, from: number, parent: number): boolean {
-    const numbers = this.#numbers
-    for (let component = 0; component < numbers.length; component++) {
-      const number = records[from + component]
-      if (number === numbers[component]) continue
-      const entries = this.#knownEntries[component]
-      if ((number >= entries.length || entries[number] < 0) && !this.#learn(component, number, parent)) return false
-      const hash = this.#knownHashes[component][number]
-      this.#sum = (this.#sum + hash - this.#hashes[component]) | 0
-      this.#hashes[component] = hash
-      this.#entries[component] = entries[number]
-      numbers[component] = number
+    const known = this.#known
+    const entries = this.#entries
+    let sum = 0
+    // All components are looked up, because the processor cannot predict which of them have changed.
+    for (let component = 0; component < entries.length; component++) {
+      const at = 2 * records[from + component]
+      let values = known[component]
+      if (at >= values.length || values[at] < 0) {
+        if (!this.#learn(component, at / 2, parent)) return false
+        values = known[component]
+      }
+      entries[component] = values[at]
+      sum = (sum + values[at + 1]) | 0
     }
+    this.#sum = sum
     return true
   }
 
@@ -104,10 +101,12 @@ export class Outbox {
     if (!isTaught) return false
     const entry = this.#page.entryOf(component, meaning)
     if (entry === undefined) throw new Error('A successor has a part that no action of its parent makes.')
-    const [entries, hashes] = [this.#knownEntries[component], this.#knownHashes[component]]
-    while (entries.length <= number) hashes[entries.push(-1) - 1] = 0
-    entries[number] = entry
-    hashes[number] = componentHash(this.dictionary.model, component, meaning)
+    const before = this.#known[component]
+    if (2 * number >= before.length) {
+      this.#known[component] = new Int32Array(4 * number + 2).fill(-1)
+      this.#known[component].set(before)
+    }
+    this.#known[component].set([entry, componentHash(this.dictionary.model, component, meaning)], 2 * number)
     return true
   }
 

@@ -35,9 +35,11 @@ export class ShardWriter {
     let changes = 0
     for (let component = 0; component < last.length; component++) {
       const entry = entries[component]
-      if (entry === last[component]) continue
+      const difference = entry ^ last[component]
       last[component] = entry
-      changed[changes++] = entry
+      changed[changes] = entry
+      // Adds 1 if the entries differ. A branch would mostly be predicted wrongly.
+      changes += (difference | (0 - difference)) >>> 31
     }
     writer.write(parent - this.#parent)
     writer.write(changes)
