@@ -1,7 +1,7 @@
 /** Searches of a protocol's state space. */
 
 export type { Finding } from '../properties/index.js'
-export { digestOf, isOfAuthor } from './checkpoint/closures.js'
+export { digestOf } from './checkpoint/closures.js'
 export { Dictionary, type SharedAction } from './cluster/dictionary.js'
 export { JoinedSearch, type Totals } from './cluster/joinedSearch.js'
 export { PartitionSearch } from './cluster/partitionSearch.js'

@@ -56,6 +56,33 @@ test('npx runs the first notebook of the README', () => {
   assert.equal(code, 1)
 })
 
+test('a notebook whose machines send messages goes on from its checkpoint, unless a value has changed', () => {
+  const cell = (most) => `import { assign, createMachine } from 'xstate'
+    import { broadcast, check, protocol } from 'protocol-notebook'
+    const most = ${most}
+    const up = { guard: ({ context }) => context.n < most, actions: [assign({ n: ({ context }) => context.n + 1 }), broadcast({ type: 'rose' })] }
+    const machine = createMachine({ context: ({ input }) => ({ ...input, n: 0 }), on: { up } })
+    const inputs = { digit: [{ event: { type: 'up' }, max: 'unbounded' }] }
+    await check(protocol({ name: 'Digits', nodes: { digit: { machine, count: 8 } }, inputs }), { checkpoint: 'digits.bin', seconds: 0.1 })`
+  const [first, second, changed] = [9, 9, 8].map((most) => {
+    fs.writeFileSync(file('digits.protocol.md'), `\`\`\`ts protocol\n${cell(most)}\n\`\`\`\n`)
+    const { out } = run(
+      'npx',
+      '--offline',
+      'protocol-notebook',
+      'run',
+      '--types',
+      'ignore',
+      '--json',
+      'digits.protocol.md',
+    )
+    return JSON.parse(out).notebooks[0]
+  })
+  assert.deepEqual(second.errors, [])
+  assert.ok(second.checks[0].statistics.seconds > first.checks[0].statistics.seconds)
+  assert.match(changed.errors[0].message, /is of another protocol: values/)
+})
+
 test('without the package of the queue, a worker says what to install', (context) => {
   process.env.PROTOCOL_NOTEBOOK_REDIS = file('no.sock')
   context.after(() => delete process.env.PROTOCOL_NOTEBOOK_REDIS)

@@ -1,6 +1,6 @@
 /** What must be the same on all machines of a check, and in a check that goes on from its checkpoint. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { type CheckOptions, digestOf, isOfAuthor } from '../../search/index.js'
+import { type CheckOptions, digestOf } from '../../search/index.js'
 import { ForgottenOrders } from '../../semantics/index.js'
 import type { Orders } from './tasks.js'
 
@@ -11,7 +11,7 @@ import type { Orders } from './tasks.js'
 export function identityOf(protocol: Protocol, { depth, inFlight, complete = false }: CheckOptions): string {
   const { nodes, initially, network, timing, faults, membership, inputs, delays, within, properties } = protocol
   const behaviour = [nodes, initially, network, timing, faults, membership, inputs, delays]
-  return digestOf([protocol.identity, ...behaviour, within, properties, depth, inFlight, complete], isOfAuthor)
+  return digestOf([protocol.identity, ...behaviour, within, properties, depth, inFlight, complete])
 }
 
 export const ordersOf = (forgotten: ForgottenOrders | undefined): Orders =>

@@ -13,15 +13,15 @@ interface Reader {
   bytes(bytes: Uint8Array): void
 }
 
-/** Digest of values. Equal values have the same digest in every process. @param isRead default: all scopes are read */
-export function digestOf(values: readonly unknown[], isRead?: (scope: Scope) => boolean): string {
+/** Digest of values. Equal values have the same digest in every process. Variables of this program are left out. */
+export function digestOf(values: readonly unknown[]): string {
   const hash = createHash('sha256')
   const reader: Reader = {
     // The length keeps two texts in a row apart from two others.
     text: (kind, text) => hash.update(`${kind} ${text.length} ${text}\n`),
     bytes: (bytes) => hash.update(bytes),
   }
-  read(values, reader, isRead)
+  read(values, reader)
   return hash.digest('hex')
 }
 
@@ -29,7 +29,7 @@ export function digestOf(values: readonly unknown[], isRead?: (scope: Scope) => 
 const scopeOfThisProgram = Symbol()
 
 /** Is this another scope than the outermost one of this program, whose variables change while it runs? */
-export const isOfAuthor = (scope: Scope): boolean => scope.object.scopeOfThisProgram !== scopeOfThisProgram
+const isOfAuthor = (scope: Scope): boolean => scope.object.scopeOfThisProgram !== scopeOfThisProgram
 
 /**
  * Numbers in the code of an author: those that functions close over, and those in their source text. Variables of this
@@ -45,17 +45,17 @@ export function numbersIn(values: readonly unknown[]): number[] {
     },
     bytes: () => {},
   }
-  read(values, reader, isOfAuthor)
+  read(values, reader)
   return [...found].filter(Number.isFinite)
 }
 
 const literals = /(?<![\w$.])(?:0x[\da-f_]+|\d[\d_]*(?:\.\d+)?(?:e\d+)?)(?![\w$])/giu
 
-function read(values: readonly unknown[], reader: Reader, isRead: (scope: Scope) => boolean = () => true): void {
+function read(values: readonly unknown[], reader: Reader): void {
   const session = new Session()
   session.connect()
   try {
-    new Walk(reader, new Scopes(session, isRead)).visit(values)
+    new Walk(reader, new Scopes(session)).visit(values)
   } finally {
     session.disconnect()
   }
@@ -148,10 +148,7 @@ interface Scope {
 }
 
 class Scopes {
-  constructor(
-    readonly session: Session,
-    readonly isRead: (scope: Scope) => boolean,
-  ) {}
+  constructor(readonly session: Session) {}
 
   /**
    * Values that a function uses from its scopes, each after its name. For a bound function, its target, its `this` and
@@ -166,7 +163,7 @@ class Scopes {
     const list = internal.get('[[Scopes]]')
     if (!list?.objectId) return bound
     const scopes = Object.values<Scope>(this.#object(list.objectId) as { [index: string]: Scope }).filter(
-      (scope) => scope.description !== 'Global' && this.isRead(scope),
+      (scope) => scope.description !== 'Global' && isOfAuthor(scope),
     )
     const used = new Map<string, unknown>()
     for (const [, name, member] of String(value).matchAll(names)) {
