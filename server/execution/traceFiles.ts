@@ -11,7 +11,7 @@ import { fileAddress } from '../wire/editor/fileAddress.js'
 import { type Reported, tracesOfReport } from '../wire/outputTraces.js'
 import type { PaletteName } from '../wire/text/palettes.js'
 import type { TextFormat } from '../wire/trace/traceFormats.js'
-import { importerIn } from './importerIn.js'
+import { importerIn } from './bundles/importerIn.js'
 import { chartsOf, type LayoutChart } from './machineCharts.js'
 
 /** Code that draws traces and charts. */

@@ -111,11 +111,11 @@ async function protocolOf(model: string, first: number, second: number) {
  */
 async function naive(model: string, [size = 1, second = 1]: readonly number[]): Promise<Result> {
   if (model === 'raft') {
-    const { searchNaively } = await import('./naiveRaft.js')
+    const { searchNaively } = await import('./naive/naiveRaft.js')
     return measured(() => searchNaively({ terms: size, candidates: second }))
   }
   const { initialTransition, transition } = await import('xstate')
-  const { eventsOf, globalTwoPhaseCommit } = await import('./globalTwoPhaseCommit.js')
+  const { eventsOf, globalTwoPhaseCommit } = await import('./naive/globalTwoPhaseCommit.js')
   const machine: AnyStateMachine = globalTwoPhaseCommit(size)
   const events = eventsOf(size)
   return measured(() => {
@@ -140,7 +140,7 @@ const keyOf = ({ value, context }: AnyMachineSnapshot) => JSON.stringify([value,
 /** `@xstate/graph`: the adjacency map of the machine. It tries every event in every state. */
 async function graph(_: string, [size = 1]: readonly number[]): Promise<Result> {
   const { getAdjacencyMap } = await import('@xstate/graph')
-  const { eventsOf, globalTwoPhaseCommit } = await import('./globalTwoPhaseCommit.js')
+  const { eventsOf, globalTwoPhaseCommit } = await import('./naive/globalTwoPhaseCommit.js')
   return measured(() => {
     const machine: AnyStateMachine = globalTwoPhaseCommit(size)
     const map = getAdjacencyMap(machine, { events: eventsOf(size), limit: Infinity })

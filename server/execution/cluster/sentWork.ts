@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { deserialize, serialize } from 'node:v8'
 import { deflate, inflate } from 'node:zlib'
 import type { Result } from '../../simulator/index.js'
-import { bundleOf } from '../bundleOf.js'
+import { bundleOf } from '../bundles/bundleOf.js'
 import type { ThreadStart } from '../kernel/thread.js'
 
 export interface SentCheck {

@@ -47,7 +47,7 @@ export class Outbox {
     this.#entries = new Int32Array(count)
   }
 
-  /** Takes records of the core's outbox; see core/assembly/sending.ts. */
+  /** Takes records of the core's outbox; see core/assembly/cluster/sending.ts. */
   take(records: Int32Array): void {
     const { count } = this.dictionary
     const shards = this.#shards

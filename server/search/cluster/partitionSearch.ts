@@ -142,7 +142,7 @@ export class PartitionSearch extends CoreSearch {
     if (!this.faults.some(({ message }) => message <= error.message)) this.faults.splice(0, 1, error)
   }
 
-  /** Reads states in the form that `receive` in core/assembly/receiving.ts takes. */
+  /** Reads states in the form that `receive` in core/assembly/cluster/receiving.ts takes. */
   #readBatch(shard: ShardReader): { words: number; states: number } {
     const { components } = this.dictionary
     const [batch, latest, numbers] = [this.#batch, this.#latest, this.#numbers]

@@ -1,6 +1,6 @@
 /**
  * Search in the core that can go on when memory is full, with a compact table of states. Keys and predecessors are on
- * disk then, and only fingerprints stay in memory; see core/assembly/compacting.ts. Fingerprints of keys with at most 64
+ * disk then, and only fingerprints stay in memory; see core/assembly/storage/compacting.ts. Fingerprints of keys with at most 64
  * bits are exact.
  */
 import type { Finding } from '../../properties/index.js'
@@ -13,7 +13,7 @@ import { RefoundRun, type StateTest } from './refoundRun.js'
 
 /** Number of states that go to disk between two pauses; a multiple of a chunk. */
 const stride = 1 << 15
-/** Number of the file with the predecessors; as in core/assembly/disk.ts. */
+/** Number of the file with the predecessors; as in core/assembly/storage/disk.ts. */
 const predecessorFile = 0
 /** Of this many states, one may be in memory to be expanded, and one may have a configuration with a number. */
 const statesForOne = { queued: 256, configuration: 64 }

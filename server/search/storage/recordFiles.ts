@@ -1,4 +1,4 @@
-/** Files of the core: it moves records between them and its memory; see core/assembly/disk.ts. */
+/** Files of the core: it moves records between them and its memory; see core/assembly/storage/disk.ts. */
 import { closeSync, openSync, readSync, rmSync, writeSync } from 'node:fs'
 import { TemporaryFolder } from './temporaryFolder.js'
 

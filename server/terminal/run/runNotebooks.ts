@@ -1,5 +1,5 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
-import { bundleOf } from '../../execution/bundleOf.js'
+import { bundleOf } from '../../execution/bundles/bundleOf.js'
 import type { TypeService } from '../../language/types/typeService.js'
 import { startTypeService } from '../../language/types/typeServiceThread.js'
 import { ResultCache } from '../cache/resultCache.js'

@@ -1,5 +1,5 @@
 /** Chooses a new layout for keys. Small components are grouped if only few combinations of their values occur. */
-import { keyOfState } from './disk'
+import { keyOfState } from './storage/disk'
 import { addCombination, beginCombinations, combinationOf, endCombinations, freeCombinations, group, group_bits, group_bit, group_byte, group_count, group_meant, group_saved, groupBefore } from './tables/combinations'
 import { size } from './tables/keys'
 import { layOut, noKey, repackKey, shortest, ungroup } from './tables/layout'

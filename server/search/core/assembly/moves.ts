@@ -2,7 +2,7 @@
 import { adapt } from './adapting'
 import { addCombination, combinationOf } from './tables/combinations'
 import { numberOf, unknown } from './tables/configurations'
-import { noteRequest } from './sending'
+import { noteRequest } from './cluster/sending'
 import { fill, judgeStuck, observe, putIn, what } from './imports'
 import { component, setComponent } from './tables/layout'
 import { remembered } from './tables/memo'

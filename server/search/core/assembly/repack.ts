@@ -3,8 +3,8 @@
  * That takes seconds for a large table, so it is done piece by piece. Until the last piece is done, no table can be
  * searched for a key.
  */
-import { beginFingerprints, fingerprintPiece } from './compacting'
-import { fetchKeys, spillKeys } from './disk'
+import { beginFingerprints, fingerprintPiece } from './storage/compacting'
+import { fetchKeys, spillKeys } from './storage/disk'
 import { freeCombinations, groupBefore, storedKey, takeKey } from './tables/combinations'
 import { isCompact } from './tables/fingerprints'
 import { chunkBits, copyKey, entry, leaveChunk, moveChunk, size } from './tables/keys'

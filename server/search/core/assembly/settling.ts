@@ -2,10 +2,10 @@
  * Looks up rows in the table of states, adds the new states, and has them judged. The first thread does what only it
  * may do; other threads postpone the parents of such rows.
  */
-import { keyOfState } from './disk'
+import { keyOfState } from './storage/disk'
 import { group, storedKey, takeKey } from './tables/combinations'
 import { flag_decidesNothing, flag_depends, flagsOf, isOutside, numberOf, unknown } from './tables/configurations'
-import { askForSent, isSending, send, wasSent } from './sending'
+import { askForSent, isSending, send, wasSent } from './cluster/sending'
 import { isInside, judgeConfiguration, judgeInRound, judgeState, judgeStep } from './imports'
 import { isStepAt, noteStepAt, placeOfStep } from './judgedSteps'
 import { component, unpack } from './tables/layout'
@@ -18,7 +18,7 @@ import { noteRecent } from './tables/recent'
 import { keyAt, placeIn } from './tables/table'
 import { alone, countCut, countGenerated, countOutside, leaveStep, leaveUnjudged, mayAsk, putOff, shown, stopAt } from './thread'
 import { countSkipped, leaveRows, rowBytes, row_a, row_b, row_before, row_configuration, row_flags, row_hash, row_key, row_kind, row_parent, row_place, row_putOff, row_skipped, row_skippedOutside, rows, settling, spareKey, takeRows } from './rows'
-import { fingerprintOfState, isNew, isVisited, visit } from './visited'
+import { fingerprintOfState, isNew, isVisited, visit } from './storage/visited'
 
 /** Values of the memo that says whether a configuration with a number of messages in flight is inside `within`. */
 const byCount_outside: u32 = 1

@@ -3,14 +3,14 @@
  * index (`tables/fingerprints.ts`). Only while no other thread works.
  */
 import { prepareDisk } from './disk'
-import { forgetSteps } from './judgedSteps'
-import { allocate, field_configurations, field_fingerprints, field_insideByCount, field_layouts, field_states, field_steps, get, header } from './memory'
-import { chooseFingerprints, measureRoom, partsBytes, renewPart } from './tables/fingerprints'
-import { chunkBits, dropKeys, size } from './tables/keys'
-import { storedBits } from './tables/layout'
-import { forgetAll } from './tables/memo'
-import { freeParts, partCount, provideParts } from './tables/parts'
-import { forgetRecent } from './tables/recent'
+import { forgetSteps } from '../judgedSteps'
+import { allocate, field_configurations, field_fingerprints, field_insideByCount, field_layouts, field_states, field_steps, get, header } from '../memory'
+import { chooseFingerprints, measureRoom, partsBytes, renewPart } from '../tables/fingerprints'
+import { chunkBits, dropKeys, size } from '../tables/keys'
+import { storedBits } from '../tables/layout'
+import { forgetAll } from '../tables/memo'
+import { freeParts, partCount, provideParts } from '../tables/parts'
+import { forgetRecent } from '../tables/recent'
 import { revisit } from './visited'
 
 /** Number of states in a piece. */

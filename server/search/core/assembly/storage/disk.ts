@@ -4,10 +4,10 @@
  *
  * Keys come back to memory to be expanded. Predecessors never come back: they are read one at a time, for a run.
  */
-import { readFile, writeFile } from './imports'
-import { allocate, field_states, free, get } from './memory'
-import { freePredecessors, readPredecessor } from './predecessors'
-import { chunkBits, inChunk, placeOfExtras, placeOfKeys, size } from './tables/keys'
+import { readFile, writeFile } from '../imports'
+import { allocate, field_states, free, get } from '../memory'
+import { freePredecessors, readPredecessor } from '../predecessors'
+import { chunkBits, inChunk, placeOfExtras, placeOfKeys, size } from '../tables/keys'
 
 /** Number of the file with 4 bytes for each predecessor. The number of a file with keys is the size of a key. */
 const predecessorFile: u32 = 0

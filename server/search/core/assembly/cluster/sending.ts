@@ -2,12 +2,12 @@
  * Sends states to other machines; see `cluster/partitionSearch.ts`. While the core sends, it does not look
  * successors up. It writes them into the outbox, and the partitions to which they belong receive them.
  */
-import { what } from './imports'
-import { allocate, field_components, field_layouts, field_words, free, get } from './memory'
-import { row_hash, rowBytes, rows } from './rows'
-import { unpack } from './tables/layout'
-import { forgetRecent } from './tables/recent'
-import { state } from './thread'
+import { what } from '../imports'
+import { allocate, field_components, field_layouts, field_words, free, get } from '../memory'
+import { row_hash, rowBytes, rows } from '../rows'
+import { unpack } from '../tables/layout'
+import { forgetRecent } from '../tables/recent'
+import { state } from '../thread'
 
 export let isSending: bool = false
 

@@ -1,11 +1,11 @@
 /** Takes the states that other machines have sent; see `sending.ts`. */
-import { field_words, get } from './memory'
-import { kept } from './moves'
-import { furnishRows, row, row_before, row_configuration, row_flags, row_key, row_parent } from './rows'
-import { settle } from './settling'
-import { unknown } from './tables/configurations'
-import { setComponent } from './tables/layout'
-import { stateKey } from './thread'
+import { field_words, get } from '../memory'
+import { kept } from '../moves'
+import { furnishRows, row, row_before, row_configuration, row_flags, row_key, row_parent } from '../rows'
+import { settle } from '../settling'
+import { unknown } from '../tables/configurations'
+import { setComponent } from '../tables/layout'
+import { stateKey } from '../thread'
 
 /**
  * Adds states to the table, and has the new ones judged. A state is the number of its changes, then a component and its

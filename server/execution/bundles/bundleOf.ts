@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { filePath } from '../wire/editor/fileAddress.js'
+import { filePath } from '../../wire/editor/fileAddress.js'
 
 /**
  * File with the code of one of the program's entries. In a build, the entry only starts the bundle in `code` (see

@@ -1,12 +1,12 @@
 /** Look-ups of states: in the index of their table or, if the table is compact, among their fingerprints. */
 import { keyOfState } from './disk'
-import { field_crowded, field_states, get, header } from './memory'
-import { writePredecessor } from './predecessors'
-import { addFingerprint, enlargeParts, fingerprintOf, hasFingerprint, isCompact, placeOfFingerprint, roomForStates } from './tables/fingerprints'
-import { copyKey, entry, inChunk, predecessorChunkOf, reserve, reserveOfRun, size } from './tables/keys'
-import { isNearEnd, reachFurther } from './tables/parts'
-import { crowded, find, fresh, intern } from './tables/table'
-import { alone } from './thread'
+import { field_crowded, field_states, get, header } from '../memory'
+import { writePredecessor } from '../predecessors'
+import { addFingerprint, enlargeParts, fingerprintOf, hasFingerprint, isCompact, placeOfFingerprint, roomForStates } from '../tables/fingerprints'
+import { copyKey, entry, inChunk, predecessorChunkOf, reserve, reserveOfRun, size } from '../tables/keys'
+import { isNearEnd, reachFurther } from '../tables/parts'
+import { crowded, find, fresh, intern } from '../tables/table'
+import { alone } from '../thread'
 
 /** Result of {@link visit} for a known state of a compact table, which does not store its number. */
 const unnumbered: u32 = 0xffffffff

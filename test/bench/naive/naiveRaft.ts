@@ -4,7 +4,7 @@
  * for the sending actions, which make `transition()` return the messages.
  */
 import { type AnyMachineSnapshot, type AnyStateMachine, type EventObject, initialTransition, transition } from 'xstate'
-import { isInside, type RaftSize, server } from './raft.js'
+import { isInside, type RaftSize, server } from '../raft.js'
 
 interface Letter {
   readonly to: number
