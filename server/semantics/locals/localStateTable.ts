@@ -144,11 +144,11 @@ export class LocalStateTable {
    * As {@link withContext}, for a state that will hardly occur again, such as that of a counter. It gets a number of
    * its own, because looking for an equal one would take longer than the rest of its step.
    *
-   * @param context must consist of primitive and canonical values
+   * @param context must be frozen, and consist of primitive and canonical values
    */
   passing(local: number, node: number, context: object): number {
     const { shape, timerList } = this.all[local]
-    return this.all.push(new LocalState(node, shape, Object.freeze(context), timerList, undefined, true)) - 1
+    return this.all.push(new LocalState(node, shape, context, timerList, undefined, true)) - 1
   }
 
   /** Are two local states equal? */

@@ -5,6 +5,7 @@
 import type { EventObject } from 'xstate'
 import type { Envelopes } from '../environment/network.js'
 import type { CachedCourse, Repeated } from '../machine/courses/cachedCourse.js'
+import { countingCourse } from '../machine/courses/countingCourse.js'
 import { contextAlong, type End } from '../machine/courses/course.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import { NondeterminismError } from '../machine/machineError.js'
@@ -49,6 +50,30 @@ export class Repeater {
     return undefined
   }
 
+  /**
+   * As {@link again}, for a step from a passing state that only changes primitive values of the context and its timers.
+   * The clock of the node need not be set.
+   */
+  counted(before: number, event: EventObject, cause: Cause): Step | undefined {
+    const { node, context, shape } = this.table.all[before]
+    const all = shape.repeated.get(cause)
+    if (!all) return undefined
+    for (let i = 0; i < all.length; i++) {
+      const { cached, step } = all[i]
+      const { silent, sent, observed } = step.effects
+      if (silent || sent.length + observed.length > 0) continue
+      const after = countedContext(cached, context, event)
+      if (!after) continue
+      if (
+        this.runs.counts() &&
+        this.table.values.difference(after, countedContext(cached, context, event) ?? context) !== 'none'
+      )
+        throw this.#nondeterminism(before, cause)
+      return new Step(this.table.passing(step.next, node, after), step.effects)
+    }
+    return undefined
+  }
+
   /** Is a step on this course new, and does it change timers only as every step on the course does? */
   canLearn(before: number, event: EventObject, cause: Cause, cached: CachedCourse): boolean {
     const all = this.table.all[before].shape.repeated.get(cause)
@@ -58,7 +83,7 @@ export class Repeater {
   /** Remembers a step for which {@link canLearn} is true. */
   learn(before: number, cause: Cause, cached: CachedCourse, step: Step): void {
     const { repeated } = this.table.all[before].shape
-    repeated.set(cause, [...(repeated.get(cause) ?? []), { cached, step, effects: [], fresh: 0 }])
+    repeated.set(cause, [...(repeated.get(cause) ?? []), { cached, step, effects: [] }])
   }
 
   /** Result of the functions of the author; `undefined` if the step takes another course, or may do anything else. */
@@ -87,16 +112,17 @@ export class Repeater {
   }
 
   /** Local state with the context after a repeated step. */
-  #next(before: number, repeated: Repeated, after: object): number {
+  #next(before: number, { cached, step }: Repeated, after: object): number {
     const { table } = this
     const { node, context, shape, isPassing } = table.all[before]
-    const like = repeated.step.next
+    const like = step.next
     const difference = after === context ? 'none' : table.values.difference(context, after)
     if (difference === 'none' && table.all[like].shape === shape) return before
-    if (difference !== 'unknown' && (isPassing || repeated.fresh >= mostFresh)) return table.passing(like, node, after)
+    if (difference !== 'unknown' && (isPassing || cached.fresh >= mostFresh))
+      return table.passing(like, node, Object.freeze(after))
     const { length } = table.all
     const next = table.withContext(like, node, table.values.of(after, 'context'))
-    repeated.fresh = table.all.length > length ? repeated.fresh + 1 : 0
+    cached.fresh = table.all.length > length ? cached.fresh + 1 : 0
     return table.areSame(next, before) ? before : next
   }
 
@@ -129,7 +155,7 @@ export class Repeater {
 
   /** Runs the functions of the author again. @throws NondeterminismError if they have another result */
   #compare(before: number, event: EventObject, cause: Cause, repeated: Repeated, step: Step): void {
-    const { node, timers } = this.table.all[before]
+    const { node } = this.table.all[before]
     const end = this.#end(before, event, repeated.cached)
     let isSame = false
     try {
@@ -138,9 +164,26 @@ export class Repeater {
         this.table.values.areSame(this.table.all[step.next].context, end.context) &&
         this.#effects(node, repeated, end, step.next === before) === step.effects
     } catch {}
-    if (isSame) return
+    if (!isSame) throw this.#nondeterminism(before, cause)
+  }
+
+  #nondeterminism(before: number, cause: Cause): NondeterminismError {
+    const { node, timers } = this.table.all[before]
     const occasion = typeof cause === 'number' ? `when timer "${timers[cause].name}" fires` : `on "${cause}"`
-    throw new NondeterminismError(this.maker.where(node, before, occasion))
+    return new NondeterminismError(this.maker.where(node, before, occasion))
+  }
+}
+
+/** Result of the counting course of a cached one; `undefined` if it has none, or if the step does anything else. */
+function countedContext(cached: CachedCourse, context: object, event: EventObject): object | undefined {
+  if (cached.counting === null) return undefined
+  try {
+    cached.counting ??= (cached.questions && countingCourse(cached.questions, context)) ?? null
+    return cached.counting?.(context, event)
+  } catch {
+    // If it is a fault of the machine, the machine's own step runs into it, too, and reports it.
+    cached.counting = null
+    return undefined
   }
 }
 

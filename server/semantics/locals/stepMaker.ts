@@ -80,7 +80,6 @@ export class StepMaker {
   /** Step of a node on a message. If the node is down, the message must be an order. */
   deliver(local: number, envelope: number): Step {
     const { event, order } = this.envelopes.all[envelope]
-    this.#setClock(this.all[local].node, this.#clockOf(local))
     const step = order
       ? this.#obey(local, order)
       : (this.#again(local, event, event.type) ?? this.#compute(local, event, `on message "${event.type}"`))
@@ -118,7 +117,6 @@ export class StepMaker {
 
   /** Step of a node that is up on an event from outside. */
   give(local: number, event: EventObject): Step {
-    this.#setClock(this.all[local].node, this.#clockOf(local))
     return this.#again(local, event, event.type) ?? this.#compute(local, event, `on input "${event.type}"`)
   }
 
@@ -126,7 +124,6 @@ export class StepMaker {
   fire(local: number, place: number): Step {
     const { node, timers } = this.all[local]
     const { name, event, to, observed = none } = timers[place]
-    this.#setClock(node, this.#clockOf(local))
     if (to === undefined)
       return this.#again(local, event, place) ?? this.#compute(local, event, `when timer "${name}" fires`, place)
     const left = afterFiring(timers, place)
@@ -198,7 +195,12 @@ export class StepMaker {
 
   /** See {@link Repeater.again}. Only simulations repeat steps: a check remembers each of them. */
   #again(local: number, event: EventObject, cause: string | number): Step | undefined {
-    return this.courses && this.#repeater.again(local, event, cause)
+    if (!this.courses) return undefined
+    const { node, timerList, isPassing } = this.all[local]
+    const counted = isPassing ? this.#repeater.counted(local, event, cause) : undefined
+    if (counted) return counted
+    this.#setClock(node, timerList)
+    return this.#repeater.again(local, event, cause)
   }
 
   /** @param fired index of the timer that fires; `undefined` if the event comes from outside */
@@ -209,6 +211,7 @@ export class StepMaker {
       if (!this.all[local].isPassing) this.ignored[local] = step
       return step
     }
+    this.#setClock(node, this.#clockOf(local))
     const pending = () => (fired === undefined ? pendingBefore(timers) : afterFiring(timers, fired))
     const { courses } = this
     if (courses) {

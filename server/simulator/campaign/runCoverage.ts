@@ -40,6 +40,8 @@ export interface Fresh {
 /** Maximum number of local states. After that, no local state counts as new. */
 export const mostLocalStates = 1_000_000
 
+const mostUncounted = 1000
+
 export const noneKnown = (): Record<keyof Fresh, NumberSet> => ({
   states: new NumberSet(),
   transitions: new NumberSet(),
@@ -71,9 +73,11 @@ export class RunCoverage {
   #memory: Memory | undefined
   #steps = new Set<Step>()
   #knownSteps = new Map<Step['effects'], KnownStep>()
-  #locals: boolean[] = []
-  /** By number of the shape: hash of what its local states have in common. */
-  #places: TextHash[] = []
+  #locals = new Set<number>()
+  /** Local states that are not counted yet. Counting many at once is faster. */
+  #uncounted: number[] = []
+  /** By shape: hash of what its local states have in common. */
+  #places = new Map<LocalState['shape'], TextHash>()
   readonly #stateNumbers = new Map<AnyStateNode, number>()
   readonly #transitionNumbers = new Map<Transition, number>()
 
@@ -100,6 +104,7 @@ export class RunCoverage {
 
   /** Items that are new since the last call. */
   taken(): Fresh {
+    this.#countLocals()
     const fresh = this.#fresh
     this.#fresh = none()
     return fresh
@@ -107,6 +112,7 @@ export class RunCoverage {
 
   /** Forgets all runs, so that the next ones report everything that they cover. */
   forget(): void {
+    this.#countLocals()
     this.#known = noneKnown()
     this.#memory = undefined
   }
@@ -126,7 +132,7 @@ export class RunCoverage {
     const from = all[before].shape
     const to = all[step.next].shape
     if (known?.before === from && known.next === to && known.cause === cause && all[before].up) {
-      this.#local(memory, memory.model.nodes[node].role, step.next)
+      this.#local(step.next)
       return
     }
     this.#knownSteps.set(step.effects, { before: from, next: to, cause })
@@ -137,7 +143,7 @@ export class RunCoverage {
     this.#useMemory(memory)
     const { role } = memory.model.nodes[node]
     this.#add('steps', hashOf(`${role}|${placeOf(memory, before)}|crash`))
-    this.#local(memory, role, after)
+    this.#local(after)
   }
 
   #stepped(memory: Memory, node: number, step: Step, before: string, on: string): void {
@@ -162,17 +168,18 @@ export class RunCoverage {
       'steps',
       hashOf([role, before, on, numbers.join(), placeOf(memory, next), types.join(), observedTypes.join()].join('|')),
     )
-    this.#local(memory, role, next)
+    this.#local(next)
   }
 
   /** Clears the data of another memory, in which local states have other numbers. */
   #useMemory(memory: Memory): void {
     if (memory === this.#memory) return
+    this.#countLocals()
     this.#memory = memory
     this.#steps = new Set()
     this.#knownSteps = new Map()
-    this.#locals = []
-    this.#places = []
+    this.#locals = new Set()
+    this.#places = new Map()
   }
 
   #entered(node: AnyStateNode): void {
@@ -182,22 +189,38 @@ export class RunCoverage {
     }
   }
 
-  #local(memory: Memory, role: string, local: number): void {
-    if (this.#known.localStates.size >= mostLocalStates) return
-    const { model } = memory
-    const { context, shape, timers, up, isPassing } = model.localStates.all[local]
-    if (!isPassing) {
-      if (this.#locals[local]) return
-      this.#locals[local] = true
+  #local(local: number): void {
+    if (this.#uncounted.push(local) === mostUncounted) this.#countLocals()
+  }
+
+  #countLocals(): void {
+    const memory = this.#memory
+    if (!memory) return
+    const { localStates, values } = memory.model
+    const known = this.#known.localStates
+    const fresh = this.#fresh.localStates
+    const locals = this.#uncounted
+    this.#uncounted = []
+    for (let i = 0; i < locals.length && known.size < mostLocalStates; i++) {
+      const local = locals[i]
+      const { context, shape, isPassing } = localStates.all[local]
+      if (!isPassing) {
+        if (this.#locals.has(local)) continue
+        this.#locals.add(local)
+      }
+      const number = (this.#places.get(shape) ?? this.#placeHash(memory, local)).numberWith(values.hashesOf(context))
+      if (known.add(number)) fresh.push(number)
     }
+  }
+
+  /** Hash of a local state without its context. */
+  #placeHash(memory: Memory, local: number): TextHash {
+    const { node, shape, timers, up } = memory.model.localStates.all[local]
+    const { role } = memory.model.nodes[node]
+    const place = new TextHash().with(`${role}|${placeOf(memory, local)}|${timers.map(({ id }) => id).join()}|`)
     // `shape` does not depend on the role if the node is down.
-    let place = up ? this.#places[shape.number] : undefined
-    if (!place) {
-      place = new TextHash().with(`${role}|${placeOf(memory, local)}|${timers.map(({ id }) => id).join()}|`)
-      if (up) this.#places[shape.number] = place
-    }
-    const { a, b } = model.values.hashesOf(context)
-    this.#add('localStates', place.mixed(a, b).number)
+    if (up) this.#places.set(shape, place)
+    return place
   }
 
   #add(what: keyof Fresh, number: number): void {
@@ -249,15 +272,15 @@ class TextHash {
     return new TextHash(a, b)
   }
 
-  /** Hash of the text together with two other hashes. */
-  mixed(a: number, b: number): TextHash {
-    return new TextHash(imul(this.a ^ a, 0x01000193), imul(this.b ^ b, 0x85ebca6b))
-  }
-
-  /** A whole number below 2^53. */
-  get number(): number {
-    return (mix(this.a) >>> 0) + ((mix(this.b) >>> 0) & 0x1fffff) * 2 ** 32
+  /** A whole number below 2^53 for the text together with two other hashes. */
+  numberWith({ a, b }: { a: number; b: number }): number {
+    return wholeNumber(imul(this.a ^ a, 0x01000193), imul(this.b ^ b, 0x85ebca6b))
   }
 }
 
-const hashOf = (text: string): number => new TextHash().with(text).number
+const wholeNumber = (a: number, b: number): number => (mix(a) >>> 0) + ((mix(b) >>> 0) & 0x1fffff) * 2 ** 32
+
+function hashOf(text: string): number {
+  const { a, b } = new TextHash().with(text)
+  return wholeNumber(a, b)
+}

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, cancel, type EventObject, emit, enqueueActions, raise, setup } from 'xstate'
-import { broadcast, type Protocol, protocol, reply, send } from '../../../protocols/model/index.js'
-import { CanonicalValues, CourseCache, Model, type Step } from '../../../server/semantics/index.js'
+import { broadcast, type Protocol, protocol, readClock, reply, send } from '../../../protocols/model/index.js'
+import { CanonicalValues, CourseCache, Model, pure, type Step } from '../../../server/semantics/index.js'
 
 type Event = { type: 'add'; n: number } | { type: 'stop'; n: number } | { type: 'ring'; n: number } | { type: 'own' }
 
@@ -184,6 +184,108 @@ test('a step on a counter that has counted for long is the one that XState does'
     }),
     { seed: 1, numRuns: 150 },
   )
+})
+
+test('guards and assignments of a counter do what XState does, whatever the keys are called', () => {
+  type Context = Record<string, number | string | null | number[]>
+  const odd = '"}; throw 1 //\n\u2028'
+  const of = (value: unknown) => value as number
+  const adds = assign<Context, EventObject, undefined, EventObject, never>({ n: ({ context }) => of(context.n) + 1 })
+  const counter = setup({ types: { context: {} as Context } }).createMachine({
+    context: { n: 0, [odd]: 0, 7: 0, word: null },
+    on: {
+      add: { actions: adds },
+      either: [
+        { guard: ({ context }) => of(context.n) % 3 === 0, actions: [adds, assign({ word: 'third' })] },
+        { guard: ({ context }) => of(context.n) % 3 === 1, actions: assign({ word: null }) },
+      ],
+      swap: { actions: assign({ 7: ({ context }) => context[odd], [odd]: ({ context }) => context[7] }) },
+      inTurn: { actions: [adds, assign(({ context }) => ({ [odd]: context.n })), adds] },
+      sometimes: {
+        actions: assign(({ context: { n } }) => [{}, { word: [of(n)] }, { more: 1 }, { 7: -0 }][of(n) % 4] as Context),
+      },
+      named: { actions: [adds, assign({ word: ({ self }) => self.id })] },
+      caught: {
+        actions: assign({
+          word: ({ context, self }) => {
+            try {
+              return `${self.id} ${context.n}`
+            } catch {
+              return 'nobody'
+            }
+          },
+        }),
+      },
+      faulty: { actions: assign({ n: ({ context }) => (of(context.n) % 5 ? of(context.n) + 1 : JSON.parse('')) }) },
+    },
+  })
+  const declared = protocol({ name: 'Counter', nodes: { counter: { machine: counter } } }) as unknown as Protocol
+  const step = ({ localStates }: Model, local: number, type: string) => {
+    try {
+      return localStates.onEvent(local, { type })
+    } catch (error) {
+      return String(error)
+    }
+  }
+  const types = fc.constantFrom(...counter.events)
+  fc.assert(
+    fc.property(fc.array(types, { minLength: 150, maxLength: 150 }), (events) => {
+      const [known, plain] = [new Model(declared), new Model(declared)]
+      known.localStates.courses = new CourseCache()
+      let [one, other] = [known, plain].map(({ localStates }) => localStates.initial(0).next)
+      for (const type of [...new Array<string>(250).fill('add'), ...events]) {
+        const [first, second] = [step(known, one, type), step(plain, other, type)]
+        if (typeof first === 'string' || typeof second === 'string') {
+          assert.equal(first, second)
+          continue
+        }
+        assert.deepEqual(told(known, first), told(plain, second))
+        assert.equal(first?.next === one, second?.next === other)
+        one = first?.next ?? one
+        other = second?.next ?? other
+        assert.ok(Object.isFrozen(known.localStates.all[one].context))
+        assert.deepEqual(
+          Object.keys(known.localStates.all[one].context),
+          Object.keys(plain.localStates.all[other].context),
+        )
+      }
+    }),
+    { seed: 1, numRuns: 20 },
+  )
+})
+
+test('a counter reads the time of its own step', () => {
+  const counter = setup({ types: { context: {} as { n: number; at: number } } }).createMachine({
+    context: { n: 0, at: 0 },
+    on: { add: { actions: assign(({ context: { n } }) => ({ n: n + 1, at: n < 600 ? 0 : readClock() })) } },
+  })
+  const { localStates } = new Model(
+    protocol({ name: 'Counter', nodes: { counter: { machine: counter } } }) as unknown as Protocol,
+  )
+  localStates.courses = new CourseCache()
+  let now = 0
+  localStates.clocks = () => now
+  let { next } = localStates.initial(0)
+  for (; now < 700; now++) {
+    next = pure(() => localStates.onEvent(next, { type: 'add' })!.next)
+    assert.deepEqual(localStates.all[next].context, { n: now + 1, at: now < 600 ? 0 : now })
+  }
+})
+
+test('a counter that begins to use hidden state late is noticed', () => {
+  let hidden = 0
+  const counter = setup({ types: { context: {} as { n: number } } }).createMachine({
+    context: { n: 0 },
+    on: { add: { actions: assign({ n: ({ context }) => context.n + (context.n < 600 ? 1 : ++hidden) }) } },
+  })
+  const { localStates } = new Model(
+    protocol({ name: 'Counter', nodes: { counter: { machine: counter } } }) as unknown as Protocol,
+  )
+  localStates.courses = new CourseCache()
+  let { next } = localStates.initial(0)
+  assert.throws(() => {
+    for (let n = 0; n < 700; n++) next = localStates.onEvent(next, { type: 'add' })!.next
+  }, /counter\d* on "add"/)
 })
 
 test('a counter that also sends, emits and ignores does what XState does, which hardly runs', () => {

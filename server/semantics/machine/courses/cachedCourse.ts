@@ -3,6 +3,7 @@
 import type { Effects, Step } from '../../locals/steps.js'
 import type { Pending } from '../../timers/timers.js'
 import type { LocalStep } from '../localStep.js'
+import type { CountingCourse } from './countingCourse.js'
 import type { Course, Questions } from './course.js'
 
 /** The course of steps from the same active states on events of one type. */
@@ -14,6 +15,10 @@ export interface CachedCourse {
   questions: Questions | undefined
   /** Number of times that the questions have thrown an error, less the number of times that they have not; at least 0. */
   faults: number
+  /** `undefined` until it is needed; `null` if the course has none. */
+  counting: CountingCourse | null | undefined
+  /** Number of repeated steps in turn that have led to a new local state. */
+  fresh: number
   /** Last step with this course that was not silent. */
   last?: { readonly shape: object; readonly timers: readonly Pending[]; readonly step: Step }
 }
@@ -27,6 +32,4 @@ export interface Repeated {
   readonly step: Step
   /** Latest effects, by node and by the receiver of their first message. */
   readonly effects: Map<string | undefined, Effects>[]
-  /** Number of repetitions in turn that have led to a new local state. */
-  fresh: number
 }

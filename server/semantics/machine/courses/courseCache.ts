@@ -86,7 +86,8 @@ export class CourseCache {
     const course =
       found.snapshot.status === 'active' &&
       this.#coursesOf(stepper.machine).of(stepper, local.snapshot as AnyMachineSnapshot, event)
-    if (course) fork.courses.push({ course, found, questions: questionsOf(course), faults: 0 })
+    if (course)
+      fork.courses.push({ course, found, questions: questionsOf(course), faults: 0, counting: undefined, fresh: 0 })
     return found
   }
 
