@@ -10,6 +10,7 @@ import {
   Exploration,
   isOutOfMemory,
   Liveness,
+  type Pause,
   secondsOf,
   validateStorage,
   verified,
@@ -90,22 +91,24 @@ export async function checkWith<R extends Machines, P extends string>(
     if (options.cluster) {
       refuseOnCluster(asked, options)
       const cluster = await machines()
-      return (await searched(asked, options, cluster).finally(() => cluster?.close())) as CheckReport<P>
+      return (await searched(asked, { ...options, reductions: undefined }, { cluster }).finally(() =>
+        cluster?.close(),
+      )) as CheckReport<P>
     }
     const { reductions } = options
-    const run = async (wanted: CheckOptions) => {
+    const run = async (wanted: CheckOptions, pause?: Pause) => {
       const report = await (wanted.order === 'hunt' && hunters
         ? huntTogether(hunters, wanted, (own) => searched(asked, own))
-        : searched(asked, wanted))
+        : searched(asked, wanted, { pause }))
       return wanted.reductions ? report : await withoutBound(asked, report, wanted, searched)
     }
     const report = await (reductions === 'verify'
       ? verified(asked, (wanted) => searched(asked, { ...options, reductions: wanted, complete: true }))
-      : reductions === 'auto'
-        ? chosen(asked, options, run)
-        : reductions
-          ? withReductions(reductions, options, run)
-          : run(options))
+      : reductions === 'none'
+        ? run({ ...options, reductions: undefined })
+        : reductions === 'auto' || reductions === undefined
+          ? chosen(asked, options, run)
+          : withReductions(reductions, options, run))
     return report as CheckReport<P>
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
@@ -113,14 +116,18 @@ export async function checkWith<R extends Machines, P extends string>(
 }
 
 /** Ignores the order of Sets, Maps and keys. If an order turns out to matter, begins again and keeps it. */
-async function searched(protocol: Protocol, options: CheckOptions, cluster?: Cluster): Promise<CheckReport> {
+async function searched(
+  protocol: Protocol,
+  options: CheckOptions,
+  { cluster, pause }: { cluster?: Cluster; pause?: Pause } = {},
+): Promise<CheckReport> {
   validateStorage(options)
   const started = now()
   let forgotten: ForgottenOrders | undefined = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
   let datesMatter = false
   for (;;) {
     try {
-      if (!cluster) return await searchedWith(forgotten, datesMatter, protocol, options, started)
+      if (!cluster) return await searchedWith(forgotten, datesMatter, protocol, options, started, pause)
       const report = await checkOnCluster(cluster, protocol, options, forgotten, started)
       return forgotten ? report : { ...report, assumptions: [...report.assumptions, ordersMatterNote] }
     } catch (error) {
@@ -141,11 +148,12 @@ async function searchedWith(
   protocol: Protocol,
   options: CheckOptions,
   started: number,
+  pause: Pause | undefined,
 ): Promise<CheckReport> {
   const exploration = await Exploration.begin(protocol, options, forgotten, datesMatter, started)
   try {
     const { checkpoints, progress } = exploration
-    const ended = await exploration.run()
+    const ended = await exploration.run(pause)
     const isInterrupted = ended === 'cancelled'
     const { search } = exploration
     const growing = growingWithPlace(search, progress.growingAtEnd(search))

@@ -35,9 +35,18 @@ import type { FingerprintSearch } from './storage/fingerprintSearch.js'
 
 const processors = os.availableParallelism()
 
+/** A pause of a breadth-first search, at the same place for any number of threads. */
+export interface Pause {
+  /** See {@link Search.pauseAbove}. */
+  readonly above: number
+  /** Runs during the pause. @returns `true` if the search ends here, as if it were interrupted */
+  ends(): Promise<boolean>
+}
+
 export class Exploration implements ReplaceableSearch {
   next?: FingerprintSearch
   readonly progress: Progress
+  #pause: Pause | undefined
 
   private constructor(
     public search: Search,
@@ -87,7 +96,8 @@ export class Exploration implements ReplaceableSearch {
    *
    * @returns the limit; `undefined` if no states are left
    */
-  async run(): Promise<Ended | undefined> {
+  async run(pause?: Pause): Promise<Ended | undefined> {
+    this.#pause = pause
     const ended = await this.#exploreAll()
     if (ended !== 'cancelled') await this.checkpoints.end(ended, this.seconds)
     return ended
@@ -178,6 +188,7 @@ export class Exploration implements ReplaceableSearch {
     const isFull = () => search.isFull || search.bytes > memory
     let alone = true
     for (;;) {
+      search.pauseAbove = this.#pause?.above ?? Number.POSITIVE_INFINITY
       try {
         // If the last slice ended before the search was whole, this one ends as soon as it is. Otherwise the search
         // might never be whole between two slices.
@@ -187,6 +198,10 @@ export class Exploration implements ReplaceableSearch {
       } catch (error) {
         if (isOutOfMemory(error)) return 'exhausted'
         throw error
+      }
+      if (search.isPaused) {
+        if (await this.#pause?.ends()) return 'cancelled'
+        this.#pause = undefined
       }
       const { isWhole } = search
       if (alone && (search.states.size > worthThreads.states || this.seconds > worthThreads.seconds)) {

@@ -6,7 +6,7 @@ export { Dictionary, type SharedAction } from './cluster/dictionary.js'
 export { JoinedSearch, type Totals } from './cluster/joinedSearch.js'
 export { PartitionSearch } from './cluster/partitionSearch.js'
 export { ShardReader } from './cluster/shards.js'
-export { Exploration } from './exploration.js'
+export { Exploration, type Pause } from './exploration.js'
 export { ContentOrder } from './leastPaths/contentOrder.js'
 export {
   type CodedStep,

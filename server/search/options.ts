@@ -116,18 +116,20 @@ export interface CheckOptions<P extends string = string> extends Limits {
    */
   readonly checkpoint?: string | { readonly file: string; readonly every: number }
   /**
-   * Reductions of the state space that preserve the verdicts. Default: none.
+   * Reductions of the state space that preserve the verdicts. Default: as `'auto'`, but only above 5 million states, and only
+   * `partialOrder`, with `symmetry` if it can be verified for all renamings.
    * - `symmetry`: the nodes of a role are interchangeable, so that only one of the states that differ in the names of
    *   these nodes is kept. `true`: all roles with several nodes; a list: the roles in it.
    * - `partialOrder`: if steps of different nodes are independent, only some of their orders are explored. For
    *   `always`, `reachable`, `noDeadlock` and `quiescent`. Counterexamples are real, but not always the shortest.
    * - `'auto'`: none for up to 100,000 states; above, those that help. The report says what was refused.
+   * - `'none'`: all states, however many they are.
    * - `'verify'`: explores the state space with and without reductions, and compares the results. For small instances.
    *
    * Throws a `ProtocolError` with the reason if a reduction would not preserve a verdict. If `partialOrder` spares too
    * little, the check goes on without it, and the report says so.
    */
-  readonly reductions?: Reductions | 'auto' | 'verify'
+  readonly reductions?: Reductions | 'auto' | 'none' | 'verify'
   /**
    * Lets workers on other machines share the search (`protocol-notebook worker`). Only in notebooks, and only if the
    * addresses of a Redis server and of a store are set. Verdicts and counts are those of one machine. The store has a
@@ -204,7 +206,7 @@ export function checkFields(protocol: Protocol): Fields<CheckOptions> {
           )
         : text(value, path, fail),
     reductions: (value, path, fail) => {
-      if (value !== 'verify' && value !== 'auto') common.reductions(value, path, fail)
+      if (value !== 'verify' && value !== 'auto' && value !== 'none') common.reductions(value, path, fail)
     },
     cluster: (value, path, fail) => (typeof value === 'object' ? cluster(value, path, fail) : flag(value, path, fail)),
     complete: flag,

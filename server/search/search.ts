@@ -71,6 +71,8 @@ export abstract class Search extends JudgedStates {
    * search.
    */
   readonly levelEnds: number[] = []
+  /** The search pauses before the first level that begins with more states than this. */
+  pauseAbove = Number.POSITIVE_INFINITY
   /** Number of the state that is expanded next. */
   protected cursor = 0
   protected stopped = false
@@ -217,13 +219,18 @@ export abstract class Search extends JudgedStates {
     return this.stopped && !this.cutByStates ? undefined : this.#fault
   }
 
+  /** Does the search wait until {@link pauseAbove} is raised? */
+  get isPaused(): boolean {
+    return this.#levelEnd > this.pauseAbove && this.isWhole
+  }
+
   /** Are all states expanded? */
   get done(): boolean {
     return this.cursor === this.states.size
   }
 
   /**
-   * Expands states until all are expanded, the search is stopped, or the clock passes `until`.
+   * Expands states until all are expanded, the search is stopped or paused, or the clock passes `until`.
    *
    * @param untilWhole `true`: return as soon as {@link isWhole}
    * @returns `true` if the search has ended
@@ -239,6 +246,7 @@ export abstract class Search extends JudgedStates {
         this.levelEnds.push(this.#levelEnd)
         this.#whole = this.#countsNow()
       }
+      if (this.isPaused) break
       const to = Math.min(this.cursor + (this.#fault ? 1 : stride), this.#levelEnd)
       try {
         if (this.limits.depth !== undefined && this.#level >= this.limits.depth) this.#probe(to)

@@ -13,7 +13,7 @@ function reasonOfOptions({ order, storage, reductions, checkpoint, states }: Che
   const remove = (option: string) => `Remove \`${option}\`, or \`cluster\`.`
   if (order !== undefined && order !== 'breadth-first') return `is breadth-first. ${remove('order')}`
   if (storage !== undefined && storage !== 'exact') return `stores states exactly. ${remove('storage')}`
-  if (reductions !== undefined) return `has no reductions. ${remove('reductions')}`
+  if (reductions !== undefined && reductions !== 'none') return `has no reductions. ${remove('reductions')}`
   if (checkpoint !== undefined) return `keeps its checkpoints in the store. ${remove('checkpoint')}`
   if (states !== undefined) return 'cannot stop at a number of states. Use `depth` or `seconds` in place of `states`.'
   return undefined

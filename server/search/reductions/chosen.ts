@@ -1,19 +1,27 @@
-/** `reductions: 'auto'`: uses reductions if a protocol has many states. */
-import type { Protocol } from '../../../protocols/model/index.js'
+/** Chooses reductions if a protocol has many states: for `reductions: 'auto'`, and for a check without the option. */
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../properties/index.js'
-import type { CheckReport } from '../../wire/report.js'
+import { now } from '../../semantics/index.js'
+import type { CheckReport, ReductionReport } from '../../wire/report.js'
 import { number } from '../../wire/text/amounts.js'
+import type { Pause } from '../exploration.js'
 import type { CheckOptions, Reductions } from '../options.js'
 import { ReductionRefused, SparesLittle } from './refusal.js'
 import { secondsLeft } from './secondsLeft.js'
 import { severalOf } from './severalOf.js'
 
 /**
- * Numbers of states. Up to `full`, no reduction is used: the search is fast, and its counterexamples are the shortest.
- * Above, a partial-order reduction is used if it leaves no more than `ordered`. `probe` is enough to find out if the nodes
- * of a role are interchangeable.
+ * Numbers of states up to which no reduction is tried: the search is fast, its counterexamples are the shortest, and it
+ * says what was never exercised. If the author has not asked for reductions, trying them in vain must take a small part
+ * of the time.
  */
-const most = { full: 100_000, ordered: 10_000, probe: 500 }
+const mostInFull = { asked: 100_000, unasked: 5_000_000 }
+
+/**
+ * Numbers of states. A partial-order reduction is used if it leaves no more than `ordered`. `probe` is enough to find out
+ * if the nodes of a role are interchangeable.
+ */
+const most = { ordered: 10_000, probe: 500 }
 
 /**
  * Number of renamings from which symmetry alone saves time. It takes some ten times as long for a state as the search of
@@ -22,91 +30,127 @@ const most = { full: 100_000, ordered: 10_000, probe: 500 }
 const worthRenamings = 24
 
 /** Runs a check with other options. `reductions` is never `auto` there. */
-type Run = (options: CheckOptions) => Promise<CheckReport>
+type Run = (options: CheckOptions, pause?: Pause) => Promise<CheckReport>
 
-type Limits = Pick<CheckOptions, 'states' | 'storage'>
-
-/** Checks a protocol without reductions. If it has many states, checks it again with the reductions that help. */
+/** Searches all states. If they are many, the search pauses, and goes on only if no reduction helps. */
 export async function chosen(protocol: Protocol, options: CheckOptions, run: Run): Promise<CheckReport> {
-  const left = secondsLeft(options)
-  const runWith = (reductions: Reductions | undefined, limits: Limits = {}) =>
-    run({ ...options, ...limits, ...left(), reductions })
+  const isAsked = options.reductions === 'auto'
+  const inFull = { ...options, reductions: undefined }
   const why = whyNone(protocol, options)
-  if (why) return noted(await runWith(undefined), [`No reduction is used: ${why}`])
-  const { states = Number.POSITIVE_INFINITY } = options
-  const first = await runWith(undefined, { states: Math.min(states, most.full) })
-  if (!isCut(first, states, most.full)) return first
-  const refused = new Set<string>()
-  const reduced = await new Attempts(protocol, states, refused, runWith).best()
-  const report = reduced ? withTraces(reduced, first) : await runWith(undefined)
-  return noted(report, [...refused], report.statistics.reductions && most.full)
+  if (why) return isAsked ? noted(await run(inFull), [`No reduction is used: ${why}`]) : run(inFull)
+  const above = isAsked ? mostInFull.asked : mostInFull.unasked
+  const started = now()
+  const attempts = new Attempts(protocol, options, run)
+  let soonest: Promise<CheckReport | undefined> | undefined
+  const best = () => (soonest ??= attempts.soonest())
+  const full = await run(inFull, { above, ends: async () => (await best()) !== undefined })
+  const lacksRoom = full.statistics.distinct > above && full.limits.some(({ limit }) => ofRoom.includes(limit))
+  if (!soonest && !lacksRoom) return full
+  const reduced = (await best()) ?? (await attempts.smallest(lacksRoom))
+  const refused = [...attempts.refused]
+  if (!reduced) return noted(full, refused)
+  const statistics = { ...reduced.statistics, seconds: (now() - started) / 1000 }
+  return noted(withTraces({ ...reduced, statistics }, full), refused, above)
 }
 
-/** Did a limit of its own cut the search, and not the limit of the author? */
-const isCut = ({ limits }: CheckReport, states: number, own: number): boolean =>
-  states > own && limits.some(({ limit }) => limit === 'states')
+/** Limits that a search with fewer states may not meet. */
+const ofRoom: readonly string[] = ['memory', 'states', 'fingerprints']
 
 class Attempts {
-  /** Is partial-order reduction refused or useless, also without symmetry? */
-  #needsAllOrders = false
-  /** Number of renamings of the roles that were accepted last. */
-  #renamings = 1
+  /** Reasons why reductions are not used. */
+  readonly refused = new Set<string>()
+  /** Has the author asked for reductions? Otherwise only those are used that are verified completely. */
+  readonly #isAsked: boolean
+  readonly #left: ReturnType<typeof secondsLeft>
+  /** Roles whose nodes seem interchangeable, and the number of their renamings. */
+  #symmetry: { readonly roles: readonly string[]; readonly renamings: number } | undefined
 
   constructor(
     readonly protocol: Protocol,
-    /** Limit of the author. */
-    readonly states: number,
-    /** Reasons why reductions are not used. */
-    readonly refused: Set<string>,
-    readonly run: (reductions: Reductions | undefined, limits?: Limits) => Promise<CheckReport>,
-  ) {}
-
-  /** Report with both reductions if possible, otherwise with one of them or none; `undefined` if there is none yet. */
-  async best(): Promise<CheckReport | undefined> {
-    const symmetry = await this.#symmetricRoles()
-    let ordered = symmetry && (await this.#attempt({ symmetry, partialOrder: true }, most.ordered))
-    if (!this.#needsAllOrders) ordered ??= await this.#attempt({ partialOrder: true }, most.ordered)
-    if (ordered && !isCut(ordered, this.states, most.ordered)) return ordered
-    if (ordered) this.refused.add(`The reduction \`partialOrder\` leaves more than ${number(most.ordered)} states.`)
-    return symmetry && ((await this.#soonerInFull()) ?? this.#attempt({ symmetry }))
+    readonly options: CheckOptions,
+    readonly run: Run,
+  ) {
+    this.#isAsked = options.reductions === 'auto'
+    this.#left = secondsLeft(options)
   }
 
-  /** Report on all states, if symmetry would only save room, and there is enough of it. */
-  async #soonerInFull(): Promise<CheckReport | undefined> {
-    if (this.#renamings >= worthRenamings) return undefined
-    const report = await this.run(undefined, { storage: 'exact' })
-    if (report.limits.some(({ limit }) => limit === 'memory' || limit === 'states')) return undefined
+  /** Report of a reduced search that ends sooner than the search of all states; `undefined` if none is likely to. */
+  async soonest(): Promise<CheckReport | undefined> {
+    const ordered = await this.#trial({ partialOrder: true }, most.ordered)
+    if (!this.#isAsked && !isCutByStates(ordered)) return ifUnlimited(ordered)
+    this.#symmetry = await this.#symmetricRoles()
+    const symmetry = this.#symmetry?.roles
+    const both = ordered && symmetry && (await this.#trial({ symmetry, partialOrder: true }, most.ordered))
+    const best = ifUnlimited(both) ?? ifUnlimited(ordered)
+    if (best) return best
+    if (isCutByStates(ordered)) {
+      this.refused.add(`The reduction \`partialOrder\` leaves more than ${number(most.ordered)} states.`)
+    }
+    if (!this.#isAsked || !this.#symmetry || this.#symmetry.renamings < worthRenamings) return undefined
+    return this.#attempt({ reductions: { symmetry } })
+  }
+
+  /** Report with symmetry, if it only saves room, and the search of all states has not had enough of it. */
+  async smallest(lacksRoom: boolean): Promise<CheckReport | undefined> {
+    if (!this.#isAsked || !this.#symmetry || this.#symmetry.renamings >= worthRenamings) return undefined
+    const { roles: symmetry, renamings } = this.#symmetry
+    if (lacksRoom) return this.#attempt({ reductions: { symmetry } })
     this.refused.add(
-      `The reduction \`symmetry\` is not used: with only ${this.#renamings} renamings, it is faster to visit all states.`,
+      `The reduction \`symmetry\` is not used: with only ${renamings} renamings, it is faster to visit all states.`,
     )
-    return report
+    return undefined
   }
 
   /** Roles whose nodes seem interchangeable: all, or those that are accepted one by one. */
-  async #symmetricRoles(): Promise<true | readonly string[] | undefined> {
-    const isAccepted = async (symmetry: true | readonly string[]) => {
-      const report = await this.#attempt({ symmetry }, most.probe)
-      this.#renamings = report?.statistics.reductions?.symmetry?.renamings ?? this.#renamings
-      return report !== undefined
+  async #symmetricRoles() {
+    const accepted = async (symmetry: true | readonly string[]) => {
+      const found = (await this.#trial({ symmetry }, most.probe))?.statistics.reductions?.symmetry
+      if (this.#isAsked || !found?.sampled) return found
+      this.refused.add(
+        `The reduction \`symmetry\` is not used unless you ask for it: the properties cannot be compared under all ${number(found.renamings)} renamings.`,
+      )
+      return undefined
     }
-    if (await isAccepted(true)) return true
-    const found: string[] = []
+    const all = await accepted(true)
     const several = severalOf(this.protocol)
-    for (const role of several.length > 1 ? several : []) if (await isAccepted([...found, role])) found.push(role)
-    return found.length > 0 ? found : undefined
+    if (all || several.length < 2) return all
+    let found: ReductionReport['symmetry']
+    for (const role of several) found = (await accepted([...(found?.roles ?? []), role])) ?? found
+    return found
   }
 
-  async #attempt(wanted: Reductions, most = Number.POSITIVE_INFINITY): Promise<CheckReport | undefined> {
+  /** A short search. It shows no progress, because the numbers would jump back and forth. */
+  async #trial(reductions: Reductions, states: number): Promise<CheckReport | undefined> {
     try {
-      return await this.run(wanted, most < this.states ? { states: most } : undefined)
+      return await this.#attempt({
+        reductions,
+        states: Math.min(states, this.options.states ?? states),
+        progress: undefined,
+      })
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error
+      // The search of all states may decide the properties before it comes to this fault.
+      this.refused.add(`A search with reductions has failed: ${error.message}`)
+      return undefined
+    }
+  }
+
+  async #attempt(wanted: CheckOptions): Promise<CheckReport | undefined> {
+    try {
+      return await this.run({ ...this.options, ...this.#left(), ...wanted })
     } catch (error) {
       if (!(error instanceof ReductionRefused || error instanceof SparesLittle)) throw error
       this.refused.add(error.message)
-      this.#needsAllOrders ||= error instanceof SparesLittle || error.reduction === 'partialOrder'
       return undefined
     }
   }
 }
+
+const isCutByStates = (report: CheckReport | undefined): boolean =>
+  report?.limits.some(({ limit }) => limit === 'states') ?? false
+
+/** A reduced search that has met a limit may know less than the search of all states: its runs are longer. */
+const ifUnlimited = (report: CheckReport | undefined) => (report?.limits.length === 0 ? report : undefined)
 
 /** Reason why no reduction can be used, whatever the machines do. */
 function whyNone(protocol: Protocol, { order, storage, checkpoint }: CheckOptions): string | undefined {

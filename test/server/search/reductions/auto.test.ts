@@ -84,3 +84,59 @@ test('without a reduction, the report says why', async () => {
   const { statistics } = await check(ring(4), { reductions: 'auto', order: 'depth-first' })
   assert.deepEqual(statistics.reductions?.refused, ['No reduction is used: the order is depth-first.'])
 })
+
+const workers = (count: number, properties: (kinds: PropertyKinds<never>) => object) => {
+  const machine = createMachine({
+    initial: 'one',
+    states: { one: { after: { 10: 'two' } }, two: { after: { 10: 'done' } }, done: {} },
+  })
+  return protocol({
+    name: 'Workers',
+    nodes: { worker: { machine, count } },
+    properties,
+  } as never) as unknown as Protocol
+}
+
+test('without the option, a check of very many states chooses partial order', async () => {
+  const declared = workers(15, ({ noDeadlock }) => ({ lives: noDeadlock() }))
+  const { verdict, statistics, limits } = await check(declared)
+  assert.equal(verdict, 'violated')
+  assert.deepEqual(limits, [])
+  assert.equal(statistics.distinct, 1 + 2 * 15)
+  assert.equal(statistics.reductions?.fullAbove, 5_000_000)
+  assert.equal(statistics.reductions?.symmetry, undefined)
+})
+
+test('without the option or with none, a check of fewer states visits all of them', async () => {
+  for (const reductions of [undefined, 'none'] as const) {
+    const { statistics } = await check(
+      workers(11, () => ({})),
+      { reductions, complete: true },
+    )
+    assert.equal(statistics.distinct, 3 ** 11)
+    assert.equal(statistics.reductions, undefined)
+  }
+})
+
+test('the search goes on after its pause, with the same counts for any number of threads', async () => {
+  const three = raft({ terms: 2, candidates: 3 }) as unknown as Protocol
+  const { statistics: plain } = await check(three, { reductions: 'none' })
+  for (const threads of [1, 2]) {
+    const { statistics } = await check(three, { reductions: 'auto', threads })
+    assert.deepEqual(
+      [statistics.distinct, statistics.generated, statistics.depth],
+      [plain.distinct, plain.generated, plain.depth],
+    )
+  }
+})
+
+test('a reduced search that the depth has cut does not replace the search of all states', async () => {
+  const declared = workers(14, ({ noDeadlock }) => ({ lives: noDeadlock() }))
+  const { statistics, limits } = await check(declared, { reductions: 'auto', depth: 10 })
+  assert.deepEqual(
+    limits.map(({ limit }) => limit),
+    ['depth'],
+  )
+  assert.deepEqual(statistics.reductions?.symmetry?.roles, ['worker'])
+  assert.equal(statistics.reductions?.partialOrder, undefined)
+})
