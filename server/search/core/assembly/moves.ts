@@ -6,8 +6,9 @@ import { noteRequest } from './cluster/sending'
 import { fill, judgeStuck, observe, putIn, what } from './imports'
 import { component, setComponent } from './tables/layout'
 import { remembered } from './tables/memo'
+import { afterQuiet, claimEntry, furnishQuiet, isEntryOf, quiet_loops, quiet_positions, quiet_progress, quietEntry } from './tables/quiet'
 import { allocate, field_bounded, field_configuration, field_contents, field_crowded, field_global, field_judgesStuck, field_mailboxMoves, field_mayWait, field_messageBytes, field_messages, field_nodes, field_observed, field_observers, field_outgrown, field_own, field_receivers, field_steps, field_stopped, field_with, field_words, get, header } from './memory'
-import { batch, beginState, dropRows, endState, furnishRows, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoop } from './rows'
+import { batch, beginState, dropRows, endState, furnishRows, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoops } from './rows'
 import { readState, settle, show } from './settling'
 import { crowded } from './tables/table'
 import { alone, interrupted, leaveStuck, mayAsk, putOff, setState, state, stateKey, stopAt, stoppedAt } from './thread'
@@ -65,6 +66,8 @@ const envelopeShift: u32 = 2
  */
 let ownLists: u32 = 0
 let mailboxLists: u32 = 0
+/** Has any node a move of its own in the current state? */
+let hasOwnMoves: bool = false
 /** Number of the current state's configuration; {@link unknown} if no transition has to be judged. */
 let configuration: u32 = 0
 /** Can anything but a fault happen in the current state? */
@@ -144,22 +147,38 @@ function expand(number: u32): void {
 function applyMessages(nodes: u32): bool {
   const first = get(field_configuration)
   const messageBytes = get(field_messageBytes)
+  const surroundings = component(stateKey, nodes)
   for (let node: u32 = 0; node < nodes; node++) {
     let contents = contentsOf(node, first)
     if (contents === 0) {
       if (!asked(what.contents, node, 0)) return false
       contents = contentsOf(node, first)
     }
-    const end = contents + 4 + load<u32>(contents) * messageBytes
-    let position: u32 = 0
-    for (let message = contents + 4; message < end; message += messageBytes, position++) {
+    const count = load<u32>(contents)
+    if (count === 0) continue
+    const local = component(stateKey, node)
+    const mailbox = component(stateKey, first + node)
+    let entry = quietEntry(count, node, local, mailbox, surroundings)
+    let quiet: u64 = 0
+    if (entry !== 0 && isEntryOf(entry, node, local, mailbox, surroundings) && skipQuiet(entry)) {
+      quiet = load<u64>(entry, quiet_positions)
+      entry = 0
+    }
+    let withRows: u64 = 0
+    let quietLoops: u32 = 0
+    let quietKinds: u32 = 0
+    for (let position = afterQuiet(quiet, 0); position < count; position = afterQuiet(quiet, position + 1)) {
+      const message = contents + 4 + position * messageBytes
       const word = load<u32>(message)
       if (word & isRepeated) continue
-      let list = effectsOf(node, nodes, word)
+      let list = remembered(get(field_messages), local, word, surroundings)
       if (list === 0) {
         if (!asked(what.effects, node, position)) return false
-        list = effectsOf(node, nodes, word)
+        list = remembered(get(field_messages), local, word, surroundings)
       }
+      let loops: u32 = 0
+      let kinds: u32 = 0
+      let hasRow = false
       const listEnd = list + load<u32>(list)
       for (let move = list + 4; move < listEnd; move += moveBytes + ((load<u32>(move) >> 16) << 2)) {
         const kind = load<u32>(move) & 0xff
@@ -167,8 +186,10 @@ function applyMessages(nodes: u32): bool {
           const isDelivery = kind === deliver
           const place = message + (isDelivery ? message_delivered : messageBytes - 4)
           if (load<u32>(place) === 0 && !asked(isDelivery ? what.delivered : what.lost, node, position)) return false
-          if (load<u32>(place) - 1 === component(stateKey, first + node) && changesNothing(move, node, nodes) && skipLoop()) {
+          if (load<u32>(place) - 1 === mailbox && changesNothing(move, local, surroundings) && skipLoops(1)) {
             if (load<u32>(move) & isProgress) progress = true
+            kinds |= load<u32>(move)
+            loops++
             continue
           }
           begin(move, nodes)
@@ -178,19 +199,40 @@ function applyMessages(nodes: u32): bool {
         store<u32>(row, position, row_b)
         apply(move, node, nodes)
         if (missing || !kept()) return false
+        hasRow = true
+      }
+      if (hasRow) withRows |= (<u64>1) << <u64>position
+      else {
+        furnishQuiet()
+        quietLoops += loops
+        quietKinds |= kinds
       }
     }
+    if (entry === 0) continue
+    claimEntry(entry, node, local, mailbox, surroundings)
+    store<u64>(entry, ~withRows, quiet_positions)
+    store<u32>(entry, quietLoops, quiet_loops)
+    store<u32>(entry, quietKinds & isProgress, quiet_progress)
   }
   return true
 }
 
+/** Counts the moves of the quiet messages in an entry. @returns `false` if they need rows all the same */
+@inline
+function skipQuiet(entry: u32): bool {
+  const loops = load<u32>(entry, quiet_loops)
+  if (loops === 0) return true
+  if (load<u32>(entry, quiet_progress)) progress = true
+  return skipLoops(loops)
+}
+
 /** Does a move leave all components as they are, apart from the mailbox of its message? */
 @inline
-function changesNothing(move: u32, node: u32, nodes: u32): bool {
+function changesNothing(move: u32, local: u32, surroundings: u32): bool {
   return (
-    load<u32>(move, move_local) === component(stateKey, node) &&
+    load<u32>(move, move_local) === local &&
     load<u32>(move, move_kind) >> 16 === 0 &&
-    load<u32>(move, move_surroundings) === component(stateKey, nodes) &&
+    load<u32>(move, move_surroundings) === surroundings &&
     (load<u32>(move, move_observations) === 0 || get(field_observers) === 0)
   )
 }
@@ -199,16 +241,6 @@ function changesNothing(move: u32, node: u32, nodes: u32): bool {
 @inline
 function contentsOf(node: u32, first: u32): u32 {
   return load<u32>(load<u32>(get(field_contents) + (node << 2)) + (component(stateKey, first + node) << 2))
-}
-
-/**
- * Address of the moves of a message in the current state; 0 if they are not recorded.
- *
- * @param word first word of the message
- */
-@inline
-function effectsOf(node: u32, nodes: u32, word: u32): u32 {
-  return remembered(get(field_messages), component(stateKey, node), word, component(stateKey, nodes))
 }
 
 /**
@@ -241,6 +273,7 @@ function hasNoRoom(): bool {
 @inline
 function findLists(nodes: u32): bool {
   const hasMailboxMoves = get(field_mailboxMoves) !== 0
+  hasOwnMoves = false
   for (let node: u32 = 0; node <= nodes; node++) {
     let list = ownOf(node, nodes)
     if (list === 0) {
@@ -248,7 +281,9 @@ function findLists(nodes: u32): bool {
       list = ownOf(node, nodes)
     }
     store<u32>(ownLists + (node << 2), list)
-    if (!hasMailboxMoves || node === nodes) continue
+    if (node === nodes) break
+    if (load<u32>(list, (ownParts - 1) << 2) !== ownParts << 2) hasOwnMoves = true
+    if (!hasMailboxMoves) continue
     list = mailboxMovesOf(node, nodes)
     if (list === 0) {
       if (!asked(what.mailboxMoves, node, 0)) return false
@@ -277,7 +312,7 @@ function mailboxMovesOf(node: u32, nodes: u32): u32 {
  * Adds the successors that come after those by messages, in order, until the state has to be left or the search stops.
  */
 function applyLists(nodes: u32): void {
-  for (let part: u32 = 0; part < ownParts; part++) {
+  for (let part: u32 = 0; hasOwnMoves && part < ownParts; part++) {
     if (!applyPart(ownLists, part, ownParts, nodes)) return
   }
   if (get(field_mailboxMoves) && !applyPart(mailboxLists, 0, mailboxParts, nodes)) return

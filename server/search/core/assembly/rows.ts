@@ -7,6 +7,7 @@ import { foundFlags, isOutside, lookUp, unknown } from './tables/configurations'
 import { repackKey } from './tables/layout'
 import { allocate, field_bounded, field_components, field_layouts, field_mostInFlight, field_states, field_words, free, get, header } from './memory'
 import { hashOf, size } from './tables/keys'
+import { forgetQuiet } from './tables/quiet'
 import { forgetRecent, isEnough, isRecent, refreshRecent } from './tables/recent'
 import { alone, countGenerated, countOutside, stateKey } from './thread'
 
@@ -84,6 +85,7 @@ export function makeRoomForRows(): bool {
 /** Forgets the memory of the rows, because a restored image has replaced it. */
 export function forgetRows(): void {
   rowBytes = 0
+  forgetQuiet()
 }
 
 /**
@@ -114,12 +116,12 @@ export function keepRow(): bool {
   return true
 }
 
-/** Counts a successor that is the current state itself. @returns `false` if it needs a row all the same */
+/** Counts successors that are the current state itself. @returns `false` if they need rows all the same */
 @inline
-export function skipLoop(): bool {
+export function skipLoops(count: u32): bool {
   // An initial state may have too many messages in flight.
   if (!isEnough() || get(field_mostInFlight) !== 0xffffffff) return false
-  skipped++
+  skipped += count
   return true
 }
 

@@ -22,7 +22,7 @@ function slotOf(hash: u32, count: u32): u32 {
 }
 
 @inline
-function pairOf(low: u32, high: u32): u64 {
+export function pairOf(low: u32, high: u32): u64 {
   return <u64>low | (<u64>high << 32)
 }
 

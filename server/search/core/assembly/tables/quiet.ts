@@ -1,0 +1,63 @@
+/**
+ * This thread's cache of quiet messages. A message is quiet if it gives no successor but the state itself: it waits in
+ * its mailbox, or its delivery changes nothing. That depends only on the node's local state, its mailbox and the
+ * surroundings, which most states share with their neighbours in the queue. So one look-up here spares one for each
+ * quiet message.
+ */
+import { allocate } from '../memory'
+import { pairOf } from './memo'
+
+/** Offsets in an entry, in bytes. It begins with the local state, the mailbox, the surroundings, and the node plus 1. */
+const quiet_surroundings: u32 = 8
+/** Positions of the quiet messages, as 64 bits. */
+export const quiet_positions: u32 = 16
+/** Number of their moves, all of which lead to the state itself. */
+export const quiet_loops: u32 = 24
+/** Not 0 if one of these moves is not a fault. */
+export const quiet_progress: u32 = 28
+
+const entryBits: u32 = 11
+const entryShift: u32 = 5
+/** Numbers of messages in a mailbox that gets an entry. With fewer, the look-up spares nothing. */
+const fewestMessages: u32 = 3
+const mostMessages: u32 = 63
+
+/** Address of the entries; 0 until a quiet message is met, because many protocols have none. */
+let entries: u32 = 0
+
+/** Allocates the cache, if this thread has none. */
+@inline
+export function furnishQuiet(): void {
+  if (entries === 0) entries = allocate(1 << (entryBits + entryShift))
+}
+
+/** Forgets the memory of the cache, because a restored image has replaced it. */
+export function forgetQuiet(): void {
+  entries = 0
+}
+
+/** Address of the entry for a mailbox, which may be about another one; 0 if the mailbox gets none. */
+@inline
+export function quietEntry(messages: u32, node: u32, local: u32, mailbox: u32, surroundings: u32): u32 {
+  if (entries === 0 || messages - fewestMessages > mostMessages - fewestMessages) return 0
+  const hash = local * 0x9e3779b1 + mailbox * 0x85ebca77 + surroundings * 0xc2b2ae3d + node * 0x27d4eb2f
+  return entries + ((hash >> (32 - entryBits)) << entryShift)
+}
+
+@inline
+export function isEntryOf(entry: u32, node: u32, local: u32, mailbox: u32, surroundings: u32): bool {
+  return ((load<u64>(entry) ^ pairOf(local, mailbox)) | (load<u64>(entry, quiet_surroundings) ^ pairOf(surroundings, node + 1))) === 0
+}
+
+/** Says what an entry is about. The caller writes the rest. */
+@inline
+export function claimEntry(entry: u32, node: u32, local: u32, mailbox: u32, surroundings: u32): void {
+  store<u64>(entry, pairOf(local, mailbox))
+  store<u64>(entry, pairOf(surroundings, node + 1), quiet_surroundings)
+}
+
+/** First position from `position` on whose message is not quiet. @param quiet 0, unless `position` is below 64 */
+@inline
+export function afterQuiet(quiet: u64, position: u32): u32 {
+  return position + <u32>ctz<u64>(~(quiet >> <u64>position))
+}
