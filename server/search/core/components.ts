@@ -61,36 +61,41 @@ export class Components {
    * @param modelNumber the model's number of the value
    */
   number(component: number, modelNumber: number): number {
-    const { numbers, at } = this.#placeOf(component, modelNumber)
-    let number = numbers[at]
-    if (number < 0) {
-      number = this.#add(component, modelNumber)
-      numbers[at] = number
-      this.#admit(component, number)
-    }
-    return number
-  }
-
-  #add(component: number, modelNumber: number): number {
+    const known = this.#known(component, modelNumber)
+    if (known >= 0) return known
     const number = this.#counts[component]++
     if (number === this.#modelNumbers[component].length)
       this.#modelNumbers[component] = grown(this.#modelNumbers[component], number)
     this.#modelNumbers[component][number] = modelNumber
+    this.#note(component, modelNumber, number)
+    this.#admit(component, number)
     return number
   }
 
-  /** Array and index at which the core's number of a value is stored. */
-  #placeOf(component: number, modelNumber: number): { numbers: Int32Array; at: number } {
-    const { width, nodes } = this
-    if (component >= width && modelNumber === emptyMailbox) return { numbers: this.#ofEmpty, at: component - width }
-    const shared = component < nodes ? 0 : component >= width ? 1 : 2 + component - nodes
-    let numbers = this.#numbers[shared]
-    if (modelNumber >= numbers.length) {
-      numbers = new Int32Array(Math.ceil(1.25 * (modelNumber + 1))).fill(-1)
-      numbers.set(this.#numbers[shared])
-      this.#numbers[shared] = numbers
+  /** The core's number of a value; -1 if it has none. */
+  #known(component: number, modelNumber: number): number {
+    if (component >= this.width && modelNumber === emptyMailbox) return this.#ofEmpty[component - this.width]
+    const numbers = this.#numbers[this.#arrayOf(component)]
+    return modelNumber < numbers.length ? numbers[modelNumber] : -1
+  }
+
+  #note(component: number, modelNumber: number, number: number): void {
+    if (component >= this.width && modelNumber === emptyMailbox) {
+      this.#ofEmpty[component - this.width] = number
+      return
     }
-    return { numbers, at: modelNumber }
+    const array = this.#arrayOf(component)
+    const numbers = this.#numbers[array]
+    if (modelNumber >= numbers.length) {
+      this.#numbers[array] = new Int32Array(Math.ceil(1.25 * (modelNumber + 1))).fill(-1)
+      this.#numbers[array].set(numbers)
+    }
+    this.#numbers[array][modelNumber] = number
+  }
+
+  /** Index of a component's array in {@link #numbers}. */
+  #arrayOf(component: number): number {
+    return component < this.nodes ? 0 : component >= this.width ? 1 : 2 + component - this.nodes
   }
 
   /**
@@ -144,9 +149,9 @@ export class Components {
   putKnown(configuration: Int32Array, network: Int32Array): number {
     const { width, nodes } = this
     for (let i = 0; i < width + nodes; i++) {
-      const { numbers, at } = this.#placeOf(i, i < width ? configuration[i] : network[i - width])
-      if (numbers[at] < 0) return 0
-      this.memory.put(this.#scratch + 4 * i, numbers[at])
+      const number = this.#known(i, i < width ? configuration[i] : network[i - width])
+      if (number < 0) return 0
+      this.memory.put(this.#scratch + 4 * i, number)
     }
     return this.#scratch
   }
@@ -176,8 +181,7 @@ export class Components {
       this.#modelNumbers[component] = all
       this.#counts[component] = all.length
       all.forEach((modelNumber, number) => {
-        const { numbers, at } = this.#placeOf(component, modelNumber)
-        numbers[at] = number
+        this.#note(component, modelNumber, number)
       })
     }
   }

@@ -65,12 +65,13 @@ export class Moves {
     const { isReachable, isSending } = localStates.all[local]
     const envelope = mailboxes.at(mailbox, position)
     const { from, content, order } = envelopes.all[envelope]
+    const without = mailboxes.without(mailbox, position)
     return {
       envelope,
       position,
       from,
-      without: mailboxes.without(mailbox, position),
-      after: mailboxes.afterDelivery(mailbox, position),
+      without,
+      after: mailboxes.discipline === 'set' ? mailboxes.afterDelivery(mailbox, position) : without,
       due: envelopes.isDue(envelope),
       step:
         (isReachable || order) && !isSending && mailboxes.deliverable(mailbox, position)

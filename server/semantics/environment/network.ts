@@ -119,8 +119,6 @@ export const emptyMailbox = 0
 export class Mailboxes {
   readonly #contents = new SequenceTable()
   readonly #with = new PairMemo()
-  #scratch = new Int32Array(64)
-
   readonly #envelopes: readonly Envelope[]
 
   constructor(
@@ -185,10 +183,7 @@ export class Mailboxes {
 
   /** The mailbox without the message at the position. `Moves` caches the results. */
   without(mailbox: number, position: number): number {
-    const length = this.count(mailbox)
-    const scratch = this.#copy(mailbox, length)
-    scratch.copyWithin(position, position + 1, length)
-    return this.#contents.intern(scratch, length - 1)
+    return this.#contents.without(mailbox, position)
   }
 
   /** The mailbox after the message at the position is delivered. */
@@ -219,24 +214,15 @@ export class Mailboxes {
 
   #insert(mailbox: number, envelope: number): number {
     const length = this.count(mailbox)
-    const scratch = this.#copy(mailbox, length)
     const { from } = this.#envelopes[envelope]
     const fifo = this.discipline === 'fifo'
     let position = 0
     while (position < length) {
-      const here = scratch[position]
+      const here = this.at(mailbox, position)
       if (fifo ? this.#envelopes[here].from > from : here > envelope) break
       if (here === envelope && this.discipline === 'set') return mailbox
       position++
     }
-    scratch.copyWithin(position + 1, position, length)
-    scratch[position] = envelope
-    return this.#contents.intern(scratch, length + 1)
-  }
-
-  #copy(mailbox: number, length: number): Int32Array {
-    if (length + 1 > this.#scratch.length) this.#scratch = new Int32Array(2 * length + 2)
-    for (let i = 0; i < length; i++) this.#scratch[i] = this.#contents.at(mailbox, i)
-    return this.#scratch
+    return this.#contents.with(mailbox, position, envelope)
   }
 }

@@ -32,35 +32,70 @@ export class SequenceTable {
 
   /** Number of the sequence that the first `length` integers of `source` form. */
   intern(source: Int32Array, length: number): number {
-    let slot = this.#hash(source, 0, length) & this.#mask
+    const end = this.#endWithRoom(length)
+    for (let i = 0; i < length; i++) this.#pool[end + i] = source[i]
+    return this.#internLast(length)
+  }
+
+  /** Number of a sequence with one more integer, at an index. */
+  with(id: number, index: number, value: number): number {
+    const start = this.#starts[id]
+    const length = this.#starts[id + 1] - start + 1
+    const end = this.#endWithRoom(length)
+    const pool = this.#pool
+    for (let i = 0; i < length; i++) pool[end + i] = i === index ? value : pool[start + (i < index ? i : i - 1)]
+    return this.#internLast(length)
+  }
+
+  /** Number of a sequence without the integer at an index. */
+  without(id: number, index: number): number {
+    const start = this.#starts[id]
+    const length = this.#starts[id + 1] - start - 1
+    const end = this.#endWithRoom(length)
+    const pool = this.#pool
+    for (let i = 0; i < length; i++) pool[end + i] = pool[start + (i < index ? i : i + 1)]
+    return this.#internLast(length)
+  }
+
+  /** Index in the pool after the last sequence. There is room for `length` integers. */
+  #endWithRoom(length: number): number {
+    const end = this.#starts[this.#size]
+    if (end + length > this.#pool.length) this.#pool = grown(this.#pool, end, end + length)
+    return end
+  }
+
+  /** Number of the sequence that was written after the last one. It stays there if it is new. */
+  #internLast(length: number): number {
+    const id = this.#size
+    const start = this.#starts[id]
+    let slot = this.#hash(start, length) & this.#mask
     for (;;) {
       const stored = this.#slots[slot]
       if (stored === 0) break
-      if (this.#equals(stored - 1, source, length)) return stored - 1
+      if (this.#equals(stored - 1, start, length)) return stored - 1
       slot = (slot + 1) & this.#mask
     }
-    const id = this.#size++
-    const start = this.#starts[id]
+    this.#size++
     if (id + 2 > this.#starts.length) this.#starts = grown(this.#starts, id + 1)
-    if (start + length > this.#pool.length) this.#pool = grown(this.#pool, start, start + length)
-    for (let i = 0; i < length; i++) this.#pool[start + i] = source[i]
     this.#starts[id + 1] = start + length
     this.#slots[slot] = id + 1
     if (this.#size * 4 > this.#mask * 3) this.#growSlots()
     return id
   }
 
-  #equals(id: number, source: Int32Array, length: number): boolean {
+  #equals(id: number, other: number, length: number): boolean {
+    const pool = this.#pool
     const start = this.#starts[id]
     if (this.#starts[id + 1] - start !== length) return false
-    for (let i = 0; i < length; i++) if (this.#pool[start + i] !== source[i]) return false
+    for (let i = 0; i < length; i++) if (pool[start + i] !== pool[other + i]) return false
     return true
   }
 
-  #hash(source: Int32Array, start: number, length: number): number {
+  #hash(start: number, length: number): number {
+    const pool = this.#pool
     let h = length
     for (let i = 0; i < length; i++) {
-      h = imul(h ^ source[start + i], 0x9e3779b1)
+      h = imul(h ^ pool[start + i], 0x9e3779b1)
       h ^= h >>> 15
     }
     return mix(h)
@@ -70,7 +105,7 @@ export class SequenceTable {
     this.#mask = this.#mask * 2 + 1
     this.#slots = new Int32Array(this.#mask + 1)
     for (let id = 0; id < this.#size; id++) {
-      let slot = this.#hash(this.#pool, this.#starts[id], this.length(id)) & this.#mask
+      let slot = this.#hash(this.#starts[id], this.length(id)) & this.#mask
       while (this.#slots[slot] !== 0) slot = (slot + 1) & this.#mask
       this.#slots[slot] = id + 1
     }
