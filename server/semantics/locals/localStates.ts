@@ -299,14 +299,15 @@ export class LocalStates {
     cause: { envelope: number } | { timer: number } | { input: number } | 'restart',
     step: Step,
   ): void {
-    const again =
+    const again = this.runs.once(() =>
       cause === 'restart'
         ? this.#maker.restart(local)
         : 'envelope' in cause
           ? this.#maker.deliver(local, cause.envelope)
           : 'timer' in cause
             ? this.#maker.fire(local, cause.timer)
-            : this.#maker.give(local, this.inputs[cause.input].event)
+            : this.#maker.give(local, this.inputs[cause.input].event),
+    )
     this.runs.compare(step, again, () => this.#maker.where(this.all[local].node, local, 'in the replay'))
   }
 

@@ -20,6 +20,7 @@ import { type Arranged, type ClockFace, noTimers } from '../timers/timerLists.js
 import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
 import type { Canonical } from '../values/canonical.js'
 import { type CanonicalValues, NotPlainError } from '../values/values.js'
+import { Follower } from './follower.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Node } from './nodes.js'
 import { Repeater } from './repeater.js'
@@ -52,6 +53,7 @@ export class StepMaker {
   /** Effects of an event that a local state ignores. */
   readonly #ignoring: Effects
   readonly #repeater: Repeater
+  readonly #follower: Follower
 
   constructor(
     readonly table: LocalStateTable,
@@ -69,6 +71,10 @@ export class StepMaker {
     this.#repeater = new Repeater(table, envelopes, runs, {
       where: (node, before, occasion) => this.where(node, before, occasion),
       effects: (node, like, end) => this.#effects.of({ ...like, ...this.#outputs(node, end) }),
+    })
+    this.#follower = new Follower(table, runs, {
+      outputs: (node, end) => this.#outputs(node, end),
+      effects: (effects) => this.#effects.of(effects),
     })
   }
 
@@ -214,8 +220,8 @@ export class StepMaker {
     this.#setClock(node, this.#clockOf(local))
     const pending = () => (fired === undefined ? pendingBefore(timers) : afterFiring(timers, fired))
     const { courses } = this
+    const cause = fired ?? event.type
     if (courses) {
-      const cause = fired ?? event.type
       return this.#taken(node, local, occasion, () => {
         const step = courses.step(this.nodes[node], this.all[local], event, pending())
         return step instanceof RetracedStep
@@ -223,11 +229,15 @@ export class StepMaker {
           : this.#record(node, local, step)
       })
     }
+    const followed = this.#follower.step(local, event, cause, () => this.where(node, local, occasion))
+    if (followed) return followed
     const { stepper } = this.nodes[node]
     const { snapshot } = this.all[local]
-    return this.#taken(node, local, occasion, () =>
+    const step = this.#taken(node, local, occasion, () =>
       this.#record(node, local, stepper.step(snapshot as AnyMachineSnapshot, event, pending())),
     )
+    this.#follower.learn(local, event, cause, step)
+    return step
   }
 
   #taken(node: number, before: number | undefined, occasion: string, run: () => Step): Step {

@@ -39,7 +39,7 @@ export class DoubleRuns {
       let isRepeated = false
       const doSame = (one: Step, other: Step) => {
         isRepeated = true
-        return this.#doSame(one, other)
+        return this.doSame(one, other)
       }
       const step = this.values.forgotten ? inAnyOrder(run, doSame) : run()
       if (this.counts() && !isRepeated) this.compare(step, run(), where)
@@ -56,7 +56,14 @@ export class DoubleRuns {
     return this.#repeats && (this.computed <= this.twice || this.computed % 16 === 0)
   }
 
-  /** Runs `ask` without second runs of its steps, because the caller compares these steps with others anyway. */
+  /** May the functions of a step run more than once? Not inside of {@link once}. */
+  get repeats(): boolean {
+    return this.#repeats
+  }
+
+  /**
+   * Runs `ask`, whose steps XState takes exactly once, because the caller compares these steps with others anyway.
+   */
   once<T>(ask: () => T): T {
     this.#repeats = false
     try {
@@ -75,7 +82,7 @@ export class DoubleRuns {
   }
 
   /** Do two steps have the same effects? The order of their messages counts only in a fifo network. */
-  #doSame(one: Step, other: Step): boolean {
+  doSame(one: Step, other: Step): boolean {
     return (
       one.next === other.next &&
       one.handled === other.handled &&

@@ -24,6 +24,9 @@ export class OrderMatters extends Error {
   }
 }
 
+/** Thrown if a function has remembered an order. Later runs of this function would not show that the order matters. */
+export class OrderRemembered extends OrderMatters {}
+
 /** Collections whose order a search ignores, because they occur in several orders. */
 export class ForgottenOrders {
   /**
@@ -50,17 +53,24 @@ export class ForgottenOrders {
 
   /** Keys of an object in the order that represents all their orders. */
   of(keys: string[]): string[] {
-    if (this.moving.size === 0) return keys
+    if (!this.#mayMove(keys)) return keys
     const moving = keys.filter((key) => this.moving.has(key)).sort()
     let next = 0
-    return moving.length < 2 ? keys : keys.map((key) => (this.moving.has(key) ? moving[next++] : key))
+    return keys.map((key) => (this.moving.has(key) ? moving[next++] : key))
+  }
+
+  /** Do at least two of the keys occur in several orders? */
+  #mayMove(keys: readonly string[]): boolean {
+    if (this.moving.size === 0) return false
+    let count = 0
+    for (let i = 0; i < keys.length; i++) if (this.moving.has(keys[i])) count++
+    return count >= 2
   }
 
   /** The object, watched if its keys may occur in other orders. */
-  watched(object: object): object {
-    if (this.moving.size === 0) return object
+  watched(object: object, keys: readonly string[]): object {
+    if (!this.#mayMove(keys)) return object
     const moving = Object.keys(object).filter((key) => this.moving.has(key))
-    if (moving.length < 2) return object
     const noting = new Proxy(object, { ownKeys: (of) => readKeys(Reflect.ownKeys(of), moving) })
     // `util.inspect` looks behind the outer Proxy, and finds the inner one, which notices it.
     const watching = new Proxy(noting, {})
@@ -128,7 +138,9 @@ function tryOthers(firstReads: number, isSame: () => boolean): void {
   choices = all
   Object.assign(globalThis, copying)
   try {
-    if (!isSame() || reads - before < firstReads) throw new OrderMatters()
+    const isFirstSame = isSame()
+    if (reads - before < firstReads) throw new OrderRemembered()
+    if (!isFirstSame) throw new OrderMatters()
     while (all.next()) if (!isSame()) throw new OrderMatters()
   } catch (error) {
     throw error instanceof OrderMatters ? error : new OrderMatters()

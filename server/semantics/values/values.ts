@@ -255,25 +255,17 @@ export class CanonicalValues {
     const given = keysIn(value)
     const names = this.forgotten?.of(given) ?? given
     const hash = new Hash(kinds.object)
-    const parts = names.map((name) => {
+    const parts: unknown[] = []
+    for (let i = 0; i < names.length; i++) {
+      const name = names[i]
       this.#places[depth] = name
       const part = this.#visit(value[name])
       hash.join(this.#visit(name), part)
-      return part.value
-    })
-    /** Keys whose places differ. */
-    let moved: string[] = []
-    const isSame = (other: object) => {
-      if (!isPlainObject(other)) return false
-      const others = keysIn(other)
-      if (others.length !== names.length) return false
-      moved = names.filter((name, i) => name !== others[i])
-      if (moved.length > 0 && !this.forgotten) return false
-      return names.every((name, i) => Object.hasOwn(other, name) && Object.is(other[name as never], parts[i]))
+      parts.push(part.value)
     }
-    const found = this.#find(hash, isSame)
-    if (found && moved.length > 0) throw new OrderMatters(moved)
-    if (found) return found
+    for (let found = this.#found.get(hash.a); found; found = found.next) {
+      if (this.#hasParts(found.value, names, parts)) return found
+    }
     const result: Record<string, unknown> = {}
     for (let i = 0; i < names.length; i++) {
       const name = names[i]
@@ -281,7 +273,29 @@ export class CanonicalValues {
       else result[name] = parts[i]
     }
     Object.freeze(result)
-    return this.#keep(hash, names.length, this.forgotten?.watched(result) ?? result)
+    return this.#keep(hash, names.length, this.forgotten?.watched(result, names) ?? result)
+  }
+
+  /**
+   * Is a representative the object with these keys and values?
+   *
+   * @throws OrderMatters if only the order of the keys differs, and the search ignores orders
+   */
+  #hasParts(object: object, names: readonly string[], parts: readonly unknown[]): boolean {
+    if (!isPlainObject(object)) return false
+    const others = keysIn(object)
+    if (others.length !== names.length) return false
+    let isMoved = false
+    for (let i = 0; i < names.length; i++) {
+      const name = names[i]
+      if (name !== others[i]) {
+        if (!this.forgotten || !Object.hasOwn(object, name)) return false
+        isMoved = true
+      }
+      if (!Object.is(object[name as never], parts[i])) return false
+    }
+    if (isMoved) throw new OrderMatters(names.filter((name, i) => name !== others[i]))
+    return true
   }
 
   #map(value: Map<unknown, unknown>, depth: number): Canonical {
