@@ -6,7 +6,7 @@ import { noteRequest } from './cluster/sending'
 import { fill, judgeStuck, observe, putIn, what } from './imports'
 import { component, setComponent } from './tables/layout'
 import { remembered } from './tables/memo'
-import { afterQuiet, claimEntry, furnishQuiet, isEntryOf, quiet_loops, quiet_positions, quiet_progress, quietEntry } from './tables/quiet'
+import { afterQuiet, claimEntry, furnishQuiet, hasQuiet, isEntryOf, mostMessages, quiet_loops, quiet_positions, quiet_progress, quietEntry } from './tables/quiet'
 import { allocate, field_bounded, field_configuration, field_contents, field_crowded, field_global, field_judgesStuck, field_mailboxMoves, field_mayWait, field_messageBytes, field_messages, field_nodes, field_observed, field_observers, field_outgrown, field_own, field_receivers, field_steps, field_stopped, field_with, field_words, get, header } from './memory'
 import { batch, beginState, dropRows, endState, furnishRows, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoops } from './rows'
 import { readState, settle, show } from './settling'
@@ -66,8 +66,8 @@ const envelopeShift: u32 = 2
  */
 let ownLists: u32 = 0
 let mailboxLists: u32 = 0
-/** Has any node a move of its own in the current state? */
-let hasOwnMoves: bool = false
+/** Number of parts of the nodes' own lists, without the last ones if these are empty in the current state. */
+let usedParts: u32 = 0
 /** Number of the current state's configuration; {@link unknown} if no transition has to be judged. */
 let configuration: u32 = 0
 /** Can anything but a fault happen in the current state? */
@@ -144,50 +144,69 @@ function expand(number: u32): void {
 }
 
 /** Adds the successors by messages, in order. @returns `false` if the state has to be left, or if the search stops */
+@inline
 function applyMessages(nodes: u32): bool {
+  return hasQuiet() ? applyUnlessQuiet(nodes) : applyEach(nodes)
+}
+
+function applyUnlessQuiet(nodes: u32): bool {
+  return applyMailboxes(nodes, true)
+}
+
+function applyEach(nodes: u32): bool {
+  return applyMailboxes(nodes, false)
+}
+
+/** @param isCached a constant, so that protocols without quiet messages get code without their cache */
+@inline
+function applyMailboxes(nodes: u32, isCached: bool): bool {
   const first = get(field_configuration)
   const messageBytes = get(field_messageBytes)
-  const surroundings = component(stateKey, nodes)
+  const surroundings = isCached ? component(stateKey, nodes) : 0
   for (let node: u32 = 0; node < nodes; node++) {
+    const local = isCached ? component(stateKey, node) : 0
+    const mailbox = isCached ? component(stateKey, first + node) : 0
+    let entry = isCached ? quietEntry(node, local, mailbox, surroundings) : 0
+    let quiet: u64 = 0
+    if (isCached && isEntryOf(entry, node, local, mailbox, surroundings) && skipQuiet(entry)) {
+      quiet = load<u64>(entry, quiet_positions)
+      if (~quiet === 0) continue
+      entry = 0
+    }
     let contents = contentsOf(node, first)
     if (contents === 0) {
       if (!asked(what.contents, node, 0)) return false
       contents = contentsOf(node, first)
     }
     const count = load<u32>(contents)
-    if (count === 0) continue
-    const local = component(stateKey, node)
-    const mailbox = component(stateKey, first + node)
-    let entry = quietEntry(count, node, local, mailbox, surroundings)
-    let quiet: u64 = 0
-    if (entry !== 0 && isEntryOf(entry, node, local, mailbox, surroundings) && skipQuiet(entry)) {
-      quiet = load<u64>(entry, quiet_positions)
-      entry = 0
-    }
     let withRows: u64 = 0
     let quietLoops: u32 = 0
     let quietKinds: u32 = 0
-    for (let position = afterQuiet(quiet, 0); position < count; position = afterQuiet(quiet, position + 1)) {
+    for (let position: u32 = 0; ; position++) {
+      if (isCached) position = afterQuiet(quiet, position)
+      if (position >= count) break
       const message = contents + 4 + position * messageBytes
       const word = load<u32>(message)
       if (word & isRepeated) continue
-      let list = remembered(get(field_messages), local, word, surroundings)
+      let list = effectsOf(node, nodes, word)
       if (list === 0) {
         if (!asked(what.effects, node, position)) return false
-        list = remembered(get(field_messages), local, word, surroundings)
+        list = effectsOf(node, nodes, word)
       }
       let loops: u32 = 0
       let kinds: u32 = 0
       let hasRow = false
       const listEnd = list + load<u32>(list)
+      if (!isCached && listEnd === list + 4) furnishQuiet()
       for (let move = list + 4; move < listEnd; move += moveBytes + ((load<u32>(move) >> 16) << 2)) {
         const kind = load<u32>(move) & 0xff
         if (kind <= lose && kind !== deliver + 1) {
           const isDelivery = kind === deliver
           const place = message + (isDelivery ? message_delivered : messageBytes - 4)
           if (load<u32>(place) === 0 && !asked(isDelivery ? what.delivered : what.lost, node, position)) return false
-          if (load<u32>(place) - 1 === mailbox && changesNothing(move, local, surroundings) && skipLoops(1)) {
+          if (load<u32>(place) - 1 === component(stateKey, first + node) && changesNothing(move, node, nodes) && skipLoops(1)) {
             if (load<u32>(move) & isProgress) progress = true
+            if (!isCached) furnishQuiet()
             kinds |= load<u32>(move)
             loops++
             continue
@@ -201,14 +220,14 @@ function applyMessages(nodes: u32): bool {
         if (missing || !kept()) return false
         hasRow = true
       }
+      if (!isCached) continue
       if (hasRow) withRows |= (<u64>1) << <u64>position
       else {
-        furnishQuiet()
         quietLoops += loops
         quietKinds |= kinds
       }
     }
-    if (entry === 0) continue
+    if (!isCached || entry === 0 || count > mostMessages) continue
     claimEntry(entry, node, local, mailbox, surroundings)
     store<u64>(entry, ~withRows, quiet_positions)
     store<u32>(entry, quietLoops, quiet_loops)
@@ -228,11 +247,11 @@ function skipQuiet(entry: u32): bool {
 
 /** Does a move leave all components as they are, apart from the mailbox of its message? */
 @inline
-function changesNothing(move: u32, local: u32, surroundings: u32): bool {
+function changesNothing(move: u32, node: u32, nodes: u32): bool {
   return (
-    load<u32>(move, move_local) === local &&
+    load<u32>(move, move_local) === component(stateKey, node) &&
     load<u32>(move, move_kind) >> 16 === 0 &&
-    load<u32>(move, move_surroundings) === surroundings &&
+    load<u32>(move, move_surroundings) === component(stateKey, nodes) &&
     (load<u32>(move, move_observations) === 0 || get(field_observers) === 0)
   )
 }
@@ -241,6 +260,16 @@ function changesNothing(move: u32, local: u32, surroundings: u32): bool {
 @inline
 function contentsOf(node: u32, first: u32): u32 {
   return load<u32>(load<u32>(get(field_contents) + (node << 2)) + (component(stateKey, first + node) << 2))
+}
+
+/**
+ * Address of the moves of a message in the current state; 0 if they are not recorded.
+ *
+ * @param word first word of the message
+ */
+@inline
+function effectsOf(node: u32, nodes: u32, word: u32): u32 {
+  return remembered(get(field_messages), component(stateKey, node), word, component(stateKey, nodes))
 }
 
 /**
@@ -273,7 +302,8 @@ function hasNoRoom(): bool {
 @inline
 function findLists(nodes: u32): bool {
   const hasMailboxMoves = get(field_mailboxMoves) !== 0
-  hasOwnMoves = false
+  let inAnyPart: u32 = 0
+  let inLaterParts: u32 = 0
   for (let node: u32 = 0; node <= nodes; node++) {
     let list = ownOf(node, nodes)
     if (list === 0) {
@@ -282,7 +312,9 @@ function findLists(nodes: u32): bool {
     }
     store<u32>(ownLists + (node << 2), list)
     if (node === nodes) break
-    if (load<u32>(list, (ownParts - 1) << 2) !== ownParts << 2) hasOwnMoves = true
+    const end = load<u32>(list, (ownParts - 1) << 2)
+    inAnyPart |= end - (ownParts << 2)
+    inLaterParts |= end - load<u32>(list)
     if (!hasMailboxMoves) continue
     list = mailboxMovesOf(node, nodes)
     if (list === 0) {
@@ -291,6 +323,7 @@ function findLists(nodes: u32): bool {
     }
     store<u32>(mailboxLists + (node << 2), list)
   }
+  usedParts = inLaterParts ? ownParts : inAnyPart ? 1 : 0
   return true
 }
 
@@ -312,7 +345,7 @@ function mailboxMovesOf(node: u32, nodes: u32): u32 {
  * Adds the successors that come after those by messages, in order, until the state has to be left or the search stops.
  */
 function applyLists(nodes: u32): void {
-  for (let part: u32 = 0; hasOwnMoves && part < ownParts; part++) {
+  for (let part: u32 = 0; part < usedParts; part++) {
     if (!applyPart(ownLists, part, ownParts, nodes)) return
   }
   if (get(field_mailboxMoves) && !applyPart(mailboxLists, 0, mailboxParts, nodes)) return

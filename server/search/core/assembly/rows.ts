@@ -8,8 +8,8 @@ import { repackKey } from './tables/layout'
 import { allocate, field_bounded, field_components, field_layouts, field_mostInFlight, field_states, field_words, free, get, header } from './memory'
 import { hashOf, size } from './tables/keys'
 import { forgetQuiet } from './tables/quiet'
-import { forgetRecent, isEnough, isRecent, refreshRecent } from './tables/recent'
-import { alone, countGenerated, countOutside, stateKey } from './thread'
+import { countForRecent, forgetRecent, isEnough, isRecent, refreshRecent } from './tables/recent'
+import { alone, countGenerated, countOutside, generated, stateKey } from './thread'
 
 /** Offsets of the words in a row, in bytes. The successor's key follows, and one more word. */
 export const row_parent: u32 = 0
@@ -140,6 +140,7 @@ function isKept(key: u32): bool {
 
 /** Prepares for the successors of the next state. */
 export function beginState(): void {
+  countForRecent(generated)
   skipped = 0
   skippedOutside = 0
 }

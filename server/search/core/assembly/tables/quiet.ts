@@ -9,7 +9,7 @@ import { pairOf } from './memo'
 
 /** Offsets in an entry, in bytes. It begins with the local state, the mailbox, the surroundings, and the node plus 1. */
 const quiet_surroundings: u32 = 8
-/** Positions of the quiet messages, as 64 bits. */
+/** Positions of the quiet messages, as 64 bits. The positions after the last message count as quiet. */
 export const quiet_positions: u32 = 16
 /** Number of their moves, all of which lead to the state itself. */
 export const quiet_loops: u32 = 24
@@ -18,15 +18,18 @@ export const quiet_progress: u32 = 28
 
 const entryBits: u32 = 11
 const entryShift: u32 = 5
-/** Numbers of messages in a mailbox that gets an entry. With fewer, the look-up spares nothing. */
-const fewestMessages: u32 = 3
-const mostMessages: u32 = 63
+/** Largest number of messages in a mailbox that gets an entry. */
+export const mostMessages: u32 = 63
 
 /** Address of the entries; 0 until a quiet message is met, because many protocols have none. */
 let entries: u32 = 0
 
-/** Allocates the cache, if this thread has none. */
 @inline
+export function hasQuiet(): bool {
+  return entries !== 0
+}
+
+/** Allocates the cache, if this thread has none. */
 export function furnishQuiet(): void {
   if (entries === 0) entries = allocate(1 << (entryBits + entryShift))
 }
@@ -36,10 +39,9 @@ export function forgetQuiet(): void {
   entries = 0
 }
 
-/** Address of the entry for a mailbox, which may be about another one; 0 if the mailbox gets none. */
+/** Address of the entry for a mailbox, which may be about another one. */
 @inline
-export function quietEntry(messages: u32, node: u32, local: u32, mailbox: u32, surroundings: u32): u32 {
-  if (entries === 0 || messages - fewestMessages > mostMessages - fewestMessages) return 0
+export function quietEntry(node: u32, local: u32, mailbox: u32, surroundings: u32): u32 {
   const hash = local * 0x9e3779b1 + mailbox * 0x85ebca77 + surroundings * 0xc2b2ae3d + node * 0x27d4eb2f
   return entries + ((hash >> (32 - entryBits)) << entryShift)
 }

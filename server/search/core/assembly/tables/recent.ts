@@ -10,6 +10,14 @@ const recentBytes: u32 = 1 << 18
 const mostWords: u32 = 4
 /** Number of the layout to which the keys in the cache belong. */
 let layout: u32 = 0
+/** Number of expanded states after which it is decided again whether the cache is used. */
+const window: u32 = 4096
+/** Smallest mean number of successors. With fewer, most are new, and reading the cache costs more than it spares. */
+const fewestSuccessors: u32 = 3
+let isUsed: bool = true
+/** Number of states in the current window, and number of this thread's successors before it. */
+let expanded: u32 = 0
+let generatedBefore: f64 = 0
 
 export function prepareRecent(): void {
   recent = allocate(recentBytes)
@@ -28,6 +36,15 @@ export function refreshRecent(): void {
   if (layout !== get(field_layouts)) forgetRecent()
 }
 
+/** Counts a state that is expanded. @param generated number of this thread's successors so far */
+@inline
+export function countForRecent(generated: f64): void {
+  if (++expanded < window) return
+  isUsed = generated - generatedBefore >= fewestSuccessors * window
+  expanded = 0
+  generatedBefore = generated
+}
+
 /** Address of the cache entry for a hash. An entry has 8 or 16 bytes, depending on the size of a key. */
 @inline
 function placeOf(hash: u32): u32 {
@@ -38,6 +55,7 @@ function placeOf(hash: u32): u32 {
 /** Is a key in the cache, and may its successor be skipped? Reads four bytes after the key. */
 @inline
 export function isRecent(key: u32, hash: u32): bool {
+  if (!isUsed) return false
   const place = placeOf(hash)
   if (load<u64>(place) !== load<u64>(key)) return false
   return (get(field_words) <= 2 || load<u64>(place, 8) === load<u64>(key, 8)) && get(field_words) <= mostWords && isEnough()
@@ -54,7 +72,7 @@ export function isEnough(): bool {
 
 @inline
 export function noteRecent(key: u32, hash: u32): void {
-  if (get(field_words) > mostWords) return
+  if (!isUsed || get(field_words) > mostWords) return
   const place = placeOf(hash)
   store<u64>(place, load<u64>(key))
   if (get(field_words) > 2) store<u64>(place, load<u64>(key, 8), 8)
