@@ -254,6 +254,7 @@ export abstract class Search extends JudgedStates {
       } catch (error) {
         this.#deferError(error)
       }
+      if (this.cursor === this.#levelEnd && !this.stopped) this.afterLevel()
       if (now() >= until || (untilWhole && this.isWhole)) break
     }
     if (this.#fault && (this.done || this.cutByStates)) throw this.#fault
@@ -280,6 +281,9 @@ export abstract class Search extends JudgedStates {
 
   /** Makes the runs to findings shorter, if the search can do so only after its end. Pauses often. */
   *shorten(): Generator<void, void> {}
+
+  /** Called when the cursor has come to the end of a level. May move it back, so that states are expanded again. */
+  protected afterLevel(): void {}
 
   /** Has the search found as many states as it may? */
   protected get hasMostStates(): boolean {

@@ -5,7 +5,7 @@
  */
 import { type Action, ProtocolError } from '../../protocols/model/index.js'
 import { judgedHistory, propertyOf, type ReplayableStates, type TraceObservation } from '../properties/index.js'
-import type { FairViolation, Finding, Run, Search } from '../search/index.js'
+import { ContentOrder, type FairViolation, type Finding, type Run, type Search } from '../search/index.js'
 import {
   ActionKind,
   actionOf,
@@ -222,21 +222,36 @@ export class Replay implements Replayed {
     return path.slice(1).map((state, index) => this.stepTo(path[index], state))
   }
 
-  /** The step between two stored states, by the first action that leads from one to the other. */
+  /** The step between two stored states, by the first action in {@link ContentOrder} that leads from one to the other. */
   stepTo(before: number, after: number): TraceStep {
-    const { search } = this
-    let found: CodedAction | undefined
+    const { search, model } = this
+    const { successors } = search
+    const found: { action: CodedAction }[] = []
+    const collect = (kind: number, a: number, b: number) => {
+      const configuration = search.configurations.intern(successors.configuration)
+      const same = search.states.find(configuration, search.networks.intern(successors.network)) === after
+      if (same) found.push({ action: { kind, a, b } })
+      return same
+    }
     search.load(before)
-    search.successors.expand({
-      successor: (kind, a, b) => {
-        const configuration = search.configurations.intern(search.successors.configuration)
-        const same = search.states.find(configuration, search.networks.intern(search.successors.network)) === after
-        if (same) found = { kind, a, b }
-        return !same
-      },
-    })
-    if (!found) throw this.#repeatError()
-    return this.step(before, found)
+    successors.expand({ successor: (kind, a, b) => !collect(kind, a, b) })
+    if (found.length === 0) throw this.#repeatError()
+    const { kind, a } = found[0].action
+    // Another message to the same node may lead there, too, and the numbers of messages depend on the threads.
+    if (kind <= ActionKind.lose) {
+      const node = actorOf(model, kind, a)
+      const mailbox = successors.network[node]
+      const sink = {
+        successor: (kind: number, a: number, b: number) => {
+          collect(kind, a, b)
+          return true
+        },
+      }
+      for (let position = 0; position < model.mailboxes.count(mailbox); position++) {
+        if (model.mailboxes.losable(mailbox, position)) successors.expandMessage(node, position, sink)
+      }
+    }
+    return this.step(before, new ContentOrder(model).sorted(found)[0].action)
   }
 
   /** @param after number of the state that the action must lead to; `undefined` if the state is not stored */

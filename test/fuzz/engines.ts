@@ -13,6 +13,7 @@ import { Model, pure, Successors } from '../../server/semantics/index.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import type { Expected } from '../reference/agreement.js'
 import { replay } from '../reference/replay.js'
+import { searchedInOrder } from '../server/search/reductions/orderedSearches.js'
 import { searchedCompactly } from '../server/search/storage/compactSearches.js'
 
 /**
@@ -33,6 +34,7 @@ export type Engine =
   | 'hunt'
   | 'symmetry'
   | 'partial order'
+  | 'partial order, 2 threads'
   | 'both reductions'
 
 interface SearchKind {
@@ -54,6 +56,8 @@ export async function agreeOn(engine: Engine, protocol: Protocol, expected: Expe
       return reduced({ symmetry: true }, protocol, expected)
     case 'partial order':
       return reduced({ partialOrder: true }, protocol, expected)
+    case 'partial order, 2 threads':
+      return inPartialOrder(protocol, expected)
     case 'both reductions':
       return reduced({ symmetry: true, partialOrder: true }, protocol, expected)
     case 'plain':
@@ -109,6 +113,16 @@ async function reduced(reductions: Reductions, protocol: Protocol, { answer, lim
     if (whole && !reductions.partialOrder) assert.equal(trace?.steps.length, length, `${name} ${what}`)
     assert.equal(trace !== undefined, verdict === (kind === 'reachable' ? 'holds' : 'violated'), `${name} ${what}`)
     if (trace) replay(protocol, trace)
+  }
+}
+
+/** The search in partial order must have the same result in two threads as in one, down to the traces. */
+async function inPartialOrder(protocol: Protocol, expected: Expected) {
+  await reduced({ partialOrder: true }, protocol, expected)
+  const { limits } = expected
+  for (const complete of [true, false]) {
+    const alone = await searchedInOrder(protocol, { threads: 1, limits, complete })
+    assert.deepEqual(await searchedInOrder(protocol, { threads: 2, limits, complete }), alone)
   }
 }
 

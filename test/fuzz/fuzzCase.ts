@@ -23,7 +23,10 @@ export const fuzzCase: fc.Arbitrary<FuzzCase> = fc.record({
   states: fc.constantFrom(30, 100, 100, 250),
   engine: fc.oneof(
     { weight: 8, arbitrary: fc.constantFrom<Engine>('plain', 'depth-first', 'random', 'priority', 'hunt') },
-    { weight: 4, arbitrary: fc.constantFrom<Engine>('symmetry', 'partial order', 'both reductions') },
+    {
+      weight: 4,
+      arbitrary: fc.constantFrom<Engine>('symmetry', 'partial order', 'partial order, 2 threads', 'both reductions'),
+    },
     {
       weight: 4,
       arbitrary: fc.constantFrom<Engine>('2 threads', '3 threads', '5 threads', '1 compact', '2 compact', '3 compact'),
@@ -34,7 +37,7 @@ export const fuzzCase: fc.Arbitrary<FuzzCase> = fc.record({
 /** The protocol, changed so that the engine does not refuse it. */
 function suited(engine: Engine, spec: ProtocolSpec): ProtocolSpec {
   if (engine === 'symmetry') return interchangeable(spec)
-  if (engine === 'partial order') return reorderable(spec)
+  if (engine.startsWith('partial order')) return reorderable(spec)
   if (engine === 'both reductions') return reorderable(interchangeable(spec))
   // The core leaves inputs with a condition and full queues to the plain search.
   return /threads|compact/.test(engine) ? { ...spec, condition: undefined, capacity: undefined } : spec

@@ -115,6 +115,11 @@ export class Components {
     } else core.adapt()
   }
 
+  /** Number of known values of a component. */
+  valuesOf(component: number): number {
+    return this.#counts[component]
+  }
+
   /** The model's number of a value, by the core's number. */
   meaning(component: number, number: number): number {
     return this.#modelNumbers[component][number]

@@ -42,6 +42,13 @@ interface CoreExports {
   view(): number
   run(from: number, to: number): number
   settle(): void
+  offerIn(state: number): number
+  nextOverturned(from: number, to: number): number
+  fractionOf(state: number): number
+  selectByFraction(from: number, to: number, low: number, high: number): number
+  selectNear(from: number, to: number, target: number): number
+  countReduced(from: number, to: number): number
+  unmarkReduced(state: number): void
   predecessorOf(state: number): number
   layOut(mayBegin: number): void
   outgrows(component: number, value: number): number
@@ -119,6 +126,8 @@ export const field = {
   configurationBytes: 564,
   mostCombinations: 568,
   mayMiss: 580,
+  catalogue: 700,
+  postpones: 704,
   nextPart: 832,
   madeRoom: 836,
   mayWait: 896,

@@ -149,6 +149,7 @@ export abstract class CoreStates extends Search {
   #judgeConfiguration(number: number): number {
     const { locals, network } = this.#shown()
     const inside = this.judge.insideWith(number, locals, network)
+    this.afterBound(locals, network)
     const flags = flag.judged | (inside === undefined ? flag.depends : inside ? flag.inside : 0)
     this.memory.core.mark(number, flags)
     return flags
@@ -157,6 +158,7 @@ export abstract class CoreStates extends Search {
   #isInside(number: number): number {
     const { locals, network } = this.#shown()
     const inside = Number(this.judge.inside(number, locals, network))
+    this.afterBound(locals, network)
     if (this.judge.insideByCount) {
       const { core } = this.memory
       let count = 0
@@ -171,6 +173,7 @@ export abstract class CoreStates extends Search {
   protected judgeShown(state: number, number: number): void {
     const { locals, network } = this.#shown()
     if (!this.judge.knowsState(number)) this.judgeVectors(state, number, locals, network)
+    this.afterProperties(locals, network)
     this.#noteKnown(number, locals)
     this.updateFlags()
   }
@@ -192,9 +195,17 @@ export abstract class CoreStates extends Search {
       // The predicate fails again after the round, and the error is reported then.
       return 0
     }
+    this.afterProperties(locals, network)
     this.#noteKnown(number, locals)
     return 1
   }
+
+  /**
+   * Called when the properties, and when the bound, have judged a successor. The core leaves a state out only if the
+   * predicates would read the same in it as in an earlier one.
+   */
+  protected afterProperties(_locals: Int32Array, _network: Int32Array): void {}
+  protected afterBound(_locals: Int32Array, _network: Int32Array): void {}
 
   /** Tells the core if no state with this configuration decides a property. */
   #noteKnown(number: number, locals: Int32Array): void {

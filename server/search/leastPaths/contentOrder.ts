@@ -33,7 +33,11 @@ export class ContentOrder {
 
   #compare(one: CodedAction, other: CodedAction): number {
     if (one.a === other.a) return one.kind - other.kind || one.b - other.b
-    const [a, b] = [this.#key(one.a), this.#key(other.a)]
+    return this.compareEnvelopes(one.a, other.a)
+  }
+
+  compareEnvelopes(one: number, other: number): number {
+    const [a, b] = [this.#key(one), this.#key(other)]
     return a < b ? -1 : a > b ? 1 : 0
   }
 

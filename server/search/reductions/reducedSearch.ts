@@ -1,7 +1,9 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { Model, Successors } from '../../semantics/index.js'
 import type { CheckOptions } from '../options.js'
+import { isOutOfMemory } from '../outOfMemory.js'
 import type { Search } from '../search.js'
+import { CoreOrderSearch } from './partialOrder/inCore/coreOrderSearch.js'
 import { PartialOrderSearch } from './partialOrder/partialOrderSearch.js'
 import { ReductionRefused } from './refusal.js'
 import { SymmetricSearch } from './symmetry/symmetricSearch.js'
@@ -32,7 +34,18 @@ export function reducedSearch(model: Model, successors: Successors, options: Che
       'the protocol has numbers that only grow (`growing`), which are a reduction of their own. Use only one of the two.',
     )
   }
-  if (!symmetry) return new PartialOrderSearch(model, successors, options, complete)
+  if (!symmetry) return inPartialOrder(model, successors, options, complete)
   const Kind = partialOrder ? OrbitOrderSearch : SymmetricSearch
   return new Kind(model, successors, options, complete, symmetry)
+}
+
+/** The core knows the moves of all models that the reduction does not refuse. */
+function inPartialOrder(...parameters: ConstructorParameters<typeof CoreOrderSearch>): Search {
+  try {
+    return new CoreOrderSearch(...parameters)
+  } catch (error) {
+    // Some systems do not let a process reserve the core's memory.
+    if (isOutOfMemory(error)) return new PartialOrderSearch(...parameters)
+    throw error
+  }
 }

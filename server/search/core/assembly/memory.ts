@@ -62,6 +62,9 @@ export const field_fingerprintBits: u32 = 576
 export const field_mayMiss: u32 = 580
 /** Address of the set of harmless excerpts; 0 if there is none. See `tables/harmless.ts`. */
 export const field_harmless: u32 = 584
+/** Address of the catalogue of a search in partial order, and 1 while it may postpone actions; see `order/`. */
+export const field_catalogue: u32 = 700
+export const field_postpones: u32 = 704
 /** Address of the first free page; see `tables/pages.ts`. */
 export const field_freePages: u32 = 840
 /**

@@ -11,7 +11,7 @@ import { allocate, field_bounded, field_configuration, field_contents, field_cro
 import { batch, beginState, dropRows, endState, furnishRows, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoops } from './rows'
 import { readState, settle, show } from './settling'
 import { crowded } from './tables/table'
-import { alone, interrupted, leaveStuck, mayAsk, putOff, setState, state, stateKey, stopAt, stoppedAt } from './thread'
+import { alone, interrupted, leaveStuck, mayAsk, putOff, setState, state, stateKey, stopAt } from './thread'
 
 /**
  * Offsets of the words of a move, in bytes. The envelopes that it sends follow. In a move of a message, `a` and `b` are
@@ -19,11 +19,11 @@ import { alone, interrupted, leaveStuck, mayAsk, putOff, setState, state, stateK
  */
 const move_kind: u32 = 0
 const move_a: u32 = 4
-const move_b: u32 = 8
+export const move_b: u32 = 8
 const move_local: u32 = 12
 const move_surroundings: u32 = 16
 const move_observations: u32 = 20
-const moveBytes: u32 = 24
+export const moveBytes: u32 = 24
 /** Word of a node's change by a step of time: the node's mailbox afterwards. */
 const move_mailbox: u32 = 4
 /** Bit of a move's first word that is set if the move is not a fault. */
@@ -35,12 +35,12 @@ const isProgress: u32 = 0x100
  * - Moves that depend on the whole mailbox have the parts: messages from byzantine nodes, and the node's change by the
  *   next step of time. The second part is no action by itself, and is empty if time has to wait for the node.
  */
-const ownParts: u32 = 3
+export const ownParts: u32 = 3
 const mailboxParts: u32 = 2
 const timePart: u32 = 1
 /** Kinds of moves of messages; `duplicate` is between them. */
-const deliver: u32 = 0
-const lose: u32 = 2
+export const deliver: u32 = 0
+export const lose: u32 = 2
 /** Kinds of moves that are steps of time: the stabilisation, which is the first of them, and the tick. */
 const firstOfTime: u32 = 10
 const tick: u32 = 11
@@ -53,12 +53,12 @@ const nodesBits: u32 = 9
  * last word the same after the loss; 0 if it is not recorded yet. Both are the same word, except in a network that is a
  * set, where a delivered message stays in the mailbox.
  */
-const message_delivered: u32 = 4
+export const message_delivered: u32 = 4
 /** Bit of a message that can only be lost, not delivered, because another one is before it in its queue. */
 const isBehind: u32 = 1
 /** Bit of a message that is equal to the one before it, so that its moves would give the same successors. */
 const isRepeated: u32 = 2
-const envelopeShift: u32 = 2
+export const envelopeShift: u32 = 2
 
 /**
  * Addresses of the lists of moves in the current state, for each node: its own moves, and those that depend on its
@@ -76,7 +76,7 @@ let progress: bool = false
  * Must the current state be left, because this thread may not request a move, or because a number does not fit into the
  * keys?
  */
-let missing: bool = false
+export let missing: bool = false
 
 export function prepareMoves(): void {
   ownLists = allocate(4096)
@@ -84,21 +84,12 @@ export function prepareMoves(): void {
 }
 
 /**
- * Expands states.
+ * Expands states with all their actions. Leaves an incomplete batch of rows, which the next call continues.
  *
- * @param from first state
  * @param to end of the states (not included)
  * @returns the first state that is not expanded
  */
-export function run(from: u32, to: u32): u32 {
-  const end = expandAll(from, to)
-  if (get(field_stopped)) return stoppedAt
-  settle()
-  return get(field_stopped) ? stoppedAt : end
-}
-
-/** Does the same as `run`, but leaves an incomplete batch of rows, which the next call continues. */
-export function expandAll(from: u32, to: u32): u32 {
+export function expandInFull(from: u32, to: u32): u32 {
   furnishRows()
   for (let number = from; number < to; number++) {
     expand(number)
@@ -115,23 +106,11 @@ export function expandAll(from: u32, to: u32): u32 {
 }
 
 function expand(number: u32): void {
-  setState(number)
-  readState(number, stateKey)
   const nodes = get(field_nodes)
   const rowsBefore = rowCount
-  beginState()
-  missing = false
-  progress = false
-  configuration = get(field_steps) ? numberOf(stateKey, alone || !get(field_bounded)) : unknown
-  if (mayAsk) store<u32>(header + field_mayWait, 1)
+  enter(number)
   if (applyMessages(nodes) && findLists(nodes)) applyLists(nodes)
-  if (mayAsk) store<u32>(header + field_mayWait, 0)
-  if (missing) {
-    dropRows(rowsBefore)
-    if (!alone) putOff(number)
-    return
-  }
-  endState(rowsBefore)
+  if (!finish(number, rowsBefore)) return
   if (progress || get(field_stopped) || !get(field_judgesStuck)) return
   if (!alone) {
     leaveStuck(number)
@@ -141,6 +120,36 @@ function expand(number: u32): void {
   if (get(field_stopped)) return
   judgeStuck(number)
   stopAt(number)
+}
+
+/** Makes a state the current one. */
+@inline
+export function enter(number: u32): void {
+  setState(number)
+  readState(number, stateKey)
+  beginState()
+  missing = false
+  progress = false
+  configuration = get(field_steps) ? numberOf(stateKey, alone || !get(field_bounded)) : unknown
+  if (mayAsk) store<u32>(header + field_mayWait, 1)
+}
+
+/**
+ * Ends the expansion of the current state.
+ *
+ * @param rowsBefore number of rows that waited before it
+ * @returns `false` if the state has to be left
+ */
+@inline
+export function finish(number: u32, rowsBefore: u32): bool {
+  if (mayAsk) store<u32>(header + field_mayWait, 0)
+  if (missing) {
+    dropRows(rowsBefore)
+    if (!alone) putOff(number)
+    return false
+  }
+  endState(rowsBefore)
+  return true
 }
 
 /** Adds the successors by messages, in order. @returns `false` if the state has to be left, or if the search stops */
@@ -258,7 +267,7 @@ function changesNothing(move: u32, node: u32, nodes: u32): bool {
 
 /** Address of the contents of a node's mailbox; 0 if they are not recorded. */
 @inline
-function contentsOf(node: u32, first: u32): u32 {
+export function contentsOf(node: u32, first: u32): u32 {
   return load<u32>(load<u32>(get(field_contents) + (node << 2)) + (component(stateKey, first + node) << 2))
 }
 
@@ -268,7 +277,7 @@ function contentsOf(node: u32, first: u32): u32 {
  * @param word first word of the message
  */
 @inline
-function effectsOf(node: u32, nodes: u32, word: u32): u32 {
+export function effectsOf(node: u32, nodes: u32, word: u32): u32 {
   return remembered(get(field_messages), component(stateKey, node), word, component(stateKey, nodes))
 }
 
@@ -277,7 +286,7 @@ function effectsOf(node: u32, nodes: u32, word: u32): u32 {
  *
  * @returns `false` if the current state has to be left, for example because this thread may not call it
  */
-function asked(what: u32, node: u32, position: u32): bool {
+export function asked(what: u32, node: u32, position: u32): bool {
   if (mayAsk) {
     noteRequest(what)
     show(stateKey)
@@ -328,7 +337,7 @@ function findLists(nodes: u32): bool {
 }
 
 @inline
-function ownOf(node: u32, nodes: u32): u32 {
+export function ownOf(node: u32, nodes: u32): u32 {
   const surroundings = component(stateKey, nodes)
   if (node === nodes) return remembered(get(field_global), surroundings, 0, 0)
   return remembered(get(field_own), component(stateKey, node), surroundings, node)
@@ -456,7 +465,7 @@ function settled(): bool {
 
 /** Begins a row with a copy of the current state and the surroundings of the move. */
 @inline
-function begin(move: u32, nodes: u32): void {
+export function begin(move: u32, nodes: u32): void {
   const bytes = get(field_words) << 2
   for (let i: u32 = 0; i < bytes; i += 8) store<u64>(row + row_key + i, load<u64>(stateKey + i))
   const word = load<u32>(move, move_kind)
@@ -472,7 +481,7 @@ function begin(move: u32, nodes: u32): void {
 
 /** Applies a move to the row: to its node, to the mailboxes of the messages that it sends, and to the observers. */
 @inline
-function apply(move: u32, node: u32, nodes: u32): void {
+export function apply(move: u32, node: u32, nodes: u32): void {
   setComponent(row + row_key, node, load<u32>(move, move_local))
   const first = get(field_configuration)
   const sent = load<u32>(move, move_kind) >> 16

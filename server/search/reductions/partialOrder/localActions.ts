@@ -2,7 +2,8 @@
  * Actions of single nodes, and the question if two actions of one node commute. Nothing is assumed of machines: both
  * orders are compared step by step, with the steps that the search remembers anyway.
  */
-import { ActionKind, emptyMailbox, type Model, nowhere, PairMemo, type Step, slot } from '../../../semantics/index.js'
+import { ActionKind, type Model, nowhere, PairMemo, type Step, slot } from '../../../semantics/index.js'
+import { ContentOrder } from '../../leastPaths/contentOrder.js'
 import { NumberedPairs } from '../numbered.js'
 
 /** Action of one node. It stays the same action while other actions change the node's local state. */
@@ -23,9 +24,11 @@ export class LocalActions {
   /** 1 if two actions commute in a local state, otherwise 0. By the local state and the number of the pair. */
   readonly #commuting = new PairMemo()
   readonly #keepsUnhandled: boolean
+  readonly #order: ContentOrder
 
   constructor(readonly model: Model) {
     this.#keepsUnhandled = model.protocol.network.unhandled === 'keep'
+    this.#order = new ContentOrder(model)
   }
 
   of(kind: number, of: number): LocalAction {
@@ -122,12 +125,17 @@ export class LocalActions {
     return this.model.envelopes.entering(envelope) !== nowhere
   }
 
-  /** Messages in a mailbox that are delivered first: in a fifo network the first one of each sender, otherwise all. */
-  heads(mailbox: number): number[] {
+  /**
+   * Messages in a mailbox, in an order that does not depend on their numbers, and so not on threads.
+   *
+   * @param areHeads `true`: only those that are delivered first. In a fifo network, this is the first one of each sender.
+   */
+  messages(mailbox: number, areHeads = false): number[] {
     const { mailboxes } = this.model
-    if (mailbox === emptyMailbox) return []
-    return Array.from({ length: mailboxes.count(mailbox) }, (_, position) => position)
-      .filter((position) => mailboxes.deliverable(mailbox, position))
-      .map((position) => mailboxes.at(mailbox, position))
+    const found: number[] = []
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
+      if (!areHeads || mailboxes.deliverable(mailbox, position)) found.push(mailboxes.at(mailbox, position))
+    }
+    return mailboxes.discipline === 'fifo' ? found : found.sort((a, b) => this.#order.compareEnvelopes(a, b))
   }
 }

@@ -25,11 +25,20 @@ import type { UsedLinks } from './usedLinks.js'
 /** Actions that are enough in a state. */
 export interface Offer {
   readonly set: PersistentSet
+  /** Invisible action that leads to a state which is not expanded yet; `undefined` if none is necessary. */
+  readonly leader?: Leader
   /** Changes that the properties must not see. */
   readonly unseen: readonly Change[]
   /** Changes that the bound must not see. */
   readonly inside: readonly Change[]
 }
+
+/** Action of a set, or the loss of its message. */
+interface Leader extends NodeAction {
+  readonly isLoss: boolean
+}
+
+type LeadersOf = (action: NodeAction) => readonly Leader[]
 
 /** What some predicates can see of actions. */
 export interface Sight {
@@ -90,44 +99,79 @@ export class Offers {
    * @throws SparesLittle if the reduction is not worth its effort
    */
   best(taken: number, isOpen: () => boolean): Offer | undefined {
-    const found = Math.max(0, taken - this.#ofLinks)
-    const hasGivenUp = this.sets.isTooLaborious(found) && !this.links
-    if ((hasGivenUp || this.#states >= worth.first) && taken * worth.share < this.#states) {
-      throw new SparesLittle(taken, this.#states)
-    }
-    this.#states++
-    if (hasGivenUp) return undefined
-    const { configuration, network } = this.successors
-    const possible = this.sets.possible(configuration, network)
-    return this.#bestFollowed(possible, found, isOpen) ?? this.#bestOfLinks(possible, isOpen)
+    const followed = Math.max(0, taken - this.#ofLinks)
+    this.assertWorth(taken, followed, this.#states++)
+    if (this.#hasGivenUp(followed)) return undefined
+    const possible = this.sets.possible(this.successors.configuration, this.successors.network)
+    const offer = this.bestAround(possible, possible, possible.length, followed, isOpen)
+    if (offer?.set.isOfLinks) this.#ofLinks++
+    return offer
   }
 
-  /** @param taken number of states in which such an offer was taken */
-  #bestFollowed(possible: readonly NodeAction[], taken: number, isOpen: () => boolean): Offer | undefined {
+  /**
+   * @param taken number of states in which an offer was taken
+   * @param followed number of those whose offer was not from {@link links}
+   * @param states number of expanded states
+   * @throws SparesLittle if the reduction is not worth its effort
+   */
+  assertWorth(taken: number, followed: number, states: number): void {
+    if ((this.#hasGivenUp(followed) || states >= worth.first) && taken * worth.share < states) {
+      throw new SparesLittle(taken, states)
+    }
+  }
+
+  #hasGivenUp(followed: number): boolean {
+    return this.sets.isTooLaborious(followed) && !this.links
+  }
+
+  /**
+   * As {@link best}, for a caller that keeps the counts.
+   *
+   * @param firsts actions with which a set may begin, unless it is from {@link links}
+   * @param possible all actions that are possible
+   * @param below number of actions that is too large for such a set
+   * @param followed see {@link assertWorth}
+   */
+  bestAround(
+    firsts: readonly NodeAction[],
+    possible: readonly NodeAction[],
+    below: number,
+    followed: number,
+    isOpen: () => boolean,
+  ): Offer | undefined {
     const { configuration, network } = this.successors
+    const leadersOf = (each: NodeAction) => this.#leaders(each, isOpen)
     let best: Offer | undefined
     let uncertain: Offer | undefined
-    for (const first of possible) {
+    for (const first of firsts) {
       if (first.action.kind === ActionKind.crash) continue
-      const most = (best?.set.actions.length ?? possible.length) - 1
+      const most = (best?.set.actions.length ?? below) - 1
       if (most === 0) break
-      const set = this.sets.around(first, possible, most, taken, configuration, network)
-      const offer = set && this.#offer(set, isOpen)
+      const set = this.sets.around(first, possible, most, followed, configuration, network)
+      const offer = set && this.#offer(set, leadersOf)
       if (!offer) continue
       if (!isUncertain(offer)) best = offer
       else if (!uncertain || set.actions.length < uncertain.set.actions.length) uncertain = offer
     }
-    return best ?? uncertain
+    return best ?? uncertain ?? this.#bestOfLinks(possible, leadersOf)
   }
 
-  #bestOfLinks(possible: readonly NodeAction[], isOpen: () => boolean): Offer | undefined {
+  #bestOfLinks(possible: readonly NodeAction[], leadersOf: LeadersOf): Offer | undefined {
     for (const set of this.links?.sets(possible, this.successors.configuration) ?? []) {
-      const offer = this.#offer(set, isOpen)
-      if (!offer) continue
-      this.#ofLinks++
-      return offer
+      const offer = this.#offer(set, leadersOf)
+      if (offer) return offer
     }
     return undefined
+  }
+
+  /**
+   * One offer for the regions of two that have the same actions and the same leader, in the surroundings of the state in
+   * the vectors. `undefined` if none is found.
+   */
+  joined({ set, leader }: Offer, other: Offer): Offer | undefined {
+    const joined = this.sets.joined(set, other.set, this.successors.configuration[this.model.nodes.length])
+    const isLeader = ({ node, action }: NodeAction) => node === leader?.node && action === leader.action
+    return joined && this.#offer(joined, (each) => (leader && isLeader(each) ? [leader] : []))
   }
 
   /** Visits some actions, with the losses and copies of messages that are delivered. */
@@ -159,7 +203,7 @@ export class Offers {
   }
 
   /** Offer of the actions of a persistent set; `undefined` if these actions are not enough. */
-  #offer(set: PersistentSet, isOpen: () => boolean): Offer | undefined {
+  #offer(set: PersistentSet, leadersOf: LeadersOf): Offer | undefined {
     const inside: Change[] = []
     if (this.bound.any) {
       for (const each of set.actions) {
@@ -170,28 +214,31 @@ export class Offers {
     }
     if (!this.properties.any && !this.bound.any && !this.links) return { set, unseen: [], inside }
     for (const each of set.actions) {
-      const unseen = this.#unseen(each, set.locals, isOpen)
-      if (unseen) return { set, unseen, inside }
+      for (const leader of leadersOf(each)) {
+        const { properties } = this
+        const unseen = leader.isLoss
+          ? properties.unseenLoss(each.node, set.locals)
+          : properties.unseen(each, set.locals)
+        if (unseen) return { set, leader, unseen, inside }
+      }
     }
     return undefined
   }
 
   /**
-   * Changes by an action if it is invisible and leads to a state that is not expanded yet. If losses have no limit, the
-   * loss of the message can take the place of its delivery. Other faults cannot, because they may prevent later ones.
+   * An action, if it leads to a state that is not expanded yet. If losses have no limit, the loss of the message can take
+   * the place of its delivery. Other faults cannot, because they may prevent later ones.
    */
-  #unseen(each: NodeAction, locals: PersistentSet['locals'], isOpen: () => boolean): readonly Change[] | undefined {
-    if (each.action.kind === ActionKind.crash) return undefined
-    let leadsOn = false
-    let lossLeadsOn = false
+  #leaders(each: NodeAction, isOpen: () => boolean): Leader[] {
+    const leaders: Leader[] = []
+    if (each.action.kind === ActionKind.crash) return leaders
     this.expand([each], {
       successor: (kind) => {
-        if (kind === each.action.kind) leadsOn ||= isOpen()
-        else if (kind === ActionKind.lose) lossLeadsOn ||= this.#losesWithoutLimit && isOpen()
+        const isLoss = kind === ActionKind.lose && this.#losesWithoutLimit
+        if ((isLoss || kind === each.action.kind) && isOpen()) leaders.push({ ...each, isLoss })
         return true
       },
     })
-    const unseen = leadsOn ? this.properties.unseen(each, locals) : undefined
-    return unseen ?? (lossLeadsOn ? this.properties.unseenLoss(each.node, locals) : undefined)
+    return leaders
   }
 }

@@ -1,42 +1,32 @@
 /**
  * Breadth-first search with partial-order reduction. In some states it takes only some of the actions, and postpones
  * the others. So it explores only some of the orders of independent steps. {@link Offers} says which actions are enough.
+ *
+ * It runs in plain TypeScript and asks for an offer in each state: for systems on which the core has no room, and to
+ * compare `inCore/` with in tests.
  */
 import type { Model, Successors } from '../../../semantics/index.js'
 import type { Limits } from '../../limits.js'
 import { PlainSearch } from '../../plainSearch.js'
-import { type Offer, Offers } from './offers.js'
-import { PersistentSets } from './persistentSets.js'
-import { PropertyReads } from './propertyReads.js'
-import { UsedLinks } from './usedLinks.js'
-import { Visibility } from './visibility.js'
+import { Assumptions } from './assumptions.js'
+import type { Offer, Offers } from './offers.js'
 
 export class PartialOrderSearch extends PlainSearch {
   /** Runs are real, but a shorter one may have been skipped. */
   override readonly shortest = false
   override readonly reductions: { readonly partialOrder: { reduced: number } } = { partialOrder: { reduced: 0 } }
   readonly #offers: Offers
-  readonly #properties: PropertyReads
-  readonly #bound: PropertyReads
-  readonly #links: UsedLinks | undefined
+  readonly #assumptions: Assumptions
   /** Offer that was taken in each state in which actions were postponed. */
   readonly #taken = new Map<number, Offer>()
 
   /** @throws ReductionRefused if the reduction would not preserve a verdict */
   constructor(model: Model, successors: Successors, limits: Limits, complete: boolean) {
-    const sets = new PersistentSets(model)
-    const properties = PropertyReads.ofProperties(model)
+    const assumptions = new Assumptions(model)
     super(model, successors, limits, complete)
-    this.#properties = properties
-    this.#bound = PropertyReads.ofBound(model)
-    this.#links = UsedLinks.of(model)
-    const sightOf = (reads: PropertyReads) => new Visibility(reads, sets.actions)
-    this.#offers = new Offers(model, successors, sets, sightOf(properties), sightOf(this.#bound), this.#links)
-    for (let state = 0; state < this.states.size; state++) {
-      this.load(state)
-      for (const reads of [this.#properties, this.#bound]) reads.note(this.states.configuration(state), successors)
-    }
-    this.#hasGrown()
+    this.#assumptions = assumptions
+    this.#offers = assumptions.offersFor(successors)
+    assumptions.begin(this)
   }
 
   protected override advance(to: number): void {
@@ -53,25 +43,19 @@ export class PartialOrderSearch extends PlainSearch {
         partialOrder.reduced++
         this.#offers.expand(offer.set.actions, this)
       }
-      while (!this.stopped && this.#hasGrown()) this.#reconsider()
+      while (!this.stopped && this.#assumptions.haveChanged(this.findings)) this.#reconsider()
       if (this.stopped) return
     }
   }
 
   override successor(kind: number, a: number, b: number): boolean {
     const known = this.states.size
-    if (this.#bound.any) {
-      // States outside the bound are recorded, too, because the bound may read something else in them.
-      const { configuration, changedLocals } = this.successors
-      this.#bound.note(this.configurations.internChanged(configuration, changedLocals), this.successors)
-    }
+    const { configuration, network } = this.successors
+    // States outside the bound are recorded, too, because the bound may read something else in them.
+    this.#assumptions.bound.note(configuration, network)
     const more = super.successor(kind, a, b)
-    if (this.states.size > known) this.#properties.note(this.states.configuration(known), this.successors)
+    if (this.states.size > known) this.#assumptions.properties.note(configuration, network)
     return more
-  }
-
-  #hasGrown(): boolean {
-    return [this.#properties.hasGrown(), this.#bound.hasGrown(), this.#links?.hasGrown()].includes(true)
   }
 
   /** Is the successor in the vectors of `successors` a state that is not expanded yet? */
@@ -84,19 +68,12 @@ export class PartialOrderSearch extends PlainSearch {
     return state < 0 || state > this.cursor
   }
 
-  /**
-   * Expands states in full whose offers are no longer sound. An action that was invisible can become visible when a
-   * predicate reads something new, and a message can come on a new link.
-   */
+  /** Expands states in full whose offers are no longer sound. */
   #reconsider(): void {
     const { cursor } = this
-    for (const [state, { set, unseen, inside }] of this.#taken) {
+    for (const [state, offer] of this.#taken) {
       if (this.stopped) return
-      const isSound =
-        (!set.isOfLinks || this.#links?.isSound(set)) &&
-        unseen.every((change) => this.#properties.isBlindTo(change)) &&
-        inside.every((change) => this.#bound.isBlindTo(change))
-      if (isSound) continue
+      if (this.#assumptions.areTrueFor(offer)) continue
       this.#taken.delete(state)
       this.reductions.partialOrder.reduced--
       this.cursor = state

@@ -21,7 +21,7 @@
 import { ActionKind, type Model, mayHit, slot } from '../../../semantics/index.js'
 import { ReductionRefused } from '../refusal.js'
 import { LocalActions } from './localActions.js'
-import { type Event, type NodeAction, Reach } from './reach.js'
+import { type Event, type NodeAction, Reach, type Region } from './reach.js'
 
 /** Largest number of nodes, because the search has bits for them. */
 const mostNodes = 31
@@ -30,12 +30,17 @@ const mostNodes = 31
  * was taken. So a protocol without independent steps costs little.
  */
 const patience = { once: 3000, first: 2000, more: 1500 }
+/** Largest effort for joining two regions. It is larger, because the result spares many questions. */
+const patienceToJoin = 20_000
+/** Number of nodes above which these efforts grow with its square, because each node may hear of each other one. */
+const fewNodes = 8
 
-/** Persistent set. */
-export interface PersistentSet {
+/**
+ * Persistent set. Its region has the states that are possible while no action of the set happens, and the set is
+ * persistent in all of them. Lists are empty if they are unknown.
+ */
+export interface PersistentSet extends Region {
   readonly actions: readonly NodeAction[]
-  /** Local states that each node may have while no action of the set happens; none if they are unknown. */
-  readonly locals: readonly (readonly number[])[]
   /** Steps of nodes that are possible while no action of the set happens. */
   readonly steps: readonly Event[]
   /** True for a set from `UsedLinks`. Its steps are unknown. */
@@ -47,11 +52,14 @@ export class PersistentSets {
   readonly #mayCrash: readonly boolean[]
   /** Sum of {@link Reach.effort}. */
   #effort = 0
+  /** Factor of the largest efforts. */
+  readonly #scale: number
 
   /** @throws ReductionRefused if the order of independent steps may matter in the model */
   constructor(readonly model: Model) {
     refuseUnknown(model)
     this.actions = new LocalActions(model)
+    this.#scale = Math.max(1, (model.nodes.length / fewNodes) ** 2)
     const { crash } = model.protocol.faults
     this.#mayCrash = model.nodes.map((node) => crash !== undefined && mayHit(crash.nodes, node))
   }
@@ -66,7 +74,7 @@ export class PersistentSets {
     return model.nodes.flatMap((_, node) => {
       const local = configuration[node]
       const deliveries = actions
-        .heads(network[node])
+        .messages(network[node], true)
         .filter((envelope) => !isCut(envelope, node))
         .map((envelope) => actions.of(ActionKind.deliver, envelope))
         .filter((action) => actions.step(local, action))
@@ -94,17 +102,36 @@ export class PersistentSets {
     network: Int32Array,
   ): PersistentSet | undefined {
     const waiting: NodeAction[] = []
+    const { nodes } = this.model
+    const start: Region = {
+      locals: nodes.map((_, node) => [configuration[node]]),
+      messages: nodes.map((_, node) => this.actions.messages(network[node])),
+    }
     let next: NodeAction | undefined = first
     while (next && waiting.length < most && !this.isTooLaborious(taken)) {
       waiting.push(next)
-      const effort = Math.min(patience.once, this.#effortLeft(taken))
-      const reach = new Reach(this.actions, waiting, this.#mayCrash, configuration, network, effort)
+      const effort = Math.min(patience.once * this.#scale, this.#effortLeft(taken))
+      const reach = new Reach(this.actions, waiting, this.#mayCrash, start, configuration[nodes.length], effort)
       const end = reach.follow()
       this.#effort += reach.effort
-      if (end === undefined) return { actions: waiting, locals: reach.locals, steps: reach.steps }
+      if (end === undefined) return { actions: waiting, ...reach.region, steps: reach.steps }
       next = end === 'unknown' ? undefined : reach.beginningOf(end, possible)
     }
     return undefined
+  }
+
+  /**
+   * The actions of a set, in a region that contains its own and another one in which they are persistent.
+   *
+   * @returns `undefined` if they are not persistent there, or if this is unknown
+   */
+  joined({ actions, ...one }: PersistentSet, other: Region, surroundings: number): PersistentSet | undefined {
+    const start: Region = {
+      locals: one.locals.map((locals, node) => [...locals, ...other.locals[node]]),
+      messages: one.messages.map((messages, node) => [...messages, ...other.messages[node]]),
+    }
+    const reach = new Reach(this.actions, actions, this.#mayCrash, start, surroundings, patienceToJoin * this.#scale)
+    return reach.follow() === undefined ? { actions, ...reach.region, steps: reach.steps } : undefined
   }
 
   /** Did the search for sets take too much effort? Then it finds no more of them. */
@@ -113,7 +140,7 @@ export class PersistentSets {
   }
 
   #effortLeft(taken: number): number {
-    return patience.first + patience.more * taken - this.#effort
+    return (patience.first + patience.more * taken) * this.#scale - this.#effort
   }
 }
 

@@ -5,10 +5,12 @@
  *
  * It is enough to record the reads in the states that the search visits. What a predicate reads next depends only on
  * the values that it has read before. If it read something new in a state that the search skips, then a visited state
- * would have the same values before that read, and the read would be recorded there.
+ * would have the same values before that read, and the read would be recorded there. For the same reason, it is enough to
+ * evaluate the predicates in one of the states that agree in all recorded reads.
  */
-import { propertiesOf } from '../../../properties/index.js'
-import { type Model, type VectorPair, Views } from '../../../semantics/index.js'
+import { type Finding, propertiesOf } from '../../../properties/index.js'
+import { type Model, Views } from '../../../semantics/index.js'
+import { NumberedPairs, NumberedTexts } from '../numbered.js'
 import { ReductionRefused } from '../refusal.js'
 import { notedNode, type Read, type View } from './notedViews.js'
 
@@ -24,18 +26,32 @@ export interface Change {
   readonly messages: boolean
 }
 
+/** Reads of one predicate that do not count yet. */
+interface NewReads {
+  /** By the role and the name of the read. */
+  readonly ofNodes: Map<string, { readonly role: string; readonly name: string; readonly read: Read }>
+  ofMessages: boolean
+}
+
+/** Largest size of the numbers of combinations, in bytes. They only save evaluations. */
+const mostBytes = 1 << 24
+
 export class PropertyReads {
   readonly #views: Views
   /** Recorded reads of each role, by a name for each. */
   readonly #reads = new Map<string, Map<string, Read>>()
-  /** Configurations whose reads are recorded and do not depend on the network, by number. */
-  readonly #noted: boolean[] = []
-  /** Has a predicate read the messages in flight: in any evaluation, and in the current one? */
+  /** Has a predicate read the messages in flight? */
   #sawMessages = false
-  #seesMessages = false
-  /** Text of the values that properties read in each local state, by the local state's number. */
-  #signatures: (string | undefined)[] = []
-  #grew = false
+  /** Predicates whose reads are still recorded. */
+  readonly #newReads: Map<Named, NewReads>
+  /** Number of the values that properties read in each local state, by the local state's number. */
+  #signatures: (number | undefined)[] = []
+  readonly #texts = new NumberedTexts()
+  /** Numbers of the combinations of signatures, and those in which the predicates read nothing new and no messages. */
+  #combinations = new NumberedPairs()
+  readonly #settled = new Set<number>()
+  /** Is the combination of the current evaluation one of these? */
+  #isSettled = false
 
   private constructor(
     readonly model: Model,
@@ -43,6 +59,7 @@ export class PropertyReads {
   ) {
     this.#views = new Views(model)
     for (const { role } of model.nodes) this.#reads.set(role, new Map())
+    this.#newReads = new Map(predicates.map((each) => [each, { ofNodes: new Map(), ofMessages: false }]))
   }
 
   /** Reads of the properties. @throws ReductionRefused if the reduction does not preserve the verdict of a property */
@@ -74,30 +91,58 @@ export class PropertyReads {
     return this.predicates.length > 0
   }
 
-  /** Has a predicate read something new since the last call? */
-  hasGrown(): boolean {
-    const grew = this.#grew
-    this.#grew = false
+  /**
+   * Makes the reads since the last call count. Until then they change no answer, so the order of states does not matter.
+   *
+   * @param findings findings of the search. A property that is decided needs no further reads.
+   * @returns `true` if there is a new one
+   */
+  hasGrown(findings: readonly Finding[]): boolean {
+    let grew = false
+    for (const [named, { ofNodes, ofMessages }] of this.#newReads) {
+      if (findings.some(({ property }) => property === named.name)) this.#newReads.delete(named)
+      else {
+        grew ||= ofNodes.size > 0 || (ofMessages && !this.#sawMessages)
+        this.#sawMessages ||= ofMessages
+        for (const { role, name, read } of ofNodes.values()) this.#reads.get(role)?.set(name, read)
+        ofNodes.clear()
+      }
+    }
+    if (grew) {
+      this.#signatures = []
+      this.#forgetCombinations()
+    }
     return grew
   }
 
-  /** Evaluates the predicates in a state and records their reads. @param number number of the configuration */
-  note(number: number, { configuration, network }: VectorPair): void {
-    if (this.#noted[number]) return
-    this.#seesMessages = false
-    for (const { predicate } of this.predicates) {
+  /** Evaluates the predicates in a state and records their reads. */
+  note(configuration: Int32Array, network: Int32Array): void {
+    if (this.#newReads.size === 0) return
+    const combination = this.#combinationOf(configuration)
+    if (this.#settled.has(combination)) return
+    this.#isSettled = true
+    for (const [{ predicate }, reads] of this.#newReads) {
       try {
-        predicate(this.#noting(this.#views.of(configuration, network)))
+        predicate(this.#noting(this.#views.of(configuration, network), reads))
       } catch {
         // The search judges the same state, and reports the error.
       }
     }
-    // A predicate that reads the messages may read something else if the same configuration has other messages.
-    if (!this.#seesMessages) this.#noted[number] = true
-    else if (!this.#sawMessages) {
-      this.#sawMessages = true
-      this.#grew = true
+    if (this.#isSettled) this.#settled.add(combination)
+  }
+
+  #combinationOf(configuration: Int32Array): number {
+    if (this.#combinations.bytes > mostBytes) this.#forgetCombinations()
+    let number = -1
+    for (let node = 0; node < this.model.nodes.length; node++) {
+      number = this.#combinations.of(number + 1, this.#signatureOf(configuration[node]))
     }
+    return number
+  }
+
+  #forgetCombinations(): void {
+    this.#combinations = new NumberedPairs()
+    this.#settled.clear()
   }
 
   /** Is the change invisible to all predicates? */
@@ -106,8 +151,8 @@ export class PropertyReads {
     return before === after || this.#signatureOf(before) === this.#signatureOf(after)
   }
 
-  #signatureOf(local: number): string {
-    this.#signatures[local] ??= this.#makeSignature(local)
+  #signatureOf(local: number): number {
+    this.#signatures[local] ??= this.#texts.of(this.#makeSignature(local))
     return this.#signatures[local]
   }
 
@@ -117,11 +162,13 @@ export class PropertyReads {
     return [...this.#reads.get(role)!.values()].map((read) => this.model.values.of(read(view)).name).join()
   }
 
-  #noting(view: object): object {
+  #noting(view: object, reads: NewReads): object {
     return new Proxy(view, {
       get: (target, key) => {
         if (key === 'messages') {
-          this.#seesMessages = true
+          // The predicate may read something else if the same nodes have other messages.
+          this.#isSettled = false
+          reads.ofMessages = true
           return Reflect.get(target, key, target)
         }
         const value = Reflect.get(target, key, target)
@@ -131,21 +178,16 @@ export class PropertyReads {
           notedNode(
             () => view,
             (name, read) => {
-              this.#addRead(role, name, read)
+              if (this.#reads.get(role)?.has(name) === false) {
+                this.#isSettled = false
+                reads.ofNodes.set(`${role} ${name}`, { role, name, read })
+              }
               return read(view)
             },
           ),
         )
       },
     })
-  }
-
-  #addRead(role: string, name: string, read: Read): void {
-    const reads = this.#reads.get(role)
-    if (!reads || reads.has(name)) return
-    reads.set(name, read)
-    this.#signatures = []
-    this.#grew = true
   }
 }
 

@@ -16,13 +16,19 @@ export interface Event extends NodeAction {
   readonly local: number
 }
 
+/** Set of states: all in which each node has one of its local states, and only its messages are on their way to it. */
+export interface Region {
+  readonly locals: readonly (readonly number[])[]
+  readonly messages: readonly (readonly number[])[]
+}
+
 /** Effort of a step that no state has needed before, so that a machine has to run. */
 const effortOfRun = 10
 /** Largest number of pending timers. A machine that sets timers again and again has more and more. */
 const mostTimers = 30
 
 export class Reach {
-  /** For each node: the local states, each with the event that led to it; `undefined` for the first one. */
+  /** For each node: the local states, each with the event that led to it; `undefined` for the first ones. */
   readonly #locals: Map<number, Event | undefined>[] = []
   /** For each node: the messages to it, each with the event that sent it; `undefined` if it is in flight already. */
   readonly #messages: Map<number, Event | undefined>[] = []
@@ -30,7 +36,6 @@ export class Reach {
   readonly steps: Event[] = []
   readonly #waiting: LocalAction[][]
   readonly #open: { readonly node: number; readonly local?: number; readonly message?: number }[] = []
-  readonly #surroundings: number
   /**
    * Can messages be lost from a network that is a set? Then it matters if an equal message is sent before the loss or
    * after it.
@@ -45,23 +50,23 @@ export class Reach {
     readonly actions: LocalActions,
     readonly waiting: readonly NodeAction[],
     readonly mayCrash: readonly boolean[],
-    readonly configuration: Int32Array,
-    readonly network: Int32Array,
+    /** States in which it begins. The waiting actions must be possible in them. */
+    start: Region,
+    readonly surroundings: number,
     /**
      * Largest {@link effort}. A limit is necessary because a machine that counts has infinitely many local states.
      */
     readonly mostEffort: number,
   ) {
-    const { nodes, mailboxes, surroundings, localStates } = actions.model
+    const { nodes, mailboxes, localStates } = actions.model
     this.#computedBefore = localStates.computed
-    this.#surroundings = configuration[nodes.length]
-    this.#forgets = mailboxes.discipline === 'set' && surroundings.at(this.#surroundings, slot.loss) !== 0
+    this.#forgets = mailboxes.discipline === 'set' && actions.model.surroundings.at(surroundings, slot.loss) !== 0
     this.#waiting = nodes.map((_, node) => waiting.filter((each) => each.node === node).map(({ action }) => action))
     nodes.forEach((_, node) => {
       this.#locals.push(new Map())
       this.#messages.push(new Map())
-      this.#reach(node, configuration[node], undefined)
-      for (let at = 0; at < mailboxes.count(network[node]); at++) this.#send(mailboxes.at(network[node], at), undefined)
+      for (const local of start.locals[node]) this.#reach(node, local, undefined)
+      for (const envelope of start.messages[node]) this.#send(envelope, undefined)
     })
   }
 
@@ -70,8 +75,12 @@ export class Reach {
     return this.#tried + effortOfRun * (this.actions.model.localStates.computed - this.#computedBefore)
   }
 
-  get locals(): readonly (readonly number[])[] {
-    return this.#locals.map((locals) => [...locals.keys()])
+  /** All states that are possible while the actions wait. No step leaves this region, so the result holds in all of it. */
+  get region(): Region {
+    return {
+      locals: this.#locals.map((locals) => [...locals.keys()]),
+      messages: this.#messages.map((messages) => [...messages.keys()]),
+    }
   }
 
   /**
@@ -86,7 +95,7 @@ export class Reach {
       for (let next = this.#open.pop(); next !== undefined; next = this.#open.pop()) {
         const { node, local, message } = next
         if (local !== undefined) {
-          for (const action of actions.own(local, this.#surroundings, this.mayCrash[node]))
+          for (const action of actions.own(local, this.surroundings, this.mayCrash[node]))
             this.#take({ node, local, action })
         }
         for (const at of local === undefined ? [...this.#locals[node].keys()] : [local]) {
@@ -195,6 +204,6 @@ export class Reach {
   /** Does an input spend the bounded budget of a waiting one? Then it could make the other one impossible. */
   #sharesBudget(action: LocalAction): boolean {
     if (action.kind !== ActionKind.input || !this.waiting.some((each) => each.action === action)) return false
-    return this.actions.model.surroundings.at(this.#surroundings, slot.inputs + action.of) > 0
+    return this.actions.model.surroundings.at(this.surroundings, slot.inputs + action.of) > 0
   }
 }

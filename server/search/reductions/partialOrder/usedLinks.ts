@@ -46,7 +46,7 @@ export class UsedLinks {
     const sets = nodes.map((_, node): PersistentSet => {
       const actions = possible.filter((each) => each.node === node)
       const locals = nodes.map((_, other) => (other === node ? [configuration[node]] : []))
-      return { actions, locals, steps: [], isOfLinks: true }
+      return { actions, locals, messages: [], steps: [], isOfLinks: true }
     })
     return sets
       .filter(({ actions }) => actions.length > 0 && actions.length < possible.length && !actions.some(sharesBudget))

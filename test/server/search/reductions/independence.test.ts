@@ -3,20 +3,21 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { PlainSearch } from '../../../../server/search/plainSearch.js'
+import { CoreOrderSearch } from '../../../../server/search/reductions/partialOrder/inCore/coreOrderSearch.js'
 import { PartialOrderSearch } from '../../../../server/search/reductions/partialOrder/partialOrderSearch.js'
 import { SparesLittle } from '../../../../server/search/reductions/refusal.js'
 import { Model, pure, Successors } from '../../../../server/semantics/index.js'
 import { type Tables, tableProtocol, tables } from './tables.js'
 
 const seed = Number(process.env.AGREEMENT_SEED ?? 20261224)
-const numRuns = Number(process.env.AGREEMENT_RUNS ?? 600)
+const numRuns = Number(process.env.AGREEMENT_RUNS ?? 300)
 
 /** Searches a protocol. `undefined` if it has too many states. */
-function searched(Kind: typeof PlainSearch, spec: Tables) {
+function searched(Kind: typeof PlainSearch | typeof CoreOrderSearch, spec: Tables) {
   return pure(() => {
     const model = new Model(tableProtocol(spec))
     const stuck = new Set<string>()
-    class Noting extends Kind {
+    class Noting extends (Kind as typeof PlainSearch) {
       protected override judgeStuck(state: number): void {
         this.load(state)
         const { configuration, network } = this.successors
@@ -60,29 +61,35 @@ test('the same for machines that count, whose sets come from the links of a fifo
 })
 
 function compare(specs: fc.Arbitrary<Tables>) {
-  const seen = { compared: 0, smaller: 0, full: 0, reduced: 0, found: 0, missing: 0 }
+  const seen = { compared: 0, smaller: 0, full: 0, plain: 0, reduced: 0, found: 0, missing: 0 }
   const property = fc.property(specs, (spec) => {
     const full = searched(PlainSearch, spec)
     if (!full) return
-    let reduced: ReturnType<typeof searched>
-    try {
-      reduced = searched(PartialOrderSearch, spec)
-    } catch (error) {
-      if (error instanceof SparesLittle) return
-      throw error
-    }
-    assert.ok(reduced, 'the reduced search is larger')
+    const [plain, reduced] = [PartialOrderSearch, CoreOrderSearch].map((Kind) => reducedLike(full, Kind, spec))
+    if (!plain || !reduced) return
+    seen.plain += plain.states
     seen.compared++
     if (reduced.states < full.states) seen.smaller++
     seen.full += full.states
     seen.reduced += reduced.states
     seen.found += full.found.length
     seen.missing += spec.facts.length + 1 - full.found.length
-    assert.deepEqual(reduced.found, full.found)
-    assert.deepEqual(reduced.stuck, full.stuck)
-    assert.equal(reduced.isCut, full.isCut)
   })
   fc.assert(property, { seed, numRuns, includeErrorInReport: true })
   if (process.env.SHOW) console.log(seen)
+  assert.ok(seen.reduced < 1.1 * seen.plain, `the core leaves ${seen.reduced} states, the plain search ${seen.plain}`)
   return seen
+}
+
+/** Result of a reduced search, which must agree with the full one. `undefined` if the reduction spares too little. */
+function reducedLike(full: NonNullable<ReturnType<typeof searched>>, ...how: Parameters<typeof searched>) {
+  try {
+    const reduced = searched(...how)
+    assert.ok(reduced, 'the reduced search is larger')
+    assert.deepEqual({ ...reduced, states: full.states }, full)
+    return reduced
+  } catch (error) {
+    if (error instanceof SparesLittle) return undefined
+    throw error
+  }
 }

@@ -19,7 +19,7 @@ import {
 } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { PlainSearch } from '../../../../server/search/plainSearch.js'
-import { PartialOrderSearch } from '../../../../server/search/reductions/partialOrder/partialOrderSearch.js'
+import { CoreOrderSearch } from '../../../../server/search/reductions/partialOrder/inCore/coreOrderSearch.js'
 import { ReductionRefused } from '../../../../server/search/reductions/refusal.js'
 import { Model, pure, Successors } from '../../../../server/semantics/index.js'
 import { raft } from '../../../bench/raft.js'
@@ -60,8 +60,8 @@ test('random protocols: the same verdicts and the same stuck states, real runs, 
       if (trace) replay(declared, trace)
     }
     if (!reduced.statistics.reductions?.partialOrder) return
-    const stuck = (Kind: typeof PlainSearch) => [...stuckStates(declared, Kind)].sort()
-    assert.deepEqual(stuck(PartialOrderSearch), stuck(PlainSearch))
+    const stuck = (Kind: SearchKind) => [...stuckStates(declared, Kind)].sort()
+    assert.deepEqual(stuck(CoreOrderSearch), stuck(PlainSearch))
   })
   await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
   assert.ok(compared >= numRuns / 10, `only ${compared} of ${numRuns} protocols were compared`)
@@ -72,11 +72,15 @@ test('random protocols: the same verdicts and the same stuck states, real runs, 
   }
 })
 
+type SearchKind = typeof PlainSearch | typeof CoreOrderSearch
+
 /** Texts of all states in which nothing can happen. */
-function stuckStates(declared: Protocol, Kind: typeof PlainSearch): ReadonlySet<string> {
-  const model = pure(() => new Model(declared))
+function stuckStates(declared: Protocol, Kind: SearchKind): ReadonlySet<string> {
+  // The core shows stuck states only if a property is about them.
+  const properties = { ...declared.properties, lives: { kind: 'noDeadlock' } }
+  const model = pure(() => new Model({ ...declared, properties } as Protocol))
   const found = new Set<string>()
-  class Collecting extends Kind {
+  class Collecting extends (Kind as typeof PlainSearch) {
     protected override judgeStuck(state: number): void {
       this.load(state)
       const { configuration, network } = this.successors

@@ -1,0 +1,165 @@
+/**
+ * Chooses an offer in the current state, and applies its moves. The choice depends only on the state, on the catalogue and
+ * on the levels up to the current one, so it is the same in every thread.
+ */
+import { what } from '../imports'
+import { field_configuration, field_messageBytes, field_nodes, field_states, get } from '../memory'
+import { apply, asked, begin, contentsOf, deliver, effectsOf, envelopeShift, kept, lose, message_delivered, missing, move_b, moveBytes, ownOf, ownParts } from '../moves'
+import { row, row_key } from '../rows'
+import { storedKey } from '../tables/combinations'
+import { hashOf } from '../tables/keys'
+import { setComponent } from '../tables/layout'
+import { find } from '../tables/table'
+import { stateKey } from '../thread'
+import { catalogue_levelEnd, inCatalogue, meaningOf } from './catalogue'
+import { any, entry_kind, entry_leader, entry_local, entry_node, entry_of, entryBytes, firstSound, offer_end, offer_entries, offer_size, positionOf, rankOf } from './offers'
+
+/** Best offer that postpones an action; 0 if there is none, or if the state has to be left. */
+export function chooseOffer(): u32 {
+  for (let node: u32 = 0; node < get(field_nodes); node++) {
+    if (contentsOf(node, get(field_configuration)) === 0 && !asked(what.contents, node, 0)) return 0
+  }
+  for (let offer = firstSound(0); offer !== 0; offer = firstSound(rankOf(offer))) {
+    if (!hasMoreActions(load<u32>(offer, offer_size))) break
+    if (leadsOn(offer)) return offer
+    if (missing) break
+  }
+  return 0
+}
+
+/** Adds the successors by the actions of an offer, until the state has to be left or the search stops. */
+export function applyOffer(offer: u32): void {
+  for (let entry = load<u32>(offer, offer_entries); entry < load<u32>(offer, offer_end); entry += entryBytes) {
+    if (!findMoves(entry)) return
+    for (let move = movesFrom; move < movesTo; move = nextMove(move)) {
+      if (isOf(entry, move) && !(fillRow(entry, move) && kept())) return
+    }
+  }
+}
+
+/** The proviso: does the leading move of an offer lead to a state that is in no level up to the current one? */
+function leadsOn(offer: u32): bool {
+  for (let entry = load<u32>(offer, offer_entries); entry < load<u32>(offer, offer_end); entry += entryBytes) {
+    const leader = load<u32>(entry, entry_leader)
+    if (leader === any) continue
+    if (!findMoves(entry)) return false
+    for (let move = movesFrom; move < movesTo; move = nextMove(move)) {
+      if (kindOf(move) === leader && isOf(entry, move)) return fillRow(entry, move) && isRowAhead()
+    }
+  }
+  // An offer has no leading move if no predicate has to see the postponed actions.
+  return true
+}
+
+function isRowAhead(): bool {
+  const states = get(field_states)
+  const stored = storedKey(row + row_key)
+  return stored === 0 || <u32>find(states, stored, hashOf(states, stored)) >= inCatalogue(catalogue_levelEnd)
+}
+
+/**
+ * Are more than `count` actions of nodes possible? `false` also if the state has to be left. It looks at all messages of
+ * a node or at none, because their order depends on the threads, and the recorded steps must not.
+ */
+function hasMoreActions(count: u32): bool {
+  let found: u32 = 0
+  for (let node: u32 = 0; node < get(field_nodes) && found <= count; node++) {
+    const contents = contentsOf(node, get(field_configuration))
+    for (let position: u32 = 0; position < load<u32>(contents); position++) {
+      const word = load<u32>(messageAt(node, position))
+      if ((word & ((1 << envelopeShift) - 1)) !== 0) continue
+      if (!findMovesOfMessage(node, position)) return false
+      if (movesFrom < movesTo && kindOf(movesFrom) === deliver) found++
+    }
+    if (!findOwnMoves(node)) return false
+    // The last part has the outcomes of one crash, or one restart.
+    const list = movesFrom - (ownParts << 2)
+    const lastPart = list + load<u32>(list + ((ownParts - 2) << 2))
+    for (let move = movesFrom; move < lastPart; move = nextMove(move)) found++
+    if (lastPart < movesTo) found++
+  }
+  return found > count
+}
+
+/** Range of the moves that were found last, and the position of their message. */
+let movesFrom: u32 = 0
+let movesTo: u32 = 0
+let positionOfMoves: u32 = 0
+
+/** Finds the list that has the moves of an entry. @returns `false` if the state has to be left */
+function findMoves(entry: u32): bool {
+  const node = load<u32>(entry, entry_node)
+  return load<u32>(entry, entry_kind) === deliver ? findMovesOfMessage(node, positionOf(entry)) : findOwnMoves(node)
+}
+
+function findMovesOfMessage(node: u32, position: u32): bool {
+  const word = load<u32>(messageAt(node, position))
+  let list = effectsOf(node, get(field_nodes), word)
+  if (list === 0) {
+    if (!asked(what.effects, node, position)) return false
+    list = effectsOf(node, get(field_nodes), word)
+  }
+  movesFrom = list + 4
+  movesTo = list + load<u32>(list)
+  positionOfMoves = position
+  return true
+}
+
+function findOwnMoves(node: u32): bool {
+  let list = ownOf(node, get(field_nodes))
+  if (list === 0) {
+    if (!asked(what.own, node, 0)) return false
+    list = ownOf(node, get(field_nodes))
+  }
+  movesFrom = list + (ownParts << 2)
+  movesTo = list + load<u32>(list + ((ownParts - 1) << 2))
+  return true
+}
+
+/** Does a move of the list belong to an entry? The loss and the copy of a message belong to its delivery. */
+function isOf(entry: u32, move: u32): bool {
+  const kind = load<u32>(entry, entry_kind)
+  if (kind === deliver) return true
+  const which = load<u32>(entry, entry_of)
+  const local = load<u32>(entry, entry_local)
+  return (
+    kind === kindOf(move) &&
+    (which === any || which === load<u32>(move, move_b)) &&
+    (local === any || local === meaningOf(stateKey, load<u32>(entry, entry_node)))
+  )
+}
+
+/**
+ * Writes the key of the successor by a move into the current row. The row does not name the action, because a search in
+ * partial order judges no transitions.
+ *
+ * @returns `false` if the state has to be left
+ */
+function fillRow(entry: u32, move: u32): bool {
+  const node = load<u32>(entry, entry_node)
+  const nodes = get(field_nodes)
+  const kind = kindOf(move)
+  if (kind === deliver || kind === lose) {
+    const place = messageAt(node, positionOfMoves) + (kind === deliver ? message_delivered : get(field_messageBytes) - 4)
+    if (load<u32>(place) === 0 && !asked(kind === deliver ? what.delivered : what.lost, node, positionOfMoves)) return false
+    begin(move, nodes)
+    setComponent(row + row_key, get(field_configuration) + node, load<u32>(place) - 1)
+  } else begin(move, nodes)
+  apply(move, node, nodes)
+  return !missing
+}
+
+@inline
+function messageAt(node: u32, position: u32): u32 {
+  return contentsOf(node, get(field_configuration)) + 4 + position * get(field_messageBytes)
+}
+
+@inline
+function kindOf(move: u32): u32 {
+  return load<u32>(move) & 0xff
+}
+
+@inline
+function nextMove(move: u32): u32 {
+  return move + moveBytes + ((load<u32>(move) >> 16) << 2)
+}

@@ -1,0 +1,47 @@
+/** Expands states: with all their actions, or with those of an offer if the search may postpone the others. */
+import { field_outgrown, field_postpones, field_stopped, get } from '../memory'
+import { enter, expandInFull, finish, missing } from '../moves'
+import { batch, furnishRows, rowCount } from '../rows'
+import { settle } from '../settling'
+import { alone, interrupted, stoppedAt } from '../thread'
+import { markReduced } from './catalogue'
+import { applyOffer, chooseOffer } from './choosing'
+
+/**
+ * Expands states.
+ *
+ * @param from first state
+ * @param to end of the states (not included)
+ * @returns the first state that is not expanded
+ */
+export function run(from: u32, to: u32): u32 {
+  const end = expandAll(from, to)
+  if (get(field_stopped)) return stoppedAt
+  settle()
+  return get(field_stopped) ? stoppedAt : end
+}
+
+/** Does the same as `run`, but leaves an incomplete batch of rows, which the next call continues. */
+export function expandAll(from: u32, to: u32): u32 {
+  return get(field_postpones) ? expandByOffers(from, to) : expandInFull(from, to)
+}
+
+function expandByOffers(from: u32, to: u32): u32 {
+  furnishRows()
+  for (let number = from; number < to; number++) {
+    const rowsBefore = rowCount
+    enter(number)
+    const offer = chooseOffer()
+    if (offer !== 0) {
+      markReduced(number)
+      applyOffer(offer)
+    }
+    if (offer !== 0 || missing) finish(number, rowsBefore)
+    else expandInFull(number, number + 1)
+    if (alone && (get(field_stopped) | get(field_outgrown))) return number
+    if (rowCount >= batch) settle()
+    if (get(field_stopped)) return number
+    if (!alone && interrupted()) return number + 1
+  }
+  return to
+}

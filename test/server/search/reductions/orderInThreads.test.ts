@@ -1,0 +1,42 @@
+/** Partial-order reduction in the core: the same states, counts and traces for any number of threads. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import fc from 'fast-check'
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { Components } from '../../../../server/search/core/components.js'
+import { shardedTickets } from '../../../models/shardedTickets.js'
+import { replay } from '../../../reference/replay.js'
+import { searchedInOrder } from './orderedSearches.js'
+import { tableProtocol, tables } from './tables.js'
+
+const seed = Number(process.env.AGREEMENT_SEED ?? 20261225)
+const numRuns = Number(process.env.AGREEMENT_RUNS ?? 12)
+
+test('random protocols have the same result in two threads as in one', async () => {
+  const property = fc.asyncProperty(tables, fc.boolean(), async (spec, complete) => {
+    const declared = tableProtocol(spec)
+    const wanted = { limits: { inFlight: 5, depth: 12 }, complete }
+    const alone = await searchedInOrder(declared, { ...wanted, threads: 1 })
+    assert.deepEqual(await searchedInOrder(declared, { ...wanted, threads: 2 }), alone)
+  })
+  await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
+})
+
+test('wide levels are studied in samples, and keys are repacked meanwhile', async (t) => {
+  const { packedAtOnce } = Components
+  Components.packedAtOnce = 0
+  t.after(() => {
+    Components.packedAtOnce = packedAtOnce
+  })
+  const tickets = shardedTickets(4) as unknown as Protocol
+  const predicate = ({ client }: { client: readonly { context: { ticket: number } }[] }) =>
+    client.filter(({ context }, index) => context.ticket === 1 && index % 3 === 0).length < 3
+  const properties = { ...tickets.properties, 'few of the first clients win': { kind: 'quiescent', predicate } }
+  const declared = { ...tickets, properties } as Protocol
+  const alone = await searchedInOrder(declared, { threads: 1 })
+  assert.ok(typeof alone !== 'string')
+  assert.ok(alone.counts.distinct > 6 ** 4 && alone.counts.distinct < 8000, `${alone.counts.distinct} states`)
+  assert.deepEqual(Object.keys(alone.traces), ['few of the first clients win'])
+  replay(declared, alone.traces['few of the first clients win'])
+  assert.deepEqual(await searchedInOrder(declared, { threads: 3 }), alone)
+})
