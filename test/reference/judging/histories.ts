@@ -5,7 +5,7 @@
  */
 import type { EventObject } from 'xstate'
 import { type NodeId, type Protocol, ProtocolError, type SequentialSpec } from '../../../protocols/model/index.js'
-import { keyOf } from '../values.js'
+import { filled, keyOf } from '../values.js'
 
 interface Operation {
   readonly process: string
@@ -40,8 +40,15 @@ const specs = (protocol: Protocol): [string, SequentialSpec][] =>
     property.kind === 'linearizable' ? [[name, property.spec]] : [],
   )
 
-export const startHistories = (protocol: Protocol): Histories =>
-  Object.fromEntries(specs(protocol).map(([name]) => [name, []]))
+/** Equal histories of a protocol are one object, so that each is explained once. */
+const starts = new WeakMap<Protocol, Histories>()
+const continuations = new WeakMap<History, Map<string, History>>()
+
+export function startHistories(protocol: Protocol): Histories {
+  const start = starts.get(protocol) ?? Object.fromEntries(specs(protocol).map(([name]) => [name, []]))
+  starts.set(protocol, start)
+  return start
+}
 
 /** @throws ProtocolError if there is a response without an invocation */
 export const record = (protocol: Protocol, histories: Histories, from: NodeId, observed: readonly EventObject[]) =>
@@ -49,11 +56,20 @@ export const record = (protocol: Protocol, histories: Histories, from: NodeId, o
     specs(protocol).map(([name, spec]) => [
       name,
       observed.reduce(
-        (history, event) => (isExplained(spec, history) ? after(history, from, event) : history),
+        (history, event) => (isExplained(spec, history) ? continued(history, from, event) : history),
         histories[name]!,
       ),
     ]),
   )
+
+function continued(history: History, process: NodeId, event: EventObject): History {
+  const all = continuations.get(history) ?? new Map<string, History>()
+  continuations.set(history, all)
+  const key = keyOf([process, filled(event)])
+  const next = all.get(key) ?? after(history, process, event)
+  all.set(key, next)
+  return next
+}
 
 function after(
   history: History,
@@ -79,17 +95,26 @@ export const isUnexplained = (protocol: Protocol, name: string, histories: Histo
 
 /** Key of the histories: two histories are equal if their pending operations and their explanations are. */
 export const keyOfHistories = (protocol: Protocol, histories: Histories): string =>
-  keyOf(
-    specs(protocol).map(([name, spec]) => {
-      const all = explanations(spec, histories[name]!)
-      if (!all.length) return 'unexplained'
-      const waiting = histories[name]!.filter(({ answered, givenUp }) => !answered && !givenUp)
-      return [
-        new Map(waiting.map(({ process, operation }) => [process, operation])),
-        new Set(all.filter((one) => !all.some((other) => allows(other, one))).map((one) => keyOf(one))),
-      ]
-    }),
-  )
+  specs(protocol)
+    .map(([name, spec]) => {
+      const history = histories[name]!
+      const key = keys.get(history) ?? keyOfHistory(spec, history)
+      keys.set(history, key)
+      return key
+    })
+    .join()
+
+const keys = new WeakMap<History, string>()
+
+function keyOfHistory(spec: SequentialSpec, history: History): string {
+  const all = explanations(spec, history)
+  if (!all.length) return 'unexplained'
+  const waiting = history.filter(({ answered, givenUp }) => !answered && !givenUp)
+  return keyOf([
+    new Map(waiting.map(({ process, operation }) => [process, operation])),
+    new Set(all.filter((one) => !all.some((other) => allows(other, one))).map((one) => keyOf(one))),
+  ])
+}
 
 /** Are two explanations equal, except that the first has more open operations? */
 function allows(more: Explanation, less: Explanation): boolean {
