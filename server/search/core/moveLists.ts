@@ -42,7 +42,10 @@ export class MoveLists {
   readonly #receivers: Numbers
   /** For each node, the address of the contents of each of its mailboxes. */
   readonly #contents: readonly Numbers[]
-  /** Address of an empty list of moves, which all empty lists share. */
+  /**
+   * Address of an empty list with one part, and after it of one with {@link ownParts}. All empty lists share them, so
+   * that they stay in the processor's cache.
+   */
   readonly #nothing: number
   readonly #locals: Int32Array
   readonly #mailboxes: Int32Array
@@ -76,7 +79,7 @@ export class MoveLists {
     const contents = memory.allocate(4 * model.nodes.length)
     memory.set(field.contents, contents)
     this.#contents = model.nodes.map((_, node) => new Numbers(memory, contents + 4 * node))
-    this.#nothing = memory.allocate(4)
+    this.#nothing = memory.allocate(4 * (1 + ownParts))
     memory.put(this.#nothing, 4)
     this.#locals = new Int32Array(successors.configuration.length)
     this.#mailboxes = new Int32Array(successors.network.length)
@@ -389,7 +392,8 @@ export class MoveLists {
       if (words.some((word, index) => memory.at(known + 4 * index) !== word)) throw new OtherSteps()
       return
     }
-    const at = words.length === 1 ? this.#nothing : memory.allocateWords(words.length)
+    const isEmptyOwn = list.length === ownParts && words.length === ownParts
+    const at = words.length === 1 ? this.#nothing : isEmptyOwn ? this.#nothing + 4 : memory.allocateWords(words.length)
     memory.write(at, words)
     memory.remember(memo, a, b, c, at)
   }

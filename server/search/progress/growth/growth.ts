@@ -30,6 +30,8 @@ interface Sizes {
 /** A place where the contexts of a role have values. The entries of a list are one place. */
 class Place {
   readonly #parts = new Map<string, Place>()
+  /** Objects whose sizes are noted. */
+  readonly examined = new WeakSet<object>()
   readonly #sizes = new Map<Growing['unit'], Sizes>()
 
   constructor(
@@ -121,6 +123,11 @@ export class Growth {
   }
 
   #value(place: Place, value: unknown, depth = 0): void {
+    // Contexts share their parts. A part sets no record the second time, unless it has a time, whose age changes.
+    if (depth > 0 && typeof value === 'object' && value !== null && !this.model.times) {
+      if (place.examined.has(value)) return
+      place.examined.add(value)
+    }
     const note = (unit: Growing['unit'], size: number) => place.note(unit, size, this.#rounds)
     // Times grow in every model with clocks. Their ages do not, if machines forget them in time.
     if (this.model.times && isTime(value)) note('age', Math.max(0, this.#now + clockStart - value))
