@@ -82,9 +82,22 @@ export function work(isFirst: bool): void {
     const end = expandAll(portionFrom, to)
     if (end < to) leavePortion(end)
   }
-  if (isFirst) while (atomic.load<u32>(header + field_done) < get(field_threads) - 1 && !interrupted()) help()
+  if (isFirst) helpUntilOthersEnd()
   settle()
   leaveOthers()
+}
+
+/** Time between two looks for states that other threads have left, in nanoseconds. */
+const betweenLooks: i64 = 50_000
+
+/** Sleeps between two looks, because the thread for which it waits may itself wait for a processor. */
+function helpUntilOthersEnd(): void {
+  while (!interrupted()) {
+    const done = atomic.load<u32>(header + field_done)
+    if (done >= get(field_threads) - 1) return
+    help()
+    atomic.wait<i32>(header + field_done, done, betweenLooks)
+  }
 }
 
 /** Has any thread but the first ended its part of the round? */

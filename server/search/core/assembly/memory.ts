@@ -79,7 +79,7 @@ export const field_reports: u32 = 160
 export const field_from: u32 = 88
 export const field_portions: u32 = 556
 /**
- * Part of an index that is enlarged next, and number of threads that have no parts left. These words are far from the
+ * Part of an index that is enlarged next, and number of parts that have room. These words are far from the
  * others, because all threads write them, which slows down reading the words beside them.
  */
 export const field_nextPart: u32 = 832

@@ -267,14 +267,16 @@ export function reachFurther(table: u32): void {
 export function shareMakingRoom(): void {
   const states = get(field_states)
   const expected = get(field_expected)
-  for (;;) {
+  let made: u32 = 0
+  for (; ; made++) {
     const index = atomic.add<u32>(header + field_nextPart, 1)
     if (index >= partCount) break
     if (isCompact()) enlargePart(index, size(states) + expected)
     else makeRoomIn(states, index, expected >> partBits)
   }
-  atomic.add<u32>(header + field_madeRoom, 1)
-  while (atomic.load<u32>(header + field_madeRoom) < get(field_threads)) if (get(field_exhausted)) unreachable()
+  // Parts are counted and not threads, so that nobody waits for a thread that has no processor yet.
+  atomic.add<u32>(header + field_madeRoom, made)
+  while (atomic.load<u32>(header + field_madeRoom) < partCount) if (get(field_exhausted)) unreachable()
   if (isCompact()) measureRoom()
 }
 
