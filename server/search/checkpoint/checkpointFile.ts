@@ -14,7 +14,7 @@ import { digestOf } from './closures.js'
 import type { SavedSearch } from './savedSearch.js'
 
 interface Header {
-  readonly version: 6
+  readonly version: number
   readonly fingerprint: string
   /**
    * Digest of the protocol with the values that its functions close over. `undefined` in files of the first versions.
@@ -26,6 +26,8 @@ interface Header {
   readonly lengths: readonly number[]
 }
 
+/** Versions of the format: the one that is written, and the oldest one that is read. */
+const versions = { current: 7, oldest: 6 }
 const magic = 'protocol-notebook checkpoint\n'
 /**
  * End of the fingerprint of a search that distinguishes states by the order in which Sets, Maps and objects were
@@ -90,8 +92,9 @@ export class CheckpointFile {
       const json = Buffer.alloc(start.readUInt32LE(magic.length))
       await handle.read(json, 0, json.length, start.length)
       const { version, fingerprint, values, scalars, lengths, seconds } = JSON.parse(json.toString()) as Header
-      if (version > 6) throw this.fault('was made by a newer version of this program, which can continue it')
-      if (version !== 6) throw this.fault('was made by an earlier version')
+      if (version > versions.current)
+        throw this.fault('was made by a newer version of this program, which can continue it')
+      if (!(version >= versions.oldest)) throw this.fault('was made by an earlier version')
       if (fingerprint.replace(ordered, '') !== this.#fingerprint)
         throw this.fault('is of another protocol, or of a check with other limits')
       if (values !== undefined && values !== this.#values)
@@ -113,7 +116,7 @@ export class CheckpointFile {
         arrays.push(new Int32Array(bytes.buffer, bytes.byteOffset, length))
         position += bytes.length
       }
-      return { scalars, arrays, seconds }
+      return { scalars, arrays, version, seconds }
     } finally {
       await handle.close()
     }
@@ -174,7 +177,7 @@ export class CheckpointFile {
     const lengths = arrays.map(({ length }) => length)
     const values = this.#values && { values: this.#values }
     const fingerprint = this.#fingerprint + (this.isOrdered ? ordered : '')
-    const header: Header = { version: 6, fingerprint, ...values, seconds, scalars, lengths }
+    const header: Header = { version: versions.current, fingerprint, ...values, seconds, scalars, lengths }
     const json = Buffer.from(JSON.stringify(header))
     const size = Buffer.alloc(4)
     size.writeUInt32LE(json.length)

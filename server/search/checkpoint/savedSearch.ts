@@ -5,4 +5,6 @@
 export interface SavedSearch {
   readonly scalars: unknown
   readonly arrays: readonly Int32Array[]
+  /** Version of the file from which the content was read. Default: the current one. */
+  readonly version?: number
 }

@@ -50,11 +50,14 @@ interface CoreExports {
   countReduced(from: number, to: number): number
   unmarkReduced(state: number): void
   predecessorOf(state: number): number
-  layOut(mayBegin: number): void
+  layOut(): void
   outgrows(component: number, value: number): number
   adapt(): void
   beginAdapting(): void
+  mayBeginGrouping(): number
   repackPiece(): number
+  chooseSharedPiece(threads: number): number
+  sharePiece(): void
   forgetRows(): void
   readState(state: number): void
   findState(vector: number): number
@@ -68,6 +71,7 @@ interface CoreExports {
   markHarmless(configuration: number): void
   furnish(table: number, bytes: number): void
   makeRoom(table: number): void
+  chooseEarlyParts(): void
   reachFurther(table: number): void
   size(table: number): number
   remember(memo: number, a: number, b: number, c: number, value: number): void
@@ -82,6 +86,7 @@ interface CoreExports {
   emptyConfigurations(): void
   spillStates(from: number, to: number): void
   fetchStates(from: number, to: number): void
+  migrateVersion6(): void
 }
 
 /** Offsets of numbers in the header, in bytes. They must be equal to those in assembly/memory.ts. */
@@ -157,6 +162,8 @@ const smallBytes = 4096
 const readBehind = 16
 /** Size of the block that describes a table, in bytes; see assembly/tables/keys.ts. */
 const bytesOfTable = 256
+/** Kinds of numbers that a table stores with its keys; as in assembly/tables/keys.ts. */
+const extraKinds = { byte: 1, predecessor: 2 } as const
 
 /** The used part of the WebAssembly interface. Node's type declarations do not contain it. */
 declare const WebAssembly: {
@@ -294,12 +301,12 @@ export class CoreMemory {
    * Creates a table.
    *
    * @param bytes size of a key
-   * @param extraBytes size of the number that is stored with each key: 0, 1, or 2 for a predecessor
+   * @param extra kind of the number that is stored with each key
    * @returns the address of the table
    */
-  table(bytes: number, extraBytes: number): number {
+  table(bytes: number, extra: keyof typeof extraKinds): number {
     const at = this.allocate(bytesOfTable)
-    this.put(at + 4, extraBytes)
+    this.put(at + 4, extraKinds[extra])
     this.core.furnish(at, bytes)
     this.#tables.push(at)
     return at

@@ -19,9 +19,15 @@ const none = -1
 const marginOfStates = 1 << 20
 
 export class CoreSearch extends CoreStates {
+  /**
+   * Number of states at which keys get a new layout to group their small components, even if all numbers fit. Tests set a
+   * smaller number.
+   */
+  static groupedFrom = 1 << 16
   #rounds: Rounds | undefined
   /** Are keys being repacked? Meanwhile the tables cannot be read. */
   #repacking = false
+  #hasTriedGrouping = false
   /** Rest of the work that the first thread does after a round, in steps; `undefined` if there is none. */
   #restOfRound: Iterator<void, void> | undefined
   /** States that the other threads have postponed, and that the first thread expands after the round. */
@@ -66,10 +72,11 @@ export class CoreSearch extends CoreStates {
     return { scalars: { ...this.position, counts, room }, arrays: [journal, this.components.save(), memory.image()] }
   }
 
-  override restore({ scalars, arrays: [journal, components, image] }: SavedSearch): void {
+  override restore({ scalars, arrays: [journal, components, image], version }: SavedSearch): void {
     const { counts, room, ...position } = scalars as Position & { counts: number[]; room: number[][] }
     const memory = this.memory
     memory.putBack(image)
+    if (version === 6) memory.core.migrateVersion6()
     this.components.restore(components)
     this.moves.restore(journal, room)
     const { core } = memory
@@ -84,9 +91,10 @@ export class CoreSearch extends CoreStates {
   }
 
   protected advance(to: number, levelEnd: number): void {
-    if (this.#repacking) this.#repacking = this.memory.core.repackPiece() === 0
+    if (this.#repacking) this.#repackPiece()
     else if (this.#restOfRound) this.#continueRound(this.#restOfRound)
     else if (this.#postponed.length > 0) this.#expandPostponed()
+    else if (this.#isGroupingNext()) this.#beginRepacking()
     else if (this.#rounds && this.#isRoundNext(this.#rounds, levelEnd)) this.#advanceInRound(this.#rounds, levelEnd)
     else this.#advanceAlone(to)
     this.#count()
@@ -118,13 +126,25 @@ export class CoreSearch extends CoreStates {
 
   /** Repacks the keys if a number does not fit into them. */
   #repackIfOutgrown(): void {
-    const { core } = this.memory
     if (!this.memory.get(field.outgrown)) return
-    if (this.stopped) core.adapt()
-    else {
-      core.beginAdapting()
-      this.#repacking = true
-    }
+    if (this.stopped) this.memory.core.adapt()
+    else this.#beginRepacking()
+  }
+
+  #beginRepacking(): void {
+    this.memory.core.beginAdapting()
+    this.#repacking = true
+  }
+
+  #repackPiece(): void {
+    if (!this.#rounds?.repack()) this.#repacking = this.memory.core.repackPiece() === 0
+  }
+
+  /** Is the next step a new layout for grouping? The answer is `true` at most once. */
+  #isGroupingNext(): boolean {
+    if (this.#hasTriedGrouping || this.states.size < CoreSearch.groupedFrom) return false
+    this.#hasTriedGrouping = true
+    return this.memory.core.mayBeginGrouping() !== 0
   }
 
   /** Expands the postponed states, until all are expanded, the search stops, or keys have to be repacked first. */
@@ -196,7 +216,7 @@ export class CoreSearch extends CoreStates {
   *#judgeRound(round: Round): Generator<void, void> {
     const { from, to, isOver, reports } = round
     const { core } = this.memory
-    const gaps = reports.flatMap((report) => [...report.list(roundList.gaps)])
+    const gaps = reports.map((report) => report.list(roundList.gaps))
     const moved = closeGaps(gaps, this.states.size, (to) => core.moveLast(this.states.table, to))
     const putOff = reports.flatMap((report) => [...report.list(roundList.putOff).filter((state) => state !== none)])
     const stuck = reports.flatMap((report) => [...report.list(roundList.stuck)])
@@ -206,7 +226,7 @@ export class CoreSearch extends CoreStates {
     this.#postponed = putOff.sort((a, b) => a - b)
     this.#cursorAfterPostponed = isOver ? to : from
     for (const state of reports.flatMap((report) => report.unjudgedStates)) {
-      this.#judgeAfter(moved.get(state) ?? state)
+      this.#judgeAfter(moved(state))
       yield
     }
     yield* this.#judgeStepsAfter(reports, moved, from, to)
@@ -224,7 +244,7 @@ export class CoreSearch extends CoreStates {
   /** Judges the transitions that occurred for the first time in a round. Pauses often. */
   *#judgeStepsAfter(
     reports: readonly RoundReport[],
-    moved: ReadonlyMap<number, number>,
+    moved: (state: number) => number,
     from: number,
     to: number,
   ): Generator<void, void> {
@@ -233,7 +253,7 @@ export class CoreSearch extends CoreStates {
       const steps = report.list(roundList.unjudgedSteps)
       for (let at = 0; at < steps.length && !this.stopped; at += 5) {
         const action = { kind: steps[at + 1], a: steps[at + 2], b: steps[at + 3] }
-        if (!this.#judgeStepAfter(steps[at], action, moved.get(steps[at + 4]) ?? steps[at + 4])) readNetwork = true
+        if (!this.#judgeStepAfter(steps[at], action, moved(steps[at + 4]))) readNetwork = true
         yield
       }
     }

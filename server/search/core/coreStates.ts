@@ -81,7 +81,7 @@ export abstract class CoreStates extends Search {
     this.components = components
     memory.set(field.components, components.count)
     memory.set(field.configuration, configuration.length)
-    memory.core.layOut(0)
+    memory.core.layOut()
     this.configurations = new CoreConfigurations(memory, components)
     this.networks = new TupleTree(network.length)
     this.states = new LoggedStates(memory, components, this.networks)

@@ -15,7 +15,7 @@ export class CoreConfigurations implements Vectors {
     readonly memory: CoreMemory,
     readonly components: Components,
   ) {
-    this.table = memory.table(memory.get(field.configurationBytes), 1)
+    this.table = memory.table(memory.get(field.configurationBytes), 'byte')
   }
 
   get size(): number {
@@ -46,7 +46,7 @@ export class LoggedStates implements States {
     readonly components: Components,
     readonly networks: TupleTree,
   ) {
-    this.table = memory.table(memory.get(field.keyBytes), 2)
+    this.table = memory.table(memory.get(field.keyBytes), 'predecessor')
     this.#locals = new Int32Array(components.width)
     this.#network = new Int32Array(components.nodes)
   }

@@ -83,6 +83,19 @@ export class Rounds {
     }
   }
 
+  /**
+   * Repacks the next piece of the keys in all threads.
+   *
+   * @returns `false` if the first thread has to do the next step alone
+   * @throws RangeError if there is no more memory
+   */
+  repack(): boolean {
+    if (!this.ready || !this.#memory.core.chooseSharedPiece(this.#count)) return false
+    this.#threads.prepare()
+    this.#threads.repack()
+    return true
+  }
+
   /** Marks an interrupted round, so that the next call of {@link work} continues it. */
   keep({ to, isOver }: Round): void {
     if (!isOver) this.#open = to

@@ -6,7 +6,7 @@ import { type CoreMemory, field, isOutOfMemory } from './coreMemory.js'
 import { mostStatesOfRound } from './roundSize.js'
 
 /** Offsets of the header's words by which the threads meet, in bytes. */
-const word = { ready: 128, round: 132, done: 136, failed: 140, over: 144, reports: 160 } as const
+const word = { ready: 128, round: 132, done: 136, failed: 140, over: 144, repacks: 148, reports: 160 } as const
 /** Index of the word that is set when a thread has failed, so that no other thread waits for it. */
 const exhausted = field.exhausted / 4
 const header = 1024
@@ -20,7 +20,7 @@ export const mostThreads = 32
 const thread = `
 const { workerData: { module, memory, number } } = require('node:worker_threads')
 const words = new Int32Array(memory.buffer, ${header}, 256)
-const [ready, round, done, failed, over, reports] = ${JSON.stringify(Object.values(word).map((offset) => offset / 4))}
+const [ready, round, done, failed, over, repacks, reports] = ${JSON.stringify(Object.values(word).map((offset) => offset / 4))}
 const refuse = () => { throw new Error('a thread of the search asked the checker') }
 const imports = new Proxy({}, { get: () => refuse })
 const core = new WebAssembly.Instance(module, { imports, env: { memory } }).exports
@@ -32,7 +32,8 @@ for (;;) {
   seen = Atomics.load(words, round)
   if (Atomics.load(words, over)) break
   try {
-    if (prepared) core.work(0)
+    if (prepared && Atomics.load(words, repacks)) core.sharePiece()
+    else if (prepared) core.work(0)
     else {
       Atomics.store(words, reports + number, core.prepare())
       core.prepareLists(number + 1)
@@ -107,10 +108,24 @@ export class Threads {
   work(): boolean {
     this.memory.set(field.nextPart, 0)
     this.memory.set(field.madeRoom, 0)
+    this.memory.core.chooseEarlyParts()
+    this.#together(() => this.memory.core.work(1))
+    return this.memory.core.isRoundOver() !== 0
+  }
+
+  /** Repacks the chosen piece of a table in all threads. @throws RangeError if there is no more memory */
+  repack(): void {
+    Atomics.store(this.#words, word.repacks / 4, 1)
+    this.#together(() => this.memory.core.sharePiece())
+    Atomics.store(this.#words, word.repacks / 4, 0)
+  }
+
+  /** Wakes the other threads, does the part of the first one, and waits for the others. */
+  #together(ownPart: () => void): void {
     this.#wake()
     let fault: unknown
     try {
-      this.memory.core.work(1)
+      ownPart()
     } catch (error) {
       fault = error
       Atomics.store(this.#words, exhausted, 1)
@@ -121,7 +136,6 @@ export class Threads {
     if (fault !== undefined && !isOutOfMemory(fault)) throw fault
     this.#assertWhole()
     if (fault !== undefined) throw fault
-    return this.memory.core.isRoundOver() !== 0
   }
 
   #assertWhole(): void {

@@ -2,14 +2,14 @@
 import { keyOfState } from './storage/disk'
 import { addCombination, beginCombinations, combinationOf, endCombinations, freeCombinations, group, group_bits, group_bit, group_byte, group_count, group_meant, group_saved, groupBefore } from './tables/combinations'
 import { size } from './tables/keys'
-import { layOut, noKey, repackKey, shortest, ungroup } from './tables/layout'
-import { allocate, field_components, field_keyBytes, field_states, field_words, get, header } from './memory'
+import { fitGroup, groupFrom, layOut, noKey, repackKey, smallBits, smallTotal, ungroup, ungroupedBytes } from './tables/layout'
+import { allocate, field_components, field_configuration, field_keyBytes, field_states, field_words, get } from './memory'
 
 /**
  * Largest number of states for which a grouping may begin, because the combinations of all states have to be counted
  * first.
  */
-const mostStates: u32 = 1 << 18
+const mostStates: u32 = 1 << 19
 
 /** Address of two keys that this thread uses temporarily. */
 let scratch: u32 = 0
@@ -19,27 +19,52 @@ export function prepareGrouping(): void {
   scratch = allocate(8192 + 16)
 }
 
+/** Could a new layout begin a grouping? */
+export function mayBeginGrouping(): bool {
+  return load<u32>(group, group_saved) === 0 && isWorthwhile(smallTotal()) && size(get(field_states)) <= mostStates
+}
+
 /** Chooses the new layout. @param mayBegin are all keys in the table of states? Only then a grouping may begin. */
 export function layOutAnew(mayBegin: bool): void {
-  layOut(mayBegin && size(get(field_states)) <= mostStates)
-  if (load<u32>(group, group_bits) < 8 || get(field_keyBytes) <= shortest) {
-    ungroup()
-    return
+  layOut()
+  if (load<u32>(groupBefore, group_saved) !== 0) {
+    // If this group fails, no other begins. It would lack the combinations of the state that needs them, again and again.
+    if (beginGroup() && endGroup(areFewOfBefore())) return
+  } else if (mayBegin && size(get(field_states)) <= mostStates) {
+    // If all small components have too many combinations, the smallest ones may have few. So may the mailboxes of nodes
+    // that act independently, for example because they get the same broadcasts.
+    if (tryGroup(1, smallBits) || tryGroup(1, smallBits >> 1) || tryGroup(get(field_configuration), smallBits)) return
   }
+  ungroup()
+}
+
+/** Groups components if that saves bytes; see `groupFrom`. @returns `true` if it does */
+function tryGroup(first: u32, mostBits: u32): bool {
+  groupFrom(first, mostBits)
+  return beginGroup() && endGroup(areFewOfStates())
+}
+
+/** Begins to count the combinations of the group. @returns `false` if the group is too small */
+function beginGroup(): bool {
+  if (!isWorthwhile(load<u32>(group, group_bits))) return false
   beginCombinations()
-  if (areFew() && endCombinations(get(field_keyBytes))) {
-    store<u32>(header + field_keyBytes, get(field_keyBytes) - load<u32>(group, group_saved))
-  } else {
-    freeCombinations(group)
-    ungroup()
-  }
+  return true
 }
 
-/** Counts the combinations that have occurred. @returns `false` if there are too many */
-function areFew(): bool {
-  return load<u32>(groupBefore, group_saved) === 0 ? areFewOfStates() : areFewOfBefore()
+/** Is it worthwhile to count the combinations of components with a number of bits? */
+function isWorthwhile(bits: u32): bool {
+  return bits >= 8 && ungroupedBytes() > 4
 }
 
+/** Ends the counting. @param areFew have all combinations got a number? @returns `true` if the group saves bytes */
+function endGroup(areFew: bool): bool {
+  if (areFew) endCombinations(fitGroup(load<u32>(group, group_count)))
+  const saves = areFew && load<u32>(group, group_saved) !== 0 && get(field_keyBytes) < ungroupedBytes()
+  if (!saves) freeCombinations(group)
+  return saves
+}
+
+/** Counts the combinations of all states, whose keys have no group. @returns `false` if there are too many */
 function areFewOfStates(): bool {
   const count = size(get(field_states))
   for (let id: u32 = 0; id < count; id++) {

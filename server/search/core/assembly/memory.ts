@@ -3,6 +3,7 @@
  * threads know (`header`), tables and memos. A block is only replaced by a larger one if no other thread can be reading
  * it.
  */
+import { firstWith, give, sumOf, take } from './storage/freeBlocks'
 
 /** Address of the header. Its offsets are also in `coreMemory.ts`; both files must have the same ones. */
 export const header: u32 = 1024
@@ -84,6 +85,10 @@ export const field_portions: u32 = 556
  */
 export const field_nextPart: u32 = 832
 export const field_madeRoom: u32 = 836
+/** A bit for each part of the states' index that grows before it has to, in 64 bits; see `tables/parts.ts`. */
+export const field_earlyParts: u32 = 848
+/** Address of the block that says how a table is repacked; see `repack.ts`. It has 28 bytes. */
+export const repacking: u32 = header + 960
 /**
  * May the core leave the current state and expand it later? It is far from other words, because it changes twice for
  * each state.
@@ -105,8 +110,9 @@ export function get(offset: u32): u32 {
 export function allocate(bytes: u32): u32 {
   const size = (bytes + 15) & ~15
   lock()
-  let at = takeFree(size)
-  if (at === 0) {
+  let at = firstWith(get(field_free), size)
+  if (at !== 0) store<u32>(header + field_free, take(get(field_free), at, size))
+  else {
     at = get(field_top)
     const end = <u64>at + <u64>size + 16
     if (end > (<u64>memory.size()) << 16) {
@@ -120,36 +126,13 @@ export function allocate(bytes: u32): u32 {
   return at
 }
 
-/** Waits until no other thread changes a list of free memory. */
+/** Waits until no other thread changes the free blocks or pages. */
 export function lock(): void {
   while (atomic.cmpxchg<u32>(header + field_allocating, 0, 1) !== 0) if (get(field_exhausted)) unreachable()
 }
 
 export function unlock(): void {
   atomic.store<u32>(header + field_allocating, 0)
-}
-
-/**
- * Takes a block from the list of free blocks, which is sorted by address. A free block is [bytes, next].
- *
- * @returns 0 if none is large enough
- */
-function takeFree(size: u32): u32 {
-  let link = header + field_free
-  for (let block = load<u32>(link); block !== 0; block = load<u32>(link)) {
-    const bytes = load<u32>(block)
-    if (bytes > size) {
-      store<u32>(block, bytes - size)
-      return block + bytes - size
-    }
-    if (bytes === size) {
-      store<u32>(link, load<u32>(block, 4))
-      store<u64>(block, 0)
-      return block
-    }
-    link = block + 4
-  }
-  return 0
 }
 
 /** Ends this thread with a trap, and makes the others end, too, so that they do not wait for it. */
@@ -160,34 +143,15 @@ function exhaust(): void {
 
 /** Frees a block, and joins it with free blocks beside it. No thread may read the block afterwards. */
 export function free(at: u32, bytes: u32): void {
+  if (bytes === 0) return
   const size = (bytes + 15) & ~15
   memory.fill(at, 0, size)
   lock()
-  let link = header + field_free
-  let before: u32 = 0
-  let after = load<u32>(link)
-  for (; after !== 0 && after < at; after = load<u32>(link)) {
-    before = after
-    link = after + 4
-  }
-  store<u32>(at, size)
-  store<u32>(at, after, 4)
-  store<u32>(link, at)
-  if (after !== 0 && at + size === after) join(at, after)
-  if (before !== 0 && before + load<u32>(before) === at) join(before, at)
+  store<u32>(header + field_free, give(get(field_free), at, size))
   unlock()
 }
 
 /** Size of all free blocks, in bytes. Only while no other thread works. */
 export function freeBytes(): u32 {
-  let sum: u32 = 0
-  for (let block = get(field_free); block !== 0; block = load<u32>(block, 4)) sum += load<u32>(block)
-  return sum
-}
-
-/** Joins two free blocks that are neighbours. */
-function join(block: u32, next: u32): void {
-  store<u32>(block, load<u32>(block) + load<u32>(next))
-  store<u32>(block, load<u32>(next, 4), 4)
-  store<u64>(next, 0)
+  return sumOf(get(field_free))
 }

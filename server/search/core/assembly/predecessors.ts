@@ -1,25 +1,29 @@
 /**
- * Predecessors of the states in a chunk, with 2 bytes for each. States are found nearly in the order of their
- * predecessors, so the predecessors in a chunk have similar numbers, and offsets are enough.
+ * Predecessors of the states in a chunk, with about half a byte for each. States are found nearly in the order of their
+ * predecessors, and each state is the predecessor of one on average. So most predecessors are a small step after the
+ * one before, and 4 bits hold that step. Any other difference is a jump, which takes a word in a second block.
  *
- * A chunk is a block [base, address of a second block, number of the thread that made it, offsets from the base...]. If
- * an offset is too large, the predecessor is in the second block, which has 4 bytes for each state, and is allocated
- * when it is needed.
+ * The predecessors are a stack: only the last one is stored as it is, and the others are found backwards from it. During
+ * a round, only one thread adds to a chunk; see `reserveOfRun` in tables/keys.ts.
+ *
+ * A chunk is a block [last predecessor, number of predecessors, number of the thread that made it, address of the jumps,
+ * number of jumps, capacity for jumps, steps...].
  */
 import { allocate, free } from './memory'
 
-/** Size of a predecessor, in bytes. A table whose extra numbers have this size stores predecessors. */
-export const predecessorBytes: u32 = 2
 /** Number of states in a chunk; as in tables/keys.ts. */
 const states: u32 = 1 << 10
-export const predecessorChunkBytes: u32 = 12 + predecessorBytes * states
-const wideOf: u32 = 4
-const threadOf: u32 = 8
-const offsetsOf: u32 = 12
-/** Mark in place of an offset: the predecessor is in the second block. */
-const elsewhere: u32 = 0xffff
-/** Distance of the base from the first predecessor of a chunk, because later ones can have smaller numbers. */
-const before: u32 = 1 << 14
+const chunk_last: u32 = 0
+const chunk_count: u32 = 4
+const chunk_thread: u32 = 8
+const chunk_jumps: u32 = 12
+const chunk_jumpCount: u32 = 16
+const chunk_jumpRoom: u32 = 20
+const chunk_steps: u32 = 24
+export const predecessorChunkBytes: u32 = chunk_steps + (states >> 1)
+/** Mark in place of a step: the difference is a jump. */
+const jump: u32 = 15
+const jumpsAtFirst: u32 = 4
 
 /** Number of this thread; 0 for the first one. */
 export let thisThread: u32 = 0
@@ -28,42 +32,109 @@ export function setThread(number: u32): void {
   thisThread = number
 }
 
-/** Prepares a chunk. @param predecessor first predecessor of the chunk */
-export function beginPredecessors(chunk: u32, predecessor: u32): void {
-  store<u32>(chunk, predecessor - before)
-  store<u32>(chunk, thisThread, threadOf)
+/** Allocates an empty chunk. */
+export function createPredecessors(): u32 {
+  const chunk = allocate(predecessorChunkBytes)
+  store<u32>(chunk, thisThread, chunk_thread)
+  return chunk
+}
+
+export function freePredecessors(chunk: u32): void {
+  free(load<u32>(chunk, chunk_jumps), load<u32>(chunk, chunk_jumpRoom) << 2)
+  free(chunk, predecessorChunkBytes)
+}
+
+/** Moves a chunk to newly allocated memory. @returns its new address */
+export function movePredecessors(chunk: u32): u32 {
+  const room = load<u32>(chunk, chunk_jumpRoom)
+  if (room !== 0) moveJumps(chunk, room)
+  const moved = allocate(predecessorChunkBytes)
+  memory.copy(moved, chunk, predecessorChunkBytes)
+  free(chunk, predecessorChunkBytes)
+  return moved
 }
 
 /** Number of the thread that has found most of the states in a chunk. */
 @inline
 export function makerOf(chunk: u32): u32 {
-  return load<u32>(chunk, threadOf)
+  return load<u32>(chunk, chunk_thread)
 }
 
-/** Frees a chunk. */
-export function freePredecessors(chunk: u32): void {
-  const wide = load<u32>(chunk, wideOf)
-  if (wide !== 0) free(wide, 4 * states)
-  free(chunk, predecessorChunkBytes)
+/** Adds the predecessor of a chunk's next state. */
+@inline
+export function pushPredecessor(chunk: u32, predecessor: u32): void {
+  const index = load<u32>(chunk, chunk_count)
+  const difference = predecessor - load<u32>(chunk, chunk_last)
+  if (difference >= jump) pushJump(chunk, difference)
+  flipStep(chunk, index, min(difference, jump))
+  store<u32>(chunk, predecessor, chunk_last)
+  store<u32>(chunk, index + 1, chunk_count)
 }
 
-export function readPredecessor(chunk: u32, index: u32): u32 {
-  const offset = <u32>load<u16>(chunk + (index << 1), offsetsOf)
-  return offset === elsewhere ? load<u32>(load<u32>(chunk, wideOf) + (index << 2)) : load<u32>(chunk) + offset
-}
-
-export function writePredecessor(chunk: u32, index: u32, predecessor: u32): void {
-  const offset = predecessor - load<u32>(chunk)
-  const place = chunk + (index << 1)
-  if (offset < elsewhere) {
-    store<u16>(place, offset, offsetsOf)
-    return
+/** Removes the last predecessor of a chunk, and returns it. */
+export function popPredecessor(chunk: u32): u32 {
+  const index = load<u32>(chunk, chunk_count) - 1
+  const last = load<u32>(chunk, chunk_last)
+  let difference = stepAt(chunk, index)
+  flipStep(chunk, index, difference)
+  if (difference === jump) {
+    const jumps = load<u32>(chunk, chunk_jumpCount) - 1
+    store<u32>(chunk, jumps, chunk_jumpCount)
+    difference = jumpAt(chunk, jumps)
   }
-  if (atomic.load<u32>(chunk, wideOf) === 0) {
-    // If two threads allocate the block at the same time, one of the two is lost. That is rare, and a block is small.
-    const wide = allocate(4 * states)
-    atomic.cmpxchg<u32>(chunk, 0, wide, wideOf)
+  store<u32>(chunk, last - difference, chunk_last)
+  store<u32>(chunk, index, chunk_count)
+  return last
+}
+
+/**
+ * Predecessor of a state in a chunk.
+ *
+ * @param later address of a word for each state of the chunk, to which the predecessors of all later states are written;
+ * 0 if they are not needed
+ */
+export function readPredecessor(chunk: u32, index: u32, later: u32 = 0): u32 {
+  let predecessor = load<u32>(chunk, chunk_last)
+  let jumps = load<u32>(chunk, chunk_jumpCount)
+  for (let end = load<u32>(chunk, chunk_count); end > index + 1; end--) {
+    if (later !== 0) store<u32>(later + ((end - 1) << 2), predecessor)
+    const step = stepAt(chunk, end - 1)
+    predecessor -= step === jump ? jumpAt(chunk, --jumps) : step
   }
-  store<u32>(load<u32>(chunk, wideOf) + (index << 2), predecessor)
-  store<u16>(place, elsewhere, offsetsOf)
+  return predecessor
+}
+
+@inline
+function stepAt(chunk: u32, index: u32): u32 {
+  return (<u32>load<u8>(chunk + (index >> 1), chunk_steps) >> ((index & 1) << 2)) & 15
+}
+
+/** Writes a step to an empty place, or empties the place that has this step. */
+@inline
+function flipStep(chunk: u32, index: u32, step: u32): void {
+  const place = chunk + (index >> 1)
+  store<u8>(place, <u32>load<u8>(place, chunk_steps) ^ (step << ((index & 1) << 2)), chunk_steps)
+}
+
+@inline
+function jumpAt(chunk: u32, index: u32): u32 {
+  return load<u32>(load<u32>(chunk, chunk_jumps) + (index << 2))
+}
+
+function pushJump(chunk: u32, difference: u32): void {
+  const count = load<u32>(chunk, chunk_jumpCount)
+  if (count === load<u32>(chunk, chunk_jumpRoom)) moveJumps(chunk, max(count << 1, jumpsAtFirst))
+  store<u32>(load<u32>(chunk, chunk_jumps) + (count << 2), difference)
+  store<u32>(chunk, count + 1, chunk_jumpCount)
+}
+
+/** Moves the jumps of a chunk to a new block. @param room capacity of that block */
+function moveJumps(chunk: u32, room: u32): void {
+  const old = load<u32>(chunk, chunk_jumps)
+  const oldBytes = load<u32>(chunk, chunk_jumpRoom) << 2
+  const jumps = allocate(room << 2)
+  memory.copy(jumps, old, oldBytes)
+  store<u32>(chunk, jumps, chunk_jumps)
+  store<u32>(chunk, room, chunk_jumpRoom)
+  free(old, oldBytes)
 }

@@ -1,7 +1,7 @@
 /**
  * Repacks the keys of all tables by a new layout, and rebuilds the indexes and fingerprints, because the hashes change.
- * That takes seconds for a large table, so it is done piece by piece. Until the last piece is done, no table can be
- * searched for a key.
+ * That takes seconds for a large table, so it is done piece by piece, and all threads can share a piece. Until the last
+ * piece is done, no table can be searched for a key.
  */
 import { beginFingerprints, fingerprintPiece } from './storage/compacting'
 import { fetchKeys, spillKeys } from './storage/disk'
@@ -9,30 +9,34 @@ import { freeCombinations, groupBefore, storedKey, takeKey } from './tables/comb
 import { isCompact } from './tables/fingerprints'
 import { chunkBits, copyKey, entry, leaveChunk, moveChunk, size } from './tables/keys'
 import { noKey, repackKey } from './tables/layout'
-import { allocate, field_components, field_configuration, field_configurationBytes, field_configurations, field_keyBytes, field_states, field_words, get } from './memory'
+import { allocate, field_components, field_configuration, field_configurationBytes, field_configurations, field_keyBytes, field_states, field_words, get, repacking } from './memory'
 import { clearPart, indexKeys, partCount } from './tables/parts'
+import { thisThread } from './predecessors'
 
-/** Number of keys in a piece, and number of index parts that are emptied in one. */
+/** Number of keys that each thread gets in a piece, and number of index parts that it empties in one. */
 const keysOfPiece: u32 = 32 << chunkBits
 const partsOfPiece: u32 = 4
 
+/**
+ * Words of the block `repacking`, which all threads read: the current table, the size of its keys by the layout before,
+ * in bytes, and the number of words in a state's key by that layout.
+ */
+const repacking_table: u32 = 0
+const repacking_bytes: u32 = 4
+const repacking_words: u32 = 8
+/** The current piece: its stage, its first key or part, their end (not included), and the number of its threads. */
+const piece_stage: u32 = 12
+const piece_from: u32 = 16
+const piece_to: u32 = 20
+const piece_threads: u32 = 24
+
+/** Stages of a table, in their order. */
+const packing: u32 = 0
+const emptying: u32 = 1
+const indexing: u32 = 2
+
 /** Address of two keys that this thread uses temporarily. */
 let scratch: u32 = 0
-
-/** Number of words in a state's key by the layout before. */
-let wordsBefore: u32 = 0
-/** Current table, number of components in its keys, and size of a key by the old and by the new layout, in bytes. */
-let table: u32 = 0
-let components: u32 = 0
-let bytesBefore: u32 = 0
-let bytes: u32 = 0
-/**
- * Progress in the current table: number of repacked keys, of emptied index parts, and of keys that are back in the
- * index.
- */
-let packed: u32 = 0
-let emptied: u32 = 0
-let indexed: u32 = 0
 
 /** Allocates the memory of this thread. */
 export function prepareRepack(): void {
@@ -45,73 +49,111 @@ export function prepareRepack(): void {
  * @param words number of words in a state's key by the layout before
  */
 export function beginRepack(words: u32): void {
-  wordsBefore = words
-  take(get(field_configurations), get(field_configuration), get(field_configurationBytes))
+  store<u32>(repacking, words, repacking_words)
+  beginTable(get(field_configurations), get(field_configurationBytes))
 }
 
-function take(next: u32, count: u32, bytesFromNow: u32): void {
-  table = next
-  components = count
-  bytesBefore = load<u32>(next)
-  bytes = bytesFromNow
-  store<u32>(next, bytes)
-  packed = 0
-  emptied = 0
-  indexed = 0
+/** @param bytes size of a key by the new layout */
+function beginTable(table: u32, bytes: u32): void {
+  store<u32>(repacking, table, repacking_table)
+  store<u32>(repacking, load<u32>(table), repacking_bytes)
+  store<u32>(table, bytes)
+  beginStage(packing)
   if (hasFingerprints()) beginFingerprints()
+}
+
+function beginStage(stage: u32): void {
+  store<u32>(repacking, stage, piece_stage)
+  store<u32>(repacking, 0, piece_to)
+}
+
+@inline
+function currentTable(): u32 {
+  return load<u32>(repacking, repacking_table)
 }
 
 /** Has the current table fingerprints in place of an index? */
 function hasFingerprints(): bool {
-  return table === get(field_states) && isCompact()
+  return currentTable() === get(field_states) && isCompact()
 }
 
-/** Repacks the next piece. @returns `true` if everything is done */
+/** Repacks the next piece, in this thread alone. @returns `true` if everything is done */
 export function repackKeys(): bool {
-  const keys = size(table)
-  if (packed < keys) {
-    const end = min(keys, packed + keysOfPiece)
-    for (; packed < end; packed = min(end, packed + (1 << chunkBits))) repackChunk(packed, min(end - packed, 1 << chunkBits))
-  } else if (hasFingerprints()) {
-    if (fingerprintPiece() === 0) return endTable()
-  } else if (emptied < partCount) {
-    const end = emptied + partsOfPiece
-    for (; emptied < end; emptied++) clearPart(table, emptied)
-  } else if (indexed < keys) {
-    const end = min(keys, indexed + keysOfPiece)
-    indexKeys(table, indexed, end)
-    indexed = end
-  } else return endTable()
+  if (choosePiece(1)) sharePiece()
+  else if (!hasFingerprints() || fingerprintPiece() === 0) return endTable()
   return false
+}
+
+/**
+ * Chooses the next piece for several threads, all of which then have to call {@link sharePiece}.
+ *
+ * @returns `false` if the next step is {@link repackKeys}, for example because only the first thread reads the disk
+ */
+export function chooseSharedPiece(threads: u32): bool {
+  return !hasFingerprints() && size(currentTable()) > keysOfPiece && choosePiece(threads)
+}
+
+/** Chooses the next piece of the current table. @returns `false` if there is none */
+function choosePiece(threads: u32): bool {
+  const stage = load<u32>(repacking, piece_stage)
+  const from = load<u32>(repacking, piece_to)
+  const end = stage === emptying ? partCount : size(currentTable())
+  if (from === end) {
+    if (stage === indexing || hasFingerprints()) return false
+    beginStage(stage + 1)
+    return choosePiece(threads)
+  }
+  store<u32>(repacking, from, piece_from)
+  store<u32>(repacking, min(end, from + threads * (stage === emptying ? partsOfPiece : keysOfPiece)), piece_to)
+  store<u32>(repacking, threads, piece_threads)
+  return true
+}
+
+/** Does this thread's share of the current piece. */
+export function sharePiece(): void {
+  const table = currentTable()
+  const stage = load<u32>(repacking, piece_stage)
+  const from = load<u32>(repacking, piece_from)
+  const to = load<u32>(repacking, piece_to)
+  const threads = load<u32>(repacking, piece_threads)
+  if (stage === packing) {
+    for (let first = from + (thisThread << chunkBits); first < to; first += threads << chunkBits) {
+      repackChunk(table, first, min(to - first, 1 << chunkBits))
+    }
+  } else if (stage === emptying) {
+    for (let part = from + thisThread; part < to; part += threads) clearPart(table, part)
+  } else indexKeys(table, from, to, thisThread, threads)
 }
 
 /** Goes on with the next table. @returns `true` if there is none */
 function endTable(): bool {
-  if (table === get(field_states)) {
+  if (currentTable() === get(field_states)) {
     freeCombinations(groupBefore)
     return true
   }
-  take(get(field_states), get(field_components), get(field_keyBytes))
+  beginTable(get(field_states), get(field_keyBytes))
   return false
 }
 
-function repackChunk(first: u32, count: u32): void {
+function repackChunk(table: u32, first: u32, count: u32): void {
+  const bytesBefore = load<u32>(repacking, repacking_bytes)
+  const bytes = load<u32>(table)
   const wasOnDisk = hasFingerprints() && fetchKeys(first, bytesBefore)
   const old = bytes === bytesBefore ? entry(table, first) : moveChunk(table, first, bytes)
   const chunk = entry(table, first)
-  for (let i: u32 = 0; i < count; i++) repackAt(old + i * bytesBefore, chunk + i * bytes)
+  for (let i: u32 = 0; i < count; i++) repackAt(table, old + i * bytesBefore, bytesBefore, chunk + i * bytes)
   if (chunk !== old) leaveChunk(table, first, old, bytesBefore)
   if (wasOnDisk) spillKeys(first, bytes)
 }
 
-function repackAt(from: u32, to: u32): void {
+function repackAt(table: u32, from: u32, bytesBefore: u32, to: u32): void {
   if (load<u32>(from) === noKey) {
     store<u32>(to, noKey)
     return
   }
   const isState = table === get(field_states)
-  if (isState) takeKey(groupBefore, from, bytesBefore, wordsBefore, scratch + 4096)
+  if (isState) takeKey(groupBefore, from, bytesBefore, load<u32>(repacking, repacking_words), scratch + 4096)
   else copyKey(from, scratch + 4096, bytesBefore)
-  repackKey(scratch + 4096, components, get(field_words), scratch)
-  copyKey(isState ? storedKey(scratch) : scratch, to, bytes)
+  repackKey(scratch + 4096, get(isState ? field_components : field_configuration), get(field_words), scratch)
+  copyKey(isState ? storedKey(scratch) : scratch, to, load<u32>(table))
 }

@@ -166,7 +166,7 @@ test('a newer file than the program knows is named as such', async () => {
   const checkpoint = path.join(folder, 'newer')
   await check(model(), { checkpoint, seconds: 0.1 })
   const bytes = fs.readFileSync(checkpoint)
-  bytes.write('"version":7', bytes.indexOf('"version":6'))
+  bytes.write('"version":8', bytes.indexOf('"version":7'))
   fs.writeFileSync(checkpoint, bytes)
   await assert.rejects(check(model(), { checkpoint }), /was made by a newer version of this program/)
 })

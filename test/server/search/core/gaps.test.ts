@@ -13,7 +13,7 @@ test('all numbers stay in use, without gaps, and each is found under its new num
       // First number of each state, by its current number; `undefined` if the number is a gap.
       const log = used.map((isUsed, number) => (isUsed ? number : undefined))
       const gaps = used.flatMap((isUsed, number) => (isUsed ? [] : [number])).sort((a, b) => order(a) - order(b))
-      const moved = closeGaps(gaps, log.length, (to) => {
+      const moved = closeGaps([Int32Array.from(gaps.slice(0, 3)), Int32Array.from(gaps.slice(3))], log.length, (to) => {
         const last = log.pop()
         if (to < log.length) log[to] = last
       })
@@ -22,7 +22,7 @@ test('all numbers stay in use, without gaps, and each is found under its new num
         [...log].sort((a, b) => a! - b!),
         expected,
       )
-      for (const number of expected) assert.equal(log[moved.get(number) ?? number], number)
+      for (const number of expected) assert.equal(log[moved(number)], number)
     }),
     { seed: 1 },
   )

@@ -33,7 +33,7 @@ function emptyLog() {
   const components = new Components(memory, model)
   memory.set(field.components, count)
   memory.set(field.configuration, model.width)
-  memory.core.layOut(0)
+  memory.core.layOut()
   const configurations = new CoreConfigurations(memory, components)
   const networks = new TupleTree(model.nodes.length)
   const states = new LoggedStates(memory, components, networks)

@@ -102,7 +102,7 @@ function spillPredecessors(first: u32): bool {
   const place = placeOfExtras(get(field_states), first)
   const chunk = load<u32>(place)
   if (chunk === 0) return true
-  for (let i: u32 = 0; i < chunkSize; i++) store<u32>(predecessors + (i << 2), readPredecessor(chunk, i))
+  store<u32>(predecessors, readPredecessor(chunk, 0, predecessors))
   if (!writeFile(predecessorFile, first >> chunkBits, predecessors, 4 * chunkSize)) return false
   store<u32>(place, 0)
   freePredecessors(chunk)

@@ -1,9 +1,9 @@
 /** Look-ups of states: in the index of their table or, if the table is compact, among their fingerprints. */
 import { keyOfState } from './disk'
 import { field_crowded, field_states, get, header } from '../memory'
-import { writePredecessor } from '../predecessors'
+import { pushPredecessor } from '../predecessors'
 import { addFingerprint, enlargeParts, fingerprintOf, hasFingerprint, isCompact, placeOfFingerprint, roomForStates } from '../tables/fingerprints'
-import { copyKey, entry, inChunk, predecessorChunkOf, reserve, reserveOfRun, size } from '../tables/keys'
+import { copyKey, entry, predecessorChunkOf, reserve, reserveOfRun, size } from '../tables/keys'
 import { isNearEnd, reachFurther } from '../tables/parts'
 import { crowded, find, fresh, intern } from '../tables/table'
 import { alone } from '../thread'
@@ -41,9 +41,9 @@ export function fingerprintOfState(key: u32): u64 {
 /** Stores a new state in a compact table, and sees to it that there is room for more. @returns its number */
 function append(key: u32, parent: u32): u32 {
   const states = get(field_states)
-  const number = alone ? reserve(states, parent) : reserveOfRun(parent)
+  const number = alone ? reserve(states) : reserveOfRun()
   copyKey(key, entry(states, number), load<u32>(states))
-  writePredecessor(predecessorChunkOf(states, number), number & inChunk, parent)
+  pushPredecessor(predecessorChunkOf(states, number), parent)
   if (number < roomForStates && !isNearEnd(states, number)) return number
   if (alone) {
     reachFurther(states)

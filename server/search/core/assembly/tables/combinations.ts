@@ -7,9 +7,10 @@
  * threads see both or none. `layout.ts` selects the components, and `grouping.ts` decides whether grouping is
  * worthwhile.
  *
- * A group is a block [byte and bit at which it begins, number of its bits, mask of its bits, number of saved bytes (0
- * if nothing is grouped), mask of a combination's number, number of combinations, largest number of combinations, the
- * combinations by number, slots, mask of a slot's index]. A slot is [combination, number + 1].
+ * A group is a block [byte and bit at which it begins, number of its bits with unused ones, mask of a combination,
+ * number of saved bytes (0 if nothing is grouped), mask of a combination's number, number of combinations, largest
+ * number of combinations, the combinations by number, slots, mask of a slot's index]. A slot is
+ * [combination, number + 1].
  */
 import { copyKey } from './keys'
 import { allocate, field_keyBytes, field_mostCombinations, field_words, free, get } from '../memory'
@@ -54,6 +55,14 @@ function shortened(key: u32): u32 {
   if (number === 0) return 0
   const byte = load<u32>(group, group_byte)
   const saved = load<u32>(group, group_saved)
+  if (get(field_words) <= 2) {
+    // A short key is written at once, because the processor reads slowly what was just written in pieces.
+    const first = <u64>((byte << 3) + load<u32>(group, group_bit))
+    const lower = ((<u64>1) << first) - 1
+    const upper = load<u64>(key) & ~(lower | (<u64>load<u32>(group, group_mask) << first))
+    store<u64>(stored, (load<u64>(key) & lower) | (<u64>(number - 1) << first) | (upper >> <u64>(saved << 3)))
+    return stored
+  }
   const bit = <u64>load<u32>(group, group_bit)
   const behind = bit + <u64>(load<u32>(group, group_bits) - (saved << 3))
   const before = load<u64>(key + byte) & (((<u64>1) << bit) - 1)
@@ -147,22 +156,10 @@ function slotsFor(most: u32): u32 {
   return 2 << (32 - clz<u32>(most - 1))
 }
 
-/**
- * Ends the counting. Numbers get enough bits for at least twice as many combinations.
- *
- * @param bytes size of a key without grouping
- * @returns `false` if grouping saves no bytes
- */
-export function endCombinations(bytes: u32): bool {
-  const bits = load<u32>(group, group_bits)
-  const needed: u32 = 32 - clz<u32>(2 * load<u32>(group, group_count))
-  const saved = bits < needed ? 0 : min((bits - needed) >> 3, bytes - 4)
-  if (saved === 0) return false
-  const numberBits = bits - (saved << 3)
-  store<u32>(group, saved, group_saved)
+/** Ends the counting. @param numberBits number of bits for the number of a combination */
+export function endCombinations(numberBits: u32): void {
   store<u32>(group, ((<u32>1) << numberBits) - 1, group_numberMask)
   store<u32>(group, min((<u32>1) << numberBits, get(field_mostCombinations)), group_most)
-  return true
 }
 
 /** Frees the memory of a group. */

@@ -1,15 +1,15 @@
 /**
  * Storage for the keys of a table, and for an extra number with each key. Both are in chunks.
  *
- * A table is a block [size of a key in bytes (at least 4), size of an extra number in bytes, (unused), address of the
+ * A table is a block [size of a key in bytes (at least 4), kind of its extra numbers, (unused), address of the
  * index, capacity of the directories, directory of the key chunks, directory of the extra chunks]. The number of keys
  * is far from these words, because threads write it while others read the rest, which would slow down the readers. For
  * the same reason, threads that work together reserve numbers by the chunk.
  */
 import { allocate, field_exhausted, field_states, free, get } from '../memory'
-import { beginPredecessors, freePredecessors, predecessorBytes, predecessorChunkBytes } from '../predecessors'
+import { createPredecessors, freePredecessors, movePredecessors } from '../predecessors'
 
-export const extraBytesOf: u32 = 4
+const extraKindOf: u32 = 4
 export const sizeOf: u32 = 128
 export const partsOf: u32 = 12
 const mostChunksOf: u32 = 16
@@ -23,6 +23,9 @@ const extrasOf: u32 = 24
 export const chunkBits: u32 = 10
 export const inChunk: u32 = (1 << chunkBits) - 1
 
+/** Kind of extra numbers; as in `coreMemory.ts`. The other kind is one byte for each key. */
+const predecessors: u32 = 2
+
 /** Largest number of keys in a table. */
 const mostKeys: u32 = 0x3ffffc00
 const chunksAtFirst: u32 = 1024
@@ -30,6 +33,12 @@ const chunksAtFirst: u32 = 1024
 @inline
 export function size(table: u32): u32 {
   return load<u32>(table, sizeOf)
+}
+
+/** Are the extra numbers of a table predecessors? */
+@inline
+export function hasPredecessors(table: u32): bool {
+  return load<u32>(table, extraKindOf) === predecessors
 }
 
 @inline
@@ -101,7 +110,7 @@ export function hashOf(table: u32, key: u32): u32 {
 export function provideChunks(table: u32): void {
   store<u32>(table, chunksAtFirst, mostChunksOf)
   store<u32>(table, allocate(chunksAtFirst << 2), directoryOf)
-  if (load<u32>(table, extraBytesOf)) store<u32>(table, allocate(chunksAtFirst << 2), extrasOf)
+  store<u32>(table, allocate(chunksAtFirst << 2), extrasOf)
 }
 
 /** Enlarges the directories until they have room for a number of keys. Only while no other thread works. */
@@ -109,7 +118,7 @@ export function reachKeys(table: u32, keys: u32): void {
   while (load<u32>(table, mostChunksOf) <= keys >> chunkBits) {
     const chunks = load<u32>(table, mostChunksOf)
     store<u32>(table, longer(load<u32>(table, directoryOf), chunks), directoryOf)
-    if (load<u32>(table, extraBytesOf)) store<u32>(table, longer(load<u32>(table, extrasOf), chunks), extrasOf)
+    store<u32>(table, longer(load<u32>(table, extrasOf), chunks), extrasOf)
     store<u32>(table, chunks << 1, mostChunksOf)
   }
 }
@@ -132,14 +141,14 @@ let nextOfRun: u32 = 0
 let endOfRun: u32 = 0
 
 /** Returns an unused state number from this thread's run. @throws (a trap) if the directories have no room */
-export function reserveOfRun(extraNumber: u32): u32 {
+export function reserveOfRun(): u32 {
   if (nextOfRun === endOfRun) {
     const table = get(field_states)
     do {
       nextOfRun = atomic.load<u32>(table + sizeOf)
       endOfRun = (nextOfRun | inChunk) + 1
     } while (atomic.cmpxchg<u32>(table + sizeOf, nextOfRun, endOfRun) !== nextOfRun)
-    furnishFor(table, nextOfRun, extraNumber)
+    furnishFor(table, nextOfRun)
   }
   return nextOfRun++
 }
@@ -149,15 +158,10 @@ export function leftOfRun(): i32 {
   return nextOfRun === endOfRun ? -1 : nextOfRun++
 }
 
-/**
- * Returns an unused number.
- *
- * @param extraNumber number that is stored with the key
- * @throws (a trap) if the directories have no room
- */
-export function reserve(table: u32, extraNumber: u32): u32 {
+/** Returns an unused number. @throws (a trap) if the directories have no room */
+export function reserve(table: u32): u32 {
   const id = atomic.add<u32>(table + sizeOf, 1)
-  furnishFor(table, id, extraNumber)
+  furnishFor(table, id)
   return id
 }
 
@@ -166,10 +170,10 @@ export function reserve(table: u32, extraNumber: u32): u32 {
  * wait for that.
  */
 @inline
-function furnishFor(table: u32, id: u32, extraNumber: u32): void {
+function furnishFor(table: u32, id: u32): void {
   if (id >= mostKeys || id >= reachOf(table)) unreachable()
   if ((id & inChunk) === 0) {
-    provideChunk(table, id, extraNumber)
+    provideChunk(table, id)
     return
   }
   const place = placeOfKeys(table, id)
@@ -177,20 +181,9 @@ function furnishFor(table: u32, id: u32, extraNumber: u32): void {
 }
 
 /** Allocates the chunk that begins with a key, and the chunk of its extra numbers. */
-function provideChunk(table: u32, id: u32, extraNumber: u32): void {
-  const offset = (id >> chunkBits) << 2
-  const place = load<u32>(table, directoryOf) + offset
-  const extraBytes = load<u32>(table, extraBytesOf)
-  if (extraBytes) {
-    const chunk = allocate(extraChunkBytes(extraBytes))
-    if (extraBytes === predecessorBytes) beginPredecessors(chunk, extraNumber)
-    store<u32>(load<u32>(table, extrasOf) + offset, chunk)
-  }
-  atomic.store<u32>(place, allocate(load<u32>(table) << chunkBits))
-}
-
-function extraChunkBytes(extraBytes: u32): u32 {
-  return extraBytes === predecessorBytes ? predecessorChunkBytes : extraBytes << chunkBits
+function provideChunk(table: u32, id: u32): void {
+  store<u32>(placeOfExtras(table, id), hasPredecessors(table) ? createPredecessors() : allocate(1 << chunkBits))
+  atomic.store<u32>(placeOfKeys(table, id), allocate(load<u32>(table) << chunkBits))
 }
 
 /**
@@ -211,7 +204,7 @@ export function giveBack(table: u32): void {
 export function dropKeys(table: u32): void {
   for (let first: u32 = 0; first < size(table); first += 1 << chunkBits) {
     free(moveAway(placeOfKeys(table, first)), load<u32>(table) << chunkBits)
-    free(moveAway(placeOfExtras(table, first)), extraChunkBytes(load<u32>(table, extraBytesOf)))
+    free(moveAway(placeOfExtras(table, first)), 1 << chunkBits)
   }
   store<u32>(table, 0, sizeOf)
 }
@@ -243,13 +236,17 @@ export function moveChunk(table: u32, first: u32, bytes: u32): u32 {
  */
 export function leaveChunk(table: u32, first: u32, old: u32, bytes: u32): void {
   free(old, bytes << chunkBits)
-  const size = extraChunkBytes(load<u32>(table, extraBytesOf))
   const place = placeOfExtras(table, first)
   const extras = load<u32>(place)
   // The extra numbers may be on disk.
   if (extras === 0) return
-  const moved = allocate(size)
-  memory.copy(moved, extras, size)
-  store<u32>(place, moved)
-  free(extras, size)
+  store<u32>(place, hasPredecessors(table) ? movePredecessors(extras) : moveBytes(extras))
+}
+
+/** Moves a chunk of extra bytes to newly allocated memory. @returns its new address */
+function moveBytes(chunk: u32): u32 {
+  const moved = allocate(1 << chunkBits)
+  memory.copy(moved, chunk, 1 << chunkBits)
+  free(chunk, 1 << chunkBits)
+  return moved
 }

@@ -7,7 +7,7 @@
  * The layout has a block for each component: byte and bit at which it begins, mask of its bits, largest number. After
  * these blocks come the group, and a mark for each component that belongs to the group.
  */
-import { forgetCombinations, group, group_bit, group_bits, group_byte, group_mask, group_saved, groupBefore } from './combinations'
+import { forgetCombinations, group, group_bit, group_bits, group_byte, group_mask, group_saved } from './combinations'
 import { field_components, field_configuration, field_configurationBytes, field_configurationMask, field_configurationWords, field_keyBytes, field_words, get, header } from '../memory'
 
 /** Addresses of the current layout, and of the layout before it, which is needed while keys are repacked. */
@@ -59,90 +59,152 @@ export function copyConfiguration(key: u32, into: u32): void {
 }
 
 /** Largest number of bits in a small component. Only small components can be grouped. */
-const smallBits: u32 = 4
+export const smallBits: u32 = 4
 const small: u32 = (<u32>1) << smallBits
-
-/** Largest size of a short key, in bytes. */
-export const shortest: u32 = 8
 
 /** First word of an unused key. No real key begins with it. */
 export const noKey: u32 = 0xffffffff
 
 /**
- * Chooses a new layout in which the largest numbers of all components fit. It takes as few bytes as possible.
- * Components that may grow get the bits that are left.
- *
- * @param mayBegin may a grouping begin? One that exists can continue in any case.
+ * Chooses a new layout in which the largest numbers of all components fit. Grouped components stay in the group while
+ * they are small, and {@link fitGroup} has to follow then.
  */
-export function layOut(mayBegin: bool): void {
+export function layOut(): void {
   memory.copy(before, layout, blockBytes)
-  const components = get(field_components)
-  let total: u32 = 0
-  let pairs: u32 = 0
-  for (let i: u32 = 0; i < components; i++) {
-    const at = layout + (i << 4)
-    const largest = load<u32>(at, of_largest)
-    // The first component never has all its bits set: see `noKey`.
-    const bits = i === 0 ? 32 - clz<u32>(largest + 1) : 32 - clz<u32>(largest)
-    store<u32>(at, bits, of_mask)
-    total += bits
-    if (largest === 1) pairs++
-  }
-  // A component with two values mostly gets a third one soon. So it has room for that, to avoid repacking many keys.
-  const room = max((total + min(pairs, 8) + 7) & ~7, 32) - total
-  widen(widen(widen(room, 1, 3, 2), small, 0xffffffff, 27), 4, small - 1, 27)
-  markSmall(mayBegin)
-  for (let i: u32 = 0; i < components; i++) {
-    const at = layout + (i << 4)
-    store<u32>(at, ((<u32>1) << load<u32>(at, of_mask)) - 1, of_mask)
-  }
-  place()
+  sizeGroup()
 }
 
-/** Chooses places for the components without a group. */
+/** Chooses the layout again, without a group. */
 export function ungroup(): void {
-  memory.fill(marks, 0, get(field_components))
-  place()
+  groupFrom(get(field_components), 0)
 }
 
-/** Marks the components that are grouped. */
-function markSmall(mayBegin: bool): void {
-  const components = get(field_components)
-  const goesOn = load<u32>(groupBefore, group_saved) !== 0
-  let bits: u32 = 0
-  store<u8>(marks, 0)
-  // The first component is never grouped; see `noKey`.
-  for (let i: u32 = 1; i < components; i++) {
-    const its = load<u32>(layout + (i << 4), of_mask)
-    // A grouping that continues gets no new components, because the combinations of the old ones are known.
-    const isMarked = its <= smallBits && bits + its <= 32 && (goesOn ? load<u8>(marks + i) !== 0 : mayBegin)
-    store<u8>(marks + i, isMarked ? 1 : 0)
-    if (isMarked) bits += its
+/**
+ * Chooses the layout again, with a group of the small components from an index on.
+ *
+ * @param first not 0; see {@link noKey}
+ * @param mostBits largest number of bits that a component of the group needs
+ */
+export function groupFrom(first: u32, mostBits: u32): void {
+  for (let i: u32 = 0; i < get(field_components); i++) store<u8>(marks + i, i >= first && leastBitsOf(i) <= mostBits ? 1 : 0)
+  sizeGroup()
+}
+
+/** Gives the marked components their bits, and removes the marks of those that are too large for the group. */
+function sizeGroup(): void {
+  let total: u32 = 0
+  for (let i: u32 = 0; i < get(field_components); i++) {
+    const bits: u32 = isPair(i) ? 2 : leastBitsOf(i)
+    if (bits > smallBits || total + bits > 32) store<u8>(marks + i, 0)
+    if (!isGrouped(i)) continue
+    setBits(i, bits)
+    total += bits
   }
+  forgetCombinations(group)
+  store<u32>(group, <u32>(((<u64>1) << <u64>total) - 1), group_mask)
+  fit(total, total)
 }
 
-/** Places all components. The grouped ones are around the end of the configuration. */
-function place(): void {
+/**
+ * Makes stored keys have the number of a combination in place of the group. It gets bits for twice as many
+ * combinations, unless that takes another byte.
+ *
+ * @param combinations number of the combinations so far
+ * @returns the number of bits for that number
+ */
+export function fitGroup(combinations: u32): u32 {
+  return fit(32 - clz<u32>(combinations), 32 - clz<u32>(2 * combinations - 1))
+}
+
+/**
+ * Gives the components outside of the group their bits, and places all components. A stored key takes as few bytes as
+ * possible. Components that may grow get the bits that are left.
+ *
+ * @param least number of bits that the group needs in a stored key
+ * @param wanted number of bits that it gets if there is room
+ * @returns the number of bits that it has got
+ */
+function fit(least: u32, wanted: u32): u32 {
+  const needed = neededBits(false) + least
+  const total = max((needed + 7) & ~7, 32)
+  const ofGroup = min(wanted, least + total - needed)
+  let room = total - ofGroup
+  for (let i: u32 = 0; i < get(field_components); i++) {
+    if (isGrouped(i)) continue
+    setBits(i, leastBitsOf(i))
+    room -= leastBitsOf(i)
+  }
+  widen(widen(widen(room, 1, 3, 2), small, 0xffffffff, 27), 4, small - 1, 27)
+  place(ofGroup)
+  return ofGroup
+}
+
+/** Size of a stored key if no component were grouped, in bytes. */
+export function ungroupedBytes(): u32 {
+  return max((neededBits(true) + 7) >> 3, 4)
+}
+
+/**
+ * Number of bits that components need. A component with two values mostly gets a third one soon. So there is room for
+ * that, to avoid repacking many keys.
+ *
+ * @param withGroup do the grouped components count?
+ */
+function neededBits(withGroup: bool): u32 {
+  let bits: u32 = 0
+  let pairs: u32 = 0
+  for (let i: u32 = 0; i < get(field_components); i++) {
+    if (isGrouped(i) && !withGroup) continue
+    bits += leastBitsOf(i)
+    if (isPair(i)) pairs++
+  }
+  return bits + min(pairs, 8)
+}
+
+/** Smallest number of bits for a component. The first component never has all its bits set: see {@link noKey}. */
+function leastBitsOf(index: u32): u32 {
+  return 32 - clz<u32>(load<u32>(layout + (index << 4), of_largest) + (index === 0 ? 1 : 0))
+}
+
+/** Has a component two values so far? */
+function isPair(index: u32): bool {
+  return load<u32>(layout + (index << 4), of_largest) === 1
+}
+
+function isGrouped(index: u32): bool {
+  return load<u8>(marks + index) !== 0
+}
+
+function bitsOf(index: u32): u32 {
+  return popcnt<u32>(load<u32>(layout + (index << 4), of_mask))
+}
+
+function setBits(index: u32, bits: u32): void {
+  store<u32>(layout + (index << 4), ((<u32>1) << bits) - 1, of_mask)
+}
+
+/**
+ * Places all components. The grouped ones are around the end of the configuration. Unused bits follow them, so that a
+ * stored key is shorter by whole bytes.
+ *
+ * @param ofGroup number of bits that the group has in a stored key
+ */
+function place(ofGroup: u32): void {
   const components = get(field_components)
   const first = get(field_configuration)
   const begin = placeThose(0, first, 0, 0)
   const middle = placeThose(0, first, 1, begin)
   endConfiguration(middle)
-  const end = placeThose(first, components, 1, middle)
+  const used = placeThose(first, components, 1, middle) - begin
+  const saved = (max(used, ofGroup) - ofGroup + 7) >> 3
+  const groupBits = ofGroup + (saved << 3)
   store<u32>(group, begin >> 3, group_byte)
   store<u32>(group, begin & 7, group_bit)
-  store<u32>(group, end - begin, group_bits)
-  store<u32>(group, <u32>(((<u64>1) << <u64>(end - begin)) - 1), group_mask)
-  forgetCombinations(group)
-  const bits = placeThose(first, components, 0, end)
+  store<u32>(group, groupBits, group_bits)
+  store<u32>(group, saved, group_saved)
+  const bits = placeThose(first, components, 0, begin + groupBits)
   store<u32>(header + field_words, max((bits + 31) >> 5, 1))
-  store<u32>(header + field_keyBytes, inWords(max((bits + 7) >> 3, 4)))
-}
-
-/** Rounds the size of a short key up to whole words, because they are read faster. */
-@inline
-function inWords(bytes: u32): u32 {
-  return bytes <= shortest ? (bytes + 3) & ~3 : bytes
+  store<u32>(header + field_keyBytes, max(((bits + 7) >> 3) - saved, 4))
 }
 
 /**
@@ -159,7 +221,7 @@ function placeThose(from: u32, to: u32, mark: u32, first: u32): u32 {
   for (let i = from; i < to; i++) {
     if (<u32>load<u8>(marks + i) !== mark) continue
     const at = layout + (i << 4)
-    const bits = 32 - clz<u32>(load<u32>(at, of_mask))
+    const bits = bitsOf(i)
     // Most components are accessed through the same eight bytes, because the processor quickly reads a value that was
     // just written as a whole.
     const unit: u32 = (bit & 63) + bits <= 64 ? 63 : 31
@@ -171,8 +233,8 @@ function placeThose(from: u32, to: u32, mark: u32, first: u32): u32 {
 }
 
 /**
- * Gives one more bit to each component whose largest number is between `from` and `to`, and repeats that until each has
- * `most` bits.
+ * Gives one more bit to each ungrouped component whose largest number is between `from` and `to`, and repeats that
+ * until each has `most` bits.
  *
  * @param room number of bits that are left
  * @returns the number of bits that are left afterwards
@@ -182,10 +244,9 @@ function widen(room: u32, from: u32, to: u32, most: u32): u32 {
   for (let given = true; room > 0 && given; ) {
     given = false
     for (let i: u32 = 0; i < components && room > 0; i++) {
-      const at = layout + (i << 4)
-      const largest = load<u32>(at, of_largest)
-      if (largest < from || largest > to || load<u32>(at, of_mask) >= most) continue
-      store<u32>(at, load<u32>(at, of_mask) + 1, of_mask)
+      const largest = load<u32>(layout + (i << 4), of_largest)
+      if (isGrouped(i) || largest < from || largest > to || bitsOf(i) >= most) continue
+      setBits(i, bitsOf(i) + 1)
       room--
       given = true
     }
@@ -199,11 +260,18 @@ function endConfiguration(bits: u32): void {
   store<u32>(header + field_configurationMask, bits & 31 ? (<u32>1 << (bits & 31)) - 1 : 0xffffffff)
 }
 
+/** Number of bits in all components that can be grouped. */
+export function smallTotal(): u32 {
+  let bits: u32 = 0
+  for (let i: u32 = 1; i < get(field_components); i++) if (bitsOf(i) <= smallBits) bits += bitsOf(i)
+  return bits
+}
+
 /** Number of bits that a stored key uses. All bits after them are 0. */
 export function storedBits(): u32 {
-  let bits: u32 = 0
-  for (let i: u32 = 0; i < get(field_components); i++) bits += popcnt<u32>(load<u32>(layout + (i << 4), of_mask))
-  return bits - (load<u32>(group, group_saved) << 3)
+  let bits = load<u32>(group, group_bits) - (load<u32>(group, group_saved) << 3)
+  for (let i: u32 = 0; i < get(field_components); i++) if (!isGrouped(i)) bits += bitsOf(i)
+  return bits
 }
 
 /** Records a new number of a component. @returns `true` if it does not fit into the layout */
@@ -223,5 +291,13 @@ export function outgrows(index: u32, value: u32): bool {
  */
 export function repackKey(key: u32, count: u32, words: u32, into: u32): void {
   for (let i: u32 = 0; i <= words; i++) store<u32>(into + (i << 2), 0)
-  for (let i: u32 = 0; i < count; i++) setComponent(into, i, read(before + (i << 4), key))
+  // The first eight bytes are collected in a register, because each write to them would wait for the one before.
+  let first: u64 = 0
+  for (let i: u32 = 0; i < count; i++) {
+    const at = layout + (i << 4)
+    const value = read(before + (i << 4), key)
+    if (load<u32>(at, of_byte) === 0) first |= <u64>value << <u64>load<u32>(at, of_bit)
+    else setComponent(into, i, value)
+  }
+  store<u64>(into, load<u64>(into) | first)
 }

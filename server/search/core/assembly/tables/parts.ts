@@ -9,7 +9,7 @@
 import { enlargePart, isCompact, measureRoom } from './fingerprints'
 import { entry, hashOf, partsOf, reachKeys, reachOf, size } from './keys'
 import { noKey } from './layout'
-import { allocate, field_exhausted, field_expected, field_madeRoom, field_nextPart, field_spareSlots, field_states, field_threads, free, get, header } from '../memory'
+import { allocate, field_earlyParts, field_exhausted, field_expected, field_madeRoom, field_nextPart, field_spareSlots, field_states, field_threads, free, get, header } from '../memory'
 
 const part_slots: u32 = 0
 export const part_count: u32 = 4
@@ -223,26 +223,43 @@ export function clearPart(table: u32, index: u32): void {
   store<u32>(part, 0, part_taken)
 }
 
-/** Adds keys to an emptied index. @param first number of the first key @param end end of the keys (not included) */
-export function indexKeys(table: u32, first: u32, end: u32): void {
-  for (let from = first; from < end; from += batch) indexBatch(table, from, min(from + batch, end))
+/**
+ * Adds keys to an emptied index. Several threads can do that at the same time, because each has parts of its own, and
+ * skips the keys of other parts.
+ *
+ * @param first number of the first key
+ * @param end end of the keys (not included)
+ * @param thread number of this thread, below `threads`
+ */
+export function indexKeys(table: u32, first: u32, end: u32, thread: u32, threads: u32): void {
+  for (let from = first; from < end; from += batch) {
+    let chosen: u64 = 0
+    for (let i: u32 = 0; i < min(batch, end - from); i++) {
+      const key = entry(table, from + i)
+      const hash = hashOf(table, key)
+      store<u32>(hashes + (i << 2), hash)
+      const isOwn = ((hash >> (32 - partBits)) * threads) >> partBits === thread
+      chosen |= (<u64>isOwn & <u64>(load<u32>(key) !== noKey)) << <u64>i
+    }
+    indexBatch(table, from, chosen)
+  }
 }
 
-function indexBatch(table: u32, from: u32, end: u32): void {
+/** @param chosen a bit for each key of the batch, which is 1 if the key is added */
+function indexBatch(table: u32, from: u32, chosen: u64): void {
   let sum: u32 = 0
-  for (let id = from; id < end; id++) {
-    const hash = hashOf(table, entry(table, id))
-    store<u32>(hashes + ((id - from) << 2), hash)
+  for (let rest = chosen; rest !== 0; rest &= rest - 1) {
+    const hash = load<u32>(hashes + (<u32>ctz<u64>(rest) << 2))
     const part = partOf(table, hash)
     sum += load<u32>(slotAt(part, slotOf(hash, load<u32>(part, part_count))))
   }
   indexed = sum
-  for (let id = from; id < end; id++) {
-    if (load<u32>(entry(table, id)) === noKey) continue
-    const hash = load<u32>(hashes + ((id - from) << 2))
+  for (let rest = chosen; rest !== 0; rest &= rest - 1) {
+    const i = <u32>ctz<u64>(rest)
+    const hash = load<u32>(hashes + (i << 2))
     const part = partOf(table, hash)
     if (isFull(part)) rebuild(table, part, more(load<u32>(part, part_count)))
-    put(part, hash, id)
+    put(part, hash, from + i)
   }
 }
 
@@ -252,7 +269,7 @@ function indexBatch(table: u32, from: u32, end: u32): void {
  */
 export function makeRoom(table: u32): void {
   reachFurther(table)
-  for (let index: u32 = 0; index < partCount; index++) makeRoomIn(table, index, 0)
+  for (let index: u32 = 0; index < partCount; index++) makeRoomIn(table, index, 0, false)
 }
 
 /** Enlarges the directories of a table for the next round. */
@@ -272,7 +289,7 @@ export function shareMakingRoom(): void {
     const index = atomic.add<u32>(header + field_nextPart, 1)
     if (index >= partCount) break
     if (isCompact()) enlargePart(index, size(states) + expected)
-    else makeRoomIn(states, index, expected >> partBits)
+    else makeRoomIn(states, index, expected >> partBits, hasBit(load<u64>(header + field_earlyParts), index))
   }
   // Parts are counted and not threads, so that nobody waits for a thread that has no processor yet.
   atomic.add<u32>(header + field_madeRoom, made)
@@ -280,12 +297,65 @@ export function shareMakingRoom(): void {
   if (isCompact()) measureRoom()
 }
 
-/** Enlarges a part for a round. @param expected number of keys that the part is expected to get */
-function makeRoomIn(table: u32, index: u32, expected: u32): void {
+/**
+ * Chooses parts of the states' index that grow in the next round a little before they have to, so that all threads get
+ * equally many parts. Otherwise a large part mostly grows alone, while the other threads wait.
+ */
+export function chooseEarlyParts(): void {
+  store<u64>(header + field_earlyParts, 0)
+  if (isCompact()) return
+  const parts = load<u32>(get(field_states), partsOf)
+  const expected = get(field_expected) >> partBits
+  let due: u64 = 0
+  for (let index: u32 = 0; index < partCount; index++) {
+    const part = parts + (index << 4)
+    if (roomOf(part, load<u32>(part, part_count), expected) <= 0) due |= (<u64>1) << <u64>index
+  }
+  let early: u64 = 0
+  while (<u32>popcnt<u64>(due | early) % get(field_threads) !== 0) {
+    const next = fullestPart(parts, due | early, expected)
+    if (next === 0) break
+    early |= next
+  }
+  store<u64>(header + field_earlyParts, early)
+}
+
+/** The bit of the part that has the least room; 0 if none is nearly full. @param others bits of parts that do not count */
+function fullestPart(parts: u32, others: u64, expected: u32): u64 {
+  let fullest: u64 = 0
+  let least = i32.MAX_VALUE
+  for (let index: u32 = 0; index < partCount; index++) {
+    const part = parts + (index << 4)
+    const count = load<u32>(part, part_count)
+    const room = roomOf(part, count, expected)
+    if (hasBit(others, index) || room >= least || room > <i32>(count >> 5)) continue
+    least = room
+    fullest = (<u64>1) << <u64>index
+  }
+  return fullest
+}
+
+@inline
+function hasBit(bits: u64, index: u32): bool {
+  return ((bits >> <u64>index) & 1) !== 0
+}
+
+/**
+ * Number of keys that a part may get until it has to grow before a round.
+ *
+ * @param count number of its slots
+ * @param expected number of keys that the part is expected to get in the round
+ */
+function roomOf(part: u32, count: u32, expected: u32): i32 {
+  return count - load<u32>(part, part_taken) - max(max(count >> 3, 2 * get(field_spareSlots)), (count >> 4) + expected)
+}
+
+/** Enlarges a part for a round; see {@link roomOf}. @param isEarly does it grow in any case? */
+function makeRoomIn(table: u32, index: u32, expected: u32, isEarly: bool): void {
   const part = load<u32>(table, partsOf) + (index << 4)
-  const spare = 2 * get(field_spareSlots)
   let count = load<u32>(part, part_count)
-  while (load<u32>(part, part_taken) + max(max(count >> 3, spare), (count >> 4) + expected) >= count) count = more(count)
+  if (isEarly) count = more(count)
+  while (roomOf(part, count, expected) <= 0) count = more(count)
   if (count !== load<u32>(part, part_count) || isCrowded(table, part, size(table), false)) rebuild(table, part, count)
 }
 

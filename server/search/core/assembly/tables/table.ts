@@ -10,11 +10,11 @@
  * thread uses the number for its next new key.
  */
 import { isCompact } from './fingerprints'
-import { copyKey, entry, extra, extraBytesOf, giveBack, hashOf, inChunk, isKey, predecessorChunkOf, provideChunks, reserve, reserveOfRun, size } from './keys'
+import { copyKey, entry, giveBack, hashOf, hasPredecessors, isKey, predecessorChunkOf, provideChunks, reserve, reserveOfRun, size } from './keys'
 import { noKey } from './layout'
 import { allocate, field_crowded, field_states, get, header } from '../memory'
 import { countOwn, countTaken, isCrowded, part_count, part_numberMask, partOf, placeOf, provideParts, relieve, slotAt, slotOf, tagOf } from './parts'
-import { predecessorBytes, readPredecessor, writePredecessor } from '../predecessors'
+import { popPredecessor, pushPredecessor } from '../predecessors'
 
 /** Address of this thread's spare numbers, as pairs [table, number + 1]. */
 let spares: u32 = 0
@@ -54,11 +54,11 @@ export let fresh: bool = false
 /**
  * Finds a key, or adds it.
  *
- * @param extraNumber number that is stored with a new key
+ * @param predecessor number that is stored with a new key, if the table has predecessors
  * @returns the number of the key
  * @throws (a trap) if several threads have filled all slots
  */
-export function intern(table: u32, key: u32, hash: u32, extraNumber: u32): u32 {
+export function intern(table: u32, key: u32, hash: u32, predecessor: u32): u32 {
   const bytes = load<u32>(table)
   const part = partOf(table, hash)
   const count = load<u32>(part, part_count)
@@ -86,14 +86,14 @@ export function intern(table: u32, key: u32, hash: u32, extraNumber: u32): u32 {
     if (isCrowded(table, part, size(table), load<u32>(header + field_crowded) !== alone)) {
       if (load<u32>(header + field_crowded) === alone) {
         relieve(table, part)
-        return intern(table, key, hash, extraNumber)
+        return intern(table, key, hash, predecessor)
       }
       store<u32>(header + field_crowded, crowded)
     }
     const spare = spareCount === 0 ? -1 : takeSpare(table)
-    const id = spare >= 0 ? <u32>spare : together(table) ? reserveOfRun(extraNumber) : reserve(table, extraNumber)
+    const id = spare >= 0 ? <u32>spare : together(table) ? reserveOfRun() : reserve(table)
     copyKey(key, entry(table, id), bytes)
-    if (claim(table, part, place, id, tag, extraNumber)) return id
+    if (claim(table, part, place, id, tag, predecessor)) return id
   }
 }
 
@@ -133,23 +133,16 @@ function together(table: u32): bool {
 }
 
 /** Writes the number of a new key into its slot. @returns `false` if another thread has claimed the slot first */
-function claim(table: u32, part: u32, place: u32, id: u32, tag: u32, extraNumber: u32): bool {
-  const extraBytes = load<u32>(table, extraBytesOf)
-  if (extraBytes === predecessorBytes) writePredecessor(predecessorChunkOf(table, id), id & inChunk, extraNumber)
-  else if (extraBytes === 1) store<u8>(extra(table, id), extraNumber)
+function claim(table: u32, part: u32, place: u32, id: u32, tag: u32, predecessor: u32): bool {
   if (atomic.cmpxchg<u32>(place, 0, tag | (id + 1)) !== 0) {
     putBack(table, id)
     return false
   }
+  if (hasPredecessors(table)) pushPredecessor(predecessorChunkOf(table, id), predecessor)
   if (together(table)) countOwn(table, part)
   else countTaken(part, 1)
   fresh = true
   return true
-}
-
-/** Predecessor that is stored with a key. */
-function predecessor(table: u32, id: u32): u32 {
-  return readPredecessor(predecessorChunkOf(table, id), id & inChunk)
 }
 
 /** Makes a number spare. */
@@ -183,14 +176,14 @@ export function forgetSpares(table: u32): void {
 
 /**
  * Gives the last key the unused number `to`, and removes the last number. If `to` is the last number, only removes it.
- * Only while no other thread works.
+ * Otherwise it must be the first unused number of its chunk. Only while no other thread works.
  */
 export function moveLast(table: u32, to: u32): void {
   const last = size(table) - 1
   if (last !== to) {
     if (!isCompact()) renumber(table, last, to)
     copyKey(entry(table, last), entry(table, to), load<u32>(table))
-    writePredecessor(predecessorChunkOf(table, to), to & inChunk, predecessor(table, last))
+    pushPredecessor(predecessorChunkOf(table, to), popPredecessor(predecessorChunkOf(table, last)))
   }
   giveBack(table)
 }

@@ -1,0 +1,112 @@
+/**
+ * Free blocks of the memory, as a search tree by address. A hash of the address gives each block a rank, and no block
+ * has a higher rank than its parent, which keeps the tree shallow (a treap; Seidel, Aragon 1996). A large table leaves
+ * thousands of small blocks, so a list would be slow.
+ *
+ * A free block is [bytes, tree of the blocks before it, tree of the blocks after it, bytes of the largest block in its
+ * own tree], and then zeros. A tree is the address of its root; 0 if it is empty.
+ */
+const block_bytes: u32 = 0
+const block_before: u32 = 4
+const block_after: u32 = 8
+const block_largest: u32 = 12
+
+/** Size of the largest block in a tree, in bytes. */
+@inline
+function largestOf(tree: u32): u32 {
+  return tree === 0 ? 0 : load<u32>(tree, block_largest)
+}
+
+/** Size of all blocks in a tree, in bytes. */
+export function sumOf(tree: u32): u32 {
+  if (tree === 0) return 0
+  return sumOf(load<u32>(tree, block_before)) + load<u32>(tree, block_bytes) + sumOf(load<u32>(tree, block_after))
+}
+
+/** The first block with at least a number of bytes; 0 if there is none. */
+export function firstWith(tree: u32, bytes: u32): u32 {
+  if (largestOf(tree) < bytes || tree === 0) return 0
+  const before = firstWith(load<u32>(tree, block_before), bytes)
+  if (before !== 0) return before
+  return load<u32>(tree, block_bytes) >= bytes ? tree : firstWith(load<u32>(tree, block_after), bytes)
+}
+
+/**
+ * Takes the first bytes of a block, which are all zeros then. Blocks are mostly freed in the order in which they were
+ * allocated, so the rest can soon be joined with the block after it.
+ *
+ * @returns the tree afterwards
+ */
+export function take(tree: u32, block: u32, bytes: u32): u32 {
+  const rest = load<u32>(block, block_bytes) - bytes
+  tree = remove(tree, block)
+  return rest === 0 ? tree : insert(tree, block + bytes, rest)
+}
+
+/** Adds a block of zeros, and joins it with the blocks beside it. @returns the tree afterwards */
+export function give(tree: u32, block: u32, bytes: u32): u32 {
+  let previous: u32 = 0
+  let next: u32 = 0
+  for (let at = tree; at !== 0; at = at < block ? load<u32>(at, block_after) : load<u32>(at, block_before)) {
+    if (at < block) previous = at
+    else next = at
+  }
+  if (block + bytes === next) {
+    bytes += load<u32>(next, block_bytes)
+    tree = remove(tree, next)
+  }
+  if (previous !== 0 && previous + load<u32>(previous, block_bytes) === block) {
+    block = previous
+    bytes += load<u32>(previous, block_bytes)
+    tree = remove(tree, previous)
+  }
+  return insert(tree, block, bytes)
+}
+
+/** Adds a block as a leaf, and lifts it above all parents of a lower rank. @returns the tree afterwards */
+function insert(tree: u32, block: u32, bytes: u32): u32 {
+  if (tree === 0) {
+    store<u32>(block, bytes, block_bytes)
+    return link(0, block, 0)
+  }
+  const before = load<u32>(tree, block_before)
+  const after = load<u32>(tree, block_after)
+  const child = insert(block < tree ? before : after, block, bytes)
+  if (rankOf(child) < rankOf(tree)) return block < tree ? link(child, tree, after) : link(before, tree, child)
+  const first = load<u32>(child, block_before)
+  const last = load<u32>(child, block_after)
+  return block < tree ? link(first, child, link(last, tree, after)) : link(link(before, tree, first), child, last)
+}
+
+/** Removes a block, which is all zeros then. @returns the tree afterwards */
+function remove(tree: u32, block: u32): u32 {
+  const before = load<u32>(tree, block_before)
+  const after = load<u32>(tree, block_after)
+  if (block < tree) return link(remove(before, block), tree, after)
+  if (block > tree) return link(before, tree, remove(after, block))
+  store<u64>(block, 0)
+  store<u64>(block, 0, 8)
+  return joined(before, after)
+}
+
+/** One tree of two. All blocks of the first one are before those of the second one. */
+function joined(first: u32, second: u32): u32 {
+  if (first === 0 || second === 0) return first | second
+  return rankOf(first) > rankOf(second)
+    ? link(load<u32>(first, block_before), first, joined(load<u32>(first, block_after), second))
+    : link(joined(first, load<u32>(second, block_before)), second, load<u32>(second, block_after))
+}
+
+/** Makes a block the root above two trees. @returns the block */
+function link(before: u32, block: u32, after: u32): u32 {
+  store<u32>(block, before, block_before)
+  store<u32>(block, after, block_after)
+  store<u32>(block, max(load<u32>(block, block_bytes), max(largestOf(before), largestOf(after))), block_largest)
+  return block
+}
+
+@inline
+function rankOf(block: u32): u32 {
+  const hash = block * 0x9e3779b1
+  return (hash ^ (hash >> 15)) * 0x85ebca77
+}

@@ -1,0 +1,61 @@
+/** What only larger tables do: short keys get a group, and threads repack keys together. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { Components } from '../../../../server/search/core/components.js'
+import { CoreSearch } from '../../../../server/search/core/coreSearch.js'
+import { Threads } from '../../../../server/search/core/threads.js'
+import { Model, now, pure, Successors, vectorsOf } from '../../../../server/semantics/index.js'
+import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
+
+async function searched(threads: number, groupedFrom: number): Promise<CoreSearch> {
+  CoreSearch.groupedFrom = groupedFrom
+  const model = new Model(twoPhaseCommit(6) as unknown as Protocol)
+  const search = pure(() => new CoreSearch(model, new Successors(model), { depth: 11 }, true))
+  try {
+    // Threads start late, because with them a grouping can begin whenever a number outgrows its bits.
+    while (search.states.size < 33_000 || !search.isWhole) pure(() => search.run(now, now()))
+    search.startThreads(threads, 1)
+    while (threads > 1 && !search.threadsReady) await sleep(1)
+    pure(() => search.run(now, Number.POSITIVE_INFINITY))
+  } finally {
+    search.stopThreads()
+  }
+  return search
+}
+
+/** Asserts for a sample of states that each is found under its number, and is a successor of its predecessor. */
+function assertLinked(search: CoreSearch): void {
+  const { states, successors } = search
+  for (let state = 1; state < states.size; state += 97) {
+    const { locals, network } = vectorsOf(search, state)
+    assert.equal(states.findVectors(locals, network), state)
+    const found: number[] = []
+    search.load(states.predecessor(state))
+    pure(() => successors.expand({ successor: () => found.push(search.find()) > 0 }))
+    assert.ok(found.includes(state), `predecessor of ${state}`)
+  }
+}
+
+const keyBytes = ({ states: { memory, table } }: CoreSearch) => memory.at(table)
+
+test('mailboxes that get the same broadcasts are grouped, by one thread or by all', async (context) => {
+  const { groupedFrom } = CoreSearch
+  const { packedAtOnce } = Components
+  context.after(() => {
+    CoreSearch.groupedFrom = groupedFrom
+    Components.packedAtOnce = packedAtOnce
+  })
+  // No grouping begins when keys are repacked at once.
+  Components.packedAtOnce = Number.POSITIVE_INFINITY
+  const repack = context.mock.method(Threads.prototype, 'repack')
+  const ungrouped = await searched(1, Number.POSITIVE_INFINITY)
+  for (const threads of [1, 3]) {
+    const search = await searched(threads, 34_000)
+    assert.deepEqual([search.levelEnds, search.generated], [ungrouped.levelEnds, ungrouped.generated])
+    assert.ok(keyBytes(search) < keyBytes(ungrouped))
+    assertLinked(search)
+  }
+  assert.ok(repack.mock.callCount() > 0, 'threads have shared a piece')
+})
