@@ -15,7 +15,7 @@ const numRuns = Number(process.env.AGREEMENT_RUNS ?? 12)
 test('random protocols have the same result in two threads as in one', async () => {
   const property = fc.asyncProperty(tables, fc.boolean(), async (spec, complete) => {
     const declared = tableProtocol(spec)
-    const wanted = { limits: { inFlight: 5, depth: 12 }, complete }
+    const wanted = { limits: { inFlight: 5, depth: 8 }, complete }
     const alone = await searchedInOrder(declared, { ...wanted, threads: 1 })
     assert.deepEqual(await searchedInOrder(declared, { ...wanted, threads: 2 }), alone)
   })

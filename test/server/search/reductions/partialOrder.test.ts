@@ -152,6 +152,33 @@ test('a message on a link that nobody had used may come before one that seemed t
   assert.equal(verdict, 'violated')
 })
 
+test('a step that seemed invisible is seen by a property that reads it only later', async () => {
+  const early = createMachine({ initial: 'before', states: { before: { after: { 1: 'after' } }, after: {} } })
+  const slow = createMachine({
+    context: { n: 0 },
+    initial: 'counting',
+    states: {
+      counting: {
+        always: { guard: ({ context }) => context.n === 400, target: 'done' },
+        after: { 1: { target: 'counting', reenter: true, actions: assign({ n: ({ context }) => context.n + 1 }) } },
+      },
+      done: {},
+    },
+  })
+  const declared = protocol({
+    name: 'Late read',
+    nodes: { early: { machine: early }, slow: { machine: slow } },
+    network: { order: 'fifo' },
+    properties: ({ always }) => ({
+      'early ends first': always(({ early, slow }) => !slow[0]!.matches('done') || early[0]!.matches('after')),
+    }),
+  })
+  const { verdict, statistics, properties } = await check(declared, { reductions: { partialOrder: true } })
+  assert.ok(statistics.reductions?.partialOrder)
+  assert.equal(verdict, 'violated')
+  replay(declared as unknown as Protocol, properties['early ends first'].trace!)
+})
+
 interface Asked {
   readonly asked: 'never' | 'once' | 'twice'
 }
