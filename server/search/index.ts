@@ -5,7 +5,7 @@ export { digestOf } from './checkpoint/closures.js'
 export { Dictionary, type SharedAction } from './cluster/dictionary.js'
 export { JoinedSearch, type Totals } from './cluster/joinedSearch.js'
 export { PartitionSearch } from './cluster/partitionSearch.js'
-export { ShardReader } from './cluster/shards.js'
+export { ShardReader } from './cluster/shardReader.js'
 export { Exploration, type Pause } from './exploration.js'
 export { ContentOrder } from './leastPaths/contentOrder.js'
 export {

@@ -1,6 +1,6 @@
 /** Does the tasks of one partition. It keeps the partition's states between levels, or reads them from the shards. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { type CheckOptions, defaultMemory, isOutOfMemory, PartitionSearch, ShardReader } from '../../search/index.js'
+import { type CheckOptions, defaultMemory, isOutOfMemory, PartitionSearch } from '../../search/index.js'
 import { Model, NotPlainError, now, OrderMatters, pure, Slices, Successors } from '../../semantics/index.js'
 import { neverTrueConditions } from '../../traces/index.js'
 import { CheckFolder } from './checkFolder.js'
@@ -120,11 +120,11 @@ class LevelWork {
     const loaded = (at: number) => shards[at] && folder.get(shards[at].name)
     let next = loaded(0)
     for (const [at, { sender }] of shards.entries()) {
-      const shard = new ShardReader(await next, search.dictionary.places[before][sender])
+      const shard = await next
       next = loaded(at + 1)
       // The next turn awaits the shard, unless this one fails.
       next?.catch(() => {})
-      await this.#slices.run(search.receive(shard))
+      await this.#slices.run(search.receive(shard, search.dictionary.places[before][sender]))
     }
   }
 
@@ -134,9 +134,8 @@ class LevelWork {
     const shards = Array.from({ length: task.partitions }, (): Shard[] => [])
     const storeFull = async () => {
       const full = outbox.full.splice(0)
-      const names = await Promise.all(full.map(({ shard }) => folder.put(search.level, shard.bytes)))
-      for (const [at, { partition, shard }] of full.entries())
-        shards[partition].push({ name: names[at], states: shard.states })
+      const names = await Promise.all(full.map(({ bytes }) => folder.put(search.level, bytes)))
+      for (const [at, { partition, states }] of full.entries()) shards[partition].push({ name: names[at], states })
     }
     this.#isExpanding = true
     const expansion = search.expand(outbox)

@@ -68,11 +68,6 @@ export async function addRun(
 /** Reads a shard up to the state at a position. @returns the model's numbers of its components */
 function contentAt(shard: ShardReader, position: number, { components, meanings }: Dictionary): number[] {
   const content: number[] = []
-  for (let at = 0; at <= position; at++) {
-    for (let left = shard.next(); left > 0; left--) {
-      const entry = shard.entry()
-      content[components[entry]] = meanings[entry]
-    }
-  }
+  for (let at = 0; at <= position; at++) for (const entry of shard.next()) content[components[entry]] = meanings[entry]
   return content
 }

@@ -21,11 +21,3 @@ export function componentHash(model: Model, component: number, value: number): n
 
 export const envelopeHash = ({ envelopes, values }: Model, envelope: number): number =>
   mixPair(values.of(envelopes.all[envelope].event).a, envelopes.all[envelope].to)
-
-/**
- * Partition of a state. It depends on the nodes and the surroundings only, so that one partition judges all states of a
- * configuration, and evaluates most predicates once for all of them.
- *
- * @param sum sum of the hashes of the state's components
- */
-export const partitionOf = (sum: number, partitions: number): number => (mix(sum) >>> 1) % partitions

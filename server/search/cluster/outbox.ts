@@ -1,38 +1,34 @@
 import type { Components } from '../core/components.js'
-import { componentHash, partitionOf } from './contentHashes.js'
+import type { CoreMemory } from '../core/coreMemory.js'
+import { componentHash } from './contentHashes.js'
 import type { Dictionary } from './dictionary.js'
 import { PageWriter } from './pageWriter.js'
-import { ShardWriter } from './shards.js'
 
-/** Size at which a shard is full, in bytes. */
-const fullShard = 4 << 20
+/** Size at which a shard is full, and of the shards for all partitions together, in bytes. */
+const fullShard = 2 << 20
+const allShards = 64 << 20
+/** Offsets of the words of a shard in the core, in bytes; see core/assembly/cluster/shards.ts. */
+const offset = { length: 8, states: 12 } as const
 
 /** The states that a partition expands. */
 interface Parents {
   /** The model's numbers of a state's components. */
   contentOf(state: number): readonly number[]
-  /** See {@link ShardWriter.add}. */
-  positionOf(state: number): number
   /** Called with the error of a machine in a state. The successors of that state may be left out. */
   failed(error: unknown): void
 }
 
-/** Sorts the successors of one level into shards, and writes the page of the dictionary that they need. */
+/** Collects the shards that the core writes in one level, and writes the page of the dictionary that they need. */
 export class Outbox {
   /** Shards that are ready to be stored. The caller takes them out. */
-  readonly full: { readonly partition: number; readonly shard: ShardWriter }[] = []
+  readonly full: { readonly partition: number; readonly bytes: Uint8Array; readonly states: number }[] = []
+  readonly #memory: CoreMemory
   readonly #page: PageWriter
-  readonly #shards: ShardWriter[]
-  /** For each component, the entry and the hash of each value, by the core's number. The entry is -1 until it is needed. */
-  readonly #known: Int32Array[]
-  /** Entries of the latest successor, and the sum of their hashes. */
-  readonly #entries: Int32Array
-  #sum = 0
+  /** Address of each partition's shard in the core. */
+  readonly #shards: number[]
+  readonly #fullLength: number
   /** State of the latest lesson. */
   #taught = -1
-  /** Parent of the latest successor, and its position. */
-  #parent = -1
-  #position = 0
 
   constructor(
     readonly dictionary: Dictionary,
@@ -40,73 +36,58 @@ export class Outbox {
     readonly parents: Parents,
     partitions: number,
   ) {
-    const { count } = dictionary
+    const { memory } = components
+    this.#memory = memory
     this.#page = new PageWriter(dictionary)
-    this.#shards = Array.from({ length: partitions }, () => new ShardWriter(count))
-    this.#known = Array.from({ length: count }, () => new Int32Array(0))
-    this.#entries = new Int32Array(count)
+    this.#shards = Array.from({ length: partitions }, (_, partition) => memory.core.shardOf(partition))
+    this.#fullLength = Math.min(fullShard, allShards / partitions)
   }
 
-  /** Takes records of the core's outbox; see core/assembly/cluster/sending.ts. */
-  take(records: Int32Array): void {
-    const { count } = this.dictionary
-    const shards = this.#shards
-    for (let at = 0; at < records.length; at += count + 1) {
-      const parent = records[at]
+  /** Takes the records of the core's outbox, and the shards that are full; see core/assembly/cluster/sending.ts. */
+  take(): void {
+    const memory = this.#memory
+    const { core } = memory
+    const from = core.outbox.value
+    const end = from + core.outboxBytes.value
+    for (let record = from; record < end; record += 4 * (this.dictionary.count + 1)) {
+      const parent = memory.at(record)
       if (parent < 0) this.#teach(parent & 0x7fffffff)
-      else if (this.#translate(records, at + 1, parent)) {
-        if (parent !== this.#parent) this.#position = this.parents.positionOf(parent)
-        this.#parent = parent
-        const partition = partitionOf(this.#sum, shards.length)
-        shards[partition].add(this.#entries, this.#position)
-        if (shards[partition].length >= fullShard) this.#close(partition)
-      }
+      else if (!core.sendRecord(record) && this.#nameValues(record + 4, parent)) core.sendRecord(record)
     }
+    core.outboxBytes.value = 0
+    this.#shards.forEach((shard, partition) => {
+      if (memory.at(shard + offset.length) >= this.#fullLength) this.#close(partition)
+    })
   }
 
   /** Makes the last shards {@link full}. @returns the page */
   end(): Uint8Array {
-    for (const [partition, { states }] of this.#shards.entries()) if (states > 0) this.#close(partition)
+    for (const partition of this.#shards.keys()) this.#close(partition)
     return this.#page.end()
   }
 
   #close(partition: number): void {
-    this.full.push({ partition, shard: this.#shards[partition] })
-    this.#shards[partition] = new ShardWriter(this.dictionary.count)
+    const memory = this.#memory
+    const shard = this.#shards[partition]
+    const states = memory.at(shard + offset.states)
+    if (states === 0) return
+    const bytes = memory.block(memory.at(shard), memory.at(shard + offset.length)).slice()
+    this.full.push({ partition, bytes, states })
+    memory.core.emptyShard(partition)
   }
 
-  /** Makes a successor the latest one. @returns `false` if a machine fails in its parent */
-  #translate(records: Int32Array, from: number, parent: number): boolean {
-    const known = this.#known
-    const entries = this.#entries
-    let sum = 0
-    // All components are looked up, because the processor cannot predict which of them have changed.
-    for (let component = 0; component < entries.length; component++) {
-      const at = 2 * records[from + component]
-      let values = known[component]
-      if (at >= values.length || values[at] < 0) {
-        if (!this.#learn(component, at / 2, parent)) return false
-        values = known[component]
-      }
-      entries[component] = values[at]
-      sum = (sum + values[at + 1]) | 0
+  /** Gives the core the entries of a successor's values. @returns `false` if a machine fails in its parent */
+  #nameValues(vector: number, parent: number): boolean {
+    const { core } = this.#memory
+    for (let component = 0; component < this.dictionary.count; component++) {
+      const value = this.#memory.at(vector + 4 * component)
+      if (core.entryOf(component, value) !== 0) continue
+      const meaning = this.components.meaning(component, value)
+      if (this.#page.entryOf(component, meaning) === undefined && !this.#teach(parent)) return false
+      const entry = this.#page.entryOf(component, meaning)
+      if (entry === undefined) throw new Error('A successor has a part that no action of its parent makes.')
+      core.nameValue(component, value, entry, componentHash(this.dictionary.model, component, meaning))
     }
-    this.#sum = sum
-    return true
-  }
-
-  #learn(component: number, number: number, parent: number): boolean {
-    const meaning = this.components.meaning(component, number)
-    const isTaught = this.#page.entryOf(component, meaning) !== undefined || this.#teach(parent)
-    if (!isTaught) return false
-    const entry = this.#page.entryOf(component, meaning)
-    if (entry === undefined) throw new Error('A successor has a part that no action of its parent makes.')
-    const before = this.#known[component]
-    if (2 * number >= before.length) {
-      this.#known[component] = new Int32Array(4 * number + 2).fill(-1)
-      this.#known[component].set(before)
-    }
-    this.#known[component].set([entry, componentHash(this.dictionary.model, component, meaning)], 2 * number)
     return true
   }
 

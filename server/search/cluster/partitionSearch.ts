@@ -9,12 +9,9 @@ import { field } from '../core/coreMemory.js'
 import { CoreSearch } from '../core/coreSearch.js'
 import type { Limits } from '../limits.js'
 import type { Counts } from '../search.js'
-import { Dictionary } from './dictionary.js'
+import { Dictionary, type PagePlace } from './dictionary.js'
 import { Outbox } from './outbox.js'
-import type { ShardReader } from './shards.js'
 
-/** Size of the block through which the core receives states, in words. */
-const inboxWords = 1 << 14
 const none = -1
 
 export class PartitionSearch extends CoreSearch {
@@ -25,14 +22,6 @@ export class PartitionSearch extends CoreSearch {
   levelStart = 0
   /** Errors of machines and predicates that did not stop the level. The caller takes them out. */
   readonly faults: ProtocolError[] = []
-  /** Number of states that were received in the current level. */
-  #received = 0
-  /** The core's number of each entry's content; {@link none} if it was never received. */
-  readonly #numbers: number[] = []
-  readonly #inbox = this.memory.allocate(4 * inboxWords)
-  readonly #batch = new Int32Array(inboxWords)
-  /** The core's numbers of the components of the latest received state. */
-  readonly #latest = new Int32Array(this.components.count)
   /** Address of the cache of judged transitions. The core gets it only for expanding, because a received state has no transition. */
   readonly #judgedSteps = this.memory.get(field.steps)
 
@@ -70,7 +59,7 @@ export class PartitionSearch extends CoreSearch {
     const { memory } = this
     this.levelStart = this.level++ === 0 && this.partition === 0 ? 0 : this.states.size
     this.cursor = this.levelStart
-    this.#received = 0
+    memory.core.received.value = 0
     memory.set(field.steps, 0)
   }
 
@@ -79,14 +68,18 @@ export class PartitionSearch extends CoreSearch {
     return this.level === 1 ? state : this.states.predecessor(state)
   }
 
-  /** Adds and judges the new states of a shard. Pauses often. */
-  *receive(shard: ShardReader): Generator<void, void> {
+  /**
+   * Adds and judges the new states of a shard. Pauses often.
+   *
+   * @param place place of the page that was written together with the shard
+   */
+  *receive(shard: Uint8Array, { first, shift }: PagePlace): Generator<void, void> {
     const { memory } = this
-    while (!shard.isAtEnd && !this.stopped) {
-      const { words, states } = this.#readBatch(shard)
-      memory.words.set(this.#batch.subarray(0, words), this.#inbox >>> 2)
-      memory.core.receive(this.#inbox, states, this.#received)
-      this.#received += states
+    const { core } = memory
+    memory.block(core.beginShard(shard.length, first, shift), shard.length).set(shard)
+    while (core.unread.value > 0 && !this.stopped) {
+      const entry = core.receive()
+      if (entry !== none) this.#define(entry)
       yield
     }
   }
@@ -97,13 +90,14 @@ export class PartitionSearch extends CoreSearch {
     const { core } = memory
     memory.set(field.steps, this.#judgedSteps)
     core.beginSending(this.queue)
+    core.beginShards(this.partitions, level)
     core.generated.value = core.outside.value = core.cutByInFlight.value = 0
     this.position = { ...this.position, findings: [...this.findings], level, levelEnd: states.size, cutByDepth: 0 }
     const contentOf = (state: number) => {
       this.load(state)
       return [...successors.configuration, ...successors.network]
     }
-    const parents = { contentOf, positionOf: this.positionOf.bind(this), failed: this.#defer.bind(this) }
+    const parents = { contentOf, failed: this.#defer.bind(this) }
     return new Outbox(this.dictionary, this.components, parents, this.partitions)
   }
 
@@ -118,10 +112,7 @@ export class PartitionSearch extends CoreSearch {
         isOver = true
       }
       // The keys of the parents cannot be read while they are repacked.
-      if (!this.isWhole) continue
-      const from = core.outbox.value >>> 2
-      outbox.take(this.memory.words.subarray(from, from + (core.outboxBytes.value >>> 2)))
-      core.outboxBytes.value = 0
+      if (this.isWhole) outbox.take()
     }
     core.endSending()
     // A level that ends while keys are repacked would lose successors. Only the end of the whole search does that.
@@ -142,34 +133,8 @@ export class PartitionSearch extends CoreSearch {
     if (!this.faults.some(({ message }) => message <= error.message)) this.faults.splice(0, 1, error)
   }
 
-  /** Reads states in the form that `receive` in core/assembly/cluster/receiving.ts takes. */
-  #readBatch(shard: ShardReader): { words: number; states: number } {
-    const { components } = this.dictionary
-    const [batch, latest, numbers] = [this.#batch, this.#latest, this.#numbers]
-    const { length: count } = latest
-    while (numbers.length < components.length) numbers.push(none)
-    let words = 0
-    let states = 0
-    for (; !shard.isAtEnd && words + 2 * count < inboxWords; states++) {
-      const changes = shard.next()
-      batch[words++] = changes
-      for (let left = changes; left > 0; left--) {
-        const entry = shard.entry()
-        const component = components[entry]
-        const number = numbers[entry] === none ? this.#admit(entry) : numbers[entry]
-        latest[component] = number
-        batch[words++] = component
-        batch[words++] = number
-      }
-      if (states > 0) continue
-      batch.set([count, ...[...latest.entries()].flat()])
-      words = 1 + 2 * count
-    }
-    return { words, states }
-  }
-
   /** Gives the content of an entry a number in the core. */
-  #admit(entry: number): number {
+  #define(entry: number): void {
     const { components, meanings } = this.dictionary
     const node = components[entry] - this.model.width
     if (node >= 0) {
@@ -178,7 +143,7 @@ export class PartitionSearch extends CoreSearch {
       this.successors.network[node] = meanings[entry]
       this.moves.begin()
     }
-    this.#numbers[entry] = this.components.number(components[entry], meanings[entry])
-    return this.#numbers[entry]
+    const component = components[entry]
+    this.memory.core.defineEntry(entry, component, this.components.number(component, meanings[entry]))
   }
 }

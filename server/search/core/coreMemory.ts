@@ -1,5 +1,6 @@
 /** WebAssembly module of the core, and its memory with tables and memos. */
 
+import type { ClusterExports } from '../cluster/clusterExports.js'
 import { RecordFiles } from '../storage/recordFiles.js'
 import { coreBinary } from './coreBinary.js'
 
@@ -22,15 +23,10 @@ interface SharedMemory {
   grow(pages: number): number
 }
 
-interface CoreExports {
+interface CoreExports extends ClusterExports {
   readonly generated: { value: number }
   readonly outside: { value: number }
   readonly cutByInFlight: { value: number }
-  readonly outbox: { readonly value: number }
-  readonly outboxBytes: { value: number }
-  beginSending(states: number): void
-  endSending(): void
-  receive(from: number, count: number, predecessor: number): void
   prepare(): number
   prepareLists(thread: number): void
   preparePortions(mostStates: number): void
@@ -203,9 +199,9 @@ export class CoreMemory {
     const imports = {
       ...checker,
       readFile: (file: number, index: number, into: number, bytes: number) =>
-        this.files.read(file, index, this.#block(into, bytes)),
+        this.files.read(file, index, this.block(into, bytes)),
       writeFile: (file: number, index: number, from: number, bytes: number) =>
-        this.files.write(file, index, this.#block(from, bytes)),
+        this.files.write(file, index, this.block(from, bytes)),
     }
     this.core = new WebAssembly.Instance(compiled, { imports, env: { memory: this.shared } }).exports as CoreExports
     this.set(field.top, pageBytes)
@@ -275,7 +271,7 @@ export class CoreMemory {
   }
 
   /** The bytes of a block. They are no copy. */
-  #block(address: number, bytes: number): Uint8Array {
+  block(address: number, bytes: number): Uint8Array {
     return new Uint8Array(this.#reaching(address + bytes - 4).buffer, address >>> 0, bytes)
   }
 

@@ -5,7 +5,7 @@
 import { keyOfState } from './storage/disk'
 import { group, storedKey, takeKey } from './tables/combinations'
 import { flag_decidesNothing, flag_depends, flagsOf, isOutside, numberOf, unknown } from './tables/configurations'
-import { askForSent, isSending, send, wasSent } from './cluster/sending'
+import { askForSent, isSending, send } from './cluster/sending'
 import { isInside, judgeConfiguration, judgeInRound, judgeState, judgeStep } from './imports'
 import { isStepAt, noteStepAt, placeOfStep } from './judgedSteps'
 import { component, unpack } from './tables/layout'
@@ -184,10 +184,7 @@ function settleRow(index: u32): void {
     return
   }
   if (isSending) {
-    if (!wasSent(at + row_key, hash)) {
-      readState(load<u32>(at, row_parent), spareKey)
-      send(load<u32>(at, row_parent), spareKey, at + row_key, hash)
-    }
+    send(load<u32>(at, row_parent), at + row_key, hash)
     noteRecent(at + row_key, hash)
     if (get(field_steps)) judgeTransition(at, unknown)
     return

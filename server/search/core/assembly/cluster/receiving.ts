@@ -1,33 +1,100 @@
-/** Takes the states that other machines have sent; see `sending.ts`. */
-import { field_words, get } from '../memory'
+/** Reads the shards that other machines have written; see `shards.ts`. */
+import { allocate, field_stopped, field_words, get } from '../memory'
 import { kept } from '../moves'
-import { furnishRows, row, row_before, row_configuration, row_flags, row_key, row_parent } from '../rows'
+import { batch, furnishRows, row, row_before, row_configuration, row_flags, row_key, row_parent, rowCount } from '../rows'
 import { settle } from '../settling'
 import { unknown } from '../tables/configurations'
 import { setComponent } from '../tables/layout'
 import { stateKey } from '../thread'
+import { descriptionBytes, pairAt, reach, setPair } from './blocks'
+
+/** Number of states that were received in the level. Each one is stored with this number in place of a predecessor. */
+export let received: u32 = 0
+/** Number of bytes of the shard that are not read. */
+export let unread: u32 = 0
+/** Block with the shard, and the address of the next byte. */
+let inbox: u32 = 0
+let at: u32 = 0
+/** Block that has a pair for each entry of the dictionary: the number of its value plus 1, and its component. */
+let meanings: u32 = 0
+/** Place of the shard's page; see `PagePlace` in `cluster/dictionary.ts`. */
+let first: u32 = 0
+let shift: u32 = 0
+/** Number of states after which {@link receive} returns. */
+const stride: u32 = 4096
+
+/** Begins with the next shard. @returns the address to which the caller has to copy it */
+export function beginShard(bytes: u32, firstOfPage: u32, shiftOfPage: u32): u32 {
+  if (inbox === 0) {
+    inbox = allocate(descriptionBytes)
+    meanings = allocate(descriptionBytes)
+  }
+  first = firstOfPage
+  shift = shiftOfPage
+  unread = bytes
+  memory.fill(stateKey, 0, (get(field_words) + 2) << 2)
+  at = reach(inbox, bytes)
+  return at
+}
+
+/** Says which value of which component an entry of the dictionary means. */
+export function defineEntry(entry: u32, component: u32, value: u32): void {
+  setPair(meanings, entry, value + 1, component)
+}
 
 /**
- * Adds states to the table, and has the new ones judged. A state is the number of its changes, then a component and its
- * value for each change. The changes apply to the state before it; the first state has all components.
+ * Adds some states of the shard to the table, and has the new ones judged.
  *
- * @param from address of the first state
- * @param predecessor number that is stored as the predecessor of the first state. Each further state has the next one.
+ * @returns an entry that has to be defined before the next call; -1 if there is none
  */
-export function receive(from: u32, count: u32, predecessor: u32): void {
+export function receive(): i32 {
   furnishRows()
-  memory.fill(stateKey, 0, (get(field_words) + 2) << 2)
-  for (let i: u32 = 0; i < count; i++) {
-    const end = from + 4 + (load<u32>(from) << 3)
-    for (from += 4; from < end; from += 8) setComponent(stateKey, load<u32>(from), load<u32>(from, 4))
+  let undefinedEntry = -1
+  for (let left = stride; left > 0 && unread > 0; left--) {
+    const from = at
+    undefinedEntry = readState()
+    if (undefinedEntry >= 0) {
+      at = from
+      break
+    }
+    unread -= at - from
     const bytes = get(field_words) << 2
-    for (let at: u32 = 0; at < bytes; at += 8) store<u64>(row + row_key + at, load<u64>(stateKey + at))
-    store<u32>(row, predecessor + i, row_parent)
+    for (let i: u32 = 0; i < bytes; i += 8) store<u64>(row + row_key + i, load<u64>(stateKey + i))
+    store<u32>(row, received++, row_parent)
     store<u32>(row, unknown, row_before)
     store<u32>(row, unknown, row_configuration)
     store<u32>(row, 0, row_flags)
-    if (!kept()) return
-    if ((i & 63) === 63) settle()
+    if (!kept()) return -1
+    if (rowCount < batch) continue
+    settle()
+    if (get(field_stopped)) return -1
   }
   settle()
+  return undefinedEntry
+}
+
+/** Makes the next state of the shard the current one. @returns as {@link receive} */
+@inline
+function readState(): i32 {
+  // The position of the parent is only needed for a trace.
+  read()
+  for (let number = read(); number !== 0; number = read()) {
+    const entry = number > first ? number - 1 + shift : number - 1
+    const meaning = pairAt(meanings, entry)
+    if (meaning === 0) return entry
+    setComponent(stateKey, <u32>(meaning >> 32), <u32>meaning - 1)
+  }
+  return -1
+}
+
+/** Reads a number; see `cluster/varints.ts`. */
+@inline
+function read(): u32 {
+  let byte = <u32>load<u8>(at++)
+  let number = byte & 0x7f
+  for (let bits: u32 = 7; byte > 0x7f; bits += 7) {
+    byte = load<u8>(at++)
+    number |= (byte & 0x7f) << bits
+  }
+  return number
 }

@@ -1,19 +1,20 @@
 /**
  * Sends states to other machines; see `cluster/partitionSearch.ts`. While the core sends, it does not look
- * successors up. It writes them into the outbox, and the partitions to which they belong receive them.
+ * successors up. It writes them into shards, and the partitions to which they belong receive them.
  */
 import { what } from '../imports'
 import { allocate, field_components, field_layouts, field_words, free, get } from '../memory'
-import { row_hash, rowBytes, rows } from '../rows'
-import { unpack } from '../tables/layout'
+import { row_hash, rowBytes, rows, spareKey } from '../rows'
+import { pack, unpack } from '../tables/layout'
 import { forgetRecent } from '../tables/recent'
 import { state } from '../thread'
+import { write } from './shards'
 
 export let isSending: bool = false
 
 /**
  * Address of the outbox, and number of its used bytes. A record is the number of a state, and the components of one of
- * its successors.
+ * its successors that has a value without a name. The checker names the values, and calls {@link sendRecord}.
  */
 export let outbox: u32 = 0
 export let outboxBytes: u32 = 0
@@ -22,8 +23,8 @@ let room: u32 = 0
 const hasNewMove: u32 = 0x80000000
 
 /**
- * Cache of the keys that were sent in this level, and its size in bytes. Most states have several parents, and to send
- * one again costs much more than to find it here.
+ * Cache of the keys that were sent, and its size in bytes. Most states have several parents, and to send one again costs
+ * much more than to find it here. It outlasts a level, because whoever does the same task sends the same states.
  */
 let sent: u32 = 0
 let sentBytes: u32 = 0
@@ -37,7 +38,10 @@ export function beginSending(states: u32): void {
   isSending = true
   // A state that was looked up was not sent for that reason, nor the other way round.
   forgetRecent()
-  sentBytes = <u32>min<u64>(<u64>(states + 64) * (get(field_words) << 4), mostSentBytes)
+  const wanted = <u32>min<u64>(<u64>(states + 64) * (get(field_words) << 4), mostSentBytes)
+  if (wanted <= sentBytes) return
+  if (sent !== 0) free(sent, sentBytes)
+  sentBytes = min(2 * wanted, mostSentBytes)
   sent = allocate(sentBytes)
   forgetSent()
 }
@@ -45,7 +49,6 @@ export function beginSending(states: u32): void {
 export function endSending(): void {
   isSending = false
   forgetRecent()
-  free(sent, sentBytes)
 }
 
 /** Empties the cache, by filling it with a value with which no key begins. */
@@ -69,19 +72,21 @@ export function askForSent(count: u32): u32 {
   return sum
 }
 
-/** Was a key sent in this level, as far as the cache knows? */
-export function wasSent(key: u32, hash: u32): bool {
+/** Sends a successor, unless the cache knows that it was sent. */
+export function send(parent: u32, key: u32, hash: u32): void {
   if (sentLayout !== get(field_layouts)) forgetSent()
-  return isSame(placeOfSent(hash), key, get(field_words) << 2)
+  const bytes = get(field_words) << 2
+  const place = placeOfSent(hash)
+  if (isSame(place, key, bytes)) return
+  for (let at: u32 = 0; at < bytes; at += 4) store<u32>(place + at, load<u32>(key + at))
+  if (!write(parent, key)) unpack(key, get(field_components), record(parent))
 }
 
-/** Writes a successor into the outbox, unless it is its parent. {@link wasSent} has to be asked first. */
-export function send(parent: u32, parentKey: u32, key: u32, hash: u32): void {
-  const bytes = get(field_words) << 2
-  if (isSame(parentKey, key, bytes)) return
-  const place = placeOfSent(hash)
-  for (let at: u32 = 0; at < bytes; at += 4) store<u32>(place + at, load<u32>(key + at))
-  unpack(key, get(field_components), record(parent))
+/** Sends the successor in a record of the outbox. @returns `false` if one of its values has no name */
+export function sendRecord(at: u32): bool {
+  memory.fill(spareKey, 0, (get(field_words) + 1) << 2)
+  pack(at + 4, get(field_components), spareKey)
+  return write(load<u32>(at), spareKey)
 }
 
 @inline

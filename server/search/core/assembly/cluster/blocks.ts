@@ -1,0 +1,36 @@
+/** Blocks that grow. A block is described by two words: its address, and its size in bytes. */
+import { allocate, free } from '../memory'
+
+const block_bytes: u32 = 4
+export const descriptionBytes: u32 = 8
+
+/** Enlarges a block if it has fewer than `bytes` bytes. The new part has zeros. @returns its address */
+@inline
+export function reach(block: u32, bytes: u32): u32 {
+  if (bytes > load<u32>(block, block_bytes)) enlarge(block, bytes + (bytes >> 1))
+  return load<u32>(block)
+}
+
+function enlarge(block: u32, bytes: u32): void {
+  const larger = allocate(bytes)
+  memory.copy(larger, load<u32>(block), load<u32>(block, block_bytes))
+  release(block)
+  store<u32>(block, larger)
+  store<u32>(block, bytes, block_bytes)
+}
+
+/** Makes a block empty. */
+export function release(block: u32): void {
+  if (load<u32>(block) !== 0) free(load<u32>(block), load<u32>(block, block_bytes))
+  store<u64>(block, 0)
+}
+
+/** Pair of words at an index of a block; 0 beyond its end. */
+@inline
+export function pairAt(block: u32, index: u32): u64 {
+  return index < load<u32>(block, block_bytes) >> 3 ? load<u64>(load<u32>(block) + (index << 3)) : 0
+}
+
+export function setPair(block: u32, index: u32, low: u32, high: u32): void {
+  store<u64>(reach(block, (index + 1) << 3) + (index << 3), (<u64>high << 32) | low)
+}

@@ -1,0 +1,85 @@
+/**
+ * Names of values that are the same on every machine: the entry of a value in the dictionary, and the hash of its
+ * content. The hashes give the partition of a state.
+ */
+import { allocate, field_components, field_layouts, field_nodes, field_words, get } from '../memory'
+import { component } from '../tables/layout'
+import { descriptionBytes, pairAt, release, setPair } from './blocks'
+import { indexOf, nodeBits, ownerOf, refreshBits, without } from './keyBits'
+
+/** For each component, a block with a pair for each value: its entry plus 1, and its hash. */
+let names: u32 = 0
+/** Address of the latest key, and number of its layout plus 1; 0 if there is none. */
+let latest: u32 = 0
+let latestLayout: u32 = 0
+/** Address of the hashes of its nodes and surroundings, and their sum. */
+let hashes: u32 = 0
+let sum: u32 = 0
+
+/** Forgets all names, because the entries of a page get other numbers at the end of its level. */
+export function forgetNames(): void {
+  const components = get(field_components)
+  if (names === 0) {
+    names = allocate(components * descriptionBytes)
+    latest = allocate(4 * components + 8)
+    hashes = allocate(4 * components)
+  }
+  for (let index: u32 = 0; index < components; index++) release(names + index * descriptionBytes)
+}
+
+export function nameValue(index: u32, value: u32, entry: u32, hash: u32): void {
+  setPair(names + index * descriptionBytes, value, entry + 1, hash)
+}
+
+/** Entry of a component's value, plus 1; 0 if it has no name. */
+@inline
+export function entryOf(index: u32, value: u32): u32 {
+  return <u32>nameOf(index, value)
+}
+
+@inline
+function nameOf(index: u32, value: u32): u64 {
+  return pairAt(names + index * descriptionBytes, value)
+}
+
+/**
+ * Partition of a state; -1 if one of its values has no name. It depends on the nodes and the surroundings only, so that
+ * one partition judges all states of a configuration, and evaluates most predicates once for all of them.
+ */
+@inline
+export function partitionOf(key: u32, partitions: u32): i32 {
+  const layout = get(field_layouts) + 1
+  const isNamed = latestLayout === layout ? hashChanges(key) : hashAll(key)
+  latestLayout = isNamed ? layout : 0
+  return isNamed ? <i32>((<u64>(sum * 0x9e3779b1) * partitions) >> 32) : -1
+}
+
+@inline
+function hashChanges(key: u32): bool {
+  for (let at: u32 = 0; at < get(field_words) << 2; at += 8) {
+    let changed = (load<u64>(key + at) ^ load<u64>(latest + at)) & load<u64>(nodeBits + at)
+    store<u64>(latest + at, load<u64>(key + at))
+    while (changed !== 0) {
+      const owner = ownerOf(at, changed)
+      changed = without(owner, changed)
+      if (!hash(key, indexOf(owner))) return false
+    }
+  }
+  return true
+}
+
+function hashAll(key: u32): bool {
+  refreshBits()
+  memory.copy(latest, key, get(field_words) << 2)
+  for (let index: u32 = 0; index <= get(field_nodes); index++) if (!hash(key, index)) return false
+  return true
+}
+
+/** Replaces the hash of a component in the sum. @returns `false` if its value has no name */
+@inline
+function hash(key: u32, index: u32): bool {
+  const name = nameOf(index, component(key, index))
+  sum += <u32>(name >> 32) - load<u32>(hashes + (index << 2))
+  store<u32>(hashes + (index << 2), <u32>(name >> 32))
+  return name !== 0
+}

@@ -1,0 +1,121 @@
+/** Writes each successor into the shard of its partition. `cluster/shardReader.ts` describes the format. */
+import { allocate, field_components, field_layouts, field_states, field_words, get } from '../memory'
+import { readPredecessor } from '../predecessors'
+import { chunkBits, inChunk, placeOfExtras } from '../tables/keys'
+import { component } from '../tables/layout'
+import { reach } from './blocks'
+import { indexOf, ownerOf, usedBits, without } from './keyBits'
+import { entryOf, forgetNames, partitionOf } from './names'
+
+/** Offsets of the words of a shard, in bytes; as in `cluster/outbox.ts`. They follow the description of its block. */
+const shard_length: u32 = 8
+const shard_states: u32 = 12
+/** Position of the latest state's parent. */
+const shard_parent: u32 = 16
+/** Number of the layout of the latest state's key, plus 1; 0 if the next state needs all components. */
+const shard_layout: u32 = 20
+const shard_key: u32 = 24
+
+let partitions: u32 = 0
+/** Address of the first shard, and the distance between two. */
+let shards: u32 = 0
+let shardBytes: u32 = 0
+/** Are the parents initial states? Their positions are their numbers. */
+let isFirstLevel: bool = false
+/** Address of the positions of the states in one chunk, and number of that chunk. Only a whole chunk is read quickly. */
+let positions: u32 = 0
+let positionsChunk: u32 = 0
+
+/** Begins the shards of a level. @param count number of partitions */
+export function beginShards(count: u32, level: u32): void {
+  partitions = count
+  shardBytes = shard_key + ((4 * get(field_components) + 15) & ~7)
+  if (shards === 0) shards = allocate(count * shardBytes)
+  if (positions === 0) positions = allocate(4 << chunkBits)
+  // The last chunk has got more states.
+  positionsChunk = 0xffffffff
+  isFirstLevel = level === 1
+  forgetNames()
+}
+
+/** Address of the current shard for a partition. */
+export function shardOf(partition: u32): u32 {
+  return shards + partition * shardBytes
+}
+
+/** Begins a new shard for a partition. */
+export function emptyShard(partition: u32): void {
+  memory.fill(shardOf(partition) + shard_length, 0, shard_key - shard_length)
+}
+
+/** Adds a successor to a shard. @returns `false` if one of its values has no name */
+export function write(parent: u32, key: u32): bool {
+  const partition = partitionOf(key, partitions)
+  if (partition < 0) return false
+  const position = isFirstLevel ? parent : positionOf(parent)
+  const shard = shardOf(partition)
+  const length = load<u32>(shard, shard_length)
+  // A number takes five bytes at most. A component that has bits in two words may be written twice.
+  const bytes = reach(shard, length + 10 * (get(field_components) + 1))
+  const layout = get(field_layouts) + 1
+  const latest = shard + shard_key
+  let end = put(bytes + length, position - load<u32>(shard, shard_parent))
+  end = load<u32>(shard, shard_layout) === layout ? putChanges(end, key, latest) : putAll(end, key, latest)
+  store<u32>(shard, end === 0 ? 0 : layout, shard_layout)
+  if (end === 0) return false
+  store<u8>(end, 0)
+  store<u32>(shard, end + 1 - bytes, shard_length)
+  store<u32>(shard, load<u32>(shard, shard_states) + 1, shard_states)
+  store<u32>(shard, position, shard_parent)
+  return true
+}
+
+/** Position of a state among those that were received in its level. It is stored in place of a predecessor. */
+@inline
+function positionOf(state: u32): u32 {
+  if (state >> chunkBits !== positionsChunk) {
+    positionsChunk = state >> chunkBits
+    store<u32>(positions, readPredecessor(load<u32>(placeOfExtras(get(field_states), state)), 0, positions))
+  }
+  return load<u32>(positions + ((state & inChunk) << 2))
+}
+
+/**
+ * Writes the entries of the components in which a key differs from the latest one, and makes it the latest one.
+ *
+ * @returns the address after them; 0 if a value has no name
+ */
+@inline
+function putChanges(to: u32, key: u32, latest: u32): u32 {
+  for (let at: u32 = 0; at < get(field_words) << 2; at += 8) {
+    let changed = (load<u64>(key + at) ^ load<u64>(latest + at)) & load<u64>(usedBits + at)
+    store<u64>(latest + at, load<u64>(key + at))
+    while (changed !== 0) {
+      const owner = ownerOf(at, changed)
+      changed = without(owner, changed)
+      const entry = entryOf(indexOf(owner), component(key, indexOf(owner)))
+      if (entry === 0) return 0
+      to = put(to, entry)
+    }
+  }
+  return to
+}
+
+/** Does the same as {@link putChanges} for all components. */
+function putAll(to: u32, key: u32, latest: u32): u32 {
+  for (let index: u32 = 0; index < get(field_components); index++) {
+    const entry = entryOf(index, component(key, index))
+    if (entry === 0) return 0
+    to = put(to, entry)
+  }
+  memory.copy(latest, key, get(field_words) << 2)
+  return to
+}
+
+/** Writes a number; see `cluster/varints.ts`. @returns the address after it */
+@inline
+function put(to: u32, number: u32): u32 {
+  for (; number > 0x7f; number >>= 7) store<u8>(to++, number | 0x80)
+  store<u8>(to, number)
+  return to + 1
+}
