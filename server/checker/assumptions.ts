@@ -1,6 +1,6 @@
 /** Assumptions of a verdict, in words: the network, the timing, the faults and their budgets. */
 import { type Budget, choicesOf, idsByRole, type Network, type Protocol } from '../../protocols/model/index.js'
-import { clockOf, type Model, mayHit, undeclaredDelays } from '../semantics/index.js'
+import { clockOf, undeclaredDelays } from '../semantics/index.js'
 import { listed, percent, plural, pluralOf } from '../wire/text/amounts.js'
 import { fairnessText } from './fairnessText.js'
 import { inputsText } from './inputsText.js'
@@ -15,17 +15,7 @@ const budget = (of: Budget | undefined, one: string): string =>
 /** Assumption about crashes, for protocols in which a step can send several messages. */
 export const wholeSteps = 'a crash comes between steps: a step sends all its messages or none'
 
-/** Has a node that may crash sent several messages in one step? */
-export const sendsSeveral = ({ protocol, localStates }: Model): boolean => {
-  const { crash } = protocol.faults
-  if (!crash?.max) return false
-  for (const { next, sent } of localStates.remembered()) {
-    if (sent.length > 1 && mayHit(crash.nodes, localStates.nodes[localStates.all[next].node])) return true
-  }
-  return false
-}
-
-/** Assumptions of a protocol, one phrase each. @param several see {@link sendsSeveral} */
+/** Assumptions of a protocol, one phrase each. @param several has a node that may crash sent several messages in one step? */
 export function assumptionsOf(protocol: Protocol, several = false): string[] {
   const { network, faults, inputs, nodes, within } = protocol
   const roles = Object.entries(nodes).map(([role, { count = 1 }]) => plural(count, role))

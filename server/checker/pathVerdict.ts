@@ -38,7 +38,7 @@ export function pathVerdict(
       : ''
     return {
       verdict: 'violated',
-      text: `${text}${fair}${length}${roundingText(search.model)}${assumed}`,
+      text: `${text}${fair}${length}${roundingText(search)}${assumed}`,
       trace: lassoTraceOf(search, violation, text, isShortest),
     }
   }

@@ -26,7 +26,7 @@ import {
   type Verdict,
 } from '../wire/report.js'
 import { number, plural, rounded } from '../wire/text/amounts.js'
-import { assumptionsOf, sendsSeveral } from './assumptions.js'
+import { assumptionsOf } from './assumptions.js'
 import { exercisedBy } from './exercised.js'
 import { pathVerdict } from './pathVerdict.js'
 import { allVisited, noneSatisfies, roundingText, sentenceOf, stoppedAt } from './sentences.js'
@@ -85,7 +85,7 @@ export function reportOf(
     type: 'check',
     version: 1,
     protocol: protocol.name,
-    assumptions: assumptionsOf(protocol, sendsSeveral(model)),
+    assumptions: assumptionsOf(protocol, search.stepFacts.sendsSeveral),
     verdict: overall(verdicts, complete),
     asExpected: verdicts.length ? Object.values(properties).every((property) => property.asExpected) : complete,
     properties,
@@ -169,7 +169,7 @@ function judge(
               : 'The initial state satisfies it.',
           trace,
         }
-      : { verdict: 'violated', text: `${trace.text}${length}${roundingText(search.model)}`, trace }
+      : { verdict: 'violated', text: `${trace.text}${length}${roundingText(search)}`, trace }
   }
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
   const { outside } = search

@@ -1,7 +1,7 @@
 /** Sentences about a complete search, and about the end of a counterexample or a witness. */
 import { propertyOf, type ReplayableStates, whyViolated } from '../properties/index.js'
 import type { Finding, Search } from '../search/index.js'
-import { type Model, vectorsAfter, vectorsOf } from '../semantics/index.js'
+import { vectorsAfter, vectorsOf } from '../semantics/index.js'
 import type { MinimalRun } from '../traces/index.js'
 import { number, plural } from '../wire/text/amounts.js'
 
@@ -20,9 +20,9 @@ export const stoppedAt = (successors: number): string =>
   `\`within\` stopped the search at ${plural(successors, 'place')}`
 
 /** Sentence about rounded delays, for a violation that the rounding may cause. Empty if all moments are whole ticks. */
-export function roundingText({ clock }: Model): string {
-  if (!clock?.rounded) return ''
-  const { delay, exact, rounded } = clock.rounded
+export function roundingText({ model: { clock }, stepFacts: { rounding } }: Search): string {
+  if (!clock || !rounding) return ''
+  const { delay, exact, rounded } = rounding
   const [set, truly, taken] = [delay, exact, rounded].map(([from, to]) =>
     from === to ? number(from) : `${number(from)} to ${number(to)}`,
   )
@@ -75,7 +75,8 @@ function unrefined(
   const refinement = search.judge.refinement(property)
   if (!refinement) return `The last step breaks “${property}”.`
   const shown = run?.steps.at(-1)
-  const before = vectorsOf(search, shown?.from ?? state)
+  const from = shown?.from ?? state
+  const before = vectorsOf(search, from)
   const last = shown?.action ?? found
-  return last ? refinement.whyNot(before, vectorsAfter(search, state, last)) : refinement.whyNotStart(before)
+  return last ? refinement.whyNot(before, vectorsAfter(search, from, last)) : refinement.whyNotStart(before)
 }

@@ -7,6 +7,7 @@ import type { HuntReport } from '../wire/hunt.js'
 import type { ReductionReport, StorageReport } from '../wire/report.js'
 import type { SavedSearch } from './checkpoint/savedSearch.js'
 import type { Limits } from './limits.js'
+import { type StepFacts, stepFactsOf } from './stepFacts.js'
 
 /** Counts of a search. */
 export interface Counts {
@@ -81,6 +82,7 @@ export abstract class Search extends JudgedStates {
   #level = 0
   #whole: Counts | undefined
   #fault: ProtocolError | undefined
+  #factsBeforeProbe: StepFacts | undefined
 
   /**
    * @param complete `true`: the search goes on after all properties are decided
@@ -207,6 +209,14 @@ export abstract class Search extends JudgedStates {
   /** Counts of the whole search; if it has {@link endedInLevel}, of its complete levels only. */
   get counts(): Counts {
     return this.endedInLevel ? this.#whole! : this.#countsNow()
+  }
+
+  /**
+   * Steps out of the states at the depth limit do not count. Only some of them are computed, and the numbers of the
+   * messages decide which ones.
+   */
+  get stepFacts(): StepFacts {
+    return this.#factsBeforeProbe ?? stepFactsOf(this.model)
   }
 
   /** Number of states that are found, but not yet expanded. */
@@ -351,6 +361,7 @@ export abstract class Search extends JudgedStates {
    * judges stuck ones.
    */
   #probe(to: number): void {
+    this.#factsBeforeProbe ??= stepFactsOf(this.model)
     for (; this.cursor < to && !this.stopped; this.cursor++) {
       this.load(this.cursor)
       let cut = false

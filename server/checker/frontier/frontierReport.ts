@@ -19,7 +19,7 @@ import type { FrontierOptions } from './options.js'
 interface Made {
   readonly checks: number
   readonly distinct: number
-  /** See `sendsSeveral`. */
+  /** See `StepFacts.sendsSeveral`. */
   readonly several: boolean
   readonly seconds: number
   readonly limits: readonly LimitReport[]

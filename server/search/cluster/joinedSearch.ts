@@ -1,5 +1,6 @@
 import type { States, Vectors } from '../../semantics/index.js'
 import { type Counts, Search } from '../search.js'
+import type { StepFacts } from '../stepFacts.js'
 import type { TableSearch } from '../tableSearch.js'
 
 /** What the partitions of a search have found together. */
@@ -20,7 +21,7 @@ export class JoinedSearch extends Search {
 
   /** @param runs has the states of the runs, and the findings */
   constructor(
-    runs: TableSearch,
+    readonly runs: TableSearch,
     readonly totals: Totals,
   ) {
     super(runs.model, runs.successors, runs.limits, runs.complete)
@@ -47,6 +48,10 @@ export class JoinedSearch extends Search {
 
   override get counts(): Counts {
     return this.totals.counts
+  }
+
+  override get stepFacts(): StepFacts {
+    return this.runs.stepFacts
   }
 
   override get endedInLevel(): boolean {

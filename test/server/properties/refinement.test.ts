@@ -44,6 +44,34 @@ test('two-phase commit refines the atomic decision, and misses one event of it',
   )
 })
 
+test('the sentence is about the last step of the shown run, which has fewer nodes than the found one', async () => {
+  const counting = setup({ types: { context: {} as { n: number } } }).createMachine({
+    context: { n: 0 },
+    on: { add: { actions: assign({ n: ({ context }) => context.n + 1 }) } },
+  })
+  const once = createMachine({
+    initial: 'none',
+    states: { none: { on: { add: 'one' } }, one: {}, alone: {}, together: {} },
+  })
+  const add = { type: 'add' } as const
+  const { properties } = await check(
+    protocol({
+      name: 'Counters',
+      nodes: { first: { machine: counting }, second: { machine: counting } },
+      inputs: { first: [{ event: add, max: 1 }], second: [{ event: add, max: 2 }] },
+      properties: ({ refines }) => ({
+        once: refines(once, {
+          events: [add],
+          map: ({ first: [{ context: a }], second: [{ context: b }] }) => ({
+            value: (['none', 'one'] as const)[a.n + b.n] ?? (a.n === 0 ? 'alone' : 'together'),
+          }),
+        }),
+      }),
+    }),
+  )
+  assert.match(properties.once.text, /from "one" to "alone"/)
+})
+
 const counter = setup({
   types: { context: {} as { n: number }, events: {} as { type: 'add'; by: number } },
 }).createMachine({

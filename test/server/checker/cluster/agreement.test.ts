@@ -44,6 +44,11 @@ test('random protocols, with workers that lose and repeat tasks', async () => {
   assert.ok(compared >= 12)
 })
 
+test('sentences about steps leave out those beyond the limit on the depth', async () => {
+  // In these protocols, only such steps round a timer or send several messages.
+  for (const seed of [112, 128]) assert.ok(await compareOn(seed))
+})
+
 const counter = (most: number, failsAt = -1) =>
   setup({ types: { context: {} as { count: number } } }).createMachine({
     context: { count: 0 },

@@ -1,0 +1,24 @@
+import { type Model, mayHit } from '../semantics/index.js'
+
+/** Facts about the steps of nodes that a search has taken, which its report mentions. */
+export interface StepFacts {
+  /** Has a node that may crash sent several messages in one step? */
+  readonly sendsSeveral: boolean
+  /** Largest rounding of a timer; `undefined` if all moments are whole ticks. */
+  readonly rounding: NonNullable<Model['clock']>['rounded']
+}
+
+/** Facts about all steps that a model has computed. */
+export const stepFactsOf = (model: Model): StepFacts => ({
+  sendsSeveral: sendsSeveral(model),
+  rounding: model.clock?.rounded,
+})
+
+function sendsSeveral({ protocol, localStates }: Model): boolean {
+  const { crash } = protocol.faults
+  if (!crash?.max) return false
+  for (const { next, sent } of localStates.remembered()) {
+    if (sent.length > 1 && mayHit(crash.nodes, localStates.nodes[localStates.all[next].node])) return true
+  }
+  return false
+}
