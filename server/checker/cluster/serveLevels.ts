@@ -23,7 +23,7 @@ export function serveLevels(
   return async (task, progress) => {
     if (task.identity === identity) return worker.perform(task, progress)
     throw new Error(
-      'The cells make another protocol there. Do its functions use a module of Node, or a value from the clock, a file or chance?',
+      'The cells make another protocol there. Do its functions use a value from the clock, a file or chance?',
     )
   }
 }

@@ -46,6 +46,8 @@ const underWay = new Map<string, Promise<void>>()
 export class CheckpointFile {
   readonly #fingerprint: string
   #values: string | undefined
+  /** Digest with the variables of Node's modules, which files of version 6 may have. */
+  readonly #valuesWithNode: () => string
 
   /**
    * @param file path of the file
@@ -58,7 +60,9 @@ export class CheckpointFile {
     readonly isOrdered: boolean,
   ) {
     this.#fingerprint = fingerprintOf(protocol, options)
-    this.#values = digestOf([...explored(protocol), protocol.delays])
+    const values = [...explored(protocol), protocol.delays]
+    this.#values = digestOf(values)
+    this.#valuesWithNode = () => digestOf(values, new Map())
   }
 
   /** Assumption of the report about the loaded file; `undefined` if there is none. */
@@ -97,13 +101,13 @@ export class CheckpointFile {
       if (!(version >= versions.oldest)) throw this.fault('was made by an earlier version')
       if (fingerprint.replace(ordered, '') !== this.#fingerprint)
         throw this.fault('is of another protocol, or of a check with other limits')
-      if (values !== undefined && values !== this.#values)
+      if (values !== undefined && values !== this.#values && values !== this.#valuesWithNode())
         throw this.fault('is of another protocol: values that its functions use, or its delays, have changed')
       if (fingerprint.endsWith(ordered) !== this.isOrdered) {
         if (this.isOrdered) return undefined
         throw new OrderMatters()
       }
-      this.#values = values
+      if (values === undefined) this.#values = undefined
       const arrays: Int32Array[] = []
       let position = start.length + json.length
       for (const length of lengths) {

@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto'
 import { type Runtime, Session } from 'node:inspector'
 import * as xstate from 'xstate'
+import { namesInNode } from './nodeModules.js'
 
 /** Receives the contents of values in order: for each primitive value, function, list, ... a text. */
 interface Reader {
@@ -13,15 +14,19 @@ interface Reader {
   bytes(bytes: Uint8Array): void
 }
 
-/** Digest of values. Equal values have the same digest in every process. Variables of this program are left out. */
-export function digestOf(values: readonly unknown[]): string {
+/**
+ * Digest of values. Equal values have the same digest in every process. Variables of this program are left out.
+ *
+ * @param named values that count by their names. Default: those of Node's modules, whose variables change as they run
+ */
+export function digestOf(values: readonly unknown[], named: Names = namesInNode()): string {
   const hash = createHash('sha256')
   const reader: Reader = {
     // The length keeps two texts in a row apart from two others.
     text: (kind, text) => hash.update(`${kind} ${text.length} ${text}\n`),
     bytes: (bytes) => hash.update(bytes),
   }
-  read(values, reader)
+  read(values, reader, named)
   return hash.digest('hex')
 }
 
@@ -45,17 +50,19 @@ export function numbersIn(values: readonly unknown[]): number[] {
     },
     bytes: () => {},
   }
-  read(values, reader)
+  read(values, reader, namesInNode())
   return [...found].filter(Number.isFinite)
 }
 
 const literals = /(?<![\w$.])(?:0x[\da-f_]+|\d[\d_]*(?:\.\d+)?(?:e\d+)?)(?![\w$])/giu
 
-function read(values: readonly unknown[], reader: Reader): void {
+type Names = ReadonlyMap<unknown, string>
+
+function read(values: readonly unknown[], reader: Reader, named: Names): void {
   const session = new Session()
   session.connect()
   try {
-    new Walk(reader, new Scopes(session)).visit(values)
+    new Walk(reader, new Scopes(session), named).visit(values)
   } finally {
     session.disconnect()
   }
@@ -78,6 +85,7 @@ class Walk {
   constructor(
     readonly reader: Reader,
     readonly scopes: Scopes,
+    readonly named: Names,
   ) {}
 
   visit(value: unknown): void {
@@ -85,7 +93,7 @@ class Walk {
       this.reader.text(typeof value, Object.is(value, -0) ? '-0' : String(value))
       return
     }
-    const known = ofLibrary.get(value) ?? this.#numbers.get(value)
+    const known = ofLibrary.get(value) ?? this.named.get(value) ?? this.#numbers.get(value)
     if (known !== undefined) {
       this.reader.text('known', String(known))
       return

@@ -1,9 +1,20 @@
 /** Functions with the same source that behave differently, because their variables have different values. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
+import path from 'node:path'
 import { test } from 'node:test'
+import { promisify } from 'node:util'
 import { and, assign, not, setup, stateIn } from 'xstate'
 import { digestOf } from '../../../../server/search/checkpoint/closures.js'
+
+const closures = new URL('../../../../server/search/checkpoint/closures.js', import.meta.url).href
+
+/** Digest that a script prints in another process. */
+function digestIn(script: string, argument: string): string {
+  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script, argument], { encoding: 'utf8' })
+  assert.match(stdout, /^[0-9a-f]{64}$/)
+  return stdout
+}
 
 class Limit {
   constructor(readonly most: number) {}
@@ -44,6 +55,15 @@ const makers: { readonly [name: string]: (value: number) => unknown } = {
     }),
   'a guard in a guard': (value) =>
     setup({}).createMachine({ on: { step: { guard: and([not(() => value > 0), stateIn('#a')]) as never } } }),
+  'a function of Node': (value) => {
+    const compare = [assert.equal, assert.deepEqual][value]
+    return () => compare
+  },
+  'a module of Node': (value) => {
+    const paths = [path.posix, path.win32][value]
+    return () => paths.sep
+  },
+  'a function that Node wraps': (value) => promisify(() => value),
   'no number': (value) => () => [value / 0, -value],
 }
 
@@ -67,18 +87,25 @@ test('what refers to itself has an end, and unused variables make no difference'
   assert.equal(digestOf([make(1)]), digestOf([make(2)]))
 })
 
+test("variables that change in Node's modules make no difference", () => {
+  const script = `
+    import assert, { deepStrictEqual } from 'node:assert'
+    import { inspect } from 'node:util'
+    const { digestOf } = await import(${JSON.stringify(closures)})
+    const guard = (a, b) => [deepStrictEqual(a, b), assert.ok(a), inspect(b)]
+    if (process.argv[1] === 'used') assert.throws(() => guard({ a: new Set([1]) }, { a: new Set([2]) }))
+    process.stdout.write(digestOf([guard]))`
+  assert.equal(digestIn(script, 'used'), digestIn(script, 'unused'))
+})
+
 test('another process comes to the same', () => {
   const model = new URL('../../../bench/raft.js', import.meta.url).href
-  const closures = new URL('../../../../server/search/checkpoint/closures.js', import.meta.url).href
   const script = `
     const { raft } = await import(${JSON.stringify(model)})
     const { digestOf } = await import(${JSON.stringify(closures)})
     const { nodes, within } = raft({ terms: Number(process.argv[1]), candidates: 2 })
     process.stdout.write(digestOf([nodes, within]))`
-  const [first, again, other] = ['2', '2', '3'].map(
-    (terms) => spawnSync(process.execPath, ['--input-type=module', '-e', script, terms], { encoding: 'utf8' }).stdout,
-  )
-  assert.match(first, /^[0-9a-f]{64}$/)
+  const [first, again, other] = ['2', '2', '3'].map((terms) => digestIn(script, terms))
   assert.equal(first, again)
   assert.notEqual(first, other)
 })
