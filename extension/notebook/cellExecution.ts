@@ -21,6 +21,8 @@ export class CellExecution {
   #progress: NotebookCellOutput | undefined
   /** Is the progress a live view? A live view receives progress by messages. */
   #isLive = false
+  /** Has VS Code yet to confirm the latest text of the progress? */
+  #isBehind = false
   /** The last output, if it is a stream to which more text can be added. */
   #stream: { readonly name: 'stdout' | 'stderr'; readonly output: NotebookCellOutput } | undefined
 
@@ -55,21 +57,33 @@ export class CellExecution {
     this.#stream = output.type === 'stream' ? { name: output.stream, output: shown } : undefined
   }
 
-  showProgress(progress: Progress): void {
+  /**
+   * A busy window gets fewer texts, because it would draw each of them, and the report only after the last one.
+   *
+   * @returns `false` if the progress is left out
+   */
+  showProgress(progress: Progress): boolean {
     const live = isSimulating(progress)
     // A live view is not rendered again for each message, because the user may have paused it.
     if (live && this.#isLive && this.#progress) {
       this.sendToViewers(progress)
-      return
+      return true
     }
+    if (!live && this.#isBehind) return false
     this.#isLive = live
     const uri = this.cell.document.uri.toString()
     const items = live ? liveItems(uri, progress) : [NotebookCellOutputItem.text(textOf(progress))]
-    if (this.#progress) void this.#execution.replaceOutputItems(items, this.#progress)
-    else {
+    if (this.#progress) {
+      const catchUp = () => {
+        this.#isBehind = false
+      }
+      this.#isBehind = true
+      this.#execution.replaceOutputItems(items, this.#progress).then(catchUp, catchUp)
+    } else {
       this.#progress = this.#add(items, false)
       this.#stream = undefined
     }
+    return true
   }
 
   /** @param fault reason why the run did not end by itself, if the server could not report it */

@@ -60,8 +60,7 @@ export class NotebookController implements Disposable {
       server.on(cellStarted, ({ notebook, cell, order }) => this.#executionOf(notebook, cell)?.start(order)),
       server.on(cellOutput, ({ cell, output }) => this.#executions.get(cell)?.show(output)),
       server.on(cellProgress, ({ cell, progress }) => {
-        this.#executions.get(cell)?.showProgress(progress)
-        if (this.#executions.has(cell)) states.setProgress(cell, progress)
+        if (this.#executions.get(cell)?.showProgress(progress)) states.setProgress(cell, progress)
       }),
       server.on(cellEnded, ({ cell, success }) => this.#end(cell, success)),
       server.on(kernelStatus, ({ notebook, ...state }) => states.setKernel(notebook, state)),

@@ -24,9 +24,11 @@ export function progressText(progress: Progress): string {
 
 /** Text such as `1.2 M states, depth 14, queue 30 k, 1.9 M/s`, with an estimate of the rest if there is one. */
 function checkingText(progress: CheckProgress): string {
-  const { distinct, depth, queue, statesPerSecond, estimate, growing, large, stage } = progress
+  const { distinct, depth, queue, statesPerSecond, estimate, growing, large, stage, workers } = progress
+  if (workers === 0) return l10n.t('waiting for workers')
   if (stage) return l10n.t('{0} states, {1}', compact(distinct), stageText(stage))
   const about = [
+    ...(workers ? [l10n.t('workers: {0}', workers)] : []),
     ...(growing ? [growthText(growing)] : estimate?.states ? [estimateText(estimate)] : []),
     ...(large && !growing?.endless ? [mainPartText(large)] : []),
   ]

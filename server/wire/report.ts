@@ -260,6 +260,8 @@ export interface CheckProgress {
   readonly queue: number
   readonly statesPerSecond: number
   readonly memoryBytes: number
+  /** Number of workers that share the check; 0 while it waits for the first one. Absent if this machine works alone. */
+  readonly workers?: number
   /** Estimate of the rest of the search, from the sizes of its levels. */
   readonly estimate?: Estimate
   /** Value that grows and may grow without end. */

@@ -255,7 +255,8 @@ class ClusterCheck {
     if (seconds >= (options.seconds ?? Number.POSITIVE_INFINITY)) this.#stop.abort('seconds' satisfies Ended)
     if (seconds >= endlessSeconds && progress.growing && isUnlimited(this.#search, options))
       this.#stop.abort('endless' satisfies Ended)
-    options.progress?.(progress)
+    const { workers } = this.cluster
+    options.progress?.({ ...progress, ...(workers !== undefined && { workers }) })
   }
 
   async #reportOf(end: End | undefined): Promise<CheckReport> {

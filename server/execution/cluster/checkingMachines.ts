@@ -28,8 +28,10 @@ export async function checkingMachines(
 ): Promise<Cluster | undefined> {
   const [address, ofStore] = [redisAddress(), storeAddress()]
   if (!address || !ofStore) {
-    const lack = address ? 'STORE has no address of a store' : 'REDIS has no address of a Redis server'
-    console.warn(`This machine checks alone: PROTOCOL_NOTEBOOK_${lack}.`)
+    const [name, lack] = address ? ['store', 'a store'] : ['redis', 'a Redis server']
+    console.warn(
+      `This machine checks alone: PROTOCOL_NOTEBOOK_${name.toUpperCase()} has no address of ${lack}. In VS Code, set protocolNotebook.${name} (in a remote window under Remote).`,
+    )
     return undefined
   }
   const { coordinate } = await clusterPackage(folder)
@@ -65,6 +67,11 @@ class CheckingMachines implements Cluster {
     queue.store(this.#data, sent, lease).catch(() => {})
   }
 
+  get workers(): number | undefined {
+    const { queue } = this
+    return queue.workers().length === 0 && !queue.isAlone() ? 0 : this.#ableWorkers.length || undefined
+  }
+
   async threads(): Promise<number> {
     return (await this.#workers()).reduce((sum, { places }) => sum + places, 0)
   }
@@ -97,9 +104,13 @@ class CheckingMachines implements Cluster {
   /** Workers that can do tasks. If none is connected, it waits until the queue gives up. */
   async #workers(): Promise<KnownWorker[]> {
     const { queue } = this
-    while (queue.workers().length === 0 && !queue.isAlone()) await sleep(interval)
+    while (this.workers === 0) await sleep(interval)
     if (queue.isAlone() && !this.#isClosed) this.say('No other machine is there.')
-    return queue.workers().filter(({ name }) => (this.#failures.get(name) ?? 0) < mostFailures)
+    return this.#ableWorkers
+  }
+
+  get #ableWorkers(): KnownWorker[] {
+    return this.queue.workers().filter(({ name }) => (this.#failures.get(name) ?? 0) < mostFailures)
   }
 
   /**

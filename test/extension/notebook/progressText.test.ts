@@ -4,7 +4,7 @@ import { progressText } from '../../../extension/notebook/progressText.js'
 import type { CheckProgress } from '../../../server/wire/report.js'
 
 const progress = (
-  counts: Pick<CheckProgress, 'distinct' | 'depth' | 'queue' | 'statesPerSecond' | 'stage' | 'large'>,
+  counts: Pick<CheckProgress, 'distinct' | 'depth' | 'queue' | 'statesPerSecond' | 'stage' | 'large' | 'workers'>,
 ) => progressText({ protocol: 'Raft', generated: 0, memoryBytes: 0, ...counts })
 
 test('a running check is one short line', () => {
@@ -16,6 +16,9 @@ test('a running check is one short line', () => {
     progress({ distinct: 950, depth: 3, queue: 0, statesPerSecond: 12.4 }),
     '950 states, depth 3, queue 0, 12/s',
   )
+  const small = { distinct: 950, depth: 3, queue: 0, statesPerSecond: 12 }
+  assert.equal(progress({ ...small, workers: 2 }), '950 states, depth 3, queue 0, 12/s; workers: 2')
+  assert.equal(progress({ ...small, workers: 0 }), 'waiting for workers')
   const part = { kind: 'context', name: 'log', role: 'server', values: 40, factor: 9.1, error: 0.02 } as const
   assert.equal(
     progress({

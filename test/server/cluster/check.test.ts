@@ -39,6 +39,7 @@ test('the result is that of one machine, although a worker is killed and the que
   const [{ verdict, statistics }] = notebook.reports
   assert.deepEqual([verdict, statistics.distinct, statistics.generated], ['holds', 1_745_408, 18_507_778])
   assert.match(notebook.printed, /The worker \S+ is gone/)
+  assert.equal(notebook.progress.at(-1)?.workers, 1)
   assert.doesNotMatch(notebook.printed, /No other machine|another protocol/)
   assert.deepEqual(readdirSync(store, { recursive: true }), ['protocol-notebook-checks'])
 })
@@ -51,9 +52,15 @@ test('shards go through a bucket, and a worker that cannot help takes no part', 
   const workers = new Workers(context, redis.address)
   await Promise.all([workers.start(), workers.start({ MOST: '9' })])
   const notebook = new Recording(context)
-  const few = `const most = Number(process.env.MOST ?? 1)
+  const few = `import assert from 'node:assert'
+    const most = Number(process.env.MOST ?? 1)
   const few = twoPhaseCommit(3).with({
-    properties: ({ always }) => ({ few: always(({ rm }) => rm.filter((node) => node.matches('aborted')).length <= most) }),
+    properties: ({ always }) => ({
+      few: always(({ rm }) => {
+        assert.deepEqual(rm.map(({ context }) => context), [{}, {}, {}])
+        return rm.filter((node) => node.matches('aborted')).length <= most
+      }),
+    }),
   })`
   notebook.edit([commit, few, 'await check(few)\nawait check(few, { cluster: { partitions: 2 } })'])
   await notebook.run()

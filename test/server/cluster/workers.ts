@@ -55,7 +55,10 @@ export class Workers {
   /** Starts a worker, and waits until it works. @param variables more of its environment */
   async start(variables: NodeJS.ProcessEnv = {}): Promise<ChildProcess> {
     const env = { ...process.env, PROTOCOL_NOTEBOOK_REDIS: this.address, ...variables }
-    const worker = spawn(process.execPath, [this.file, 'worker', '--threads', '1'], { env, stdio: ['ignore', 'pipe', 2] })
+    const worker = spawn(process.execPath, [this.file, 'worker', '--threads', '1'], {
+      env,
+      stdio: ['ignore', 'pipe', 2],
+    })
     this.#all.push(worker)
     await new Promise((resolve) => worker.stdout?.once('data', resolve))
     return worker
