@@ -30,19 +30,20 @@ interface Example {
 /** Steps of one node on one cause, from local states that differ only in the context. */
 interface Fork {
   readonly examples: Example[]
-  /** Number of steps that were left to XState. */
-  misses: number
+  /** Number of recorded courses, including those that cannot be followed. */
+  recordings: number
 }
 
-/** Limit on the courses that are recorded for a fork, including those that cannot be followed. */
+/** Limit on {@link Fork.recordings}. */
 const mostRecordings = 16
+/** Credit that a step of XState earns, so that recording goes on slowly where it has not paid yet. */
+const creditOfMiss = 1 / 8
 
 export class Follower {
-  /**
-   * Number of steps of a model after which courses are recorded, and number of misses of a fork for each recording.
-   * Fewer would not pay for it. Tests set smaller numbers.
-   */
-  static worth = { steps: 200, misses: 4 }
+  /** Number of steps of a model after which courses are recorded, and the first credit. Tests set other numbers. */
+  static start = { steps: 50, credit: 32 }
+  /** Number of courses that may be recorded. Each step that follows a course pays for one more. */
+  #credit = Follower.start.credit
   readonly #courses = new Map<AnyStateMachine, Courses>()
   /** By node, by the number of the shape, and by cause. */
   readonly #forks: Map<Cause, Fork>[][] = []
@@ -72,6 +73,7 @@ export class Follower {
     try {
       const step = this.table.values.forgotten ? inAnyOrder(run, doSame) : run()
       if (step && this.runs.counts() && !isRepeated && !areEqual(step, run())) throw new NondeterminismError(where())
+      if (step) this.#credit++
       return step
     } catch (error) {
       // Another order may only have taken a course that is not recorded. So XState decides whether the order matters.
@@ -80,13 +82,16 @@ export class Follower {
     }
   }
 
-  /** Notes a step that XState has taken. Now and then its course is recorded. */
+  /** Notes a step that XState has taken. Its course is recorded if there is credit. */
   learn(before: number, event: EventObject, cause: Cause, step: Step): void {
-    const { steps, misses } = Follower.worth
-    if (this.runs.computed < steps || !this.runs.repeats || !this.#mayFollow(step)) return
+    this.#credit += creditOfMiss
+    if (this.runs.computed < Follower.start.steps || this.#credit < 1) return
+    if (!this.runs.repeats || !this.#mayFollow(step)) return
     const local = this.table.all[before]
     const fork = this.#fork(local, cause)
-    if (++fork.misses % misses !== 0 || fork.misses > misses * mostRecordings) return
+    if (fork.recordings === mostRecordings) return
+    fork.recordings++
+    this.#credit--
     const questions = this.#questions(local, event)
     if (!questions) return
     // The course does not have actions that were enqueued, such as a timer. Then it does not give the same step.
@@ -110,7 +115,7 @@ export class Follower {
     this.#forks[node] ??= []
     this.#forks[node][shape.number] ??= new Map()
     const forks = this.#forks[node][shape.number]
-    const fork = forks.get(cause) ?? { examples: [], misses: 0 }
+    const fork = forks.get(cause) ?? { examples: [], recordings: 0 }
     forks.set(cause, fork)
     return fork
   }

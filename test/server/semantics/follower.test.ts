@@ -11,7 +11,7 @@ import { paxos } from '../../models/paxos.js'
 import { agree } from '../../reference/agreement.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
 
-Follower.worth = { steps: 0, misses: 1 }
+Follower.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
 
 /** One node with inputs that may happen for ever. */
 const alone = (machine: AnyStateMachine, ...types: string[]) =>
