@@ -39,8 +39,13 @@ const processors = os.availableParallelism()
 export interface Pause {
   /** See {@link Search.pauseAbove}. */
   readonly above: number
-  /** Runs during the pause. @returns `true` if the search ends here, as if it were interrupted */
-  ends(): Promise<boolean>
+  /**
+   * Runs during the pause.
+   *
+   * @param depth number of levels so far
+   * @returns `true` if the search ends here, as if it were interrupted
+   */
+  ends(depth: number): Promise<boolean>
 }
 
 export class Exploration implements ReplaceableSearch {
@@ -200,7 +205,7 @@ export class Exploration implements ReplaceableSearch {
         throw error
       }
       if (search.isPaused) {
-        if (await this.#pause?.ends()) return 'cancelled'
+        if (await this.#pause?.ends(search.depth)) return 'cancelled'
         this.#pause = undefined
       }
       const { isWhole } = search

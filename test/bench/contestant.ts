@@ -74,19 +74,20 @@ function symmetry(model: string, size: readonly number[]): Promise<Result> {
 }
 
 /** This checker with partial-order reduction: it follows few orders of independent steps. */
-function partialOrder(model: string, size: readonly number[]): Promise<Result> {
-  return reduced(model, size, { partialOrder: true })
+function partialOrder(model: string, size: readonly number[], threads: number): Promise<Result> {
+  return reduced(model, size, { partialOrder: true }, threads)
 }
 
 async function reduced(
   model: string,
   [first = 1, second = 1]: readonly number[],
   reductions: Reductions,
+  threads = 1,
 ): Promise<Result> {
   const { check } = await import('../../server/checker/check.js')
   const protocol = await protocolOf(model, first, second)
   const cpu = cpuSeconds()
-  const { verdict, statistics } = await check(protocol, { complete: true, reductions })
+  const { verdict, statistics } = await check(protocol, { complete: true, reductions, threads })
   if (verdict !== 'holds') throw new Error(`${model}: ${verdict}`)
   const { distinct, generated, outside, seconds, memoryBytes } = statistics
   return { distinct, generated: generated - outside, seconds, cpuSeconds: cpu(), bytes: memoryBytes }
@@ -100,6 +101,8 @@ async function protocolOf(model: string, first: number, second: number) {
     const { changRoberts } = await import('../models/changRoberts.js')
     return changRoberts(new Array<true>(first).fill(true)) as unknown as Protocol
   }
+  if (model === 'tickets')
+    return (await import('../models/shardedTickets.js')).shardedTickets(first) as unknown as Protocol
   if (model === 'fifoRing')
     return (await import('../models/dolevKlaweRodeh.js')).dolevKlaweRodeh(first) as unknown as Protocol
   return (await import('../models/twoPhaseCommit.js')).twoPhaseCommit(first) as unknown as Protocol

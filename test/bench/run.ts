@@ -237,10 +237,10 @@ function judge(
       reached: value >= limit,
     })
   if (ordered) most('with partial order', 1000, ordered.distinct, ' states')
-  if (model === 'paxos' && two) most('2 threads', 2.5, two.seconds, ' s')
+  if (model === 'paxos' && two) most('2 threads', 1, two.seconds, ' s')
   if (model === 'twoPhaseCommit' && size[0] === 9) {
-    if (two) most('2 threads', 25, two.seconds, ' s')
-    if (two) most('memory', 600, two.bytes / 1e6, ' MB')
+    if (two) most('2 threads', 7, two.seconds, ' s')
+    if (two) most('memory', 12, two.bytes / two.distinct, ' bytes a state')
     most('fingerprints', 20, fingerprints.seconds, ' s')
     most('fingerprints', 8, fingerprints.bytes / fingerprints.distinct, ' bytes a state')
     if (symmetric) most('with symmetry', 0.5, symmetric.seconds, ' s')
@@ -251,7 +251,7 @@ function judge(
     least('1 thread', 3, one.generated / one.seconds / 1e6, ' million generated states/s')
     if (two) {
       least('2 threads', 1.7 * 3, two.generated / two.seconds / 1e6, ' million generated states/s')
-      least('2 threads', 1.7, one.seconds / two.seconds, ' times what 1 thread does')
+      least('2 threads', 1.85, one.seconds / two.seconds, ' times what 1 thread does')
     }
   }
   most('exact storage', 24, one.bytes / one.distinct, ' bytes a state')

@@ -18,8 +18,7 @@ import { severalOf } from './severalOf.js'
 const mostInFull = { asked: 100_000, unasked: 5_000_000 }
 
 /**
- * Numbers of states. A partial-order reduction is used if it leaves no more than `ordered`. `probe` is enough to find out
- * if the nodes of a role are interchangeable.
+ * Numbers of states of short searches: with partial order, and to find out if the nodes of a role are interchangeable.
  */
 const most = { ordered: 10_000, probe: 500 }
 
@@ -42,11 +41,11 @@ export async function chosen(protocol: Protocol, options: CheckOptions, run: Run
   const started = now()
   const attempts = new Attempts(protocol, options, run)
   let soonest: Promise<CheckReport | undefined> | undefined
-  const best = () => (soonest ??= attempts.soonest())
-  const full = await run(inFull, { above, ends: async () => (await best()) !== undefined })
+  const best = (depth: number) => (soonest ??= attempts.soonest(depth))
+  const full = await run(inFull, { above, ends: async (depth) => (await best(depth)) !== undefined })
   const lacksRoom = full.statistics.distinct > above && full.limits.some(({ limit }) => ofRoom.includes(limit))
   if (!soonest && !lacksRoom) return full
-  const reduced = (await best()) ?? (await attempts.smallest(lacksRoom))
+  const reduced = (await best(full.statistics.depth)) ?? (await attempts.smallest(lacksRoom))
   const refused = [...attempts.refused]
   if (!reduced) return noted(full, refused)
   const statistics = { ...reduced.statistics, seconds: (now() - started) / 1000 }
@@ -74,8 +73,12 @@ class Attempts {
     this.#left = secondsLeft(options)
   }
 
-  /** Report of a reduced search that ends sooner than the search of all states; `undefined` if none is likely to. */
-  async soonest(): Promise<CheckReport | undefined> {
+  /**
+   * Report of a reduced search that ends sooner than the search of all states; `undefined` if none is likely to.
+   *
+   * @param depth number of levels that the search of all states has found
+   */
+  async soonest(depth: number): Promise<CheckReport | undefined> {
     const ordered = await this.#trial({ partialOrder: true }, most.ordered)
     if (!this.#isAsked && !isCutByStates(ordered)) return ifUnlimited(ordered)
     this.#symmetry = await this.#symmetricRoles()
@@ -83,9 +86,8 @@ class Attempts {
     const both = ordered && symmetry && (await this.#trial({ symmetry, partialOrder: true }, most.ordered))
     const best = ifUnlimited(both) ?? ifUnlimited(ordered)
     if (best) return best
-    if (isCutByStates(ordered)) {
-      this.refused.add(`The reduction \`partialOrder\` leaves more than ${number(most.ordered)} states.`)
-    }
+    const whole = ordered && isCutByStates(ordered) && (await this.#inPartialOrder(ordered.statistics.depth > depth))
+    if (whole) return whole
     if (!this.#isAsked || !this.#symmetry || this.#symmetry.renamings < worthRenamings) return undefined
     return this.#attempt({ reductions: { symmetry } })
   }
@@ -99,6 +101,16 @@ class Attempts {
       `The reduction \`symmetry\` is not used: with only ${renamings} renamings, it is faster to visit all states.`,
     )
     return undefined
+  }
+
+  /** @param sparesMuch has a short search with the reduction come further than the search of all states? */
+  async #inPartialOrder(sparesMuch: boolean): Promise<CheckReport | undefined> {
+    const report = sparesMuch ? ifUnlimited(await this.#trial({ partialOrder: true })) : undefined
+    const why = sparesMuch
+      ? 'it has met a limit, too'
+      : `it leaves more than ${number(most.ordered)} states of the first levels`
+    if (!report) this.refused.add(`The reduction \`partialOrder\` is not used: ${why}.`)
+    return report
   }
 
   /** Roles whose nodes seem interchangeable: all, or those that are accepted one by one. */
@@ -119,14 +131,11 @@ class Attempts {
     return found
   }
 
-  /** A short search. It shows no progress, because the numbers would jump back and forth. */
-  async #trial(reductions: Reductions, states: number): Promise<CheckReport | undefined> {
+  /** @param states limit of a short search. It shows no progress, because the numbers would jump back and forth. */
+  async #trial(reductions: Reductions, states?: number): Promise<CheckReport | undefined> {
+    const short = states && { states: Math.min(states, this.options.states ?? states), progress: undefined }
     try {
-      return await this.#attempt({
-        reductions,
-        states: Math.min(states, this.options.states ?? states),
-        progress: undefined,
-      })
+      return await this.#attempt({ reductions, ...short })
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
       // The search of all states may decide the properties before it comes to this fault.

@@ -7,6 +7,7 @@ import { check } from '../../../../server/checker/check.js'
 import type { PropertyReport } from '../../../../server/wire/report.js'
 import { raft } from '../../../bench/raft.js'
 import { changRoberts } from '../../../models/changRoberts.js'
+import { shardedTickets } from '../../../models/shardedTickets.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 
 const ring = (size: number) => changRoberts(Array.from({ length: size }, () => true)) as unknown as Protocol
@@ -139,4 +140,11 @@ test('a reduced search that the depth has cut does not replace the search of all
   )
   assert.deepEqual(statistics.reductions?.symmetry?.roles, ['worker'])
   assert.equal(statistics.reductions?.partialOrder, undefined)
+})
+
+test('partial order is used for many states if it spares most of the first levels', async () => {
+  const { statistics, verdict } = await check(shardedTickets(5) as unknown as Protocol, { reductions: 'auto' })
+  assert.equal(verdict, 'holds')
+  assert.ok(statistics.distinct > 10_000)
+  assert.ok(statistics.reductions?.partialOrder)
 })
