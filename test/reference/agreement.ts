@@ -35,7 +35,7 @@ export async function agree(protocol: Protocol, inFlight: number, states: number
     return undefined
   }
   const report = await check(protocol, { ...limits, complete: true })
-  const seen = report.assumptions.some((text) => text.includes('the order in which Sets'))
+  const seen = report.assumptions.some((text) => text.includes('the order of Sets'))
     ? ordered
     : withoutOrders(() => search(protocol, limits))
   assert.deepEqual(seen.properties, ordered.properties, 'orders that are forgotten decide nothing')
