@@ -14,6 +14,9 @@ import { Model, pure, Successors } from '../../../../server/semantics/index.js'
 import { ranks } from '../../../models/counters.js'
 import { described } from '../../checker/described.js'
 
+// With threads, the last new layout may come at a moment when no grouping can begin. Large searches then try once more.
+CoreSearch.groupedFrom = 4000
+
 const now = performance.now.bind(performance)
 const protocol = ranks(40) as unknown as Protocol
 
@@ -54,10 +57,13 @@ async function run(threads: number, combinations: number, slices = Number.POSITI
     }
     await begin()
     const bytes = new Map<number, number>()
+    let savedAfter = 0
     for (let slice = 1; !pure(() => search.run(now, now())); slice++) {
       if (!search.isWhole) continue
       bytes.set(search.states.size, keyBytes(search))
-      if (slice % slices !== 0) continue
+      // A restored search tries to group again, which may take all slices until the next saving.
+      if (slice % slices !== 0 || search.generated === savedAfter) continue
+      savedAfter = search.generated
       const saved = structuredClone(search.save())
       search.stopThreads()
       search = made(CoreSearch)
