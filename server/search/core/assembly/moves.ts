@@ -6,59 +6,13 @@ import { noteRequest } from './cluster/sending'
 import { fill, judgeStuck, observe, putIn, what } from './imports'
 import { component, setComponent } from './tables/layout'
 import { remembered } from './tables/memo'
+import { contentsOf, deliver, effectsOf, envelopeShift, firstOfTime, isProgress, isRepeated, lose, mailboxMovesOf, mailboxParts, message_delivered, moveBytes, move_a, move_b, move_kind, move_local, move_mailbox, move_observations, move_surroundings, ownOf, ownParts, tick, timePart } from './tables/moveLists'
 import { afterQuiet, claimEntry, furnishQuiet, hasQuiet, isEntryOf, mostMessages, quiet_loops, quiet_positions, quiet_progress, quietEntry } from './tables/quiet'
-import { allocate, field_bounded, field_configuration, field_contents, field_crowded, field_global, field_judgesStuck, field_mailboxMoves, field_mayWait, field_messageBytes, field_messages, field_nodes, field_observed, field_observers, field_outgrown, field_own, field_receivers, field_steps, field_stopped, field_with, field_words, get, header } from './memory'
+import { allocate, field_bounded, field_configuration, field_crowded, field_judgesStuck, field_mailboxMoves, field_mayWait, field_messageBytes, field_nodes, field_observed, field_observers, field_outgrown, field_receivers, field_steps, field_stopped, field_with, field_words, get, header } from './memory'
 import { batch, beginState, dropRows, endState, furnishRows, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoops } from './rows'
 import { readState, settle, show } from './settling'
 import { crowded } from './tables/table'
 import { alone, interrupted, leaveStuck, mayAsk, putOff, setState, state, stateKey, stopAt } from './thread'
-
-/**
- * Offsets of the words of a move, in bytes. The envelopes that it sends follow. In a move of a message, `a` and `b` are
- * 0, because the message determines them.
- */
-const move_kind: u32 = 0
-const move_a: u32 = 4
-export const move_b: u32 = 8
-const move_local: u32 = 12
-const move_surroundings: u32 = 16
-const move_observations: u32 = 20
-export const moveBytes: u32 = 24
-/** Word of a node's change by a step of time: the node's mailbox afterwards. */
-const move_mailbox: u32 = 4
-/** Bit of a move's first word that is set if the move is not a fault. */
-const isProgress: u32 = 0x100
-/**
- * Number of parts in a list of moves. A list begins with the offset of the end of each part. Actions are ordered by
- * part, and then by node.
- * - A node's own moves have the parts: timers, inputs, crashes and restarts.
- * - Moves that depend on the whole mailbox have the parts: messages from byzantine nodes, and the node's change by the
- *   next step of time. The second part is no action by itself, and is empty if time has to wait for the node.
- */
-export const ownParts: u32 = 3
-const mailboxParts: u32 = 2
-const timePart: u32 = 1
-/** Kinds of moves of messages; `duplicate` is between them. */
-export const deliver: u32 = 0
-export const lose: u32 = 2
-/** Kinds of moves that are steps of time: the stabilisation, which is the first of them, and the tick. */
-const firstOfTime: u32 = 10
-const tick: u32 = 11
-/** Number of bits for the node in a number of a memo's key that contains the surroundings and the node. */
-const nodesBits: u32 = 9
-
-/**
- * The contents of a mailbox are a block: the number of messages, and then the words of each message. The first word has
- * the envelope and the bits below. The second word has the number of the mailbox after the delivery, plus 1, and the
- * last word the same after the loss; 0 if it is not recorded yet. Both are the same word, except in a network that is a
- * set, where a delivered message stays in the mailbox.
- */
-export const message_delivered: u32 = 4
-/** Bit of a message that can only be lost, not delivered, because another one is before it in its queue. */
-const isBehind: u32 = 1
-/** Bit of a message that is equal to the one before it, so that its moves would give the same successors. */
-const isRepeated: u32 = 2
-export const envelopeShift: u32 = 2
 
 /**
  * Addresses of the lists of moves in the current state, for each node: its own moves, and those that depend on its
@@ -265,22 +219,6 @@ function changesNothing(move: u32, node: u32, nodes: u32): bool {
   )
 }
 
-/** Address of the contents of a node's mailbox; 0 if they are not recorded. */
-@inline
-export function contentsOf(node: u32, first: u32): u32 {
-  return load<u32>(load<u32>(get(field_contents) + (node << 2)) + (component(stateKey, first + node) << 2))
-}
-
-/**
- * Address of the moves of a message in the current state; 0 if they are not recorded.
- *
- * @param word first word of the message
- */
-@inline
-export function effectsOf(node: u32, nodes: u32, word: u32): u32 {
-  return remembered(get(field_messages), component(stateKey, node), word, component(stateKey, nodes))
-}
-
 /**
  * Makes the checker record something.
  *
@@ -334,20 +272,6 @@ function findLists(nodes: u32): bool {
   }
   usedParts = inLaterParts ? ownParts : inAnyPart ? 1 : 0
   return true
-}
-
-@inline
-export function ownOf(node: u32, nodes: u32): u32 {
-  const surroundings = component(stateKey, nodes)
-  if (node === nodes) return remembered(get(field_global), surroundings, 0, 0)
-  return remembered(get(field_own), component(stateKey, node), surroundings, node)
-}
-
-@inline
-function mailboxMovesOf(node: u32, nodes: u32): u32 {
-  const mailbox = component(stateKey, get(field_configuration) + node)
-  const surroundings = component(stateKey, nodes)
-  return remembered(get(field_mailboxMoves), component(stateKey, node), mailbox, (surroundings << nodesBits) | node)
 }
 
 /**

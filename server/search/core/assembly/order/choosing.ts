@@ -4,7 +4,8 @@
  */
 import { what } from '../imports'
 import { field_configuration, field_messageBytes, field_nodes, field_states, get } from '../memory'
-import { apply, asked, begin, contentsOf, deliver, effectsOf, envelopeShift, kept, lose, message_delivered, missing, move_b, moveBytes, ownOf, ownParts } from '../moves'
+import { apply, asked, begin, kept, missing } from '../moves'
+import { contentsOf, deliver, effectsOf, envelopeShift, lose, message_delivered, moveBytes, move_b, ownOf, ownParts } from '../tables/moveLists'
 import { row, row_key } from '../rows'
 import { storedKey } from '../tables/combinations'
 import { hashOf } from '../tables/keys'

@@ -6,7 +6,7 @@
  * region. A list is the address of its newest link, and a link is [next link, offer].
  */
 import { field_configuration, field_messageBytes, field_nodes, get } from '../memory'
-import { contentsOf, deliver, envelopeShift } from '../moves'
+import { contentsOf, deliver, envelopeShift } from '../tables/moveLists'
 import { remembered } from '../tables/memo'
 import { stateKey } from '../thread'
 import { catalogue_anchors, inCatalogue, meaningOf } from './catalogue'

@@ -1,0 +1,82 @@
+/** Form of the remembered moves and mailboxes, and where those of the current state are. */
+import { field_configuration, field_contents, field_global, field_mailboxMoves, field_messages, field_own, get } from '../memory'
+import { stateKey } from '../thread'
+import { component } from './layout'
+import { remembered } from './memo'
+
+/**
+ * Offsets of the words of a move, in bytes. The envelopes that it sends follow. In a move of a message, `a` and `b` are
+ * 0, because the message determines them.
+ */
+export const move_kind: u32 = 0
+export const move_a: u32 = 4
+export const move_b: u32 = 8
+export const move_local: u32 = 12
+export const move_surroundings: u32 = 16
+export const move_observations: u32 = 20
+export const moveBytes: u32 = 24
+/** Word of a node's change by a step of time: the node's mailbox afterwards. */
+export const move_mailbox: u32 = 4
+/** Bit of a move's first word that is set if the move is not a fault. */
+export const isProgress: u32 = 0x100
+/**
+ * Number of parts in a list of moves. A list begins with the offset of the end of each part. Actions are ordered by
+ * part, and then by node.
+ * - A node's own moves have the parts: timers, inputs, crashes and restarts.
+ * - Moves that depend on the whole mailbox have the parts: messages from byzantine nodes, and the node's change by the
+ *   next step of time. The second part is no action by itself, and is empty if time has to wait for the node.
+ */
+export const ownParts: u32 = 3
+export const mailboxParts: u32 = 2
+export const timePart: u32 = 1
+/** Kinds of moves of messages; `duplicate` is between them. */
+export const deliver: u32 = 0
+export const lose: u32 = 2
+/** Kinds of moves that are steps of time: the stabilisation, which is the first of them, and the tick. */
+export const firstOfTime: u32 = 10
+export const tick: u32 = 11
+/** Number of bits for the node in a number of a memo's key that contains the surroundings and the node. */
+export const nodesBits: u32 = 9
+
+/**
+ * The contents of a mailbox are a block: the number of messages, and then the words of each message. The first word has
+ * the envelope and the bits below. The second word has the number of the mailbox after the delivery, plus 1, and the
+ * last word the same after the loss; 0 if it is not recorded yet. Both are the same word, except in a network that is a
+ * set, where a delivered message stays in the mailbox.
+ */
+export const message_delivered: u32 = 4
+/** Bit of a message that can only be lost, not delivered, because another one is before it in its queue. */
+export const isBehind: u32 = 1
+/** Bit of a message that is equal to the one before it, so that its moves would give the same successors. */
+export const isRepeated: u32 = 2
+export const envelopeShift: u32 = 2
+
+/** Address of the contents of a node's mailbox; 0 if they are not recorded. */
+@inline
+export function contentsOf(node: u32, first: u32): u32 {
+  return load<u32>(load<u32>(get(field_contents) + (node << 2)) + (component(stateKey, first + node) << 2))
+}
+
+/**
+ * Address of the moves of a message in the current state; 0 if they are not recorded.
+ *
+ * @param word first word of the message
+ */
+@inline
+export function effectsOf(node: u32, nodes: u32, word: u32): u32 {
+  return remembered(get(field_messages), component(stateKey, node), word, component(stateKey, nodes))
+}
+
+@inline
+export function ownOf(node: u32, nodes: u32): u32 {
+  const surroundings = component(stateKey, nodes)
+  if (node === nodes) return remembered(get(field_global), surroundings, 0, 0)
+  return remembered(get(field_own), component(stateKey, node), surroundings, node)
+}
+
+@inline
+export function mailboxMovesOf(node: u32, nodes: u32): u32 {
+  const mailbox = component(stateKey, get(field_configuration) + node)
+  const surroundings = component(stateKey, nodes)
+  return remembered(get(field_mailboxMoves), component(stateKey, node), mailbox, (surroundings << nodesBits) | node)
+}
