@@ -105,6 +105,7 @@ export class Exploration implements ReplaceableSearch {
     this.#pause = pause
     const ended = await this.#exploreAll()
     if (ended !== 'cancelled') await this.checkpoints.end(ended, this.seconds)
+    else this.progress.reportInterrupt(this.search)
     return ended
   }
 

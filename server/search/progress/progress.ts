@@ -95,11 +95,24 @@ export class Progress {
       this.#largeAt = 2 * (now() - this.#startedAt)
       this.#measured(search, growing)
     }
+    this.#send(search, elapsed, growing, stage)
+  }
+
+  /**
+   * Reports at once that a search has noticed an interrupt. Its report may take a second more, and a cell that stays silent
+   * for so long is ended.
+   */
+  reportInterrupt(search: Search): void {
+    this.#send(search, Math.max(1, now() - this.#reportedAt), this.#growth?.found)
+  }
+
+  /** @param elapsed time since the last report, in milliseconds */
+  #send(search: Search, elapsed: number, growing: Growing | undefined, stage?: () => CheckProgress['stage']): void {
     const { generated, depth, queue, bytes, states, levelEnds } = search
     const statesPerSecond = Math.round((Math.max(0, states.size - this.#reportedStates) / elapsed) * 1000)
     const estimate =
       search.shortest && !stage && !growing ? estimateOf([0, ...levelEnds], states.size, statesPerSecond) : undefined
-    this.progress({
+    this.progress?.({
       ...{ protocol: search.model.protocol.name, distinct: states.size, generated, depth, queue },
       ...{ statesPerSecond, memoryBytes: bytes },
       ...(estimate && { estimate }),
