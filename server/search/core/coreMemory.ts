@@ -42,7 +42,8 @@ interface CoreExports extends ClusterExports {
   nextOverturned(from: number, to: number): number
   fractionOf(state: number): number
   selectByFraction(from: number, to: number, low: number, high: number): number
-  selectNear(from: number, to: number, target: number): number
+  rankOf(state: number): number
+  selectNear(from: number, to: number, target: number, hasClock: number): number
   countReduced(from: number, to: number): number
   unmarkReduced(state: number): void
   predecessorOf(state: number): number

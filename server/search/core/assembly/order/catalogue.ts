@@ -13,9 +13,15 @@ export const catalogue_levelEnd: u32 = 4
 export const catalogue_selected: u32 = 8
 /** Address of a bit for each state, which is set if actions were postponed in the state. */
 const catalogue_reduced: u32 = 12
-/** For each component, the address of its values. A value is [meaning, hash (two words)]. */
+/**
+ * For each component, the address of its values. A value is [meaning, hash (two words), summary]. The summary of a local
+ * state is a hash of the parts that time does not change, that of the surroundings is the number of faults that are left,
+ * and that of a mailbox has one bit for each message.
+ */
 const catalogue_values: u32 = 16
-const valueBytes: u32 = 12
+export const valueBytes: u32 = 16
+export const value_hash: u32 = 4
+export const value_summary: u32 = 12
 
 @inline
 export function inCatalogue(offset: u32): u32 {
@@ -36,7 +42,12 @@ export function meaningOf(key: u32, index: u32): u32 {
 /** Hash of the content of a component. */
 @inline
 export function contentHashOf(key: u32, index: u32): u64 {
-  return load<u64>(valueOf(key, index), 4)
+  return load<u64>(valueOf(key, index), value_hash)
+}
+
+@inline
+export function summaryOf(key: u32, index: u32): u32 {
+  return load<u32>(valueOf(key, index), value_summary)
 }
 
 @inline

@@ -1,14 +1,13 @@
 /**
- * Answers to the checker about the states of a search in partial order, while no other thread works. A range of states
+ * Answers to the checker about the states of a search with a catalogue, while no other thread works. A range of states
  * is given by `from` and `to` (not included).
  */
-import { field_components, field_mayWait, field_nodes, get, header } from '../memory'
+import { field_components, field_configuration, field_mayWait, field_nodes, get, header } from '../memory'
 import { enter, missing } from '../moves'
-import { furnishRows, spareKey } from '../rows'
+import { furnishRows } from '../rows'
 import { readState } from '../settling'
-import { component } from '../tables/layout'
 import { stateKey } from '../thread'
-import { catalogue_selected, contentHashOf, inCatalogue, isReduced } from './catalogue'
+import { catalogue_selected, contentHashOf, inCatalogue, isReduced, summaryOf, value_hash, value_summary, valueBytes } from './catalogue'
 import { chooseOffer } from './choosing'
 import { doesOverturnedFit, offer_number } from './offers'
 
@@ -40,6 +39,12 @@ export function fractionOf(state: u32): f64 {
   return <f64>(hash >> 11) / 9007199254740992.0
 }
 
+/** The {@link fractionOf} a state, minus the number of faults that are left in it. */
+export function rankOf(state: u32): f64 {
+  const fraction = fractionOf(state)
+  return fraction - <f64>(<i32>summaryOf(stateKey, get(field_nodes)))
+}
+
 /** Selects the states whose {@link fractionOf} is from `low` to `high` (not included). @returns their number */
 export function selectByFraction(from: u32, to: u32, low: f64, high: f64): u32 {
   let count: u32 = 0
@@ -50,19 +55,44 @@ export function selectByFraction(from: u32, to: u32, low: f64, high: f64): u32 {
   return count
 }
 
-/** Selects the states that differ from a target in the local state of one node at most. @returns their number */
-export function selectNear(from: u32, to: u32, target: u32): u32 {
-  readState(target, spareKey)
+/**
+ * Selects the states from which one action may lead to a target.
+ *
+ * @param target address of the values of its components; see `catalogue.ts`
+ * @returns their number
+ */
+export function selectNear(from: u32, to: u32, target: u32, hasClock: bool): u32 {
   let count: u32 = 0
   for (let state = from; state < to; state++) {
     readState(state, stateKey)
-    let others: u32 = 0
-    for (let node: u32 = 0; node < get(field_nodes) && others < 2; node++) {
-      if (component(stateKey, node) !== component(spareKey, node)) others++
-    }
-    if (others < 2) select(count++, state)
+    if (mayNodeReach(target) || (hasClock && mayTimeReach(target))) select(count++, state)
   }
   return count
+}
+
+/** An action of a node changes no other local state, and takes one message at most, which is in the node's mailbox. */
+@inline
+function mayNodeReach(target: u32): bool {
+  const first = get(field_configuration)
+  let hasActed = false
+  for (let node: u32 = 0; node < get(field_nodes); node++) {
+    const taken = summaryOf(stateKey, first + node) & ~load<u32>(target + (first + node) * valueBytes, value_summary)
+    if (taken === 0 && contentHashOf(stateKey, node) === load<u64>(target + node * valueBytes, value_hash)) continue
+    if (hasActed || popcnt(taken) > 1) return false
+    hasActed = true
+  }
+  return true
+}
+
+/** A step of time changes only times, and sends no message. */
+@inline
+function mayTimeReach(target: u32): bool {
+  const first = get(field_configuration)
+  for (let node: u32 = 0; node < get(field_nodes); node++) {
+    if (summaryOf(stateKey, node) !== load<u32>(target + node * valueBytes, value_summary)) return false
+    if (load<u32>(target + (first + node) * valueBytes, value_summary) & ~summaryOf(stateKey, first + node)) return false
+  }
+  return true
 }
 
 @inline

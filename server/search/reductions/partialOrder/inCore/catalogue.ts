@@ -1,22 +1,18 @@
 /** Writes offers into the core's memory, and asks the core about states; see core/assembly/order. */
 import { ActionKind, type Model } from '../../../../semantics/index.js'
+import { Survey, word } from '../../../contentRuns/survey.js'
 import type { Components } from '../../../core/components.js'
 import { type CoreMemory, field } from '../../../core/coreMemory.js'
 import { Numbers } from '../../../core/numbers.js'
 import type { Offer } from '../offers.js'
 import type { Region } from '../reach.js'
-import { ValueFacts } from './valueFacts.js'
 
-/** Offsets of the words of the catalogue, in bytes; as in assembly/order/catalogue.ts. */
-const word = { anchors: 0, levelEnd: 4, selected: 8, reduced: 12, values: 16 } as const
 /** Offsets of the words of an offer, in bytes, and values of its status; as in assembly/order/offers.ts. */
 const ofOffer = { number: 0, status: 4, size: 8, entries: 12, end: 16, region: 20, bytes: 24 } as const
 const status = { sound: 0, overturned: 1, withdrawn: 2 } as const
 const any = -1
 /** Factor of the envelope in the first word of a message; as in assembly/moves.ts. */
 const envelopeFactor = 4
-/** Number of states that the core looks at between two pauses. */
-const stride = 1 << 15
 
 /** An offer in the catalogue. */
 export interface Listed {
@@ -35,35 +31,23 @@ interface Entry extends Listed {
   block?: readonly [address: number, bytes: number]
 }
 
-export class Catalogue {
-  readonly facts: ValueFacts
-  readonly #address: number
+export class Catalogue extends Survey {
   readonly #anchors: number
-  readonly #selected: number
   readonly #reduced: Numbers
   readonly #entries: Entry[] = []
   #overturned: Entry[] = []
 
-  constructor(
-    readonly model: Model,
-    readonly memory: CoreMemory,
-    components: Components,
-  ) {
-    const address = memory.allocate(word.values + 4 * components.count)
-    this.#address = address
+  constructor(model: Model, memory: CoreMemory, components: Components) {
+    super(model, memory, components)
     this.#anchors = memory.memo()
-    this.#selected = memory.allocate(4 * stride)
-    this.#reduced = new Numbers(memory, address + word.reduced)
-    this.facts = new ValueFacts(model, components, address + word.values)
-    memory.put(address + word.anchors, this.#anchors)
-    memory.put(address + word.selected, this.#selected)
-    memory.set(field.catalogue, address)
+    this.#reduced = new Numbers(memory, this.address + word.reduced)
+    memory.put(this.address + word.anchors, this.#anchors)
     memory.set(field.postpones, 1)
   }
 
   /** @param end number after the last state of the level */
   beginLevel(end: number): void {
-    this.memory.put(this.#address + word.levelEnd, end)
+    this.memory.put(this.address + word.levelEnd, end)
     this.#reduced.set(end >>> 5, this.#reduced.get(end >>> 5))
     this.facts.update()
   }
@@ -120,34 +104,6 @@ export class Catalogue {
       }
       yield
     }
-  }
-
-  /** Hash of the content of a state, from 0 to 1. */
-  fractionOf(state: number): number {
-    return this.memory.core.fractionOf(state)
-  }
-
-  /** States of a range whose {@link fractionOf} is from `low` to `high` (not included), sorted by it. Pauses often. */
-  sample(from: number, to: number, low: number, high: number): Generator<void, number[]> {
-    return this.#select(from, to, (first, end) => this.memory.core.selectByFraction(first, end, low, high))
-  }
-
-  /** States of a range from which one action may lead to a target, sorted by {@link fractionOf}. Pauses often. */
-  near(from: number, to: number, target: number): Generator<void, number[]> {
-    return this.#select(from, to, (first, end) => this.memory.core.selectNear(first, end, target))
-  }
-
-  *#select(from: number, to: number, select: (first: number, end: number) => number): Generator<void, number[]> {
-    const found: { state: number; fraction: number }[] = []
-    for (let first = from; first < to; first += stride) {
-      const count = select(first, Math.min(first + stride, to))
-      for (let index = 0; index < count; index++) {
-        const state = this.memory.at(this.#selected + 4 * index)
-        found.push({ state, fraction: this.fractionOf(state) })
-      }
-      yield
-    }
-    return found.sort((a, b) => a.fraction - b.fraction).map(({ state }) => state)
   }
 
   /** @param anchored local states under which the offer is listed already */

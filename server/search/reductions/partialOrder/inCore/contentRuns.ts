@@ -4,7 +4,7 @@
  * each other one among those of an earlier level: by few faults, and then by the hash of its content.
  */
 import { type Finding, Judge, propertyOf } from '../../../../properties/index.js'
-import { areEqual, slot, type VectorPair, vectorsOf } from '../../../../semantics/index.js'
+import { areEqual, type VectorPair, vectorsOf } from '../../../../semantics/index.js'
 import { faultsOf } from '../../../leastPaths/leastPaths.js'
 import type { Run, Search } from '../../../search.js'
 import { RefoundRun } from '../../../storage/refoundRun.js'
@@ -12,7 +12,6 @@ import type { Catalogue } from './catalogue.js'
 
 /** Number of states between two pauses. */
 const stride = 64
-const budgetsOfFaults = [slot.crash, slot.loss, slot.duplication, slot.partitions]
 
 export class ContentRuns {
   /** States of the run to each finding, beginning with an initial one. */
@@ -41,7 +40,6 @@ export class ContentRuns {
 
   *#lastState({ property, state: found }: Finding): Generator<void, number> {
     const { search, catalogue } = this
-    const { configuration, network } = search.successors
     const decides = this.#deciding(property)
     const [from, to] = this.#rangeOf(this.#levelOf(found))
     let best = { state: found, rank: Number.POSITIVE_INFINITY }
@@ -49,8 +47,7 @@ export class ContentRuns {
       if (state % stride === 0) yield
       search.load(state)
       if (!decides(state)) continue
-      const left = budgetsOfFaults.map((budget) => search.model.surroundings.at(configuration[network.length], budget))
-      const rank = catalogue.fractionOf(state) - left.reduce((sum, each) => sum + each)
+      const rank = catalogue.rankOf(state)
       if (rank < best.rank) best = { state, rank }
     }
     return best.state
@@ -74,9 +71,10 @@ export class ContentRuns {
   *#stateBefore(target: number): Generator<void, number> {
     const { search } = this
     const isTarget = this.#testOf(target)
+    const { locals: configuration, network } = vectorsOf(search, target)
     for (let level = this.#levelOf(target) - 1; level >= 0; level--) {
       let byFault: number | undefined
-      for (const state of yield* this.catalogue.near(...this.#rangeOf(level), target)) {
+      for (const state of yield* this.catalogue.near(...this.#rangeOf(level), { configuration, network })) {
         search.load(state)
         const isPlain = !search.successors.expand({
           successor: (kind) => {
