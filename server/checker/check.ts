@@ -17,7 +17,6 @@ import {
   withReductions,
 } from '../search/index.js'
 import { ForgottenOrders, now, OrderMatters, placed, refuseUnknownOrder } from '../semantics/index.js'
-import { type MinimalRun, Minimiser } from '../traces/index.js'
 import type { CheckReport } from '../wire/report.js'
 import { listed } from '../wire/text/amounts.js'
 import { checkOnCluster } from './cluster/clusterCheck.js'
@@ -27,6 +26,7 @@ import { growingWithPlace, largeWithPlaces } from './growthPlaces.js'
 import { type HunterPool, huntTogether } from './hunting/together.js'
 import { only } from './only.js'
 import { reportOf } from './report.js'
+import { shownRuns } from './runs/shownRuns.js'
 import { withSymmetry } from './symmetryGain.js'
 import { withoutBound } from './withoutBound.js'
 
@@ -164,7 +164,7 @@ async function searchedWith(
     const { seconds } = exploration
     // An interrupted search is saved after the report. Minimising would change the search, so it is skipped.
     const stays = isInterrupted && checkpoints.areWritten
-    const runs = search.isIndexed && !stays ? await minimalRuns(exploration) : new Map()
+    const runs = stays ? new Map() : await shownRuns(exploration)
     const early = { search: ended, paths: cut, growing, large }
     const report = checkpoints.withAssumption(reportOf(search, liveness, runs, options, early, seconds))
     if (isInterrupted) checkpoints.writeInterrupted(seconds)
@@ -192,18 +192,4 @@ async function judgePaths(exploration: Exploration, liveness: Liveness): Promise
     if (isOutOfMemory(error)) return 'memory'
     throw error
   }
-}
-
-/** Minimal counterexamples by property, for the properties whose minimisation was finished. */
-async function minimalRuns(exploration: Exploration): Promise<ReadonlyMap<string, MinimalRun>> {
-  const minimiser = new Minimiser(exploration.search)
-  try {
-    await exploration.complete(exploration.search.shorten(), () => ({ doing: 'minimising' }))
-    await exploration.complete(minimiser.run(), () => ({ doing: 'minimising' }))
-  } catch (error) {
-    // A machine or predicate can fail in a state beyond the violation that the search never reached.
-    // That is no fault of the check.
-    if (!(error instanceof ProtocolError || isOutOfMemory(error))) throw error
-  }
-  return minimiser.runs
 }

@@ -13,9 +13,10 @@ import {
   type Finding,
   type Liveness,
   type Search,
+  type ShownRun,
   secondsOf,
 } from '../search/index.js'
-import { type MinimalRun, machinesOf, neverTrueConditions, traceOf } from '../traces/index.js'
+import { isMinimal, machinesOf, neverTrueConditions, traceOf } from '../traces/index.js'
 import { coveredText } from '../wire/hunt.js'
 import {
   type CheckReport,
@@ -32,7 +33,7 @@ import { pathVerdict } from './pathVerdict.js'
 import { allVisited, noneSatisfies, roundingText, sentenceOf, stoppedAt } from './sentences.js'
 
 /**
- * @param runs minimal runs by property, shown in place of the runs that the search found
+ * @param runs runs by property, shown in place of the runs that the search found
  * @param seconds wall time of the search
  * @param idle conditions that were never true. In a reduced search a state stands for others, and a condition may be
  * true in one of those.
@@ -40,7 +41,7 @@ import { allVisited, noneSatisfies, roundingText, sentenceOf, stoppedAt } from '
 export function reportOf(
   search: Search,
   liveness: Liveness,
-  runs: ReadonlyMap<string, MinimalRun>,
+  runs: ReadonlyMap<string, ShownRun>,
   options: CheckOptions,
   ended: EndedEarly,
   seconds: number,
@@ -152,11 +153,13 @@ function judge(
   { isGoal }: KnownProperty,
   finding: Finding | undefined,
   unknown: string | undefined,
-  run: MinimalRun | undefined,
+  shown: ShownRun | undefined,
 ): Pick<PropertyReport, 'verdict' | 'text' | 'trace'> {
   if (finding) {
-    const text = sentenceOf(search, finding, run)
-    const trace = traceOf(search, finding, isGoal ? 'witness' : 'violation', text, run)
+    const text = shown
+      ? sentenceOf(shown.run, shown.finding, isMinimal(shown) ? shown : undefined)
+      : sentenceOf(search, finding)
+    const trace = traceOf(search, finding, isGoal ? 'witness' : 'violation', text, shown)
     const steps = plural(trace.steps.length, 'step')
     const shortest = trace.shortest ? ' There is no shorter way to get there.' : ''
     const length = trace.steps.length > 0 ? ` It takes ${steps}.${shortest}` : ''

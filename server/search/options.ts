@@ -83,9 +83,8 @@ export interface CheckOptions<P extends string = string> extends Limits {
    * - the part of the state space that is explored, if a limit on time, on memory or on more than a million states ends
    *   the search;
    * - the transitions that are reported as never taken, if a violation ends the search;
-   * - the counterexample that is shown, if several have the same length. It does not if the verdict says that no other
-   *   of this length has fewer faults or nodes. The check finds that out if it has to look at 100,000 states at most
-   *   (for a lasso, 50,000).
+   * - the counterexample that is shown, if several have the same length and it ends in a loop, or if the check is cut
+   *   short before it has chosen one.
    */
   readonly threads?: number
   /**

@@ -15,7 +15,7 @@ export abstract class RebuiltRun implements Run {
 
   /** @param configurations table of configurations. Default: a new one */
   constructor(
-    search: Search,
+    search: Pick<Search, 'model' | 'judge'>,
     readonly configurations: Search['configurations'] = new TupleTree(search.model.width),
   ) {
     this.model = search.model

@@ -1,7 +1,7 @@
 /** Base of all searches: levels, limits, counts and findings. Each subclass stores the states in its own way. */
 
 import { ProtocolError } from '../../protocols/model/index.js'
-import { type Finding, JudgedStates, type ReplayableStates } from '../properties/index.js'
+import { type Finding, JudgedStates, propertyOf, type ReplayableStates } from '../properties/index.js'
 import type { Model, Successors, Views } from '../semantics/index.js'
 import type { HuntReport } from '../wire/hunt.js'
 import type { ReductionReport, StorageReport } from '../wire/report.js'
@@ -37,6 +37,12 @@ export interface Position {
 export interface Run extends ReplayableStates {
   /** Is no other run to the finding shorter? */
   readonly shortest: boolean
+}
+
+/** A run that is shown for a property, and the finding at its end, in the run's own numbers. */
+export interface ShownRun {
+  readonly run: Run
+  readonly finding: Finding
 }
 
 /** Error of a saved search that contains steps which the model does not take. */
@@ -285,8 +291,27 @@ export abstract class Search extends JudgedStates {
   }
 
   /** States in which the run to a finding is replayed: this search, if it stores the states themselves. */
-  runTo(finding: Finding): { run: Run; finding: Finding } {
+  runTo(finding: Finding): ShownRun {
     return { run: this, finding }
+  }
+
+  /**
+   * Level, from 0 on, of the state whose expansion has made a finding of a breadth-first search; -1 if an initial state
+   * decides the property by itself.
+   */
+  lastLevelOf({ property, state, last }: Finding): number {
+    const isExpanded = last !== undefined || propertyOf(this.model.protocol, property)!.decidedBy === 'deadlock'
+    let level = isExpanded ? 0 : -1
+    for (let at = this.states.predecessor(state); at >= 0; at = this.states.predecessor(at)) level++
+    return level
+  }
+
+  /**
+   * Work that chooses the run to a finding by its content, and pauses often; `undefined` if the search has no need or no
+   * room for it. The search must have ended.
+   */
+  chooseRun(_finding: Finding): Generator<void, ShownRun | undefined> | undefined {
+    return undefined
   }
 
   /** Makes the runs to findings shorter, if the search can do so only after its end. Pauses often. */

@@ -3,7 +3,7 @@
 export { type IdleCondition, neverTrueConditions } from './explain/antecedents.js'
 export { partsAlong } from './explain/explanation.js'
 export { directlyBefore } from './explain/happensBefore.js'
-export { type MinimalRun, Minimiser, mostMinimised } from './explain/minimise.js'
+export { isMinimal, type MinimalRun, Minimiser } from './explain/minimise.js'
 export type { Replayed } from './explain/replayed.js'
 export { type TwinKind, type TwinRow, twinRegister } from './explain/twins.js'
 export { machinesOf, outlineOf } from './outline.js'

@@ -5,7 +5,14 @@
  */
 import { type Action, ProtocolError } from '../../protocols/model/index.js'
 import { judgedHistory, propertyOf, type ReplayableStates, type TraceObservation } from '../properties/index.js'
-import { ContentOrder, type FairViolation, type Finding, type Run, type Search } from '../search/index.js'
+import {
+  ContentOrder,
+  type FairViolation,
+  type Finding,
+  type Run,
+  type Search,
+  type ShownRun,
+} from '../search/index.js'
 import {
   ActionKind,
   actionOf,
@@ -36,7 +43,7 @@ import { clockChange, clocksIn, clocksText } from './clocksText.js'
 import { datedStep } from './datedStep.js'
 import { coneOf } from './explain/cone.js'
 import { explanationOf } from './explain/explanation.js'
-import type { MinimalRun } from './explain/minimise.js'
+import { isMinimal } from './explain/minimise.js'
 import type { Replayed } from './explain/replayed.js'
 import { MessagesInFlight } from './messagesInFlight.js'
 import { Pictures } from './pictures.js'
@@ -46,16 +53,17 @@ import { startText } from './startText.js'
  * Trace of a finding.
  *
  * @param text one sentence that says what the last state shows
- * @param minimal steps to take; `undefined` for the steps by which the search reached the state
+ * @param shown run to take; `undefined` for the run by which the search reached the state
  */
 export function traceOf(
   searched: Search,
   found: Finding,
   purpose: Trace['purpose'],
   text: string,
-  minimal: MinimalRun | undefined,
+  shown: ShownRun | undefined,
 ): Trace {
-  const { run: search, finding } = minimal ? { run: searched, finding: found } : pure(() => searched.runTo(found))
+  const { run: search, finding } = shown ?? pure(() => searched.runTo(found))
+  const minimal = shown && isMinimal(shown) ? shown : undefined
   const replay = new Replay(search, finding.property)
   return pure(() => {
     const initial = replay.initial(minimal?.steps[0].from ?? replay.chainTo(finding.state)[0])

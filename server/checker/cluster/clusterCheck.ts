@@ -18,18 +18,23 @@ import {
   Liveness,
   mostPartitions,
   PlainSearch,
+  runThrough,
+  type ShownRun,
 } from '../../search/index.js'
 import { type ForgottenOrders, Model, now, OrderMatters, pure, Slices, Successors } from '../../semantics/index.js'
-import { type MinimalRun, neverTrueConditions } from '../../traces/index.js'
+import { Minimiser, neverTrueConditions } from '../../traces/index.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
 import { reportOf } from '../report.js'
+import { minimiseFirstLevels } from '../runs/firstLevels.js'
+import { secondsForChoosing } from '../runs/shownRuns.js'
 import { CheckFolder, hashOf } from './checkFolder.js'
+import { chosenStates } from './chosenStates.js'
 import { ClusterProgress } from './clusterProgress.js'
 import { identityOf, ordersOf } from './identity.js'
-import { type End, Levels } from './levels.js'
+import { type End, Levels, type PlacedFinding } from './levels.js'
 import { PartitionWorker } from './partitionWorker.js'
-import { addRun, minimise } from './runs.js'
-import type { Cluster, LevelResult, LevelTask, Orders, TaskProgress } from './tasks.js'
+import { addRun } from './shardRun.js'
+import type { Cluster, LevelResult, Orders, PartitionTask, ResultOf, Task, TaskProgress } from './tasks.js'
 
 /** Time between two reports of progress and looks at the limits, in milliseconds. */
 const interval = 250
@@ -102,6 +107,13 @@ class ClusterCheck {
   readonly #own: PartitionWorker[] = []
   /** Stops the search. Its reason is the limit that was met. */
   readonly #stop = new AbortController()
+  readonly #stopped = new Promise<undefined>((resolve) =>
+    this.#stop.signal.addEventListener('abort', () => resolve(undefined)),
+  )
+  /** Runs that are shown, by property. */
+  readonly #runs = new Map<string, ShownRun>()
+  /** Wall time of the search when it ended; `undefined` while it goes on. */
+  #searched: number | undefined
   /** The latest call of `#read`. A call may outlast the level that has made it, if the search is stopped. */
   #reading = Promise.resolve()
   /** 0 until the workers are counted. */
@@ -130,7 +142,7 @@ class ClusterCheck {
   }
 
   get #seconds(): number {
-    return this.checkpoint.seconds + (now() - this.started) / 1000
+    return this.#searched ?? this.checkpoint.seconds + (now() - this.started) / 1000
   }
 
   async report(): Promise<CheckReport> {
@@ -140,6 +152,11 @@ class ClusterCheck {
     options.signal?.addEventListener('abort', cancel)
     const timer = setInterval(() => this.#look(), interval)
     const end = await this.#explore()
+      .then(async (end) => {
+        this.#searched = this.#seconds
+        if (end) await this.#chooseRuns()
+        return end
+      })
       .catch(async (error) => {
         if (error instanceof OrderMatters) await folder.remove()
         throw error
@@ -157,8 +174,6 @@ class ClusterCheck {
   async #explore(): Promise<End | undefined> {
     const levels = this.#levels
     const { signal } = this.#stop
-    const stopped = new Promise<undefined>((resolve) => signal.addEventListener('abort', () => resolve(undefined)))
-    const unlessStopped = <T>(work: () => Promise<T>) => (signal.aborted ? undefined : Promise.race([work(), stopped]))
     for (;;) {
       const end = await this.#end()
       if (end) {
@@ -167,13 +182,40 @@ class ClusterCheck {
         return end
       }
       if (levels.count > 0) await this.#save()
-      this.#partitions ||= Math.min(mostPartitions, (await unlessStopped(() => this.cluster.threads())) || 1)
-      const results = await unlessStopped(() => this.#nextLevel())
+      this.#partitions ||= Math.min(mostPartitions, (await this.#unlessStopped(() => this.cluster.threads())) || 1)
+      const results = await this.#unlessStopped(() => this.#nextLevel())
       if (results?.some(({ isFull }) => isFull)) this.#stop.abort('memory' satisfies Ended)
       if (!results || signal.aborted) return undefined
       levels.add(results)
       this.#progress.tasks.clear()
     }
+  }
+
+  async #unlessStopped<T>(work: () => Promise<T>): Promise<T | undefined> {
+    return this.#stop.signal.aborted ? undefined : Promise.race([work(), this.#stopped])
+  }
+
+  /** Lets the partitions choose the runs to the findings that the minimiser does not reach, unless the check is stopped. */
+  async #chooseRuns(): Promise<void> {
+    const far = this.#levels.findings.filter((found) => !this.#isNear(found))
+    const last = Math.max(0, ...far.map(({ foundIn }) => foundIn))
+    const chains = await chosenStates(far, (level, questions) =>
+      this.#unlessStopped(() =>
+        allEnded(this.#tasksOf(last).map((task) => this.#perform({ ...task, level, questions }, () => {}))),
+      ),
+    )
+    for (const [property, chain] of chains) {
+      const states = chain.map((level) => level.map((entries) => this.#dictionary.stateOf(entries)))
+      this.#runs.set(
+        property,
+        pure(() => runThrough(this.#search, property, states)),
+      )
+    }
+  }
+
+  /** Does the minimiser reach a finding? */
+  #isNear({ foundIn }: PlacedFinding): boolean {
+    return this.#levels.ends[foundIn - 1] <= Minimiser.mostStates
   }
 
   /** As `Levels.end`. The check of a protocol with a fault is not continued, so its folder is removed. */
@@ -198,41 +240,44 @@ class ClusterCheck {
 
   /** Has all partitions do the next level, and reads the pages of the earlier ones meanwhile. */
   async #nextLevel(): Promise<LevelResult[]> {
-    const tasks = Array.from({ length: this.#partitions }, (_, partition) => this.#perform(this.#taskOf(partition)))
-    const reading = this.#read(this.#levels.count, this.#stop.signal)
-    // After an error, no task may write into a folder that is removed.
-    await Promise.allSettled([reading, ...tasks])
-    await reading
-    return Promise.all(tasks)
+    const tasks = this.#tasksOf(this.#levels.count + 1).map((task) => this.#performLevel(task))
+    const [, results] = await allEnded([this.#read(this.#levels.count, this.#stop.signal), allEnded(tasks)])
+    return results
   }
 
-  #taskOf(partition: number): LevelTask {
-    const levels = this.#levels
+  /** Common part of each partition's task. @param last last level that the partitions need */
+  #tasksOf(last: number): PartitionTask[] {
+    const [levels, partitions] = [this.#levels, this.#partitions]
     const { identity, orders } = this.checkpoint
-    const { decided, idle, hasFault, results } = levels
-    return {
-      ...{ search: this.#id, identity, folder: this.folder.name, orders, partition, partitions: this.#partitions },
-      ...{ decided, idle, expands: !hasFault },
-      parcels: results.map((_, before) => levels.parcels(before + 1, partition)),
-    }
+    const { decided } = levels
+    return Array.from({ length: partitions }, (_, partition) => ({
+      ...{ search: this.#id, identity, folder: this.folder.name, orders, partition, partitions, decided },
+      parcels: Array.from({ length: last - 1 }, (_, before) => levels.parcels(before + 1, partition)),
+    }))
   }
 
-  async #perform(task: LevelTask): Promise<LevelResult> {
-    const { cluster, model, options } = this
-    const { partition, partitions } = task
+  async #performLevel(task: PartitionTask): Promise<LevelResult> {
+    const { idle, hasFault } = this.#levels
     const progress = (now: TaskProgress) => {
-      if (task.parcels.length === this.#levels.count) this.#progress.tasks.set(partition, now)
+      if (task.parcels.length === this.#levels.count) this.#progress.tasks.set(task.partition, now)
     }
-    let result = await cluster.perform(task, progress)
-    if (result) delete this.#own[partition]
-    else {
-      const own = { ...options, memory: (options.memory ?? defaultMemory) / partitions, signal: this.#stop.signal }
-      own.signal.throwIfAborted()
-      this.#own[partition] ??= new PartitionWorker(model.protocol, own, cluster.store)
-      result = await this.#own[partition].perform(task, progress)
-    }
+    const result = await this.#perform({ ...task, idle, expands: !hasFault }, progress)
     progress({ distinct: result.distinct, expanded: result.distinct, generated: result.generated })
     return result
+  }
+
+  async #perform<T extends Task>(task: T, progress: (now: TaskProgress) => void): Promise<ResultOf<T>> {
+    const { cluster, model, options } = this
+    const { partition, partitions } = task
+    const result = await cluster.perform(task, progress)
+    if (result) {
+      delete this.#own[partition]
+      return result
+    }
+    const own = { ...options, memory: (options.memory ?? defaultMemory) / partitions, signal: this.#stop.signal }
+    own.signal.throwIfAborted()
+    this.#own[partition] ??= new PartitionWorker(model.protocol, own, cluster.store)
+    return this.#own[partition].perform(task, progress)
   }
 
   /** Reads the pages of the dictionary up to those of a level. @param signal ends the reading between two levels */
@@ -252,11 +297,17 @@ class ClusterCheck {
     const { options } = this
     const progress = this.#progress.measure()
     const seconds = (now() - this.started) / 1000
-    if (seconds >= (options.seconds ?? Number.POSITIVE_INFINITY)) this.#stop.abort('seconds' satisfies Ended)
-    if (seconds >= endlessSeconds && progress.growing && isUnlimited(this.#search, options))
+    const [limit, searched] = [options.seconds ?? Number.POSITIVE_INFINITY, this.#searched]
+    if (seconds >= (searched === undefined ? limit : secondsForChoosing(limit, searched)))
+      this.#stop.abort('seconds' satisfies Ended)
+    if (searched === undefined && seconds >= endlessSeconds && progress.growing && isUnlimited(this.#search, options))
       this.#stop.abort('endless' satisfies Ended)
     const { workers } = this.cluster
-    options.progress?.({ ...progress, ...(workers !== undefined && { workers }) })
+    options.progress?.({
+      ...progress,
+      ...(searched !== undefined && { stage: { doing: 'minimising' } }),
+      ...(workers !== undefined && { workers }),
+    })
   }
 
   async #reportOf(end: End | undefined): Promise<CheckReport> {
@@ -265,23 +316,23 @@ class ClusterCheck {
     const seconds = this.#seconds
     await this.#read(Math.max(0, ...levels.findings.map(({ level }) => level - 1)))
     const localSteps = this.#localSteps[(end?.decidedIn ?? 0) - 1] ?? this.#localSteps.at(-1)!
-    const runs = await this.#runs()
+    await this.#addFindings()
     const joined = pure(() => new JoinedSearch(this.#search, levels.totals(end, localSteps)))
     const ended = {
       search: end ? undefined : this.#stop.signal.reason,
       paths: undefined,
       growing: this.#progress.growing,
     }
-    const report = reportOf(joined, new Liveness(joined), runs, options, ended, seconds, [...levels.idle])
+    const report = reportOf(joined, new Liveness(joined), this.#runs, options, ended, seconds, [...levels.idle])
     const states = report.vacuity.states.filter((state) => !levels.isEntered(state))
     return { ...report, limits: report.limits.map(withAdvice), vacuity: { ...report.vacuity, states } }
   }
 
-  /** Gives the search of this machine the findings, and the runs to them. @returns the minimal runs */
-  async #runs(): Promise<Map<string, MinimalRun>> {
+  /** Gives the search of this machine the findings, and the runs that were not chosen. */
+  async #addFindings(): Promise<void> {
     const [search, levels, { signal }] = [this.#search, this.#levels, this.options]
-    const runs = new Map<string, MinimalRun>()
-    const work = minimise(search, levels, runs)
+    const near = levels.findings.filter((found) => this.#isNear(found)).map(({ property }) => property)
+    const work = minimiseFirstLevels(search, near, this.#runs)
     const untilCancelled = function* () {
       while (!signal?.aborted && !work.next().done) yield
     }
@@ -294,10 +345,16 @@ class ClusterCheck {
     )
     for (const found of levels.findings) {
       if (search.findings.some(({ property }) => property === found.property)) continue
-      search.findings.push(await addRun(search, found, levels, this.#dictionary, this.folder))
+      const chosen = this.#runs.get(found.property)?.finding
+      search.findings.push(chosen ?? (await addRun(search, found, levels, this.#dictionary, this.folder)))
     }
-    return runs
   }
+}
+
+/** As `Promise.all`, but waits for all work also after an error, so that no task uses a folder that is removed. */
+async function allEnded<T extends readonly unknown[] | []>(work: T) {
+  await Promise.allSettled(work)
+  return Promise.all(work)
 }
 
 const withAdvice = (limit: LimitReport): LimitReport =>

@@ -1,22 +1,34 @@
 /** Does the tasks of one partition. It keeps the partition's states between levels, or reads them from the shards. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { type CheckOptions, defaultMemory, isOutOfMemory, PartitionSearch } from '../../search/index.js'
+import { type CheckOptions, PartitionSearch } from '../../search/index.js'
 import { Model, NotPlainError, now, OrderMatters, pure, Slices, Successors } from '../../semantics/index.js'
 import { neverTrueConditions } from '../../traces/index.js'
+import { answersTo } from './answers.js'
 import { CheckFolder } from './checkFolder.js'
 import { forgottenOf } from './identity.js'
-import type { Fault, LevelResult, LevelTask, Shard, Stage, Store, TaskProgress } from './tasks.js'
+import { assertGoesOn, isMemoryFull, receiveLevels } from './receiving.js'
+import type {
+  ChoiceResult,
+  ChoiceTask,
+  Fault,
+  LevelResult,
+  LevelTask,
+  ResultOf,
+  Shard,
+  Stage,
+  Store,
+  Task,
+  TaskProgress,
+} from './tasks.js'
 
 /** Time between two reports of progress, in milliseconds. */
 const interval = 250
 const nothing: Stage = { findings: [] }
 const noSuccessors = { generated: 0, outside: 0, cutByDepth: 0, cutByInFlight: 0, page: undefined, shards: [] }
 
-class MemoryIsFull extends Error {}
-
 export class PartitionWorker {
-  /** Search of the latest task, if that task was completed. */
-  #warm: { readonly search: PartitionSearch; readonly task: LevelTask } | undefined
+  /** Search of the latest task, if its tables can be read. `goesOn`: can it receive more levels? */
+  #warm: { readonly search: PartitionSearch; readonly task: Task; readonly goesOn: boolean } | undefined
 
   /** @param options `memory` and `signal` apply to this partition */
   constructor(
@@ -26,25 +38,47 @@ export class PartitionWorker {
   ) {}
 
   /** Does a task. The one before must have ended. */
-  async perform(task: LevelTask, progress: (now: TaskProgress) => void): Promise<LevelResult> {
+  perform<T extends Task>(task: T, progress: (now: TaskProgress) => void): Promise<ResultOf<T>>
+  async perform(task: Task, progress: (now: TaskProgress) => void): Promise<ResultOf<Task>> {
     const search = this.#warmFor(task) ?? pure(() => this.#begin(task))
     this.#warm = undefined
-    const work = new LevelWork(search, task, new CheckFolder(this.store, task.folder), this.options, progress)
-    const result = await work.result()
-    const isComplete = [result.receiving, result.expanding].every((stage) => !stage.fault && !stage.orderMatters)
-    if (isComplete && !result.isFull && !search.isStopped) this.#warm = { search, task }
+    const folder = new CheckFolder(this.store, task.folder)
+    return 'questions' in task ? this.#choose(search, task, folder) : this.#doLevel(search, task, folder, progress)
+  }
+
+  async #doLevel(
+    search: PartitionSearch,
+    task: LevelTask,
+    folder: CheckFolder,
+    progress: (now: TaskProgress) => void,
+  ): Promise<LevelResult> {
+    const result = await new LevelWork(search, task, folder, this.options, progress).result()
+    const stages = [result.receiving, result.expanding]
+    if (search.isWhole && !result.isFull && !stages.some(({ orderMatters }) => orderMatters))
+      this.#warm = { search, task, goesOn: !search.isStopped && !stages.some(({ fault }) => fault) }
     return result
   }
 
-  /** The warm search, if it has only levels before that of the task. It depends on their shards alone. */
-  #warmFor({ search: id, partition, parcels, decided }: LevelTask): PartitionSearch | undefined {
-    if (this.#warm?.task.search !== id || this.#warm.task.partition !== partition) return undefined
-    const { search } = this.#warm
-    const isBefore = search.level <= parcels.length && search.findings.every((each) => decided.includes(each.property))
-    return isBefore ? search : undefined
+  async #choose(search: PartitionSearch, task: ChoiceTask, folder: CheckFolder): Promise<ChoiceResult> {
+    const result = await answersTo(task, search, folder, this.options)
+    if (result.answers) this.#warm = { search, task, goesOn: false }
+    return result
   }
 
-  #begin({ orders, partition, partitions }: LevelTask): PartitionSearch {
+  /**
+   * The warm search, if it has all levels that questions need, or if it can receive the others. It depends on their
+   * shards alone.
+   */
+  #warmFor(task: Task): PartitionSearch | undefined {
+    const { search: id, partition, parcels, decided } = task
+    if (this.#warm?.task.search !== id || this.#warm.task.partition !== partition) return undefined
+    const { search, goesOn } = this.#warm
+    if ('questions' in task && search.ranges.length > parcels.length) return search
+    const isBefore = search.level <= parcels.length && search.findings.every((each) => decided.includes(each.property))
+    return goesOn && isBefore ? search : undefined
+  }
+
+  #begin({ orders, partition, partitions }: Task): PartitionSearch {
     const { depth, inFlight, complete = false } = this.options
     const model = new Model(this.protocol, undefined, forgottenOf(this.protocol, orders))
     return new PartitionSearch(model, new Successors(model), { depth, inFlight }, complete, partition, partitions)
@@ -68,9 +102,7 @@ class LevelWork {
   async result(): Promise<LevelResult> {
     const { search, task } = this
     search.decide(task.decided)
-    const receiving = await this.#stage(async () => {
-      while (search.level <= task.parcels.length) await this.#receiveLevel()
-    })
+    const receiving = await this.#stage(() => receiveLevels(search, task.parcels, this.folder, this.#slices))
     const goesOn = task.expands && !receiving.fault && !receiving.orderMatters && !this.#isFull && !search.isStopped
     let sent: Pick<LevelResult, keyof typeof noSuccessors> = noSuccessors
     const expand = async () => {
@@ -97,7 +129,7 @@ class LevelWork {
       this.#between()
     } catch (error) {
       if (error instanceof OrderMatters) return { ...nothing, orderMatters: { moved: error.moved } }
-      if (!(error instanceof MemoryIsFull || isOutOfMemory(error))) throw error
+      if (!isMemoryFull(error)) throw error
       this.#isFull = true
       return nothing
     }
@@ -107,25 +139,6 @@ class LevelWork {
     }))
     const [fault] = search.faults.splice(0)
     return { findings, ...(fault && { fault: faultOf(fault) }) }
-  }
-
-  async #receiveLevel(): Promise<void> {
-    const { search, folder } = this
-    const before = search.level - 1
-    search.beginLevel()
-    if (before < 0) return
-    const parcels = this.task.parcels[before]
-    await this.#slices.run(search.dictionary.read(await folder.pages(parcels.map(({ page }) => page)), false))
-    const shards = parcels.flatMap(({ shards }, sender) => shards.map(({ name }) => ({ name, sender })))
-    const loaded = (at: number) => shards[at] && folder.get(shards[at].name)
-    let next = loaded(0)
-    for (const [at, { sender }] of shards.entries()) {
-      const shard = await next
-      next = loaded(at + 1)
-      // The next turn awaits the shard, unless this one fails.
-      next?.catch(() => {})
-      await this.#slices.run(search.receive(shard, search.dictionary.places[before][sender]))
-    }
   }
 
   async #expand() {
@@ -154,9 +167,7 @@ class LevelWork {
 
   #between(): void {
     const { search, task } = this
-    const { memory = defaultMemory, signal } = this.options
-    signal?.throwIfAborted()
-    if (search.isFull || search.bytes > memory) throw new MemoryIsFull()
+    assertGoesOn(search, this.options)
     if (now() - this.#reportedAt < interval || search.level <= task.parcels.length) return
     this.#reportedAt = now()
     const distinct = search.states.size - search.levelStart

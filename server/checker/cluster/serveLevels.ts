@@ -3,7 +3,7 @@ import type { CheckOptions } from '../../search/index.js'
 import { only } from '../only.js'
 import { identityOf } from './identity.js'
 import { PartitionWorker } from './partitionWorker.js'
-import type { LevelResult, LevelTask, Store, TaskProgress } from './tasks.js'
+import type { ResultOf, Store, Task, TaskProgress } from './tasks.js'
 
 /**
  * The side of a worker in a check on many machines.
@@ -15,7 +15,7 @@ export function serveLevels(
   whole: Protocol,
   options: CheckOptions,
   store: Store,
-): (task: LevelTask, progress: (now: TaskProgress) => void) => Promise<LevelResult> {
+): <T extends Task>(task: T, progress: (now: TaskProgress) => void) => Promise<ResultOf<T>> {
   const protocol = only(whole, options.only)
   const identity = identityOf(protocol, options)
   // The signal of the check belongs to the machine with the notebook.

@@ -1,5 +1,5 @@
 /** What the machine with the notebook and the workers of a check tell each other. */
-import type { SharedAction } from '../../search/index.js'
+import type { Choice, SharedAction } from '../../search/index.js'
 import type { IdleCondition } from '../../traces/index.js'
 
 /** Files that all machines can read and write. Names are paths with `/`. */
@@ -23,7 +23,7 @@ export interface Cluster {
   /** Number of the workers' threads. It waits a while for the first worker. */
   threads(): Promise<number>
   /** Lets a worker do a task. @returns `undefined` if none can, so that this machine has to */
-  perform(task: LevelTask, progress: (now: TaskProgress) => void): Promise<LevelResult | undefined>
+  perform<T extends Task>(task: T, progress: (now: TaskProgress) => void): Promise<ResultOf<T> | undefined>
   /** Ends the check for the workers. */
   close(): Promise<void>
 }
@@ -43,9 +43,13 @@ export interface Parcel {
   readonly shards: readonly Shard[]
 }
 
-/** One level of one partition. The task is complete in itself, so that any worker can do it. */
-export interface LevelTask {
-  /** Id of the search. Within a search, the `parcels` of a partition's tasks only get longer. */
+/** Work of one partition. A task is complete in itself, so that any worker can do it. */
+export type Task = LevelTask | ChoiceTask
+
+export type ResultOf<T extends Task> = T extends ChoiceTask ? ChoiceResult : LevelResult
+
+export interface PartitionTask {
+  /** Id of the search. Within a search, the `parcels` of one task are the beginning of those of another. */
   readonly search: string
   /** Digest of the protocol and its limits. */
   readonly identity: string
@@ -57,6 +61,10 @@ export interface LevelTask {
   readonly parcels: readonly (readonly Parcel[])[]
   /** Properties that earlier levels have decided. */
   readonly decided: readonly string[]
+}
+
+/** The level that follows the parcels. */
+export interface LevelTask extends PartitionTask {
   /** Conditions that were true in no state so far. */
   readonly idle: readonly IdleCondition[]
   /** `false`: the states of the level are only judged, because the check ends afterwards. */
@@ -115,4 +123,28 @@ export interface LevelResult {
   readonly idle: readonly IdleCondition[]
   /** States of machines that the partition has never seen entered. Only partitions run abstract machines. */
   readonly unentered: readonly string[]
+}
+
+/** Questions about the states of a level, after the search has ended; see `chosenStates.ts`. */
+export interface ChoiceTask extends PartitionTask {
+  readonly level: number
+  readonly questions: readonly Question[]
+}
+
+/** A state, as the entries of its components in the dictionary. */
+export type SharedState = readonly number[]
+
+/** Asks for the best states of a level for the run that decides a property. */
+export interface Question {
+  readonly property: string
+  /** States that were chosen in the next level; `undefined` if the run ends in this one. */
+  readonly targets: readonly SharedState[] | undefined
+}
+
+/** `undefined` if the partition has no candidate. */
+export type Answer = Choice<SharedState> | undefined
+
+export interface ChoiceResult extends Pick<Stage, 'orderMatters'> {
+  /** Answer to each question; `undefined` if the partition's memory is full, or if an order matters. */
+  readonly answers: readonly Answer[] | undefined
 }

@@ -1,7 +1,7 @@
 /** Other machines that help the kernel with a check. A partition stays with its worker, which keeps it in memory. */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Cluster, LevelResult, LevelTask, Store, TaskProgress } from '../../checker/index.js'
+import type { Cluster, ResultOf, Store, Task, TaskProgress } from '../../checker/index.js'
 import type { ThreadStart } from '../kernel/thread.js'
 import { type Coordinator, clusterPackage, type KnownWorker, redisAddress } from './clusterPackage.js'
 import { packed, queueOf, type SentCheck, unpacked } from './sentWork.js'
@@ -76,9 +76,10 @@ class CheckingMachines implements Cluster {
     return (await this.#workers()).reduce((sum, { places }) => sum + places, 0)
   }
 
-  async perform(task: LevelTask, progress: (now: TaskProgress) => void): Promise<LevelResult | undefined> {
+  async perform<T extends Task>(task: T, progress: (now: TaskProgress) => void): Promise<ResultOf<T> | undefined> {
     const { partition, partitions, parcels } = task
-    const title = `${this.title}: level ${parcels.length + 1}, partition ${partition + 1} of ${partitions}`
+    const level = 'questions' in task ? `traces in level ${task.level}` : `level ${parcels.length + 1}`
+    const title = `${this.title}: ${level}, partition ${partition + 1} of ${partitions}`
     const message = await packed({ level: task })
     for (;;) {
       const worker = this.#holderOf(partition, await this.#workers())
@@ -87,7 +88,7 @@ class CheckingMachines implements Cluster {
         const asked = { title, data: this.#data, message, worker, progress: progress as (now: unknown) => void }
         const result = await this.queue.ask(`${this.#data}-${++this.#tasks}`, asked)
         this.#failures.delete(worker)
-        return (await unpacked(result)) as LevelResult
+        return (await unpacked(result)) as ResultOf<T>
       } catch (error) {
         if (this.#isClosed) throw error
         this.say((error as Error).message)

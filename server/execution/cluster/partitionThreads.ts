@@ -1,5 +1,5 @@
 /** Threads of a worker that keep partitions of checks in their memory. Each one lives as long as its check. */
-import type { LevelTask } from '../../checker/index.js'
+import type { Task } from '../../checker/index.js'
 import type { TaskContext } from './clusterPackage.js'
 import { HelpingThread } from './helpingThread.js'
 import { type SentCheck, unpacked } from './sentWork.js'
@@ -24,7 +24,7 @@ export class PartitionThreads {
   constructor(readonly kernelPath: string) {}
 
   /** Lets the thread of a partition do a task. @param check name of the check's data */
-  answer(check: string, level: LevelTask, context: TaskContext): Promise<object> {
+  answer(check: string, level: Task, context: TaskContext): Promise<object> {
     const key = `${check} ${level.partition}`
     const held = this.#held.get(key) ?? this.#hold(key, context)
     const answer = held.latest.then(async () => (await held.thread).ask({ level }, context.progress))

@@ -1,5 +1,5 @@
 import type { Protocol } from '../../../protocols/model/index.js'
-import { type CheckOptions, type LevelTask, serveLevels } from '../../checker/index.js'
+import { type CheckOptions, serveLevels, type Task } from '../../checker/index.js'
 import { openStore, storeAddress } from './store.js'
 
 /** Does the tasks of a partition in a thread of a worker. @returns a function that handles the worker's messages */
@@ -9,14 +9,14 @@ export function servePartition(
   port: { postMessage(message: unknown): void },
 ): (message: unknown) => void {
   let served: ReturnType<typeof serveLevels> | undefined
-  const perform = async (task: LevelTask) => {
+  const perform = async (task: Task) => {
     const address = storeAddress()
     if (!address) throw new Error('The worker has no address of a store in PROTOCOL_NOTEBOOK_STORE.')
     served ??= serveLevels(protocol, options, await openStore(address, process.cwd()))
     return served(task, (progress) => port.postMessage({ progress }))
   }
   return (message) => {
-    perform((message as { readonly level: LevelTask }).level).then(
+    perform((message as { readonly level: Task }).level).then(
       (result) => port.postMessage(result),
       (error: Error) => port.postMessage({ failed: error.message }),
     )

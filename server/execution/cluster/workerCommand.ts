@@ -2,7 +2,7 @@
 
 import os from 'node:os'
 import { parseArgs } from 'node:util'
-import type { LevelTask } from '../../checker/index.js'
+import type { Task } from '../../checker/index.js'
 import { plural } from '../../wire/text/amounts.js'
 import { clusterPackage, redisAddress } from './clusterPackage.js'
 import { PartitionThreads } from './partitionThreads.js'
@@ -56,7 +56,7 @@ export async function runWorker(
           return (await unpacked(bytes)) as SentSimulation
         }
         try {
-          const asked = (await unpacked(message)) as { readonly level?: LevelTask }
+          const asked = (await unpacked(message)) as { readonly level?: Task }
           return await packed(
             await (asked.level
               ? partitions.answer(data, asked.level, context)

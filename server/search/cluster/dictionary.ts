@@ -12,7 +12,14 @@
  * which contents are equal.
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { ActionKind, type CodedAction, emptyMailbox, type Model, Successors } from '../../semantics/index.js'
+import {
+  ActionKind,
+  type CodedAction,
+  emptyMailbox,
+  type Model,
+  Successors,
+  type VectorPair,
+} from '../../semantics/index.js'
 import type { Search } from '../search.js'
 import { componentHash, envelopeHash } from './contentHashes.js'
 import { VarintReader } from './varints.js'
@@ -88,6 +95,17 @@ export class Dictionary {
   /** Removes the entries from `size` on. Each of them must be the only one of its content. */
   truncate(size: number): void {
     while (this.size > size) this.#entries[this.components.pop()!].delete(this.meanings.pop()!)
+  }
+
+  /** Entries of a state's components, which must have some. */
+  entriesOf({ configuration, network }: VectorPair): number[] {
+    return [...configuration, ...network].map((meaning, component) => this.entryOf(component, meaning)!)
+  }
+
+  /** State whose components have these entries. */
+  stateOf(entries: readonly number[]): VectorPair {
+    const meanings = Int32Array.from(entries, (entry) => this.meanings[entry])
+    return { configuration: meanings.slice(0, this.model.width), network: meanings.slice(this.model.width) }
   }
 
   envelopesIn(mailbox: number): number[] {

@@ -5,6 +5,7 @@
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { type Model, now, type Successors } from '../../semantics/index.js'
+import type { Range } from '../contentRuns/choice.js'
 import { field } from '../core/coreMemory.js'
 import { CoreSearch } from '../core/coreSearch.js'
 import type { Limits } from '../limits.js'
@@ -20,6 +21,8 @@ export class PartitionSearch extends CoreSearch {
   level = 0
   /** First state of the current level. */
   levelStart = 0
+  /** States of each level that was received completely, from the first one on. */
+  readonly ranges: Range[] = []
   /** Errors of machines and predicates that did not stop the level. The caller takes them out. */
   readonly faults: ProtocolError[] = []
   /** Address of the cache of judged transitions. The core gets it only for expanding, because a received state has no transition. */
@@ -61,6 +64,11 @@ export class PartitionSearch extends CoreSearch {
     this.cursor = this.levelStart
     memory.core.received.value = 0
     memory.set(field.steps, 0)
+  }
+
+  /** Ends the receiving of the current level. */
+  endLevel(): void {
+    if (!this.stopped) this.ranges.push([this.levelStart, this.states.size])
   }
 
   /** Position of a state of the current level among all received ones. An initial state has its number. */

@@ -44,6 +44,12 @@ interface CoreExports extends ClusterExports {
   selectByFraction(from: number, to: number, low: number, high: number): number
   rankOf(state: number): number
   selectNear(from: number, to: number, target: number, hasClock: number): number
+  readonly lacksMoves: { readonly value: number }
+  beginSuspecting(subject: number, cache: number, entries: number): void
+  noteRead(component: number): void
+  nextSuspect(from: number, to: number, low: number, high: number, most: number): number
+  showDoubtful(): number
+  noteHarmlessRow(row: number): void
   countReduced(from: number, to: number): number
   unmarkReduced(state: number): void
   predecessorOf(state: number): number

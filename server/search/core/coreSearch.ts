@@ -3,8 +3,11 @@
  * answers the core.
  */
 
+import type { Finding } from '../../properties/index.js'
 import { type CodedAction, now, type StateVectors, slice, vectorsAfter } from '../../semantics/index.js'
 import type { SavedSearch } from '../checkpoint/savedSearch.js'
+import { RunChooser } from '../contentRuns/runChooser.js'
+import { Survey } from '../contentRuns/survey.js'
 import type { Position } from '../search.js'
 import { field, Trap } from './coreMemory.js'
 import { CoreStates } from './coreStates.js'
@@ -25,6 +28,7 @@ export class CoreSearch extends CoreStates {
    */
   static groupedFrom = 1 << 16
   #rounds: Rounds | undefined
+  #chooser: RunChooser | undefined
   /** Are keys being repacked? Meanwhile the tables cannot be read. */
   #repacking = false
   #hasTriedGrouping = false
@@ -83,6 +87,18 @@ export class CoreSearch extends CoreStates {
     ;[core.generated.value, core.outside.value, core.cutByInFlight.value] = counts
     this.#count()
     this.position = position
+  }
+
+  /** Chooser of runs, for a search without reductions. It takes memory of the core, so the search must have ended. */
+  get chooser(): RunChooser {
+    this.#chooser ??= new RunChooser(this, new Survey(this.model, this.memory, this.components))
+    return this.#chooser
+  }
+
+  /** A search with reductions chooses its runs when it shortens them. */
+  override chooseRun(finding: Finding) {
+    const hasRoom = !this.isFull && !this.memory.get(field.exhausted)
+    return hasRoom && !this.reductions ? this.chooser.runTo(finding) : undefined
   }
 
   /** Can the tables be read, and are exactly the states before `cursor` expanded? */

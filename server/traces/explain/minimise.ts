@@ -10,7 +10,7 @@
  * Several runs can be equal in all this. The minimiser then takes the first one in an order of actions that depends
  * only on message contents (`contentOrder.ts`), so that the result is the same for any number of threads.
  */
-import { Judge, type KnownProperty, propertyOf, type StatePredicate } from '../../properties/index.js'
+import { Judge } from '../../properties/index.js'
 import {
   type CodedStep,
   ContentOrder,
@@ -21,15 +21,17 @@ import {
   merge,
   nodesOf,
   type Path,
+  PropertyTest,
   type Search,
+  type ShownRun,
   stepsOf,
 } from '../../search/index.js'
-import { actionOf, type CodedAction, evaluate, type StateVectors, Views } from '../../semantics/index.js'
+import { type CodedAction, type StateVectors, Views } from '../../semantics/index.js'
 
 /**
  * A run from the initial state. No run of the same length has fewer faults or, with as many faults, fewer acting nodes.
  */
-export interface MinimalRun {
+export interface MinimalRun extends ShownRun {
   readonly steps: readonly CodedStep[]
   readonly faults: number
   /** Number of nodes that act. */
@@ -38,16 +40,15 @@ export interface MinimalRun {
   readonly configuration: number
 }
 
-/** A property that a run of the given length decides. */
+/** Is this run known to be minimal? */
+export const isMinimal = (run: ShownRun): run is MinimalRun => 'steps' in run
+
+/** A property that the expansion of a level decides. */
 interface Target {
-  readonly name: string
-  readonly length: number
-  readonly property: KnownProperty
-  /** `undefined` if the property has no predicate of states. */
-  readonly predicate: StatePredicate | undefined
-  /** Number of the property's observer. */
-  readonly observer: number
-  best: (Omit<MinimalRun, 'steps'> & { readonly path: Path }) | undefined
+  readonly finding: Finding
+  readonly level: number
+  readonly test: PropertyTest
+  best: (Pick<MinimalRun, 'faults' | 'nodes' | 'configuration'> & { readonly path: Path }) | undefined
 }
 
 /** A successor of the state that is being expanded. */
@@ -62,22 +63,29 @@ interface Next {
 
 /** Number of states between two looks at the clock. */
 const stride = 64
-/**
- * Largest number of states that are expanded, so that minimising takes seconds. A count and no time, so that
- * every machine finds the same run.
- */
-export const mostMinimised = 100_000
 
 export class Minimiser {
-  /** Minimal runs by property. A property is missing if its minimisation was not finished. */
-  readonly runs = new Map<string, MinimalRun>()
+  /**
+   * Largest number of states that are expanded, so that minimising takes seconds. A count and no time, so that every
+   * machine finds the same run. Tests set a smaller number.
+   */
+  static mostStates = 100_000
   readonly #judge: Judge
   readonly #views: Views
   readonly #targets: Target[]
   readonly #order: ContentOrder
   #labels = new Map<number, Label>()
 
-  constructor(readonly search: Search) {
+  /** Do so few states precede a finding that the minimiser may expand all of them? */
+  static reaches(search: Search, finding: Finding): boolean {
+    return (search.levelEnds[search.lastLevelOf(finding)] ?? 0) <= Minimiser.mostStates
+  }
+
+  /** @param runs gets the minimal runs, by property. A property is missing if its minimisation was not finished. */
+  constructor(
+    readonly search: Search,
+    readonly runs = new Map<string, ShownRun>(),
+  ) {
     const { model } = search
     this.#judge = new Judge(model)
     this.#order = new ContentOrder(model)
@@ -91,7 +99,7 @@ export class Minimiser {
 
   /** Searches, and pauses often. If the generator is abandoned, the runs found so far stay valid. */
   *run(): Generator<undefined, void> {
-    const deepest = Math.max(-1, ...this.#targets.map(({ length }) => length))
+    const deepest = Math.max(-1, ...this.#targets.map(({ level }) => level))
     const { levelEnds, states } = this.search
     const initial = Array.from({ length: levelEnds[0] ?? 0 }, (_, state) => state)
     this.#labels = new Map(initial.map((state) => [state, { faults: 0, paths: [{ acted: 0 }] }]))
@@ -101,28 +109,27 @@ export class Minimiser {
       const end = levelEnds[level]
       const ahead = level < deepest ? new Map<number, Label>() : undefined
       const after = { from: end, to: levelEnds[level + 1] ?? states.size, labels: ahead }
-      const targets = this.#targets.filter(({ length, property }) => length === level + (isStuck(property) ? 0 : 1))
+      const targets = this.#targets.filter((target) => target.level === level)
       for (const [state, label] of labels) {
-        if (++count > mostMinimised) return
         this.#expand(state, label, targets, after)
-        if (count % stride === 0) yield
+        if (++count % stride === 0) yield
       }
-      for (const { name, best } of targets) if (best) this.runs.set(name, runOf(best))
+      for (const { finding, best } of targets) if (best) this.runs.set(finding.property, this.#runOf(finding, best))
       this.#labels = ahead ?? new Map()
     }
   }
 
-  #target({ property: name, state, last }: Finding): Target | undefined {
-    const { model, states } = this.search
-    let length = last ? 1 : 0
-    for (let at = states.predecessor(state); at >= 0; at = states.predecessor(at)) length++
+  #target(finding: Finding): Target | undefined {
+    const { search } = this
     // A run without steps cannot be made smaller.
-    if (length === 0) return undefined
-    const property = propertyOf(model.protocol, name)!
-    if (property.decidedBy === 'path') return undefined
-    const observer = model.observers.all.findIndex((each) => each.property === name)
-    const predicate = property.judges === 'states' ? this.#judge.predicate(name, property.predicate) : undefined
-    return { name, length, property, predicate, observer, best: undefined }
+    if ((!finding.last && search.isInitial(finding.state)) || !Minimiser.reaches(search, finding)) return undefined
+    const test = new PropertyTest(finding.property, this.#judge, this.#views)
+    if (test.property.decidedBy === 'path') return undefined
+    return { finding, level: search.lastLevelOf(finding), test, best: undefined }
+  }
+
+  #runOf(finding: Finding, { path, ...rest }: NonNullable<Target['best']>): MinimalRun {
+    return { run: this.search, finding, steps: stepsOf(path), ...rest }
   }
 
   #expand(
@@ -139,7 +146,7 @@ export class Minimiser {
       locals: successors.configuration.slice(),
       network: successors.network.slice(),
     }
-    const ofSteps = targets.some(({ property }) => property.decidedBy === 'step')
+    const ofSteps = targets.some(({ test }) => test.property.decidedBy === 'step')
     const found: Next[] = []
     successors.expand({
       successor: (kind, a, b) => {
@@ -150,10 +157,14 @@ export class Minimiser {
         const mayDecide = targets.length > 0 && (isAhead || (next < 0 && this.#isWithin(configuration)) || ofSteps)
         const decided = mayDecide
           ? targets.filter(
-              (target) =>
-                !isStuck(target.property) &&
+              ({ test }) =>
+                !test.isOfStuckStates &&
                 (next >= 0 || this.#isWithin(configuration)) &&
-                this.#decides(target, configuration, before, action),
+                test.isDecidedBy(before, action, {
+                  configuration,
+                  locals: successors.configuration,
+                  network: successors.network,
+                }),
             )
           : []
         const ahead = isAhead && after.labels ? next : undefined
@@ -171,9 +182,7 @@ export class Minimiser {
     }
     if (successors.progress) return
     for (const target of targets) {
-      if (!isStuck(target.property)) continue
-      const { configuration: locals, network: mailboxes } = successors
-      if (target.predicate?.at(states.configuration(state), locals, mailboxes)) continue
+      if (!target.test.isOfStuckStates || !target.test.isDecidedIn(before)) continue
       for (const path of label.paths) offer(target, path, label.faults, states.configuration(state))
     }
   }
@@ -183,29 +192,7 @@ export class Minimiser {
     if (limits.inFlight !== undefined && successors.inFlight() > limits.inFlight) return false
     return this.#judge.inside(configuration, successors.configuration, successors.network)
   }
-
-  /** Does the successor in the vectors, or the step to it, decide the property? */
-  #decides(target: Target, configuration: number, before: StateVectors, action: CodedAction): boolean {
-    const { model, successors } = this.search
-    const { configuration: locals, network: mailboxes } = successors
-    const { property, predicate, observer } = target
-    if (property.judges === 'steps') {
-      const view = this.#views.of(before.locals, before.network)
-      const after = this.#views.of(locals, mailboxes)
-      return !evaluate(target.name, () =>
-        property.predicate(view as never, after as never, actionOf(model, action, before.locals[action.a])),
-      )
-    }
-    if (property.decidedBy === 'step') {
-      const after = { configuration, locals, network: mailboxes }
-      return !this.#judge.refinement(target.name)!.allows(before, after)
-    }
-    if (predicate) return predicate.at(configuration, locals, mailboxes) === property.decisive
-    return model.observers.violated(observer, locals)
-  }
 }
-
-const isStuck = ({ decidedBy }: KnownProperty): boolean => decidedBy === 'deadlock'
 
 function offer(target: Target, path: Path, faults: number, configuration: number): void {
   const { best } = target
@@ -213,5 +200,3 @@ function offer(target: Target, path: Path, faults: number, configuration: number
   if (!best || faults < best.faults || (faults === best.faults && nodes < best.nodes))
     target.best = { path, faults, nodes, configuration }
 }
-
-const runOf = ({ path, ...rest }: NonNullable<Target['best']>): MinimalRun => ({ steps: stepsOf(path), ...rest })

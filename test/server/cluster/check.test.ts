@@ -44,6 +44,23 @@ test('the result is that of one machine, although a worker is killed and the que
   assert.deepEqual(readdirSync(store, { recursive: true }), ['protocol-notebook-checks'])
 })
 
+test('workers choose the counterexample of one machine, after more states than it minimises', async (context) => {
+  const redis = await RedisServer.started(context)
+  const notebook = new Recording(context)
+  using(context, { PROTOCOL_NOTEBOOK_REDIS: redis.address, PROTOCOL_NOTEBOOK_STORE: join(notebook.folder, 'store') })
+  await new Workers(context, redis.address).start()
+  const far = `const far = twoPhaseCommit(7).with({
+    properties: ({ always }) => ({ open: always(({ rm }) => !rm.some((node) => node.matches('committed'))) }),
+  })`
+  notebook.edit([commit, far, 'await check(far)\nawait check(far, { cluster: { partitions: 2 } })'])
+  await notebook.run()
+  assert.deepEqual(notebook.errors, [])
+  const [alone, together] = notebook.reports
+  assert.deepEqual([alone.verdict, alone.properties.open.trace?.least], ['violated', undefined])
+  assertSame(together, alone)
+  assert.doesNotMatch(notebook.printed, /machine/)
+})
+
 test('shards go through a bucket, and a worker that cannot help takes no part', async (context) => {
   const redis = await RedisServer.started(context)
   const { address, objects } = await bucketServer(context)

@@ -25,7 +25,7 @@ let usedParts: u32 = 0
 /** Number of the current state's configuration; {@link unknown} if no transition has to be judged. */
 let configuration: u32 = 0
 /** Can anything but a fault happen in the current state? */
-let progress: bool = false
+export let progress: bool = false
 /**
  * Must the current state be left, because this thread may not request a move, or because a number does not fit into the
  * keys?
@@ -377,7 +377,7 @@ function isAdded(): bool {
  * @returns `false` if the state has to be left, or if the search has stopped
  */
 function settled(): bool {
-  if (!alone) {
+  if (!alone || !mayAsk) {
     missing = true
     return false
   }

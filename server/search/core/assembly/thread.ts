@@ -201,6 +201,10 @@ export function leaveStep(parent: u32, kind: u32, a: u32, b: u32, successor: u32
   store<u32>(item, successor, 16)
 }
 
+export function allowAsking(isAllowed: bool): void {
+  mayAsk = isAllowed
+}
+
 export function setState(number: u32): void {
   state = number
 }

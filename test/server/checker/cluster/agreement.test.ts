@@ -66,7 +66,7 @@ const counter = (most: number, failsAt = -1) =>
   })
 const adding = { counter: [{ event: { type: 'add' }, max: 'unbounded' }] } as const
 
-test('a run beyond the states that one machine minimises is followed through the shards', async (context) => {
+test('a run beyond the states that one machine minimises is that of one machine', async (context) => {
   const far = protocol({
     name: 'Counters',
     nodes: { counter: { machine: counter(7), count: 6 } },
@@ -85,6 +85,7 @@ test('a run beyond the states that one machine minimises is followed through the
   )
   for (const trace of traces) replay(far as unknown as Protocol, trace)
   assert.equal(statistics.distinct, 8 ** 6)
+  assert.deepEqual(properties, (await check(far, { threads: 2, reductions: 'none' })).properties)
 })
 
 test('a machine that fails ends the check, unless its level decides all properties', async (context) => {

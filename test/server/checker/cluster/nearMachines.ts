@@ -4,13 +4,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import {
-  type CheckOptions,
-  type Cluster,
-  checkWith,
-  type LevelTask,
-  serveLevels,
-} from '../../../../server/checker/index.js'
+import { type CheckOptions, type Cluster, checkWith, serveLevels, type Task } from '../../../../server/checker/index.js'
 import { openStore } from '../../../../server/execution/cluster/store.js'
 import { Random } from '../../../../server/search/index.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
@@ -19,7 +13,7 @@ interface Conduct {
   /** Seed by which tasks go to any of two workers, are done twice, or by nobody. Default: none of that happens. */
   readonly chaos?: number
   /** Called before each task. */
-  readonly before?: (task: LevelTask) => void
+  readonly before?: (task: Task) => void
 }
 
 export class NearMachines {
@@ -36,7 +30,7 @@ export class NearMachines {
     const workers = new Map<string, ReturnType<typeof serveLevels>>()
     const randoms = new Map<number, Random>()
     const underWay: Promise<unknown>[] = []
-    const performOn = (worker: number, task: LevelTask) => {
+    const performOn = <T extends Task>(worker: number, task: T) => {
       const key = `${worker} ${task.partition}`
       if (!workers.has(key)) workers.set(key, serveLevels(protocol as Protocol, options, store))
       const result = workers.get(key)!(structuredClone(task), () => {})

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../../server/checker/index.js'
 import { propertiesOf } from '../../../../server/properties/index.js'
+import type { Limits } from '../../../../server/search/limits.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { replay } from '../../../reference/replay.js'
@@ -18,16 +19,21 @@ const randomCase = fc.record({
 })
 
 /**
+ * @param changed changes the random protocol
  * @returns the number of states; `undefined` if both refuse the protocol, or if a cluster cannot hold it
  * @throws AssertionError if the two disagree
  */
-export async function compareOn(seed: number): Promise<number | undefined> {
+export async function compareOn(
+  seed: number,
+  changed = (protocol: Protocol, _limits: Limits) => protocol,
+): Promise<number | undefined> {
   const [{ spec, inFlight, states, complete, partitions }] = fc.sample(randomCase, { seed, numRuns: 1 })
   const machines = new NearMachines()
   try {
-    const protocol = protocolOf({ ...spec, condition: undefined, capacity: undefined })
+    const random = protocolOf({ ...spec, condition: undefined, capacity: undefined })
+    if (pure(() => new Model(random)).relative) return undefined
+    const protocol = changed(random, { inFlight, states, depth: 25 })
     const model = pure(() => new Model(protocol))
-    if (model.relative) return undefined
     const options = await limited(protocol, { inFlight, complete, only: withoutPaths(model), threads: 1 }, states)
     const together = () => machines.check(protocol, { ...options, cluster: { partitions } }, { chaos: seed })
     const alone = await check(protocol, options).catch(async (error) => {

@@ -4,9 +4,10 @@
  * each other one among those of an earlier level: by few faults, and then by the hash of its content.
  */
 import { type Finding, Judge, propertyOf } from '../../../../properties/index.js'
-import { areEqual, type VectorPair, vectorsOf } from '../../../../semantics/index.js'
-import { faultsOf } from '../../../leastPaths/leastPaths.js'
-import type { Run, Search } from '../../../search.js'
+import type { Range } from '../../../contentRuns/choice.js'
+import { statesBefore } from '../../../contentRuns/statesBefore.js'
+import { isOneOf, pairOf } from '../../../contentRuns/vectorPairs.js'
+import type { Search, ShownRun } from '../../../search.js'
 import { RefoundRun } from '../../../storage/refoundRun.js'
 import type { Catalogue } from './catalogue.js'
 
@@ -33,8 +34,8 @@ export class ContentRuns {
   }
 
   /** Run to a finding; `undefined` if {@link choose} has not returned this finding. */
-  to(finding: Finding): { run: Run; finding: Finding } | undefined {
-    const tests = this.#chains.get(finding)?.map((state) => this.#testOf(state))
+  to(finding: Finding): ShownRun | undefined {
+    const tests = this.#chains.get(finding)?.map((state) => isOneOf([pairOf(this.search, state)]))
     return tests && { run: new RefoundRun(this.search, tests), finding: { ...finding, state: tests.length - 1 } }
   }
 
@@ -69,31 +70,12 @@ export class ContentRuns {
 
   /** A state from which an action leads to a target. It is in the level before, unless it was expanded again. */
   *#stateBefore(target: number): Generator<void, number> {
-    const { search } = this
-    const isTarget = this.#testOf(target)
-    const { locals: configuration, network } = vectorsOf(search, target)
+    const { search, catalogue } = this
     for (let level = this.#levelOf(target) - 1; level >= 0; level--) {
-      let byFault: number | undefined
-      for (const state of yield* this.catalogue.near(...this.#rangeOf(level), { configuration, network })) {
-        search.load(state)
-        const isPlain = !search.successors.expand({
-          successor: (kind) => {
-            if (!isTarget(search.successors)) return true
-            byFault ??= state
-            return faultsOf(kind) > 0
-          },
-        })
-        if (isPlain) return state
-        yield
-      }
-      if (byFault !== undefined) return byFault
+      const choice = yield* statesBefore(search, catalogue, this.#rangeOf(level), [pairOf(search, target)])
+      if (choice) return choice.states[0]
     }
     throw new Error('No step leads to a state of the run.')
-  }
-
-  #testOf(state: number): (vectors: VectorPair) => boolean {
-    const wanted = vectorsOf(this.search, state)
-    return ({ configuration, network }) => areEqual(configuration, wanted.locals) && areEqual(network, wanted.network)
   }
 
   #levelOf(state: number): number {
@@ -102,7 +84,7 @@ export class ContentRuns {
     return level < 0 ? levelEnds.length : level
   }
 
-  #rangeOf(level: number): [from: number, to: number] {
+  #rangeOf(level: number): Range {
     const { levelEnds, states } = this.search
     return [levelEnds[level - 1] ?? 0, levelEnds[level] ?? states.size]
   }

@@ -1,35 +1,12 @@
-/** Brings the runs to the findings of a check on many machines into a search on this machine. */
-import { ProtocolError } from '../../../protocols/model/index.js'
 import { type Dictionary, type Finding, type PlainSearch, ShardReader } from '../../search/index.js'
-import { now, pure } from '../../semantics/index.js'
-import { type MinimalRun, Minimiser, mostMinimised } from '../../traces/index.js'
+import { pure } from '../../semantics/index.js'
 import type { CheckFolder } from './checkFolder.js'
 import type { Levels, PlacedFinding } from './levels.js'
 
 /**
- * Searches the first levels again, as far as one machine chooses among the shortest runs. So the runs are those of one
- * machine. Pauses often.
- *
- * @param search has the initial states
- * @param runs gets the minimal runs, by property
+ * Follows the parents of a finding's state through the shards, and adds these states to the search. This run depends on
+ * the partitions, but needs no worker.
  */
-export function* minimise(search: PlainSearch, levels: Levels, runs: Map<string, MinimalRun>): Generator<void, void> {
-  const near = levels.findings.filter(({ foundIn }) => levels.ends[foundIn - 1] <= mostMinimised)
-  if (near.length === 0) return
-  const isFound = ({ property }: PlacedFinding) => search.findings.some((each) => each.property === property)
-  let minimiser: Minimiser | undefined
-  try {
-    while (!near.every(isFound) && !search.run(now, 0)) yield
-    minimiser = new Minimiser(search)
-    yield* minimiser.run()
-  } catch (error) {
-    // A machine or predicate can fail in a state beyond the findings. That is no fault of the check.
-    if (!(error instanceof ProtocolError)) throw error
-  }
-  for (const [property, run] of minimiser?.runs ?? []) runs.set(property, run)
-}
-
-/** Follows the parents of a finding's state through the shards, and adds these states to the search. */
 export async function addRun(
   search: PlainSearch,
   found: PlacedFinding,

@@ -1,0 +1,38 @@
+import type { CheckOptions, PartitionSearch } from '../../search/index.js'
+import { OrderMatters, Slices } from '../../semantics/index.js'
+import type { CheckFolder } from './checkFolder.js'
+import { assertGoesOn, isMemoryFull, receiveLevels } from './receiving.js'
+import type { Answer, ChoiceResult, ChoiceTask, Question } from './tasks.js'
+
+/** Answers the questions of a task from the states of one partition. The search first receives the levels that it lacks. */
+export async function answersTo(
+  task: ChoiceTask,
+  search: PartitionSearch,
+  folder: CheckFolder,
+  options: CheckOptions,
+): Promise<ChoiceResult> {
+  try {
+    search.decide(task.decided)
+    await receiveLevels(search, task.parcels, folder, new Slices(() => assertGoesOn(search, options)))
+    const slices = new Slices(() => options.signal?.throwIfAborted())
+    const answers: Answer[] = []
+    for (const question of task.questions) answers.push(await slices.run(answer(search, task.level, question)))
+    return { answers }
+  } catch (error) {
+    if (error instanceof OrderMatters) return { answers: undefined, orderMatters: { moved: error.moved } }
+    if (isMemoryFull(error)) return { answers: undefined }
+    throw error
+  }
+}
+
+function* answer(search: PartitionSearch, level: number, { property, targets }: Question): Generator<void, Answer> {
+  const { dictionary, chooser } = search
+  const range = search.ranges[level - 1]
+  const choice = yield* targets
+    ? chooser.statesBefore(
+        range,
+        targets.map((entries) => dictionary.stateOf(entries)),
+      )
+    : chooser.lastStates(range, property)
+  return choice && { rank: choice.rank, states: choice.states.map((state) => dictionary.entriesOf(state)) }
+}

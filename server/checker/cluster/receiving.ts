@@ -1,0 +1,52 @@
+/** Brings the levels of a task into the search of a partition. */
+import { type CheckOptions, defaultMemory, isOutOfMemory, type PartitionSearch } from '../../search/index.js'
+import type { Slices } from '../../semantics/index.js'
+import type { CheckFolder } from './checkFolder.js'
+import type { Parcel } from './tasks.js'
+
+class MemoryIsFull extends Error {}
+
+/** Receives the levels that the search lacks. @param parcels by earlier level and by sender */
+export async function receiveLevels(
+  search: PartitionSearch,
+  parcels: readonly (readonly Parcel[])[],
+  folder: CheckFolder,
+  slices: Slices,
+): Promise<void> {
+  while (search.level <= parcels.length) {
+    const before = search.level - 1
+    search.beginLevel()
+    if (before >= 0) {
+      await slices.run(search.dictionary.read(await folder.pages(parcels[before].map(({ page }) => page)), false))
+      await receiveShards(search, parcels[before], folder, slices)
+    }
+    search.endLevel()
+  }
+}
+
+/** Throws if the task has to end, because it is stopped or because its memory is full; see {@link isMemoryFull}. */
+export function assertGoesOn(search: PartitionSearch, { memory = defaultMemory, signal }: CheckOptions): void {
+  signal?.throwIfAborted()
+  if (search.isFull || search.bytes > memory) throw new MemoryIsFull()
+}
+
+export const isMemoryFull = (error: unknown): boolean => error instanceof MemoryIsFull || isOutOfMemory(error)
+
+async function receiveShards(
+  search: PartitionSearch,
+  parcels: readonly Parcel[],
+  folder: CheckFolder,
+  slices: Slices,
+): Promise<void> {
+  const places = search.dictionary.places[search.level - 2]
+  const shards = parcels.flatMap(({ shards }, sender) => shards.map(({ name }) => ({ name, sender })))
+  const loaded = (at: number) => shards[at] && folder.get(shards[at].name)
+  let next = loaded(0)
+  for (const [at, { sender }] of shards.entries()) {
+    const shard = await next
+    next = loaded(at + 1)
+    // The next turn awaits the shard, unless this one fails.
+    next?.catch(() => {})
+    await slices.run(search.receive(shard, places[sender]))
+  }
+}

@@ -1,0 +1,60 @@
+import { ProtocolError } from '../../../protocols/model/index.js'
+import {
+  type Exploration,
+  isOutOfMemory,
+  PlainSearch,
+  type Search,
+  type ShownRun,
+  secondsOf,
+} from '../../search/index.js'
+import { Successors } from '../../semantics/index.js'
+import { Minimiser } from '../../traces/index.js'
+import { minimiseFirstLevels } from './firstLevels.js'
+
+/**
+ * Runs that are shown in place of those that the search found, by property: a minimal run if few states precede the
+ * finding, and otherwise one that is chosen by its content. A property is missing if that work was not finished.
+ */
+export async function shownRuns(exploration: Exploration): Promise<ReadonlyMap<string, ShownRun>> {
+  const { search, options } = exploration
+  const runs = new Map<string, ShownRun>()
+  const complete = async (work: Iterator<void, void>, isOver?: () => boolean) => {
+    try {
+      await exploration.complete(work, () => ({ doing: 'minimising' }), isOver)
+    } catch (error) {
+      // A machine or predicate can fail in a state beyond the violation that the search never reached.
+      // That is no fault of the check.
+      if (!(error instanceof ProtocolError || isOutOfMemory(error))) throw error
+    }
+  }
+  const most = secondsOf(search, options)
+  const until = most === undefined ? undefined : secondsForChoosing(most, exploration.seconds)
+  await complete(search.shorten())
+  await complete(minimise(search, runs))
+  await complete(choose(search, runs), () => until !== undefined && exploration.ownSeconds >= until)
+  return runs
+}
+
+/**
+ * Time from the start of a check after which it chooses no more runs. Choosing gets as much time again as the search
+ * has, or as all its parts have taken if it went on from a checkpoint. In seconds.
+ */
+export const secondsForChoosing = (limit: number, searched: number): number => limit + Math.max(limit, searched)
+
+function* minimise(search: Search, runs: Map<string, ShownRun>): Generator<void, void> {
+  if (search.isIndexed) return yield* new Minimiser(search, runs).run()
+  // The second search would cost a small check more than the first one.
+  if (search.counts.distinct <= Minimiser.mostStates || !search.shortest) return
+  const { model, limits, complete, findings } = search
+  const near = findings.filter((finding) => Minimiser.reaches(search, finding)).map(({ property }) => property)
+  yield* minimiseFirstLevels(new PlainSearch(model, new Successors(model), limits, complete), near, runs)
+}
+
+function* choose(search: Search, runs: Map<string, ShownRun>): Generator<void, void> {
+  for (const finding of search.findings) {
+    if (Minimiser.reaches(search, finding)) continue
+    const work = search.chooseRun(finding)
+    const run = work && (yield* work)
+    if (run) runs.set(finding.property, run)
+  }
+}

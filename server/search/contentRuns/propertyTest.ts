@@ -1,0 +1,50 @@
+import { type Judge, type KnownProperty, propertyOf, type StatePredicate } from '../../properties/index.js'
+import { actionOf, type CodedAction, evaluate, type StateVectors, type Views } from '../../semantics/index.js'
+
+/** Tests which steps and states decide one property. Unlike a judge, it goes on after the first one. */
+export class PropertyTest {
+  readonly property: KnownProperty
+  /** Number of the property's observer; -1 if it has none. */
+  readonly observer: number
+  /** `undefined` if the property has no predicate of states. */
+  readonly #predicate: StatePredicate | undefined
+
+  /** @param views makes the views for a predicate of steps */
+  constructor(
+    readonly name: string,
+    readonly judge: Judge,
+    readonly views: Views,
+  ) {
+    const { protocol, observers } = judge.model
+    const property = propertyOf(protocol, name)!
+    this.property = property
+    this.observer = observers.all.findIndex((each) => each.property === name)
+    this.#predicate = property.judges === 'states' ? judge.predicate(name, property.predicate) : undefined
+  }
+
+  /** Do only stuck states decide the property? */
+  get isOfStuckStates(): boolean {
+    return this.property.decidedBy === 'deadlock'
+  }
+
+  /** Does a step, or the state after it, decide a property that is not {@link isOfStuckStates}? */
+  isDecidedBy(before: StateVectors, action: CodedAction, after: StateVectors): boolean {
+    const { name, property, judge, views } = this
+    const { model } = judge
+    if (property.judges === 'steps') {
+      const [view, next] = [views.of(before.locals, before.network), views.of(after.locals, after.network)]
+      return !evaluate(name, () =>
+        property.predicate(view as never, next as never, actionOf(model, action, before.locals[action.a])),
+      )
+    }
+    if (property.decidedBy === 'step') return !judge.refinement(name)!.allows(before, after)
+    if (this.#predicate)
+      return this.#predicate.at(after.configuration, after.locals, after.network) === property.decisive
+    return model.observers.violated(this.observer, after.locals)
+  }
+
+  /** Does a stuck state decide a property that {@link isOfStuckStates}? */
+  isDecidedIn({ configuration, locals, network }: StateVectors): boolean {
+    return !this.#predicate?.at(configuration, locals, network)
+  }
+}
