@@ -3,6 +3,7 @@
  * size, and a new entry replaces the old one in its place.
  */
 import { field_steps, get } from './memory'
+import { unknown } from './tables/configurations'
 
 const mask: u32 = (1 << 20) - 1
 
@@ -24,8 +25,10 @@ export function isStepAt(place: u32, configuration: u32, code: u32): bool {
   return load<u32>(place) === configuration && load<u32>(place, 4) === code
 }
 
+/** A configuration without a number gets no entry, because the entry would stand for all of them. */
 @inline
 export function noteStepAt(place: u32, configuration: u32, code: u32): void {
+  if (configuration === unknown) return
   store<u32>(place, configuration)
   store<u32>(place, code, 4)
 }

@@ -110,6 +110,17 @@ test('on random protocols', async () => {
   await fc.assert(property, { seed: 20261225, numRuns: 15 })
 })
 
+test('each step is judged, also if a bounded search has forgotten the configuration before it', async () => {
+  type State = { readonly other: readonly { readonly context: { readonly count: number } }[] }
+  const countsOf = (now: object) => (now as State).other.map(({ context }) => context.count).join('')
+  const protocol = (counters(4, 6) as unknown as Protocol).with({
+    properties: ({ step }): Protocol['properties'] => ({
+      never: step((before, after) => countsOf(before) !== '2413' || countsOf(after) !== '2423'),
+    }),
+  })
+  assert.equal(await searchedCompactly(protocol, { threads: 2, from: 0 }, ({ findings }) => findings.length), 1)
+})
+
 test('short keys stay exact when memory is full, so that a property holds', async (context) => {
   const folder = useTemporaryFolder(context)
   const report = await check(twoPhaseCommit(7), { memory, threads: 2 })
