@@ -69,8 +69,8 @@ async function fingerprints(
 }
 
 /** This checker with symmetry: states that differ only in the names of nodes are one state, so it counts orbits. */
-function symmetry(model: string, size: readonly number[]): Promise<Result> {
-  return reduced(model, size, { symmetry: true })
+function symmetry(model: string, size: readonly number[], threads: number): Promise<Result> {
+  return reduced(model, size, { symmetry: true }, threads)
 }
 
 /** This checker with partial-order reduction: it follows few orders of independent steps. */
@@ -82,7 +82,7 @@ async function reduced(
   model: string,
   [first = 1, second = 1]: readonly number[],
   reductions: Reductions,
-  threads = 1,
+  threads: number,
 ): Promise<Result> {
   const { check } = await import('../../server/checker/check.js')
   const protocol = await protocolOf(model, first, second)
@@ -103,6 +103,7 @@ async function protocolOf(model: string, first: number, second: number) {
   }
   if (model === 'tickets')
     return (await import('../models/shardedTickets.js')).shardedTickets(first) as unknown as Protocol
+  if (model === 'followers') return (await import('../models/followers.js')).followers(first) as unknown as Protocol
   if (model === 'fifoRing')
     return (await import('../models/dolevKlaweRodeh.js')).dolevKlaweRodeh(first) as unknown as Protocol
   return (await import('../models/twoPhaseCommit.js')).twoPhaseCommit(first) as unknown as Protocol

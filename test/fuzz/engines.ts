@@ -13,7 +13,7 @@ import { Model, pure, Successors } from '../../server/semantics/index.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import type { Expected } from '../reference/agreement.js'
 import { replay } from '../reference/replay.js'
-import { searchedInOrder } from '../server/search/reductions/orderedSearches.js'
+import { searchedReduced } from '../server/search/reductions/reducedSearches.js'
 import { searchedCompactly } from '../server/search/storage/compactSearches.js'
 
 /**
@@ -33,9 +33,11 @@ export type Engine =
   | 'priority'
   | 'hunt'
   | 'symmetry'
+  | 'symmetry, 2 threads'
   | 'partial order'
   | 'partial order, 2 threads'
   | 'both reductions'
+  | 'both reductions, 2 threads'
 
 interface SearchKind {
   /** 0 for the plain search in TypeScript. */
@@ -54,12 +56,16 @@ export async function agreeOn(engine: Engine, protocol: Protocol, expected: Expe
       return walks(engine, protocol, expected)
     case 'symmetry':
       return reduced({ symmetry: true }, protocol, expected)
+    case 'symmetry, 2 threads':
+      return reducedInThreads({ symmetry: true }, protocol, expected)
     case 'partial order':
       return reduced({ partialOrder: true }, protocol, expected)
     case 'partial order, 2 threads':
-      return inPartialOrder(protocol, expected)
+      return reducedInThreads({ partialOrder: true }, protocol, expected)
     case 'both reductions':
       return reduced({ symmetry: true, partialOrder: true }, protocol, expected)
+    case 'both reductions, 2 threads':
+      return reducedInThreads({ symmetry: true, partialOrder: true }, protocol, expected)
     case 'plain':
       return levels({ threads: 0 }, protocol, expected)
     default:
@@ -116,13 +122,13 @@ async function reduced(reductions: Reductions, protocol: Protocol, { answer, lim
   }
 }
 
-/** The search in partial order must have the same result in two threads as in one, down to the traces. */
-async function inPartialOrder(protocol: Protocol, expected: Expected) {
-  await reduced({ partialOrder: true }, protocol, expected)
+/** A reduced search must have the same result in two threads as in one, down to the traces. */
+async function reducedInThreads(reductions: Reductions, protocol: Protocol, expected: Expected) {
+  await reduced(reductions, protocol, expected)
   const { limits } = expected
   for (const complete of [true, false]) {
-    const alone = await searchedInOrder(protocol, { threads: 1, limits, complete })
-    assert.deepEqual(await searchedInOrder(protocol, { threads: 2, limits, complete }), alone)
+    const alone = await searchedReduced(protocol, { reductions, threads: 1, limits, complete })
+    assert.deepEqual(await searchedReduced(protocol, { reductions, threads: 2, limits, complete }), alone)
   }
 }
 

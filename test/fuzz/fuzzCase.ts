@@ -24,8 +24,15 @@ export const fuzzCase: fc.Arbitrary<FuzzCase> = fc.record({
   engine: fc.oneof(
     { weight: 8, arbitrary: fc.constantFrom<Engine>('plain', 'depth-first', 'random', 'priority', 'hunt') },
     {
-      weight: 4,
-      arbitrary: fc.constantFrom<Engine>('symmetry', 'partial order', 'partial order, 2 threads', 'both reductions'),
+      weight: 6,
+      arbitrary: fc.constantFrom<Engine>(
+        'symmetry',
+        'symmetry, 2 threads',
+        'partial order',
+        'partial order, 2 threads',
+        'both reductions',
+        'both reductions, 2 threads',
+      ),
     },
     {
       weight: 4,
@@ -36,9 +43,9 @@ export const fuzzCase: fc.Arbitrary<FuzzCase> = fc.record({
 
 /** The protocol, changed so that the engine does not refuse it. */
 function suited(engine: Engine, spec: ProtocolSpec): ProtocolSpec {
-  if (engine === 'symmetry') return interchangeable(spec)
+  if (engine.startsWith('symmetry')) return interchangeable(spec)
   if (engine.startsWith('partial order')) return reorderable(spec)
-  if (engine === 'both reductions') return reorderable(interchangeable(spec))
+  if (engine.startsWith('both reductions')) return reorderable(interchangeable(spec))
   // The core leaves inputs with a condition and full queues to the plain search.
   return /threads|compact/.test(engine) ? { ...spec, condition: undefined, capacity: undefined } : spec
 }

@@ -52,7 +52,8 @@ function* minimise(search: Search, runs: Map<string, ShownRun>): Generator<void,
 
 function* choose(search: Search, runs: Map<string, ShownRun>): Generator<void, void> {
   for (const finding of search.findings) {
-    if (Minimiser.reaches(search, finding)) continue
+    // The minimiser leaves reduced searches alone.
+    if (search.reductions ? search.lastLevelOf(finding) < 0 : Minimiser.reaches(search, finding)) continue
     const work = search.chooseRun(finding)
     const run = work && (yield* work)
     if (run) runs.set(finding.property, run)

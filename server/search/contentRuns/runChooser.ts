@@ -20,7 +20,7 @@ const cacheSize = { least: 1 << 10, most: 1 << 21, statesForOne: 8 }
 export class RunChooser {
   readonly #cache: Suspects['cache']
 
-  /** @param search a breadth-first search without reductions that has ended */
+  /** @param search a breadth-first search that postpones no actions, and has ended */
   constructor(
     readonly search: Search,
     readonly survey: Survey,
@@ -49,7 +49,7 @@ export class RunChooser {
       if (!choice) return undefined
       chain.unshift(choice.states)
     }
-    return runThrough(search, finding.property, chain)
+    return runThrough(search, finding.property, chain, (states) => this.survey.isOneOf(states))
   }
 
   /** See {@link Suspects.lastStates}. */

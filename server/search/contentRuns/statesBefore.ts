@@ -4,7 +4,7 @@ import type { Search } from '../search.js'
 import { type Choice, Least, type Range } from './choice.js'
 import { firstStep } from './firstStep.js'
 import type { Survey } from './survey.js'
-import { isOneOf, pairOf } from './vectorPairs.js'
+import { pairOf } from './vectorPairs.js'
 
 /**
  * Chooses among the states of a range from which an action leads to a target: those that need no fault for it, and then
@@ -19,7 +19,7 @@ export function* statesBefore(
   targets: readonly VectorPair[],
 ): Generator<void, Choice<number> | undefined> {
   const { successors } = search
-  const isTarget = isOneOf(targets)
+  const isTarget = survey.isOneOf(targets)
   const least = new Least<number>()
   for (const state of yield* survey.near(...range, targets[0])) {
     const fraction = survey.fractionOf(state)

@@ -2,7 +2,9 @@
 import type { Model, VectorPair } from '../../semantics/index.js'
 import type { Components } from '../core/components.js'
 import { type CoreMemory, field } from '../core/coreMemory.js'
+import type { Orbits } from '../core/coreStates.js'
 import { ValueFacts } from './valueFacts.js'
+import { isOneOf } from './vectorPairs.js'
 
 /** Offsets of the words of the catalogue, in bytes; as in assembly/order/catalogue.ts. */
 export const word = { anchors: 0, levelEnd: 4, selected: 8, reduced: 12, values: 16 } as const
@@ -22,14 +24,20 @@ export class Survey {
     readonly model: Model,
     readonly memory: CoreMemory,
     readonly components: Components,
+    readonly orbits?: Orbits,
   ) {
     const address = memory.allocate(word.values + 4 * components.count)
     this.address = address
     this.#selected = memory.allocate(4 * stride)
     this.#target = memory.allocate(16 * components.count)
-    this.facts = new ValueFacts(model, components, address + word.values)
+    this.facts = new ValueFacts(model, components, address + word.values, orbits)
     memory.put(address + word.selected, this.#selected)
     memory.set(field.catalogue, address)
+  }
+
+  /** Makes a test: does one of these stored states stand for a state? */
+  isOneOf(states: readonly VectorPair[]): (state: VectorPair) => boolean {
+    return this.orbits?.isOneOf(states) ?? isOneOf(states)
   }
 
   /** Hash of the content of a state without its observers, from 0 to 1. */

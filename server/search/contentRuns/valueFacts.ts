@@ -1,14 +1,10 @@
-/**
- * Tells the core what the values of components mean, and gives it hashes of their contents. The numbers of values depend
- * on the threads, and the hashes do not. They only put states in an order, and never decide whether two are equal.
- */
-import { imul, type Model, mix, slot, snapshotKey, statesText } from '../../semantics/index.js'
+/** Tells the core what the values of components mean, and gives it hashes of their contents. */
+import { type Model, slot, statesText } from '../../semantics/index.js'
 import type { Components } from '../core/components.js'
+import type { Orbits } from '../core/coreStates.js'
 import { Numbers } from '../core/numbers.js'
 import { NumberedTexts } from '../reductions/numbered.js'
-
-/** Hash of 64 bits. */
-type Hash = readonly [low: number, high: number]
+import { ValueHashes } from './valueHashes.js'
 
 /** Number of values between two pauses. */
 const stride = 256
@@ -29,15 +25,22 @@ export class ValueFacts {
   readonly #written: number[]
   readonly #classes = new NumberedTexts()
   readonly #classOf: number[] = []
-  readonly #envelopes: Hash[] = []
+  readonly #hashes: ValueHashes
+  /** Hash of each message without ids. */
+  readonly #outlines: (number | undefined)[] = []
 
-  /** @param address place for the address of each component's values */
+  /**
+   * @param address place for the address of each component's values
+   * @param orbits makes the summaries of values the same for all renamings
+   */
   constructor(
     readonly model: Model,
     readonly components: Components,
     address: number,
+    readonly orbits?: Orbits,
   ) {
     this.#values = components.kinds.map((_, component) => new Numbers(components.memory, address + 4 * component))
+    this.#hashes = new ValueHashes(model)
     this.#written = components.kinds.map(() => 0)
   }
 
@@ -62,12 +65,13 @@ export class ValueFacts {
   /** The words that the core has for a value. @param value the model's number of the value */
   of(component: number, value: number): readonly number[] {
     const { nodes, width } = this.components
-    if (component < nodes) return [value, ...hashOf(this.#contentOf(value)), this.#untimedHash(value)]
-    if (component >= width) return [value, ...this.#ofMailbox(value), this.#messageBits(value)]
     // The content of an observer's state has lists in the order of numbers, so it has no hash.
-    if (component > nodes) return [value, 0, 0, 0]
-    const budgets = this.#budgets(value)
-    return [this.classOf(value), ...hashOf(budgets), budgetsOfFaults.reduce((sum, at) => sum + budgets[at], 0)]
+    if (component > nodes && component < width) return [value, 0, 0, 0]
+    const hash = this.#hashes.of(component, value)
+    if (component < nodes) return [value, ...hash, this.#untimedHash(value)]
+    if (component >= width) return [value, ...hash, this.#messageBits(value)]
+    const budgets = this.#hashes.budgetsOf(value)
+    return [this.classOf(value), ...hash, budgetsOfFaults.reduce((sum, at) => sum + budgets[at], 0)]
   }
 
   /**
@@ -76,57 +80,21 @@ export class ValueFacts {
    */
   classOf(surroundings: number): number {
     this.#classOf[surroundings] ??= this.#classes.of(
-      this.#budgets(surroundings)
+      this.#hashes
+        .budgetsOf(surroundings)
         .map((left, at) => (at === slot.partition ? left : Math.sign(left)))
         .join(),
     )
     return this.#classOf[surroundings]
   }
 
-  #budgets(surroundings: number): number[] {
-    const { inputs, surroundings: all } = this.model
-    return Array.from({ length: slot.inputs + inputs.length }, (_, at) => all.at(surroundings, at))
-  }
-
-  #contentOf(local: number): unknown {
-    const { localStates, values } = this.model
-    const { node, shape, chart, context, timers, survivors } = localStates.all[local]
-    const hashes = (value: unknown) => [values.of(value).a, values.of(value).b]
-    // The name of an output depends on the threads, so the key is that of a snapshot without one.
-    const key = chart && snapshotKey({ ...chart, context: undefined, output: undefined } as never, values).key
-    return [
-      [node, shape.input, key, hashes(context), hashes(chart?.output)],
-      timers.map(({ id, to, forgotten, held, event, observed, left }) => [
-        id,
-        to,
-        forgotten,
-        held,
-        hashes([event, observed]),
-        ...(left ? [left.earliest, left.latest, left.turn] : []),
-      ]),
-      survivors?.map(({ a, b }) => [a, b]),
-    ]
-  }
-
-  /** Hash of the parts of a local state that time does not change; 0 if the model has no clock. */
+  /** Hash of the parts of a local state that time does not change; 0 if nothing needs it. */
   #untimedHash(local: number): number {
     const { localStates, values, clock } = this.model
-    if (!clock) return 0
     const { chart, context } = localStates.all[local]
+    if (this.orbits) return this.orbits.outlineOf([chart && statesText(chart._nodes), context])
+    if (!clock) return 0
     return values.of(context).a ^ values.of(chart && statesText(chart._nodes)).b
-  }
-
-  #ofMailbox(mailbox: number): Hash {
-    const { mailboxes } = this.model
-    let [low, high] = [0, 0]
-    for (let position = 0; position < mailboxes.count(mailbox); position++) {
-      const hash = this.#ofEnvelope(mailboxes.at(mailbox, position))
-      // In other networks, the position of a message depends on its number.
-      const place = mailboxes.discipline === 'fifo' ? mix(position) : 0
-      low = (low + mix(hash[0] ^ place)) | 0
-      high = (high + mix(hash[1] + place)) | 0
-    }
-    return [low, high]
   }
 
   /** One of 32 bits for each message of a mailbox, whatever time the message has left. */
@@ -134,26 +102,12 @@ export class ValueFacts {
     const { mailboxes, envelopes } = this.model
     let bits = 0
     for (let position = 0; position < mailboxes.count(mailbox); position++)
-      bits |= 1 << this.#ofEnvelope(envelopes.all[mailboxes.at(mailbox, position)].content)[0]
+      bits |= 1 << this.#bitOf(envelopes.all[mailboxes.at(mailbox, position)].content)
     return bits
   }
 
-  #ofEnvelope(envelope: number): Hash {
-    if (!this.#envelopes[envelope]) {
-      const { to, event, left, arrived } = this.model.envelopes.all[envelope]
-      const { a, b } = this.model.values.of(event)
-      this.#envelopes[envelope] = hashOf([to, a, b, ...(left === undefined ? [] : [left, arrived])])
-    }
-    return this.#envelopes[envelope]
+  #bitOf(envelope: number): number {
+    if (!this.orbits) return this.#hashes.ofEnvelope(envelope)[0]
+    return (this.#outlines[envelope] ??= this.orbits.outlineOf(this.model.envelopes.all[envelope].sent))
   }
-}
-
-function hashOf(content: unknown): Hash {
-  const text = JSON.stringify(content)
-  let [low, high] = [0x811c9dc5, 0x9e3779b9]
-  for (let at = 0; at < text.length; at++) {
-    low = imul(low ^ text.charCodeAt(at), 0x01000193)
-    high = imul(((high << 5) | (high >>> 27)) ^ text.charCodeAt(at), 0x85ebca6b)
-  }
-  return [mix(low), mix(high)]
 }

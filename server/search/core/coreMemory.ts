@@ -9,6 +9,8 @@ export interface CoreImports {
   fill(what: number, node: number, position: number): number
   putIn(mailbox: number, envelope: number): number
   observe(observer: number, state: number, observations: number): number
+  describe(component: number, value: number): number
+  rename(...question: Renamed): number
   judgeConfiguration(configuration: number): number
   isInside(configuration: number): number
   judgeState(state: number, configuration: number): void
@@ -16,6 +18,17 @@ export interface CoreImports {
   judgeStep(parent: number, kind: number, a: number, b: number, configuration: number): number
   judgeStuck(state: number): void
 }
+
+/** Question of the core about a renamed value; see `rename` in assembly/imports.ts. */
+export type Renamed = [
+  component: number,
+  value: number,
+  toLow: number,
+  toHigh: number,
+  family: number,
+  low: number,
+  high: number,
+]
 
 /** Memory that threads share. @see https://webassembly.github.io/threads/ */
 interface SharedMemory {
@@ -52,6 +65,7 @@ interface CoreExports extends ClusterExports {
   noteHarmlessRow(row: number): void
   countReduced(from: number, to: number): number
   unmarkReduced(state: number): void
+  showRepresentative(vector: number): void
   predecessorOf(state: number): number
   layOut(): void
   outgrows(component: number, value: number): number
@@ -136,6 +150,7 @@ export const field = {
   mayMiss: 580,
   catalogue: 700,
   postpones: 704,
+  symmetry: 708,
   nextPart: 832,
   madeRoom: 836,
   mayWait: 896,

@@ -89,16 +89,16 @@ export class CoreSearch extends CoreStates {
     this.position = position
   }
 
-  /** Chooser of runs, for a search without reductions. It takes memory of the core, so the search must have ended. */
+  /** Chooser of runs, for a search that postpones no actions. It takes memory of the core, so the search must have ended. */
   get chooser(): RunChooser {
-    this.#chooser ??= new RunChooser(this, new Survey(this.model, this.memory, this.components))
+    this.#chooser ??= new RunChooser(this, new Survey(this.model, this.memory, this.components, this.orbits))
     return this.#chooser
   }
 
-  /** A search with reductions chooses its runs when it shortens them. */
+  /** A search in partial order chooses its runs when it shortens them. */
   override chooseRun(finding: Finding) {
     const hasRoom = !this.isFull && !this.memory.get(field.exhausted)
-    return hasRoom && !this.reductions ? this.chooser.runTo(finding) : undefined
+    return hasRoom && !this.reductions?.partialOrder ? this.chooser.runTo(finding) : undefined
   }
 
   /** Can the tables be read, and are exactly the states before `cursor` expanded? */

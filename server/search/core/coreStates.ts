@@ -7,14 +7,21 @@
  * compared with the states.
  */
 
-import { type CodedAction, type Model, now, type Successors, TupleTree } from '../../semantics/index.js'
+import {
+  type CodedAction,
+  type Model,
+  now,
+  type Successors,
+  TupleTree,
+  type VectorPair,
+} from '../../semantics/index.js'
 import type { Limits } from '../limits.js'
 import { type Counts, Search } from '../search.js'
 import { Components } from './components.js'
-import { CoreMemory, field, Trap } from './coreMemory.js'
+import { type CoreImports, CoreMemory, field, Trap } from './coreMemory.js'
 import { HarmlessExcerpts } from './harmlessExcerpts.js'
 import { CoreConfigurations, LoggedStates } from './loggedStates.js'
-import { MoveLists } from './moveLists.js'
+import { MoveLists, type StepListener } from './moveLists.js'
 import { RoleViews } from './roleViews.js'
 
 /** Facts about a configuration, as bits; see assembly/tables/configurations.ts. */
@@ -24,6 +31,20 @@ const none = -1
 
 /** Largest number of components in a state; as in assembly/thread.ts. */
 const mostComponents = 1024
+
+/** What the core needs to keep only one of all states that differ in the names of nodes; see assembly/symmetry. */
+export interface Orbits extends StepListener, Pick<CoreImports, 'describe' | 'rename'> {
+  /** Views for the judge, which also notice what a predicate reads in the other states of an orbit. */
+  readonly views: RoleViews
+  /** Switches the reduction on in a core, before its first state. */
+  begin(moves: MoveLists): void
+  /** Replaces a state by its representative. */
+  represent(state: VectorPair): void
+  /** Hash of a value that no renaming changes. */
+  outlineOf(value: unknown): number
+  /** Makes a test: is a state a renaming of one of these? */
+  isOneOf(states: readonly VectorPair[]): (state: VectorPair) => boolean
+}
 
 export abstract class CoreStates extends Search {
   /**
@@ -56,8 +77,15 @@ export abstract class CoreStates extends Search {
    */
   protected faultInRound: unknown
 
-  constructor(model: Model, successors: Successors, limits: Limits, complete: boolean) {
-    const views = new RoleViews(model)
+  /** @param orbits makes the search keep one state of each orbit */
+  constructor(
+    model: Model,
+    successors: Successors,
+    limits: Limits,
+    complete: boolean,
+    protected readonly orbits?: Orbits,
+  ) {
+    const views = orbits?.views ?? new RoleViews(model)
     super(model, successors, limits, complete, views)
     // A bound and step properties need the number of each configuration, so excerpts would spare little.
     if (model.protocol.within || this.judge.judgesSteps) views.unread.clear()
@@ -67,6 +95,8 @@ export abstract class CoreStates extends Search {
       putIn: (mailbox, envelope) => this.#unlessAtFault(() => this.moves.putIn(mailbox, envelope), none),
       observe: (observer, state, observations) =>
         this.#unlessAtFault(() => this.moves.observe(observer, state, observations), none),
+      describe: (component, value) => this.#unlessAtFault(() => orbits!.describe(component, value), 0),
+      rename: (...question) => this.#unlessAtFault(() => orbits!.rename(...question), none),
       judgeConfiguration: (number) => this.#unlessAtFault(() => this.#judgeConfiguration(number), 0),
       isInside: (number) => this.#isInside(number),
       judgeState: (state, number) => this.judgeShown(state, number),
@@ -85,7 +115,8 @@ export abstract class CoreStates extends Search {
     this.configurations = new CoreConfigurations(memory, components)
     this.networks = new TupleTree(network.length)
     this.states = new LoggedStates(memory, components, this.networks)
-    this.moves = new MoveLists(model, this.successors, memory, components)
+    this.moves = new MoveLists(model, this.successors, memory, components, orbits)
+    orbits?.begin(this.moves)
     memory.set(field.states, this.states.table)
     memory.set(field.configurations, this.configurations.table)
     memory.set(field.nodes, network.length)
@@ -99,7 +130,10 @@ export abstract class CoreStates extends Search {
     memory.set(field.judgesStuck, Number(this.judge.judgesStuck))
     if (this.judge.judgesSteps) memory.set(field.steps, memory.allocate(8 << 20))
     this.addInitialStates(
-      () => this.find() >= 0,
+      () => {
+        orbits?.represent(this.successors)
+        return this.find() >= 0
+      },
       () => {
         this.states.add(configuration, network)
         this.moves.begin()

@@ -28,6 +28,14 @@ const envelopeShift = 2
 /** Kinds of requests from the core, as in assembly/imports.ts. An entry of the journal is a kind and its operands. */
 const asked = { contents: 0, effects: 1, delivered: 2, lost: 3, own: 4, mailboxMoves: 5, putIn: 6, observe: 7 } as const
 
+/** Is told of each step after its moves are recorded. The numbers are those of the model. */
+export interface StepListener {
+  /** Steps that a node takes without a message. */
+  ownSteps(local: number, surroundings: number): void
+  delivery(local: number, envelope: number): void
+  observation(observer: number, state: number, observations: number): void
+}
+
 /** Records moves from `Successors` in the core's memory, so that the core can apply them without running a machine. */
 export class MoveLists {
   readonly #messages: number
@@ -58,6 +66,7 @@ export class MoveLists {
     readonly successors: Successors,
     readonly memory: CoreMemory,
     readonly components: Components,
+    readonly listener?: StepListener,
   ) {
     this.#messages = memory.memo()
     this.#own = memory.memo()
@@ -174,7 +183,15 @@ export class MoveLists {
     this.components.shown(this.#locals, this.#mailboxes)
     this.#journal?.push(what, node, position, ...this.#locals, ...this.#mailboxes)
     this.#fill(what, node, position)
+    if (this.listener) this.#tell(this.listener, what, node, position)
     return 1
+  }
+
+  #tell(listener: StepListener, what: number, node: number, position: number): void {
+    const nodes = this.#mailboxes.length
+    const local = this.#locals[node]
+    if (what === asked.own && node < nodes) listener.ownSteps(local, this.#locals[nodes])
+    if (what === asked.effects) listener.delivery(local, this.model.mailboxes.at(this.#mailboxes[node], position))
   }
 
   #fill(what: number, node: number, position: number): void {
@@ -350,7 +367,21 @@ export class MoveLists {
     this.#journal?.push(asked.observe, observer, before, observations)
     const after = this.#numberOf(component, model.observers.after(observer, before, observations))
     if (this.#hasRoom) memory.remember(this.#observed, observer, state, observations, after + 1)
+    this.listener?.observation(observer, before, observations)
     return after
+  }
+
+  /**
+   * Records a value that the core asked for, if there is room.
+   *
+   * @param place memo, and the three numbers under which the core looks for the value
+   * @returns the core's number of the value
+   */
+  record(component: number, value: number, place: readonly [memo: number, a: number, b: number, c: number]): number {
+    const node = component - this.components.width
+    const number = node < 0 ? this.#numberOf(component, value) : this.#mailbox(node, value)
+    if (this.#hasRoom) this.memory.remember(...place, number + 1)
+    return number
   }
 
   /** See {@link Components.number}. */

@@ -23,8 +23,8 @@ const mostInFull = { asked: 100_000, unasked: 5_000_000 }
 const most = { ordered: 10_000, probe: 500 }
 
 /**
- * Number of renamings from which symmetry alone saves time. It takes some ten times as long for a state as the search of
- * all states, and that one has threads.
+ * Number of renamings from which symmetry alone saves time. It takes five to ten times as long for a state as the
+ * search of all states.
  */
 const worthRenamings = 24
 

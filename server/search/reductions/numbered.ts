@@ -25,13 +25,19 @@ export class NumberedPairs {
 /** Gives each distinct text a number, from 1 on. */
 export class NumberedTexts {
   readonly #numbers = new Map<string, number>()
+  readonly #texts = ['']
 
   of(text: string): number {
     let number = this.#numbers.get(text)
     if (number === undefined) {
-      number = this.#numbers.size + 1
+      number = this.#texts.push(text) - 1
       this.#numbers.set(text, number)
     }
     return number
+  }
+
+  /** The text with a number; empty for 0. */
+  at(number: number): string {
+    return this.#texts[number]
   }
 }

@@ -1,10 +1,9 @@
 /** Run of the unreduced protocol to a finding of a symmetric search, whose states are representatives of orbits. */
-import type { Action } from '../../../protocols/model/index.js'
 import type { Finding } from '../../properties/index.js'
-import { actionOf, type CodedAction, type VectorPair } from '../../semantics/index.js'
+import { actionOf, type CodedAction } from '../../semantics/index.js'
 import { RebuiltRun } from '../rebuiltRun.js'
 import type { Run, Search } from '../search.js'
-import type { Canonical } from './symmetry/canonical.js'
+import type { Symmetry } from './symmetry/symmetry.js'
 
 /**
  * Follows the representatives on the way to a finding with real states: it expands a state and takes the successor
@@ -14,11 +13,9 @@ import type { Canonical } from './symmetry/canonical.js'
 export class RealRun extends RebuiltRun {
   readonly shortest: boolean
 
-  /** @param violates test of a transition: does it violate the property of the finding? */
   constructor(
     readonly search: Search,
-    readonly canonical: Canonical,
-    readonly violates: (before: VectorPair, after: VectorPair, action: Action) => boolean,
+    readonly symmetry: Symmetry,
   ) {
     // The judge may be shared, although configurations have other numbers here. `symmetry` refuses the properties that
     // need them.
@@ -27,31 +24,30 @@ export class RealRun extends RebuiltRun {
   }
 
   to(finding: Finding): { run: Run; finding: Finding } {
-    const chain = [finding.state]
-    while (!this.search.isInitial(chain[0])) chain.unshift(this.search.states.predecessor(chain[0]))
-    const [first, ...others] = chain
-    this.begin(() => this.#isRepresentedBy(first))
+    const [first, ...others] = this.#chainTo(finding.state).map((state) => {
+      this.search.load(state)
+      return this.symmetry.orbitOf(this.search.successors)
+    })
+    this.begin(() => first(this.successors))
     for (const next of others) {
-      if (!this.takeStep(() => this.#isRepresentedBy(next)))
-        throw new Error('A step of the reduced run has no real one.')
+      if (!this.takeStep(() => next(this.successors))) throw new Error('A step of the reduced run has no real one.')
     }
     const state = this.states.size - 1
     const { property, last } = finding
-    return { run: this, finding: last ? { property, state, last: this.#breaking(state) } : { property, state } }
+    return {
+      run: this,
+      finding: last ? { property, state, last: this.#breaking(property, state) } : { property, state },
+    }
   }
 
-  /** Is this the representative of the state in the vectors of `successors`? */
-  #isRepresentedBy(representative: number): boolean {
-    const { search, canonical, successors } = this
-    canonical.of(successors.configuration, successors.network)
-    return (
-      search.configurations.intern(canonical.configuration) === search.states.configuration(representative) &&
-      search.networks.intern(canonical.network) === search.states.network(representative)
-    )
+  #chainTo(last: number): readonly number[] {
+    const chain = [last]
+    while (!this.search.isInitial(chain[0])) chain.unshift(this.search.states.predecessor(chain[0]))
+    return chain
   }
 
   /** First action out of a state that violates the property. */
-  #breaking(state: number): CodedAction {
+  #breaking(property: string, state: number): CodedAction {
     let found: CodedAction | undefined
     this.load(state)
     const { successors } = this
@@ -60,7 +56,7 @@ export class RealRun extends RebuiltRun {
       successor: (kind, a, b) => {
         const action = { kind, a, b }
         const traceAction = actionOf(this.model, action, before.configuration[a])
-        if (this.violates(before, successors, traceAction)) found = action
+        if (this.symmetry.properties.violates(property, before, successors, traceAction)) found = action
         return found === undefined
       },
     })

@@ -1,12 +1,17 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { Model, Successors } from '../../semantics/index.js'
+import { CoreSearch } from '../core/coreSearch.js'
 import type { CheckOptions } from '../options.js'
 import { isOutOfMemory } from '../outOfMemory.js'
 import type { Search } from '../search.js'
 import { CoreOrderSearch } from './partialOrder/inCore/coreOrderSearch.js'
 import { PartialOrderSearch } from './partialOrder/partialOrderSearch.js'
 import { ReductionRefused } from './refusal.js'
+import { CoreSymmetricSearch } from './symmetry/inCore/coreSymmetricSearch.js'
+import { mostSymmetric } from './symmetry/inCore/shapes.js'
+import { SymmetricNodes } from './symmetry/symmetricNodes.js'
 import { SymmetricSearch } from './symmetry/symmetricSearch.js'
+import { CoreOrbitOrderSearch } from './together/coreOrbitOrderSearch.js'
 import { OrbitOrderSearch } from './together/orbitOrderSearch.js'
 
 /** Creates the search for the reductions in the options of a check. @returns `undefined` if there are none */
@@ -34,18 +39,22 @@ export function reducedSearch(model: Model, successors: Successors, options: Che
       'the protocol has numbers that only grow (`growing`), which are a reduction of their own. Use only one of the two.',
     )
   }
-  if (!symmetry) return inPartialOrder(model, successors, options, complete)
-  const Kind = partialOrder ? OrbitOrderSearch : SymmetricSearch
-  return new Kind(model, successors, options, complete, symmetry)
+  const parameters = [model, successors, options, complete] as const
+  // The core knows the moves of all models that the partial-order reduction does not refuse.
+  if (!symmetry) return ifReserved(() => new CoreOrderSearch(...parameters)) ?? new PartialOrderSearch(...parameters)
+  const [InCore, Plain] = partialOrder
+    ? [CoreOrbitOrderSearch, OrbitOrderSearch]
+    : [CoreSymmetricSearch, SymmetricSearch]
+  const fits = CoreSearch.knows(model) && new SymmetricNodes(model, symmetry).classes.flat().length <= mostSymmetric
+  return (fits && ifReserved(() => new InCore(...parameters, symmetry))) || new Plain(...parameters, symmetry)
 }
 
-/** The core knows the moves of all models that the reduction does not refuse. */
-function inPartialOrder(...parameters: ConstructorParameters<typeof CoreOrderSearch>): Search {
+/** Some systems do not let a process reserve the core's memory. @returns `undefined` then */
+function ifReserved(inCore: () => Search): Search | undefined {
   try {
-    return new CoreOrderSearch(...parameters)
+    return inCore()
   } catch (error) {
-    // Some systems do not let a process reserve the core's memory.
-    if (isOutOfMemory(error)) return new PartialOrderSearch(...parameters)
+    if (isOutOfMemory(error)) return undefined
     throw error
   }
 }

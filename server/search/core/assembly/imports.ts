@@ -27,6 +27,13 @@ export declare function fill(what: u32, node: u32, position: u32): bool
 export declare function putIn(mailbox: u32, envelope: u32): u32
 /** Records and returns an observer's state after the observations of a step; -1 if the observer fails. */
 export declare function observe(observer: u32, state: u32, observations: u32): u32
+/** Records the shape of a value; see `symmetry/shapes.ts`. @returns its address; 0 after a failure */
+export declare function describe(component: u32, value: u32): u32
+/**
+ * Records and returns a value after a renaming; -1 after a failure. The renaming and the cells of the result are lists,
+ * each in two halves; see `symmetry/shapes.ts`.
+ */
+export declare function rename(component: u32, value: u32, toLow: u32, toHigh: u32, family: u32, low: u32, high: u32): u32
 /**
  * Judges the configuration of the successor that is shown.
  *

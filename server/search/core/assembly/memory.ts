@@ -66,6 +66,8 @@ export const field_harmless: u32 = 584
 /** Address of the catalogue of a search in partial order, and 1 while it may postpone actions; see `order/`. */
 export const field_catalogue: u32 = 700
 export const field_postpones: u32 = 704
+/** Address of the block of a search with symmetry; 0 in other searches. See `symmetry/shapes.ts`. */
+export const field_symmetry: u32 = 708
 /** Address of the first free page; see `tables/pages.ts`. */
 export const field_freePages: u32 = 840
 /**

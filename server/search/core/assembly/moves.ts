@@ -4,13 +4,14 @@ import { addCombination, combinationOf } from './tables/combinations'
 import { numberOf, unknown } from './tables/configurations'
 import { noteRequest } from './cluster/sending'
 import { fill, judgeStuck, observe, putIn, what } from './imports'
-import { component, setComponent } from './tables/layout'
+import { component, pack, setComponent } from './tables/layout'
 import { remembered } from './tables/memo'
 import { contentsOf, deliver, effectsOf, envelopeShift, firstOfTime, isProgress, isRepeated, lose, mailboxMovesOf, mailboxParts, message_delivered, moveBytes, move_a, move_b, move_kind, move_local, move_mailbox, move_observations, move_surroundings, ownOf, ownParts, tick, timePart } from './tables/moveLists'
 import { afterQuiet, claimEntry, furnishQuiet, hasQuiet, isEntryOf, mostMessages, quiet_loops, quiet_positions, quiet_progress, quietEntry } from './tables/quiet'
-import { allocate, field_bounded, field_configuration, field_crowded, field_judgesStuck, field_mailboxMoves, field_mayWait, field_messageBytes, field_nodes, field_observed, field_observers, field_outgrown, field_receivers, field_steps, field_stopped, field_with, field_words, get, header } from './memory'
+import { allocate, field_bounded, field_components, field_configuration, field_crowded, field_judgesStuck, field_mailboxMoves, field_mayWait, field_messageBytes, field_nodes, field_observed, field_observers, field_outgrown, field_receivers, field_steps, field_stopped, field_symmetry, field_with, field_words, get, header } from './memory'
 import { batch, beginState, dropRows, endState, furnishRows, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoops } from './rows'
 import { readState, settle, show } from './settling'
+import { representative, representKey } from './symmetry/representative'
 import { crowded } from './tables/table'
 import { alone, interrupted, leaveStuck, mayAsk, putOff, setState, state, stateKey, stopAt } from './thread'
 
@@ -353,8 +354,24 @@ function pass(nodes: u32): void {
  */
 @inline
 export function kept(): bool {
+  if (!represented()) return false
   while (!keepRow()) if (!isAdded()) return false
   return rowCount < room || makeRoomForRows() || settled()
+}
+
+/** In a search with symmetry, gives the row the key of its representative. @returns `false` if the state has to be left */
+@inline
+export function represented(): bool {
+  return get(field_symmetry) === 0 || replacedByRepresentative()
+}
+
+function replacedByRepresentative(): bool {
+  if (!representKey(row + row_key) || (mayAsk && hasNoRoom())) {
+    missing = true
+    return false
+  }
+  pack(representative, get(field_components), row + row_key)
+  return true
 }
 
 /** Gives the combination of the current row a number. @returns `false` if the current state has to be left */

@@ -6,7 +6,8 @@
 import type { Finding } from '../../../properties/index.js'
 import type { Model, Successors } from '../../../semantics/index.js'
 import type { Search } from '../../search.js'
-import { type Offer, Offers } from './offers.js'
+import type { LocalActions } from './localActions.js'
+import { type Offer, Offers, type Sight } from './offers.js'
 import { PersistentSets } from './persistentSets.js'
 import { PropertyReads } from './propertyReads.js'
 import { UsedLinks } from './usedLinks.js'
@@ -18,17 +19,24 @@ export class Assumptions {
   readonly #sets: PersistentSets
   readonly #links: UsedLinks | undefined
 
-  /** @throws ReductionRefused if the reduction would not preserve a verdict */
-  constructor(readonly model: Model) {
+  /**
+   * @param certainSight makes sights that assume nothing. Then there are no offers from links either.
+   * @throws ReductionRefused if the reduction would not preserve a verdict
+   */
+  constructor(
+    readonly model: Model,
+    readonly certainSight?: (reads: PropertyReads, actions: LocalActions) => Sight,
+  ) {
     this.#sets = new PersistentSets(model)
     this.properties = PropertyReads.ofProperties(model)
     this.bound = PropertyReads.ofBound(model)
-    this.#links = UsedLinks.of(model)
+    this.#links = certainSight ? undefined : UsedLinks.of(model)
   }
 
   /** Offers under these assumptions. @param successors holds the state in question */
   offersFor(successors: Successors): Offers {
-    const sightOf = (reads: PropertyReads) => new Visibility(reads, this.#sets.actions)
+    const { actions } = this.#sets
+    const sightOf = (reads: PropertyReads) => this.certainSight?.(reads, actions) ?? new Visibility(reads, actions)
     return new Offers(this.model, successors, this.#sets, sightOf(this.properties), sightOf(this.bound), this.#links)
   }
 

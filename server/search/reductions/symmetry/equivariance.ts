@@ -64,34 +64,38 @@ export class Equivariance {
    * @throws ReductionRefused if a machine orders ids or computes with them
    */
   verify(configuration: Int32Array, network: Int32Array): void {
-    const { localStates, mailboxes, clock, surroundings, envelopes } = this.model
-    const isTimed = clock !== undefined && surroundings.at(configuration[network.length], slot.stabilise) === 0
-    const verified = this.#locals[isTimed ? 1 : 0]
+    const { localStates, mailboxes } = this.model
     for (let node = 0; node < network.length; node++) {
       const local = configuration[node]
-      if (!verified[local]) this.#verifyLocal(local, verified, isTimed)
-      if (!this.#given[local]) this.#verifyInputs(local)
+      this.verifyOwn(local, configuration[network.length])
       const mailbox = network[node]
       if (mailbox === emptyMailbox || !localStates.all[local].isReachable || this.#mailboxes.get(local, mailbox) >= 0)
         continue
       this.#mailboxes.add(local, mailbox, 0)
       for (let position = 0; position < mailboxes.count(mailbox); position++) {
-        this.#verifyDelivery(local, envelopes.all[mailboxes.at(mailbox, position)].content)
+        this.verifyDelivery(local, mailboxes.at(mailbox, position))
       }
     }
   }
 
   /**
-   * Compares what a node does by itself in a local state, and what it does with a message, with all renamings.
+   * Compares what a node does by itself in a local state with all renamings.
    *
-   * @param envelope number of the message; `undefined`: none
+   * @param surroundings they say whether time passes. Default: it does not
    * @throws ReductionRefused as {@link verify}
    */
-  verifyStep(local: number, envelope: number | undefined): void {
-    const [verified] = this.#locals
-    if (!verified[local]) this.#verifyLocal(local, verified, false)
+  verifyOwn(local: number, surroundings?: number): void {
+    const { clock, surroundings: all } = this.model
+    const isTimed = clock !== undefined && surroundings !== undefined && all.at(surroundings, slot.stabilise) === 0
+    const verified = this.#locals[isTimed ? 1 : 0]
+    if (!verified[local]) this.#verifyLocal(local, verified, isTimed)
     if (!this.#given[local]) this.#verifyInputs(local)
-    if (envelope !== undefined) this.#verifyDelivery(local, this.model.envelopes.all[envelope].content)
+  }
+
+  /** Compares what a node does with a message with all renamings. @throws ReductionRefused as {@link verify} */
+  verifyDelivery(local: number, envelope: number): void {
+    const { localStates, envelopes } = this.model
+    if (localStates.all[local].isReachable) this.#verifyDelivery(local, envelopes.all[envelope].content)
   }
 
   /** @throws ReductionRefused if a renamed message of a byzantine node is not among those that it may send */

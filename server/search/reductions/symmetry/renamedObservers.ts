@@ -39,7 +39,8 @@ export class RenamedObservers {
   readonly #compared: readonly PairMemo[]
   /** Keys of the constants in each observer's context. */
   readonly #constants: readonly ReadonlySet<string>[]
-  readonly #texts = new NumberedTexts()
+  /** Texts of the numbers in `Known.relations`. */
+  readonly texts = new NumberedTexts()
 
   constructor(
     readonly model: Model,
@@ -114,22 +115,27 @@ export class RenamedObservers {
   verify(configuration: Int32Array, number: number): void {
     const { observers } = this.model
     for (let observer = 0; observer < observers.all.length; observer++) {
-      const first = configuration[observers.first + observer]
-      const compared = this.#compared[observer]
-      if (compared.get(first, number) >= 0) continue
-      compared.add(first, number, 0)
-      const open = [{ state: first, observations: number }]
-      for (let edge = open.pop(); edge; edge = open.pop()) {
-        const after = observers.after(observer, edge.state, edge.observations)
-        for (const to of this.nodes.fewest) {
-          const state = this.state(observer, edge.state, to)
-          const observations = this.observations(edge.observations, to)
-          if (this.state(observer, after, to) !== this.#after(observer, state, observations))
-            this.#refuse(observer, edge.observations, to)
-          if (compared.get(state, observations) >= 0) continue
-          compared.add(state, observations, 0)
-          open.push({ state, observations })
-        }
+      this.verifyIn(observer, configuration[observers.first + observer], number)
+    }
+  }
+
+  /** Does the same as {@link verify} for one state of one observer. */
+  verifyIn(observer: number, first: number, number: number): void {
+    const { observers } = this.model
+    const compared = this.#compared[observer]
+    if (compared.get(first, number) >= 0) return
+    compared.add(first, number, 0)
+    const open = [{ state: first, observations: number }]
+    for (let edge = open.pop(); edge; edge = open.pop()) {
+      const after = observers.after(observer, edge.state, edge.observations)
+      for (const to of this.nodes.fewest) {
+        const state = this.state(observer, edge.state, to)
+        const observations = this.observations(edge.observations, to)
+        if (this.state(observer, after, to) !== this.#after(observer, state, observations))
+          this.#refuse(observer, edge.observations, to)
+        if (compared.get(state, observations) >= 0) continue
+        compared.add(state, observations, 0)
+        open.push({ state, observations })
       }
     }
   }
@@ -168,7 +174,7 @@ export class RenamedObservers {
         const other = this.renaming.numberOf(string)
         return other === undefined ? undefined : other === node ? '*' : `#${this.nodes.classOf[other]}`
       })
-      relations[node] = this.#texts.of(`${observer} ${place} ${text}`)
+      relations[node] = this.texts.of(`${observer} ${place} ${text}`)
     }
     return { support, bits: support.reduce((bits, node) => bits | (1 << node), 0), relations }
   }

@@ -2,7 +2,7 @@
  * Renames the parts of a state, and remembers the results. There is one instance for each kind of part: local states,
  * contexts, envelopes, mailboxes.
  *
- * The nodes that occur in a part are divided into *cells*: sets of nodes that can be exchanged without changing the
+ * The nodes that occur in a part are divided into *cells*: largest sets of nodes that can be exchanged without changing the
  * part. So the renamed part depends only on the sets to which the cells are renamed, and these sets are the cells of
  * the renamed part. The first part that is met of all its renamings is their *root*. A renamed part is found by its
  * root and its cells, without renaming any value. Example: a machine that collects votes in a Set has one root for each
@@ -13,7 +13,7 @@ import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
 /** Kind of part. Each part has a number. */
 export interface PartKind {
-  /** Node to which the part belongs. It is always a cell of its own. */
+  /** Node to which the part belongs; -1 if there is none. It is always a cell of its own. */
   own(part: number): number
   /** Symmetric nodes that occur in the part, without the node to which it belongs. */
   others(part: number): readonly number[]
@@ -103,19 +103,16 @@ export class RenamedParts {
     if (given) return this.#begin(part, given)
     const own = kind.own(part)
     const others = kind.others(part)
-    const cells = [nodes.classOf[own] < 0 ? 0 : 1 << own]
-    const cellsOf = new Map<string, number>()
+    const cells = [own < 0 || nodes.classOf[own] < 0 ? 0 : 1 << own]
+    /** Label of each cell but the first. */
+    const labels: (string | undefined)[] = [undefined]
     for (const node of others) {
       const label = others.length > 1 ? `${nodes.classOf[node]} ${kind.label(part, node)}` : ''
-      const like = cellsOf.get(label)
-      if (like !== undefined) {
-        const first = 31 - Math.clz32(cells[like])
-        if (kind.renamed(part, nodes.exchange(first, node)) === part) {
-          cells[like] |= 1 << node
-          continue
-        }
-      }
-      cellsOf.set(label, cells.push(1 << node) - 1)
+      const like = cells.findIndex(
+        (cell, at) => labels[at] === label && kind.renamed(part, nodes.exchange(31 - Math.clz32(cell), node)) === part,
+      )
+      if (like >= 0) cells[like] |= 1 << node
+      else labels[cells.push(1 << node) - 1] = label
     }
     return this.#begin(part, cells)
   }

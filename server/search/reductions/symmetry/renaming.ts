@@ -3,7 +3,8 @@
  * messages, as a value and as a key. `renamedParts.ts` remembers the results. `constants.ts` describes the exceptions.
  */
 import type { EventObject } from 'xstate'
-import { type Model, slot, snapshotKey } from '../../../semantics/index.js'
+import { type Model, mixPair, slot, snapshotKey } from '../../../semantics/index.js'
+import { hashOf } from '../../contentRuns/valueHashes.js'
 import { NumberedPairs, NumberedTexts } from '../numbered.js'
 import { ReductionRefused } from '../refusal.js'
 import { Constants, type Context } from './constants.js'
@@ -33,6 +34,9 @@ export class Renaming {
   readonly #erasedLocals = new Erased()
   readonly #erasedMailboxes = new Erased()
   readonly #texts = new NumberedTexts()
+  readonly #textHashes: (number | undefined)[] = []
+  /** Hash of each envelope without ids, by the marked node plus 1. */
+  readonly #envelopeHashes: ((number | undefined)[] | undefined)[] = []
   /** Number of each symmetric node, by id. */
   readonly #numbers: ReadonlyMap<string, number>
   readonly #constants: Constants
@@ -96,7 +100,7 @@ export class Renaming {
           const found = this.#contents(mailbox).flatMap((envelope) => this.envelopeSupport(envelope))
           return sorted(found.filter((node) => node !== receiver))
         },
-        label: (mailbox, node) => this.#erasedMailbox(mailbox, node),
+        label: (mailbox, node) => this.mailboxHash(mailbox, node),
         renamed: (mailbox, to) => model.mailboxes.map(mailbox, (envelope) => this.envelope(envelope, to)),
       },
       nodes,
@@ -233,6 +237,28 @@ export class Renaming {
     return this.#erasedMailboxes.of(root, node, () => this.#texts.of(this.#erasedMailbox(root, node)))
   }
 
+  /** Hash of {@link erasedLocal}, which does not depend on any number that a search gives. */
+  localHash(local: number, marked: number): number {
+    const text = this.erasedLocal(local, marked)
+    return (this.#textHashes[text] ??= hashOf(this.#texts.at(text))[0])
+  }
+
+  /** Does the same as {@link localHash} for a mailbox. It needs no text of the whole mailbox, because there are many. */
+  mailboxHash(mailbox: number, marked: number): number {
+    const { mailboxes, envelopes, nodes } = this.model
+    let [sum, sender, place] = [0, -1, 0]
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
+      const envelope = mailboxes.at(mailbox, position)
+      const { from } = envelopes.all[envelope]
+      place = from === sender && mailboxes.discipline === 'fifo' ? place + 1 : 0
+      sender = from
+      const hashes = (this.#envelopeHashes[envelope] ??= new Array(nodes.length + 1))
+      hashes[marked + 1] ??= hashOf(this.#erasedEnvelope(envelope, marked))[0]
+      sum = (sum + mixPair(hashes[marked + 1]!, place)) | 0
+    }
+    return sum
+  }
+
   #renamedLocal(local: number, to: Permutation): number {
     const { localStates, values } = this.model
     const { node } = localStates.all[local]
@@ -343,10 +369,9 @@ export class Renaming {
 
   #erasedMailbox(mailbox: number, marked: number): string {
     const { envelopes, mailboxes } = this.model
-    const contents = this.#contents(mailbox).map((number) => envelopes.all[number])
-    const texts = contents.map(({ from, to, sent, left, arrived }) => ({
-      from,
-      text: this.#erased([this.model.nodes[from].id, sent, left, arrived], to, marked),
+    const texts = this.#contents(mailbox).map((envelope) => ({
+      from: envelopes.all[envelope].from,
+      text: this.#erasedEnvelope(envelope, marked),
     }))
     if (mailboxes.discipline !== 'fifo') {
       return `@${texts
@@ -354,13 +379,18 @@ export class Renaming {
         .sort()
         .join()}`
     }
-    const queues = sorted(contents.map(({ from }) => from)).map((sender) =>
+    const queues = sorted(texts.map(({ from }) => from)).map((sender) =>
       texts
         .filter(({ from }) => from === sender)
         .map(({ text }) => text)
         .join('>'),
     )
     return `@${queues.sort().join()}`
+  }
+
+  #erasedEnvelope(envelope: number, marked: number): string {
+    const { from, to, sent, left, arrived } = this.model.envelopes.all[envelope]
+    return this.#erased([this.model.nodes[from].id, sent, left, arrived], to, marked)
   }
 
   #erased(value: unknown, own: number, marked: number): string {

@@ -29,7 +29,6 @@ interface Predicate {
 type StepProperty = Extract<Property<never>, { kind: 'step' }>
 
 export class SymmetricProperties {
-  readonly #views: Views
   readonly #predicates: Predicate[] = []
   readonly #steps: { readonly name: string; readonly property: StepProperty }[] = []
   readonly #random = new Random(1)
@@ -46,8 +45,8 @@ export class SymmetricProperties {
     readonly nodes: SymmetricNodes,
     readonly renaming: Renaming,
     readonly canonical: Canonical,
+    readonly views = new Views(model),
   ) {
-    this.#views = new Views(model)
     for (const role of new Set(model.nodes.map((node) => node.role))) {
       const members = model.nodes.flatMap((node, number) => (node.role === role ? [number] : []))
       this.#roles.set(role, { bit: 1 << this.#roles.size, nodes: members })
@@ -112,29 +111,36 @@ export class SymmetricProperties {
   compare(number: number, state: VectorPair): void {
     for (let i = 0; i < this.#predicates.length; i++) {
       const predicate = this.#predicates[i]
-      if (predicate.settled[number]) continue
-      if (this.#isCompared(predicate, state.configuration)) {
-        predicate.settled[number] = true
-        continue
-      }
-      this.#views.networkRead = false
-      this.#rolesRead = 0
-      const value = this.#valueOf(predicate, state)
-      for (const to of this.nodes.sample((bound) => this.#random.below(bound))) {
-        const { networkRead } = this.#views
-        this.canonical.imageOfConfiguration(state.configuration, to, this.#renamed)
-        if (!networkRead && areEqual(this.#renamed.configuration, state.configuration)) continue
-        if (!networkRead && this.#valueOf(predicate, this.#renamed) === value && !this.#views.networkRead) continue
-        // The predicate reads the network, in the state or in its renaming.
-        this.canonical.image(state.configuration, state.network, to, this.#renamed)
-        if (this.#valueOf(predicate, this.#renamed) !== value) this.#refuse(predicate.name, to)
-      }
-      if (this.#views.networkRead) continue
-      predicate.settled[number] = true
-      if (this.#rolesRead === everything) continue
-      const known = predicate.byRoles.get(this.#rolesRead) ?? new Set()
-      predicate.byRoles.set(this.#rolesRead, known.add(this.#keyOf(this.#rolesRead, state.configuration)))
+      if (!predicate.settled[number] && this.#compare(predicate, state)) predicate.settled[number] = true
     }
+  }
+
+  /** Does the same as {@link compare} for one predicate. `views` has noticed all that it reads in the renamings. */
+  compareOne(evaluate: unknown, state: VectorPair): void {
+    const predicate = this.#predicates.find((each) => each.evaluate === evaluate)
+    if (predicate) this.#compare(predicate, state)
+  }
+
+  /** @returns `true` if the comparison holds for all states with the same configuration */
+  #compare(predicate: Predicate, state: VectorPair): boolean {
+    if (this.#isCompared(predicate, state.configuration)) return true
+    this.views.networkRead = false
+    this.#rolesRead = 0
+    const value = this.#valueOf(predicate, state)
+    for (const to of this.nodes.sample((bound) => this.#random.below(bound))) {
+      const { networkRead } = this.views
+      this.canonical.imageOfConfiguration(state.configuration, to, this.#renamed)
+      if (!networkRead && areEqual(this.#renamed.configuration, state.configuration)) continue
+      if (!networkRead && this.#valueOf(predicate, this.#renamed) === value && !this.views.networkRead) continue
+      // The predicate reads the network, in the state or in its renaming.
+      this.canonical.image(state.configuration, state.network, to, this.#renamed)
+      if (this.#valueOf(predicate, this.#renamed) !== value) this.#refuse(predicate.name, to)
+    }
+    if (this.views.networkRead) return false
+    if (this.#rolesRead === everything) return true
+    const known = predicate.byRoles.get(this.#rolesRead) ?? new Set()
+    predicate.byRoles.set(this.#rolesRead, known.add(this.#keyOf(this.#rolesRead, state.configuration)))
+    return true
   }
 
   /** Was the predicate compared in a configuration that differs only in roles which it did not read there? */
@@ -158,8 +164,8 @@ export class SymmetricProperties {
       const evaluate = (from: VectorPair, to: VectorPair, what: Action) =>
         outcome(() =>
           property.predicate(
-            this.#views.of(from.configuration, from.network) as never,
-            this.#views.of(to.configuration, to.network) as never,
+            this.views.of(from.configuration, from.network) as never,
+            this.views.of(to.configuration, to.network) as never,
             what,
           ),
         )
@@ -179,15 +185,15 @@ export class SymmetricProperties {
     return (
       found !== undefined &&
       !found.property.predicate(
-        this.#views.of(before.configuration, before.network) as never,
-        this.#views.of(after.configuration, after.network) as never,
+        this.views.of(before.configuration, before.network) as never,
+        this.views.of(after.configuration, after.network) as never,
         action,
       )
     )
   }
 
   #valueOf(predicate: Predicate, { configuration, network }: VectorPair): boolean | 'throws' {
-    return outcome(() => predicate.evaluate(this.#noting(this.#views.of(configuration, network))))
+    return outcome(() => predicate.evaluate(this.#noting(this.views.of(configuration, network))))
   }
 
   /** Returns a view that records which roles are read. */

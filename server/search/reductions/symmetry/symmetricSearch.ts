@@ -1,10 +1,6 @@
 /**
- * Breadth-first search with symmetry reduction (Ip, Dill, "Better Verification Through Symmetry", 1996; Clarke, Enders,
- * Filkorn, Jha, "Exploiting Symmetry in Temporal Logic Model Checking", 1996). An orbit is a set of states that differ
- * only in the names of nodes. The search stores and expands only one state of each orbit, its representative. This is
- * sound if renaming nodes changes neither the set of initial states nor the values of properties, and if each local
- * step of a renamed node gives the renamed result. The search verifies these conditions, and ends with the reason if
- * one does not hold.
+ * Breadth-first search with {@link Symmetry} in plain TypeScript: for models that the core cannot search so, and to
+ * compare the core with in tests.
  */
 
 import type { Finding } from '../../../properties/index.js'
@@ -21,30 +17,20 @@ import type { ReductionReport } from '../../../wire/report.js'
 import type { Limits } from '../../limits.js'
 import { PlainSearch } from '../../plainSearch.js'
 import { RealRun } from '../realRun.js'
-import { ReductionRefused } from '../refusal.js'
-import { Canonical } from './canonical.js'
-import { Equivariance } from './equivariance.js'
 import { LikeActions } from './likeActions.js'
 import { PlainOrbits } from './plainOrbits.js'
-import { RenamedObservers } from './renamedObservers.js'
-import { Renaming } from './renaming.js'
-import { type Permutation, SymmetricNodes } from './symmetricNodes.js'
-import { SymmetricProperties } from './symmetricProperties.js'
+import { SymmetricNodes } from './symmetricNodes.js'
+import { Symmetry } from './symmetry.js'
 
 export class SymmetricSearch extends PlainSearch {
   override readonly reductions: ReductionReport
-  readonly nodes: SymmetricNodes
-  protected readonly renaming: Renaming
-  readonly #observers: RenamedObservers
-  readonly #canonical: Canonical
+  protected readonly symmetry: Symmetry
   readonly #plain: PlainOrbits
   /**
    * For each orbit of {@link PlainOrbits}, three numbers: the configuration and the network of the representative, and
    * its `Canonical.alike`.
    */
   readonly #representatives: number[] = []
-  protected readonly equivariance: Equivariance
-  readonly #properties: SymmetricProperties
   readonly #actions: LikeActions
   /** `Canonical.alike` of each state. */
   readonly #alike: number[] = []
@@ -75,23 +61,16 @@ export class SymmetricSearch extends PlainSearch {
   ) {
     const nodes = new SymmetricNodes(model, wanted)
     super(model, successors, limits, complete)
-    this.nodes = nodes
-    // In this combination, all nodes of a role start with the same input, although the protocol may not start so.
-    this.successors.initialise(0)
-    this.reductions = { symmetry: symmetryOf(nodes) }
-    this.renaming = new Renaming(model, nodes, this.successors.configuration)
-    this.#observers = new RenamedObservers(model, nodes, this.renaming)
-    this.#canonical = new Canonical(model, nodes, this.renaming, this.#observers)
-    this.#plain = new PlainOrbits(model, nodes, this.renaming)
-    this.equivariance = new Equivariance(model, nodes, this.renaming, this.#observers)
-    this.#properties = new SymmetricProperties(model, nodes, this.renaming, this.#canonical)
+    this.symmetry = new Symmetry(nodes, successors)
+    const { renaming, report } = this.symmetry
+    this.reductions = { symmetry: report }
+    this.#plain = new PlainOrbits(model, nodes, renaming)
     this.#before = {
       configuration: new Int32Array(this.successors.configuration.length),
       network: new Int32Array(this.successors.network.length),
     }
-    this.#actions = new LikeActions(model, nodes, this.renaming)
+    this.#actions = new LikeActions(model, nodes, renaming)
     this.#oneOfLike = !this.judge.judgesSteps && model.protocol.within === undefined && limits.inFlight === undefined
-    this.#verifyInitial()
     this.#beginWithRepresentatives()
   }
 
@@ -102,31 +81,25 @@ export class SymmetricSearch extends PlainSearch {
     const { configuration, network } = this.successors
     this.addInitialStates(
       (plain) => {
-        this.#properties.compare(plain, this.successors)
-        this.#canonical.of(configuration, network)
-        configuration.set(this.#canonical.configuration)
-        network.set(this.#canonical.network)
+        this.symmetry.properties.compare(plain, this.successors)
+        this.symmetry.canonical.of(configuration, network)
+        configuration.set(this.symmetry.canonical.configuration)
+        network.set(this.symmetry.canonical.network)
         return this.find() >= 0
       },
       () => {
         this.addInitial()
-        this.#alike.push(this.#canonical.alike)
+        this.#alike.push(this.symmetry.canonical.alike)
       },
     )
   }
 
   override get bytes(): number {
-    const tables = [this.renaming, this.#canonical, this.#observers, this.#plain]
-    return tables.reduce(
-      (sum, table) => sum + (table?.bytes ?? 0),
-      super.bytes + 8 * (this.#representatives?.length ?? 0),
-    )
+    return super.bytes + this.symmetry.bytes + this.#plain.bytes + 8 * this.#representatives.length
   }
 
   override runTo(finding: Finding) {
-    return new RealRun(this, this.#canonical, (before, after, action) =>
-      this.#properties.violates(finding.property, before, after, action),
-    ).to(finding)
+    return new RealRun(this, this.symmetry).to(finding)
   }
 
   protected override advance(to: number): void {
@@ -135,7 +108,7 @@ export class SymmetricSearch extends PlainSearch {
       this.load(this.cursor)
       this.#before.configuration.set(configuration)
       this.#before.network.set(network)
-      this.equivariance.verify(configuration, network)
+      this.symmetry.equivariance.verify(configuration, network)
       this.expandLoaded()
       if (this.stopped) return
     }
@@ -150,7 +123,7 @@ export class SymmetricSearch extends PlainSearch {
 
   override successor(kind: number, a: number, b: number, step?: Step): boolean {
     this.generated++
-    if (step && step.observations !== 0) this.#observers.verify(this.#before.configuration, step.observations)
+    if (step && step.observations !== 0) this.symmetry.observers.verify(this.#before.configuration, step.observations)
     if (this.#oneOfLike) {
       // Skipped actions count as generated, too.
       this.generated += this.#actions.likeOf(kind, a)
@@ -165,12 +138,12 @@ export class SymmetricSearch extends PlainSearch {
     this.#representative()
     const configuration = this.#configuration
     const network = this.#network
-    const { configuration: locals, network: mailboxes } = this.#canonical
+    const { configuration: locals, network: mailboxes } = this.symmetry.canonical
     const known = states.find(configuration, network) >= 0
     if (!known) {
       this.configurations.read(configuration, locals)
       this.networks.read(network, mailboxes)
-      this.#properties.compare(configuration, this.#canonical)
+      this.symmetry.properties.compare(configuration, this.symmetry.canonical)
     }
     if (!known && !this.judge.inside(configuration, locals, mailboxes)) {
       this.outside++
@@ -224,10 +197,10 @@ export class SymmetricSearch extends PlainSearch {
       this.#alikeThere = known[orbit + 2]
       return
     }
-    this.#canonical.of(configuration, network)
-    this.#configuration = this.configurations.intern(this.#canonical.configuration)
-    this.#network = this.networks.intern(this.#canonical.network)
-    this.#alikeThere = this.#canonical.alike
+    this.symmetry.canonical.of(configuration, network)
+    this.#configuration = this.configurations.intern(this.symmetry.canonical.configuration)
+    this.#network = this.networks.intern(this.symmetry.canonical.network)
+    this.#alikeThere = this.symmetry.canonical.alike
     if (orbit < 0) return
     known[orbit] = this.#configuration
     known[orbit + 1] = this.#network
@@ -238,52 +211,15 @@ export class SymmetricSearch extends PlainSearch {
   #judgeTransition(action: CodedAction): void {
     const { successors } = this
     const before = this.#before
-    this.#properties.compareStep(before, successors, actionOf(this.model, action, before.configuration[action.a]))
+    this.symmetry.properties.compareStep(
+      before,
+      successors,
+      actionOf(this.model, action, before.configuration[action.a]),
+    )
     const after = this.configurations.intern(successors.configuration)
     this.judgeStep(this.cursor, action, after, this.networks.intern(successors.network))
   }
-
-  /** @throws ReductionRefused if a renaming changes the set of initial states */
-  #verifyInitial(): void {
-    const { successors, nodes } = this
-    const { configuration, network } = successors
-    const known = new Set<string>()
-    for (const start of successors.starts) {
-      successors.initialise(start)
-      known.add(`${configuration} ${network}`)
-    }
-    const renamed = { configuration: configuration.slice(), network: network.slice() }
-    for (const start of successors.starts) {
-      successors.initialise(start)
-      if (!this.model.starts.areSeveral) this.#observers.verifyInitial(configuration)
-      for (const to of nodes.generators) {
-        this.#canonical.image(configuration, network, to, renamed)
-        if (!known.has(`${renamed.configuration} ${renamed.network}`)) this.#refuseInitial(to, renamed)
-      }
-    }
-  }
-
-  #refuseInitial(to: Permutation, renamed: VectorPair): never {
-    const { configuration, network } = this.successors
-    const { nodes } = this.model
-    const [a, b] = to.flatMap((other, index) => (other === index ? [] : [nodes[index].id]))
-    const differs = nodes.find(
-      (_, index) => configuration[index] !== renamed.configuration[index] || network[index] !== renamed.network[index],
-    )
-    throw new ReductionRefused(
-      'symmetry',
-      this.model.starts.areSeveral
-        ? `${a} and ${b} differ at the start: with the two exchanged, one of the initial states would not be an initial state.`
-        : `${a} and ${b} differ at the start: with the two exchanged, ${differs?.id} would be in another state or have other messages.`,
-    )
-  }
 }
-
-export const symmetryOf = ({ roles, size, isSampled }: SymmetricNodes): NonNullable<ReductionReport['symmetry']> => ({
-  roles,
-  renamings: size,
-  sampled: isSampled,
-})
 
 /** Number of entries in the cache of representatives. */
 const remembered = 1 << 15

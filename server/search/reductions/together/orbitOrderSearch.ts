@@ -14,18 +14,19 @@
  * - Properties and the bound must be blind to an action under all renamings, see {@link OrbitSight}. So a state in which
  *   they treat nodes differently is not skipped.
  */
-import { ActionKind, type Model, type Successors } from '../../../semantics/index.js'
+import type { Model, Successors } from '../../../semantics/index.js'
 import type { Limits } from '../../limits.js'
 import { Offers } from '../partialOrder/offers.js'
-import { type PersistentSet, PersistentSets } from '../partialOrder/persistentSets.js'
+import { PersistentSets } from '../partialOrder/persistentSets.js'
 import { PropertyReads } from '../partialOrder/propertyReads.js'
-import { SymmetricSearch, symmetryOf } from '../symmetry/symmetricSearch.js'
+import { SymmetricSearch } from '../symmetry/symmetricSearch.js'
 import { OrbitSight } from './orbitSight.js'
+import { verifySteps } from './verifiedSteps.js'
 
 export class OrbitOrderSearch extends SymmetricSearch {
   /** Runs are real, but a shorter one may have been skipped. */
   override readonly shortest = false
-  override readonly reductions = { symmetry: symmetryOf(this.nodes), partialOrder: { reduced: 0 } }
+  override readonly reductions = { symmetry: this.symmetry.report, partialOrder: { reduced: 0 } }
   readonly #offers: Offers
 
   /** @throws ReductionRefused if one of the reductions would not preserve a verdict */
@@ -39,8 +40,7 @@ export class OrbitOrderSearch extends SymmetricSearch {
     const sets = new PersistentSets(model)
     const properties = PropertyReads.ofProperties(model)
     super(model, successors, limits, complete, wanted)
-    const sightOf = ({ predicates }: PropertyReads) =>
-      new OrbitSight(model, predicates, sets.actions, this.nodes, this.renaming)
+    const sightOf = ({ predicates }: PropertyReads) => new OrbitSight(predicates, sets.actions, this.symmetry)
     this.#offers = new Offers(model, successors, sets, sightOf(properties), sightOf(PropertyReads.ofBound(model)))
   }
 
@@ -51,7 +51,7 @@ export class OrbitOrderSearch extends SymmetricSearch {
       super.expandLoaded()
       return
     }
-    this.#verifySteps(offer.set)
+    verifySteps(this.symmetry, offer.set)
     partialOrder.reduced++
     this.#offers.expand(offer.set.actions, {
       successor: (kind, a, b) => {
@@ -59,17 +59,5 @@ export class OrbitOrderSearch extends SymmetricSearch {
         return this.reach(kind, a, b)
       },
     })
-  }
-
-  /** Compares the steps that are possible before the actions of a set, and these actions after them. */
-  #verifySteps({ actions, locals, steps }: PersistentSet): void {
-    for (const local of locals.flat()) this.equivariance.verifyStep(local, undefined)
-    for (const { local, action } of steps) {
-      if (action.kind === ActionKind.deliver) this.equivariance.verifyStep(local, action.of)
-    }
-    for (const { node, action } of actions) {
-      if (action.kind !== ActionKind.deliver) continue
-      for (const local of locals[node]) this.equivariance.verifyStep(local, action.of)
-    }
   }
 }

@@ -2,7 +2,6 @@
  * Answers if predicates can see an action, whatever the names of the nodes are: now, after any other actions, and in all
  * renamings of these states. So the answer is the same for all states of an orbit, also if a predicate names a node.
  */
-import type { Model } from '../../../semantics/index.js'
 import { NumberedPairs } from '../numbered.js'
 import type { LocalActions } from '../partialOrder/localActions.js'
 import type { Sight } from '../partialOrder/offers.js'
@@ -10,8 +9,7 @@ import type { PersistentSet } from '../partialOrder/persistentSets.js'
 import { PossibleStates } from '../partialOrder/possibleStates.js'
 import type { Change, Named } from '../partialOrder/propertyReads.js'
 import type { NodeAction } from '../partialOrder/reach.js'
-import type { Renaming } from '../symmetry/renaming.js'
-import type { SymmetricNodes } from '../symmetry/symmetricNodes.js'
+import type { Symmetry } from '../symmetry/symmetry.js'
 
 type Locals = PersistentSet['locals']
 
@@ -33,13 +31,11 @@ export class OrbitSight implements Sight {
   readonly #renamings = new Map<number, readonly Pair[] | undefined>()
 
   constructor(
-    readonly model: Model,
     readonly predicates: readonly Named[],
     readonly actions: LocalActions,
-    readonly nodes: SymmetricNodes,
-    readonly renaming: Renaming,
+    readonly symmetry: Symmetry,
   ) {
-    this.#possible = new PossibleStates(model, predicates)
+    this.#possible = new PossibleStates(symmetry.model, predicates)
   }
 
   get any(): boolean {
@@ -79,11 +75,12 @@ export class OrbitSight implements Sight {
 
   /** All renamings of some pairs, each once and in a fixed order, by their nodes. `undefined`: too many. */
   #renamed(pairs: readonly Pair[]): Pair[][] | undefined {
-    const found = this.model.nodes.map(() => new Map<number, Pair>())
+    const found = this.symmetry.model.nodes.map(() => new Map<number, Pair>())
     for (const pair of pairs) {
       const renamings = this.#renamingsOf(pair)
       if (!renamings) return undefined
-      for (const each of renamings) found[this.model.localStates.all[each[0]].node].set(this.#keyOf(each), each)
+      for (const each of renamings)
+        found[this.symmetry.model.localStates.all[each[0]].node].set(this.#keyOf(each), each)
     }
     return found.map((all) => [...all].sort(([a], [b]) => a - b).map(([, pair]) => pair))
   }
@@ -93,8 +90,8 @@ export class OrbitSight implements Sight {
     if (this.#renamings.has(key)) return this.#renamings.get(key)
     const found = new Map([[key, first]])
     for (const [before, after] of found.values()) {
-      for (const to of this.nodes.fewest) {
-        const pair = [this.renaming.local(before, to), this.renaming.local(after, to)] as const
+      for (const to of this.symmetry.nodes.fewest) {
+        const pair = [this.symmetry.renaming.local(before, to), this.symmetry.renaming.local(after, to)] as const
         found.set(this.#keyOf(pair), pair)
       }
       if (found.size > mostRenamed) break

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { Components } from '../../../../server/search/core/components.js'
 import { CoreSearch } from '../../../../server/search/core/coreSearch.js'
+import type { Limits } from '../../../../server/search/limits.js'
 import { PlainSearch } from '../../../../server/search/plainSearch.js'
 import type { Search } from '../../../../server/search/search.js'
 import { Model, pure, Successors } from '../../../../server/semantics/index.js'
@@ -20,7 +21,9 @@ CoreSearch.groupedFrom = 4000
 const now = performance.now.bind(performance)
 const protocol = ranks(40) as unknown as Protocol
 
-function made<S extends Search>(Kind: new (...parameters: ConstructorParameters<typeof CoreSearch>) => S) {
+function made<S extends Search>(
+  Kind: new (model: Model, successors: Successors, limits: Limits, complete: boolean) => S,
+) {
   return pure(() => {
     const model = new Model(protocol)
     return new Kind(model, new Successors(model), {}, true)

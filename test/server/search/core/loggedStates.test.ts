@@ -23,6 +23,8 @@ function emptyLog() {
     fill: asked,
     putIn: asked,
     observe: asked,
+    describe: asked,
+    rename: asked,
     judgeConfiguration: asked,
     isInside: asked,
     judgeState: asked,

@@ -23,7 +23,7 @@ import { described } from '../../checker/described.js'
 const now = performance.now.bind(performance)
 
 function made<S extends Search>(
-  Kind: new (...parameters: ConstructorParameters<typeof CoreSearch>) => S,
+  Kind: new (model: Model, successors: Successors, limits: Limits, complete: boolean) => S,
   protocol: Protocol,
   limits: Limits,
   complete: boolean,

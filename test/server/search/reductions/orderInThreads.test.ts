@@ -6,18 +6,19 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import { Components } from '../../../../server/search/core/components.js'
 import { shardedTickets } from '../../../models/shardedTickets.js'
 import { replay } from '../../../reference/replay.js'
-import { searchedInOrder } from './orderedSearches.js'
+import { searchedReduced } from './reducedSearches.js'
 import { tableProtocol, tables } from './tables.js'
 
 const seed = Number(process.env.AGREEMENT_SEED ?? 20261225)
 const numRuns = Number(process.env.AGREEMENT_RUNS ?? 12)
+const reductions = { partialOrder: true }
 
 test('random protocols have the same result in two threads as in one', async () => {
   const property = fc.asyncProperty(tables, fc.boolean(), async (spec, complete) => {
     const declared = tableProtocol(spec)
-    const wanted = { limits: { inFlight: 5, depth: 8 }, complete }
-    const alone = await searchedInOrder(declared, { ...wanted, threads: 1 })
-    assert.deepEqual(await searchedInOrder(declared, { ...wanted, threads: 2 }), alone)
+    const wanted = { reductions, limits: { inFlight: 5, depth: 8 }, complete }
+    const alone = await searchedReduced(declared, { ...wanted, threads: 1 })
+    assert.deepEqual(await searchedReduced(declared, { ...wanted, threads: 2 }), alone)
   })
   await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
 })
@@ -33,10 +34,10 @@ test('wide levels are studied in samples, and keys are repacked meanwhile', asyn
     client.filter(({ context }, index) => context.ticket === 1 && index % 3 === 0).length < 3
   const properties = { ...tickets.properties, 'few of the first clients win': { kind: 'quiescent', predicate } }
   const declared = { ...tickets, properties } as Protocol
-  const alone = await searchedInOrder(declared, { threads: 1 })
+  const alone = await searchedReduced(declared, { reductions, threads: 1 })
   assert.ok(typeof alone !== 'string')
   assert.ok(alone.counts.distinct > 6 ** 4 && alone.counts.distinct < 8000, `${alone.counts.distinct} states`)
   assert.deepEqual(Object.keys(alone.traces), ['few of the first clients win'])
   replay(declared, alone.traces['few of the first clients win'])
-  assert.deepEqual(await searchedInOrder(declared, { threads: 3 }), alone)
+  assert.deepEqual(await searchedReduced(declared, { reductions, threads: 3 }), alone)
 })

@@ -11,6 +11,7 @@ import { check } from '../../../../server/checker/check.js'
 import { PlainSearch } from '../../../../server/search/plainSearch.js'
 import { ReductionRefused, SparesLittle } from '../../../../server/search/reductions/refusal.js'
 import { SymmetricSearch } from '../../../../server/search/reductions/symmetry/symmetricSearch.js'
+import { CoreOrbitOrderSearch } from '../../../../server/search/reductions/together/coreOrbitOrderSearch.js'
 import { OrbitOrderSearch } from '../../../../server/search/reductions/together/orbitOrderSearch.js'
 import { ForgottenOrders, Model, pure, Successors } from '../../../../server/semantics/index.js'
 import { ballot } from '../../../models/ballot.js'
@@ -23,7 +24,7 @@ import { type Named, roleProtocol, tables } from './tables.js'
 const seed = Number(process.env.AGREEMENT_SEED ?? 20261224)
 const numRuns = Number(process.env.AGREEMENT_RUNS ?? 400)
 
-type Kind = typeof PlainSearch | typeof SymmetricSearch
+type Kind = typeof PlainSearch | typeof SymmetricSearch | typeof CoreOrbitOrderSearch
 
 /** Searches a protocol. `undefined` if it has too many states. */
 function searched(Kind: Kind, protocol: Protocol) {
@@ -89,38 +90,47 @@ function renamingsOf(nodes: Model['nodes']): ReadonlyMap<string, string>[] {
   )
 }
 
-test('small random protocols with equal nodes: the same findings and the same stuck states', () => {
-  const seen = { compared: 0, smaller: 0, smallest: 0, refused: 0, full: 0, symmetric: 0, both: 0, found: 0 }
-  const named = fc.constantFrom<(Named | undefined)[]>(undefined, undefined, undefined, undefined, 'receiver', 'facts')
-  const property = fc.property(tables, named, (spec, names) => {
-    const protocol = roleProtocol(spec, names)
-    const full = searched(PlainSearch, protocol)
-    if (!full) return
-    let both: ReturnType<typeof searched>
-    try {
-      both = searched(OrbitOrderSearch, protocol)
-    } catch (error) {
-      if (!(error instanceof ReductionRefused || error instanceof SparesLittle)) throw error
-      seen.refused++
-      return
-    }
-    assert.ok(both, 'the reduced search is larger')
-    seen.compared++
-    if (both.states < full.states) seen.smaller++
-    const symmetric = names ? undefined : searched(SymmetricSearch, protocol)
-    if (symmetric && both.states < symmetric.states) seen.smallest++
-    seen.full += full.states
-    seen.symmetric += symmetric?.states ?? 0
-    seen.both += both.states
-    seen.found += full.found.length
-    assert.deepEqual(both.found, full.found)
-    assert.deepEqual(both.stuck, full.stuck)
-    assert.equal(both.isCut, full.isCut)
+for (const Both of [OrbitOrderSearch, CoreOrbitOrderSearch]) {
+  test(`${Both.name}, small random protocols with equal nodes: the same findings and the same stuck states`, () => {
+    const seen = { compared: 0, smaller: 0, smallest: 0, refused: 0, full: 0, symmetric: 0, both: 0, found: 0 }
+    const named = fc.constantFrom<(Named | undefined)[]>(
+      undefined,
+      undefined,
+      undefined,
+      undefined,
+      'receiver',
+      'facts',
+    )
+    const property = fc.property(tables, named, (spec, names) => {
+      const protocol = roleProtocol(spec, names)
+      const full = searched(PlainSearch, protocol)
+      if (!full) return
+      let both: ReturnType<typeof searched>
+      try {
+        both = searched(Both, protocol)
+      } catch (error) {
+        if (!(error instanceof ReductionRefused || error instanceof SparesLittle)) throw error
+        seen.refused++
+        return
+      }
+      assert.ok(both, 'the reduced search is larger')
+      seen.compared++
+      if (both.states < full.states) seen.smaller++
+      const symmetric = names ? undefined : searched(SymmetricSearch, protocol)
+      if (symmetric && both.states < symmetric.states) seen.smallest++
+      seen.full += full.states
+      seen.symmetric += symmetric?.states ?? 0
+      seen.both += both.states
+      seen.found += full.found.length
+      assert.deepEqual(both.found, full.found)
+      assert.deepEqual(both.stuck, full.stuck)
+      assert.equal(both.isCut, full.isCut)
+    })
+    fc.assert(property, { seed, numRuns, includeErrorInReport: true })
+    if (process.env.SHOW) console.log(seen)
+    assert.ok(seen.smallest >= numRuns / 20, `only ${seen.smallest} of ${numRuns} protocols had fewer orbits`)
   })
-  fc.assert(property, { seed, numRuns, includeErrorInReport: true })
-  if (process.env.SHOW) console.log(seen)
-  assert.ok(seen.smallest >= numRuns / 20, `only ${seen.smallest} of ${numRuns} protocols had fewer orbits`)
-})
+}
 
 const both = { symmetry: true, partialOrder: true } as const
 

@@ -4,7 +4,7 @@
  */
 import { what } from '../imports'
 import { field_configuration, field_messageBytes, field_nodes, field_states, get } from '../memory'
-import { apply, asked, begin, kept, missing } from '../moves'
+import { apply, asked, begin, kept, missing, represented } from '../moves'
 import { contentsOf, deliver, effectsOf, envelopeShift, lose, message_delivered, moveBytes, move_b, ownOf, ownParts } from '../tables/moveLists'
 import { row, row_key } from '../rows'
 import { storedKey } from '../tables/combinations'
@@ -45,7 +45,7 @@ function leadsOn(offer: u32): bool {
     if (leader === any) continue
     if (!findMoves(entry)) return false
     for (let move = movesFrom; move < movesTo; move = nextMove(move)) {
-      if (kindOf(move) === leader && isOf(entry, move)) return fillRow(entry, move) && isRowAhead()
+      if (kindOf(move) === leader && isOf(entry, move)) return fillRow(entry, move) && represented() && isRowAhead()
     }
   }
   // An offer has no leading move if no predicate has to see the postponed actions.

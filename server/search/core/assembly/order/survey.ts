@@ -2,7 +2,7 @@
  * Answers to the checker about the states of a search with a catalogue, while no other thread works. A range of states
  * is given by `from` and `to` (not included).
  */
-import { field_components, field_configuration, field_mayWait, field_nodes, get, header } from '../memory'
+import { field_components, field_configuration, field_mayWait, field_nodes, field_symmetry, get, header } from '../memory'
 import { enter, missing } from '../moves'
 import { furnishRows } from '../rows'
 import { readState } from '../settling'
@@ -65,7 +65,8 @@ export function selectNear(from: u32, to: u32, target: u32, hasClock: bool): u32
   let count: u32 = 0
   for (let state = from; state < to; state++) {
     readState(state, stateKey)
-    if (mayNodeReach(target) || (hasClock && mayTimeReach(target))) select(count++, state)
+    const isNear = get(field_symmetry) ? mayReachOrbit(target, hasClock) : mayNodeReach(target) || (hasClock && mayTimeReach(target))
+    if (isNear) select(count++, state)
   }
   return count
 }
@@ -93,6 +94,30 @@ function mayTimeReach(target: u32): bool {
     if (load<u32>(target + (first + node) * valueBytes, value_summary) & ~summaryOf(stateKey, first + node)) return false
   }
   return true
+}
+
+/** With symmetry, summaries have no ids, and any node of the state may be any node of the target. */
+function mayReachOrbit(target: u32, hasClock: bool): bool {
+  const nodes = get(field_nodes)
+  const first = get(field_configuration)
+  let difference: u32 = 0
+  let before: u32 = 0
+  let after: u32 = 0
+  for (let node: u32 = 0; node < nodes; node++) {
+    difference += summaryOf(stateKey, node) - load<u32>(target + node * valueBytes, value_summary)
+    before |= summaryOf(stateKey, first + node)
+    after |= load<u32>(target + (first + node) * valueBytes, value_summary)
+  }
+  // Several messages can expire in one step of time.
+  if (difference === 0 && hasClock) return true
+  if (popcnt(before & ~after) > 1) return false
+  for (let node: u32 = 0; node < nodes; node++) {
+    const changed = summaryOf(stateKey, node) - difference
+    for (let other: u32 = 0; other < nodes; other++) {
+      if (changed === load<u32>(target + other * valueBytes, value_summary)) return true
+    }
+  }
+  return false
 }
 
 @inline

@@ -2,7 +2,7 @@
  * Finds the states of a level from which a step may decide a property; see `contentRuns/suspects.ts`. It applies the
  * recorded moves, but requests no others and adds no state, so that it cannot outgrow or fill the tables of the search.
  */
-import { allocate, field_bounded, field_components, field_mostInFlight, field_mostStates, field_steps, field_stopped, field_words, get, header } from '../memory'
+import { allocate, field_bounded, field_components, field_mostInFlight, field_mostStates, field_steps, field_stopped, field_symmetry, field_words, get, header } from '../memory'
 import { expandInFull, missing, progress } from '../moves'
 import { dropRows, row_a, row_b, row_key, row_kind, rowBytes, rowCount, rows } from '../rows'
 import { show } from '../settling'
@@ -58,12 +58,14 @@ export function noteRead(component: u32): void {
  */
 export function nextSuspect(from: u32, to: u32, low: f64, high: f64, most: f64): u32 {
   // A search that is stopped leaves the rows of a state waiting. Without a bound and step properties, it gives no
-  // configuration a number. With a limit on states, it has a row for each step.
+  // configuration a number. With a limit on states, it has a row for each step. Without symmetry, a row has the
+  // successor itself.
   const stopped = exchange(field_stopped, 1)
   const bounded = exchange(field_bounded, 0)
   const steps = exchange(field_steps, 0)
   const mostInFlight = exchange(field_mostInFlight, none)
   const mostStates = exchange(field_mostStates, subject === subject_step ? 0 : none)
+  const symmetry = exchange(field_symmetry, 0)
   allowAsking(false)
   let state = from
   for (; state < to; state++) {
@@ -71,6 +73,7 @@ export function nextSuspect(from: u32, to: u32, low: f64, high: f64, most: f64):
     if (fraction >= low && fraction < high && rankOf(state) <= most && isSuspect(state)) break
   }
   allowAsking(true)
+  exchange(field_symmetry, symmetry)
   exchange(field_stopped, stopped)
   exchange(field_bounded, bounded)
   exchange(field_steps, steps)

@@ -3,6 +3,7 @@ import { ActionKind, type Model } from '../../../../semantics/index.js'
 import { Survey, word } from '../../../contentRuns/survey.js'
 import type { Components } from '../../../core/components.js'
 import { type CoreMemory, field } from '../../../core/coreMemory.js'
+import type { Orbits } from '../../../core/coreStates.js'
 import { Numbers } from '../../../core/numbers.js'
 import type { Offer } from '../offers.js'
 import type { Region } from '../reach.js'
@@ -37,8 +38,8 @@ export class Catalogue extends Survey {
   readonly #entries: Entry[] = []
   #overturned: Entry[] = []
 
-  constructor(model: Model, memory: CoreMemory, components: Components) {
-    super(model, memory, components)
+  constructor(model: Model, memory: CoreMemory, components: Components, orbits?: Orbits) {
+    super(model, memory, components, orbits)
     this.#anchors = memory.memo()
     this.#reduced = new Numbers(memory, this.address + word.reduced)
     memory.put(this.address + word.anchors, this.#anchors)

@@ -5,6 +5,7 @@
  */
 import { type Finding, Judge, propertyOf } from '../../../../properties/index.js'
 import type { Range } from '../../../contentRuns/choice.js'
+import { statesThrough } from '../../../contentRuns/chosenRun.js'
 import { statesBefore } from '../../../contentRuns/statesBefore.js'
 import { isOneOf, pairOf } from '../../../contentRuns/vectorPairs.js'
 import type { Search, ShownRun } from '../../../search.js'
@@ -35,8 +36,10 @@ export class ContentRuns {
 
   /** Run to a finding; `undefined` if {@link choose} has not returned this finding. */
   to(finding: Finding): ShownRun | undefined {
-    const tests = this.#chains.get(finding)?.map((state) => isOneOf([pairOf(this.search, state)]))
-    return tests && { run: new RefoundRun(this.search, tests), finding: { ...finding, state: tests.length - 1 } }
+    const { search, catalogue } = this
+    const chain = this.#chains.get(finding)?.map((state) => catalogue.isOneOf([pairOf(search, state)]))
+    const tests = chain && statesThrough(search.model, chain).map((state) => isOneOf([state]))
+    return tests && { run: new RefoundRun(search, tests), finding: { ...finding, state: tests.length - 1 } }
   }
 
   *#lastState({ property, state: found }: Finding): Generator<void, number> {

@@ -12,18 +12,25 @@
  */
 import type { Finding } from '../../../../properties/index.js'
 import type { Model, Successors } from '../../../../semantics/index.js'
+import type { ReductionReport } from '../../../../wire/report.js'
 import { field } from '../../../core/coreMemory.js'
 import { CoreSearch } from '../../../core/coreSearch.js'
+import type { Orbits } from '../../../core/coreStates.js'
 import type { Limits } from '../../../limits.js'
+import type { ShownRun } from '../../../search.js'
 import { Assumptions } from '../assumptions.js'
+import type { PersistentSet } from '../persistentSets.js'
 import { Catalogue } from './catalogue.js'
 import { ContentRuns } from './contentRuns.js'
-import { Study } from './study.js'
+import { type Studied, Study } from './study.js'
 
-export class CoreOrderSearch extends CoreSearch {
+export class CoreOrderSearch extends CoreSearch implements Studied {
   /** Runs are real, but a shorter one may have been skipped. */
   override readonly shortest = false
-  override readonly reductions: { readonly partialOrder: { reduced: number } } = { partialOrder: { reduced: 0 } }
+  override readonly reductions: { symmetry?: ReductionReport['symmetry']; readonly partialOrder: { reduced: number } } =
+    {
+      partialOrder: { reduced: 0 },
+    }
   readonly #assumptions: Assumptions
   readonly #catalogue: Catalogue
   readonly #study: Study
@@ -36,16 +43,28 @@ export class CoreOrderSearch extends CoreSearch {
   #isRepeating = false
 
   /** @throws ReductionRefused if the reduction would not preserve a verdict */
-  constructor(model: Model, successors: Successors, limits: Limits, complete: boolean) {
-    const assumptions = new Assumptions(model)
-    super(model, successors, limits, complete)
+  constructor(
+    model: Model,
+    successors: Successors,
+    limits: Limits,
+    complete: boolean,
+    assumptions = new Assumptions(model),
+    orbits?: Orbits,
+  ) {
+    super(model, successors, limits, complete, orbits)
     this.#assumptions = assumptions
-    this.#catalogue = new Catalogue(model, this.memory, this.components)
+    this.#catalogue = new Catalogue(model, this.memory, this.components, orbits)
     this.#study = new Study(this, this.#catalogue, assumptions.offersFor(successors))
     this.#runs = new ContentRuns(this, this.#catalogue)
     assumptions.begin(this)
     super.afterFinding()
   }
+
+  findSuccessor(): number {
+    return this.find()
+  }
+
+  verify(_set: PersistentSet): void {}
 
   protected override advance(to: number, levelEnd: number): void {
     if (this.cursor === this.#level.to) {
@@ -114,6 +133,11 @@ export class CoreOrderSearch extends CoreSearch {
   }
 
   override runTo(finding: Finding) {
-    return this.#runs.to(finding) ?? super.runTo(finding)
+    return this.#runs.to(finding) ?? this.foundRunTo(finding)
+  }
+
+  /** Run by which the search has reached a finding. It is shown if there was no time to choose one. */
+  protected foundRunTo(finding: Finding): ShownRun {
+    return super.runTo(finding)
   }
 }

@@ -7,6 +7,7 @@ import { ProtocolError } from '../../../../../protocols/model/index.js'
 import type { Search } from '../../../search.js'
 import { NumberedPairs } from '../../numbered.js'
 import type { Offer, Offers } from '../offers.js'
+import type { PersistentSet } from '../persistentSets.js'
 import type { NodeAction } from '../reach.js'
 import type { Catalogue, Listed } from './catalogue.js'
 
@@ -22,6 +23,14 @@ const thorough = 8
 /** Number of the latest offers with the same actions that a new one may join. */
 const mostJoined = 3
 
+/** Search whose levels are studied. */
+export interface Studied extends Search {
+  /** Number of the stored state that stands for the successor in the vectors of `successors`; -1 if there is none. */
+  findSuccessor(): number
+  /** @throws ReductionRefused if the search may not postpone actions in the region of a set */
+  verify(set: PersistentSet): void
+}
+
 export class Study {
   #size = sample.most
   /** Number of states of the level in which a first offer was looked for. */
@@ -35,7 +44,7 @@ export class Study {
   readonly #alike = new Map<string, Listed[]>()
 
   constructor(
-    readonly search: Search,
+    readonly search: Studied,
     readonly catalogue: Catalogue,
     readonly offers: Offers,
   ) {}
@@ -89,7 +98,7 @@ export class Study {
     const possible = offers.sets.possible(search.successors.configuration, search.successors.network)
     if (possible.length < 2) return undefined
     const isAhead = () => {
-      const successor = search.find()
+      const successor = search.findSuccessor()
       return successor < 0 || successor >= levelEnd
     }
     const isThorough = size >= possible.length && this.#asked++ < thorough
@@ -114,6 +123,7 @@ export class Study {
   #add(offer: Offer, since: number): void {
     const { catalogue, offers, search } = this
     const { set, leader } = offer
+    search.verify(set)
     const surroundings = catalogue.facts.classOf(search.successors.configuration[search.model.nodes.length])
     if (set.isOfLinks) {
       catalogue.add(offer, surroundings, since)
@@ -126,6 +136,7 @@ export class Study {
     for (const listed of alike) {
       const joined = offers.joined(listed.offer, offer)
       if (!joined) continue
+      search.verify(joined.set)
       catalogue.widen(listed, joined)
       return
     }

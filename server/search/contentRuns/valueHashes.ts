@@ -1,0 +1,79 @@
+/**
+ * Hashes of the contents of values. The numbers of values depend on the threads, and the hashes do not. They only put
+ * states in an order, and never decide whether two are equal.
+ */
+import { imul, type Model, mix, slot, snapshotKey } from '../../semantics/index.js'
+
+/** Hash of 64 bits. */
+type Hash = readonly [low: number, high: number]
+
+export class ValueHashes {
+  readonly #envelopes: Hash[] = []
+
+  constructor(readonly model: Model) {}
+
+  /** Hash of a local state, of surroundings or of a mailbox. @param value the model's number of the value */
+  of(component: number, value: number): Hash {
+    const { length } = this.model.nodes
+    if (component > length) return this.#ofMailbox(value)
+    return hashOf(component === length ? this.budgetsOf(value) : this.#contentOf(value))
+  }
+
+  ofEnvelope(envelope: number): Hash {
+    if (!this.#envelopes[envelope]) {
+      const { to, event, left, arrived } = this.model.envelopes.all[envelope]
+      const { a, b } = this.model.values.of(event)
+      this.#envelopes[envelope] = hashOf([to, a, b, ...(left === undefined ? [] : [left, arrived])])
+    }
+    return this.#envelopes[envelope]
+  }
+
+  budgetsOf(surroundings: number): number[] {
+    const { inputs, surroundings: all } = this.model
+    return Array.from({ length: slot.inputs + inputs.length }, (_, at) => all.at(surroundings, at))
+  }
+
+  #contentOf(local: number): unknown {
+    const { localStates, values } = this.model
+    const { node, shape, chart, context, timers, survivors } = localStates.all[local]
+    const hashes = (value: unknown) => [values.of(value).a, values.of(value).b]
+    // The name of an output depends on the threads, so the key is that of a snapshot without one.
+    const key = chart && snapshotKey({ ...chart, context: undefined, output: undefined } as never, values).key
+    return [
+      [node, shape.input, key, hashes(context), hashes(chart?.output)],
+      timers.map(({ id, to, forgotten, held, event, observed, left }) => [
+        id,
+        to,
+        forgotten,
+        held,
+        hashes([event, observed]),
+        ...(left ? [left.earliest, left.latest, left.turn] : []),
+      ]),
+      survivors?.map(({ a, b }) => [a, b]),
+    ]
+  }
+
+  #ofMailbox(mailbox: number): Hash {
+    const { mailboxes } = this.model
+    let [low, high] = [0, 0]
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
+      const hash = this.ofEnvelope(mailboxes.at(mailbox, position))
+      // In other networks, the position of a message depends on its number.
+      const place = mailboxes.discipline === 'fifo' ? mix(position) : 0
+      low = (low + mix(hash[0] ^ place)) | 0
+      high = (high + mix(hash[1] + place)) | 0
+    }
+    return [low, high]
+  }
+}
+
+/** Hash of a value that JSON can write. */
+export function hashOf(content: unknown): Hash {
+  const text = JSON.stringify(content)
+  let [low, high] = [0x811c9dc5, 0x9e3779b9]
+  for (let at = 0; at < text.length; at++) {
+    low = imul(low ^ text.charCodeAt(at), 0x01000193)
+    high = imul(((high << 5) | (high >>> 27)) ^ text.charCodeAt(at), 0x85ebca6b)
+  }
+  return [mix(low), mix(high)]
+}

@@ -1,0 +1,135 @@
+/**
+ * What the core knows of a search with symmetry. The checker describes each value of a component once, as a *shape*, and
+ * renames it on request (`reductions/symmetry/inCore/shapes.ts`). The core remembers both.
+ *
+ * The symmetric nodes are numbered from 0, one class after the other. A *list* is a number with 4 bits for each of them.
+ */
+import { describe, rename } from '../imports'
+import { allocate, field_components, field_symmetry, get } from '../memory'
+import { remembered } from '../tables/memo'
+import { mayAsk } from '../thread'
+
+/** Offsets in the block of the symmetry, in bytes. First a list with the first node of each node's class. */
+const symmetry_classes: u32 = 0
+const symmetry_count: u32 = 8
+/** Memo from a component and a value to a shape, and memo from a family and a list of cells to a value, plus 1. */
+const symmetry_shapes: u32 = 12
+const symmetry_images: u32 = 16
+/** For each symmetric node, the components of its local state and of its mailbox. */
+const symmetry_components: u32 = 20
+
+/** Offsets in a shape, in bytes. First a list with the cell of each node, from 1 on; 0 if the node does not occur. */
+export const shape_cells: u32 = 0
+/** Hash of the value's content, in 64 bits. */
+export const shape_hash: u32 = 8
+/** Values of one family are renamings of each other, and are equal if their lists of cells are. */
+const shape_family: u32 = 16
+/** Symmetric node to which the value belongs, or {@link nobody}; and 1 if the value is a mailbox. */
+export const shape_owner: u32 = 20
+const shape_isMailbox: u32 = 24
+/** For each cell, a hash of the value without ids, in which a node of this cell is marked. Cell 0 has none. */
+export const shape_weights: u32 = 24
+
+const nobody: u32 = 0xffffffff
+/** Answer of {@link imageOf} if this thread may not ask for it. */
+export const noImage: u32 = 0xffffffff
+
+/** Addresses of this thread's vectors: the value of each component in the state in question, and its shape. */
+let values: u32 = 0
+let shapes: u32 = 0
+
+@inline
+export function countOfNodes(): u32 {
+  return load<u32>(get(field_symmetry), symmetry_count)
+}
+
+@inline
+export function classes(): u64 {
+  return load<u64>(get(field_symmetry), symmetry_classes)
+}
+
+@inline
+export function itemOf(list: u64, node: u32): u32 {
+  return <u32>(list >> <u64>(node << 2)) & 15
+}
+
+/** List that has only one item. */
+@inline
+export function listOf(node: u32, item: u32): u64 {
+  return <u64>item << <u64>(node << 2)
+}
+
+/** First node whose item is not 0. */
+@inline
+export function firstIn(list: u64): u32 {
+  return <u32>ctz<u64>(list) >> 2
+}
+
+/** A list without the item of {@link firstIn}. */
+@inline
+export function restOf(list: u64): u64 {
+  return list & ~listOf(firstIn(list), 15)
+}
+
+@inline
+export function valueAt(component: u32): u32 {
+  return load<u32>(values + (component << 2))
+}
+
+@inline
+export function shapeAt(component: u32): u32 {
+  return load<u32>(shapes + (component << 2))
+}
+
+/** Component of a symmetric node's local state or mailbox. */
+@inline
+export function componentOf(node: u32, isMailbox: u32): u32 {
+  return load<u32>(get(field_symmetry) + (node << 3) + (isMailbox << 2), symmetry_components)
+}
+
+/** Allocates the vectors. That is not done with the rest of a thread's memory, because checkpoints rely on its addresses. */
+export function prepareShapes(): void {
+  values = allocate(get(field_components) << 2)
+  shapes = allocate(get(field_components) << 2)
+}
+
+/** Sets a component of the state in question. @returns `false` if this thread cannot get its shape */
+@inline
+export function setValue(component: u32, value: u32): bool {
+  if (valueAt(component) === value && shapeAt(component) !== 0) return true
+  const shape = shapeOf(component, value)
+  store<u32>(values + (component << 2), value)
+  store<u32>(shapes + (component << 2), shape)
+  return shape !== 0
+}
+
+/** Address of a value's shape; 0 if this thread cannot get it. */
+export function shapeOf(component: u32, value: u32): u32 {
+  const shape = remembered(load<u32>(get(field_symmetry), symmetry_shapes), component, value, 0)
+  return shape === 0 && mayAsk ? describe(component, value) : shape
+}
+
+/** Component that has the image of another one after a renaming. @param to list with the new name of each node */
+@inline
+export function placeOf(component: u32, to: u64): u32 {
+  const shape = shapeAt(component)
+  const owner = load<u32>(shape, shape_owner)
+  return owner === nobody ? component : componentOf(itemOf(to, owner), load<u32>(shape, shape_isMailbox))
+}
+
+/** Value of a component after a renaming, as a number of the component at {@link placeOf}; or {@link noImage}. */
+export function imageOf(component: u32, to: u64): u32 {
+  const shape = shapeAt(component)
+  const before = load<u64>(shape, shape_cells)
+  let cells: u64 = 0
+  for (let rest = before; rest !== 0; rest = restOf(rest)) {
+    cells |= listOf(itemOf(to, firstIn(rest)), itemOf(rest, firstIn(rest)))
+  }
+  if (cells === before) return valueAt(component)
+  const family = load<u32>(shape, shape_family)
+  const low = <u32>cells
+  const high = <u32>(cells >> 32)
+  const known = remembered(load<u32>(get(field_symmetry), symmetry_images), family, low, high)
+  if (known !== 0) return known - 1
+  return mayAsk ? rename(component, valueAt(component), <u32>to, <u32>(to >> 32), family, low, high) : noImage
+}

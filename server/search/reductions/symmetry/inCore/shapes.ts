@@ -1,0 +1,102 @@
+/** Describes and renames the values of components for the core; see core/assembly/symmetry/shapes.ts. */
+import { mixPair, type VectorPair } from '../../../../semantics/index.js'
+import { hashOf, ValueHashes } from '../../../contentRuns/valueHashes.js'
+import { field, type Renamed } from '../../../core/coreMemory.js'
+import type { MoveLists } from '../../../core/moveLists.js'
+import { NumberedPairs } from '../../numbered.js'
+import { erasedKey } from '../renamedValues.js'
+import type { Symmetry } from '../symmetry.js'
+import { type ValueParts, valuePartsOf } from './valueParts.js'
+
+/** Largest number of symmetric nodes, because the core has 4 bits for the cell of each, in one number of 64. */
+export const mostSymmetric = 15
+
+export class Shapes {
+  /** The symmetric nodes, by the core's number. */
+  readonly #nodes: readonly number[]
+  readonly #parts: readonly ValueParts[]
+  readonly #hashes: ValueHashes
+  readonly #families = new NumberedPairs()
+  /** Addresses of the memos. */
+  readonly #shapes: number
+  readonly #images: number
+
+  constructor(
+    readonly symmetry: Symmetry,
+    readonly moves: MoveLists,
+  ) {
+    const { memory, components } = moves
+    const { classes } = symmetry.nodes
+    const nodes = classes.flat()
+    this.#nodes = nodes
+    this.#parts = valuePartsOf(symmetry)
+    this.#hashes = new ValueHashes(symmetry.model)
+    this.#shapes = memory.memo()
+    this.#images = memory.memo()
+    const firsts = listOf(classes.flatMap((members) => members.map(() => nodes.indexOf(members[0]))))
+    const places = nodes.flatMap((node) => [node, components.width + node])
+    memory.set(field.symmetry, this.#written([...firsts, nodes.length, this.#shapes, this.#images, ...places]))
+  }
+
+  /** Replaces a state by its representative. */
+  represent({ configuration, network }: VectorPair): void {
+    const { memory, components } = this.moves
+    memory.core.showRepresentative(components.put(configuration, network))
+    components.shown(configuration, network)
+  }
+
+  /** See `describe` in assembly/imports.ts. */
+  describe(component: number, number: number): number {
+    const { memory, components } = this.moves
+    const value = components.meaning(component, number)
+    const parts = this.#parts[component]
+    const owner = this.#nodes.indexOf(parts.own)
+    const cells = parts.cells(value).filter((cell) => cell !== 0)
+    // A weight must not say which node owns a value, unless that node keeps its name.
+    const place = owner < 0 ? component : -1 - parts.kind
+    const weightOf = (cell: number, at: number) =>
+      mixPair(place, parts.weight(value, at === 0 && owner >= 0 ? -1 : 31 - Math.clz32(cell)))
+    const shape = this.#written([
+      ...listOf(this.#nodes.map((node) => 1 + cells.findIndex((cell) => (cell & (1 << node)) !== 0))),
+      ...this.#hashOf(component, value),
+      this.#families.of(parts.kind, parts.root(value)),
+      owner,
+      Number(component >= components.width),
+      ...cells.map(weightOf),
+    ])
+    memory.remember(this.#shapes, component, number, 0, shape)
+    return shape
+  }
+
+  /** See `rename` in assembly/imports.ts. */
+  rename(...[component, number, toLow, toHigh, family, low, high]: Renamed): number {
+    const { own, renamed } = this.#parts[component]
+    const to = this.symmetry.model.nodes.map((_, node) => node)
+    this.#nodes.forEach((node, at) => {
+      to[node] = this.#nodes[((at < 8 ? toLow : toHigh) >>> (4 * (at % 8))) & 15]
+    })
+    const image = renamed(this.moves.components.meaning(component, number), to)
+    return this.moves.record(own < 0 ? component : component - own + to[own], image, [this.#images, family, low, high])
+  }
+
+  /** The observers that can be renamed have contents that do not depend on numbers. */
+  #hashOf(component: number, value: number): readonly number[] {
+    const { all, first } = this.symmetry.model.observers
+    const content = all[component - first]?.content(value)
+    return content ? hashOf(erasedKey(content, () => undefined)) : this.#hashes.of(component, value)
+  }
+
+  /** @returns the address of the words */
+  #written(words: readonly number[]): number {
+    const { memory } = this.moves
+    const address = memory.allocateWords(words.length)
+    memory.write(address, words)
+    return address
+  }
+}
+
+/** The two words of a list with 4 bits for each item. */
+function listOf(items: readonly number[]): readonly [low: number, high: number] {
+  const wordOf = (half: readonly number[]) => half.reduce((word, item, at) => word | (item << (4 * at)), 0)
+  return [wordOf(items.slice(0, 8)), wordOf(items.slice(8))]
+}

@@ -1,0 +1,83 @@
+/** Searches with reductions in the core, with threads from the first level on. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import type { Finding } from '../../../../server/properties/index.js'
+import { CoreSearch } from '../../../../server/search/core/coreSearch.js'
+import type { Limits } from '../../../../server/search/limits.js'
+import type { Reductions } from '../../../../server/search/options.js'
+import { reducedSearch } from '../../../../server/search/reductions/reducedSearch.js'
+import { ReductionRefused, SparesLittle } from '../../../../server/search/reductions/refusal.js'
+import type { Search } from '../../../../server/search/search.js'
+import { ForgottenOrders, Model, now, OrderMatters, pure, Successors } from '../../../../server/semantics/index.js'
+import { traceOf } from '../../../../server/traces/index.js'
+
+interface Wanted {
+  readonly reductions: Reductions
+  readonly threads: number
+  readonly limits?: Limits
+  readonly complete?: boolean
+}
+
+/** All of a search's result that must not depend on threads; a word about it if the reduction is not used. */
+export async function searchedReduced(protocol: Protocol, wanted: Wanted) {
+  const search = (model: Model) => searched(model, wanted)
+  try {
+    if (!wanted.reductions.symmetry) return await search(pure(() => new Model(protocol)))
+    return (await inAnyOrder(protocol, search)) ?? 'refused'
+  } catch (error) {
+    if (error instanceof SparesLittle) return error.message
+    // The reason names the step that was met first.
+    if (error instanceof ReductionRefused) return 'refused'
+    throw error
+  }
+}
+
+/** Searches a model that ignores the order of Sets, Maps and keys. @returns `undefined` if the order matters */
+export async function inAnyOrder<T>(protocol: Protocol, search: (model: Model) => T): Promise<Awaited<T> | undefined> {
+  const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
+  for (;;) {
+    try {
+      return await search(pure(() => new Model(protocol, undefined, forgotten)))
+    } catch (error) {
+      if (!(error instanceof OrderMatters)) throw error
+      if (!error.moved) return undefined
+      forgotten.learn(error.moved)
+    }
+  }
+}
+
+async function searched(model: Model, { reductions, threads, limits, complete = true }: Wanted) {
+  const search = pure(() => reducedSearch(model, new Successors(model), { ...limits, complete, reductions }))
+  if (!(search instanceof CoreSearch)) return 'not in the core'
+  try {
+    search.startThreads(threads, 1)
+    while (threads > 1 && !search.threadsReady) await sleep(1)
+    return resultOf(search)
+  } finally {
+    search.stopThreads()
+  }
+}
+
+function resultOf(search: Search) {
+  pure(() => {
+    search.run(now, Number.POSITIVE_INFINITY)
+    for (const _ of search.shorten());
+  })
+  const { configurations: _, ...counts } = search.counts
+  const traces = search.findings.map((found) => [
+    found.property,
+    traceOf(
+      search,
+      found,
+      'violation',
+      '',
+      pure(() => chosenRun(search, found)),
+    ),
+  ])
+  return { counts, levelEnds: search.levelEnds, ...search.reductions, traces: Object.fromEntries(traces) }
+}
+
+function chosenRun(search: Search, finding: Finding) {
+  const work = search.lastLevelOf(finding) < 0 ? undefined : search.chooseRun(finding)
+  for (let step = work?.next(); step; step = work?.next()) if (step.done) return step.value
+}
