@@ -9,6 +9,7 @@
 import { fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { tryFarViolations } from './farViolations.js'
 import { trySeed } from './fuzz.js'
 import { sourceOf } from './source.js'
 import { add, emptyTally, type Tally, textOf } from './tally.js'
@@ -17,7 +18,7 @@ import { add, emptyTally, type Tally, textOf } from './tally.js'
 interface Done {
   readonly tally: Tally
   /** The disagreement as text, with the source of a test. */
-  readonly found?: string
+  readonly found?: string | undefined
 }
 
 const { values } = parseArgs({
@@ -40,7 +41,7 @@ else run(numberOf('minutes') * 60_000, numberOf('seed'), Math.max(1, numberOf('j
 function work(tell: (done: Done) => void) {
   process.on('message', async (seed: number) => {
     const { tally, disagreement } = await trySeed(seed)
-    if (!disagreement) return tell({ tally })
+    if (!disagreement) return tell({ tally, found: await tryFarViolations(seed) })
     const { smallest, shrunk, error } = disagreement
     const said = error instanceof Error ? (error.stack ?? error.message) : String(error)
     tell({ tally, found: `${said}\n\nSeed ${seed}, made smaller ${shrunk} times:\n\n${sourceOf(smallest, seed)}` })

@@ -1,0 +1,26 @@
+/** Random protocols whose properties only late states decide, in threads with keys on disk, and on many machines. */
+import { Minimiser } from '../../server/traces/index.js'
+import { compareOn } from '../server/checker/cluster/randomProtocols.js'
+import { compareChosenOn } from '../server/checker/runs/chosenInThreads.js'
+import { withFarProperties } from '../server/checker/runs/farProperties.js'
+
+/** Number of protocols of each kind for a seed of the fuzz. */
+const perSeed = 3
+
+/** @returns the disagreement with a search in one thread, and the call that repeats it; `undefined` if there is none */
+export async function tryFarViolations(seed: number): Promise<string | undefined> {
+  for (let each = perSeed * seed; each < perSeed * (seed + 1); each++) {
+    const { mostStates } = Minimiser
+    try {
+      await compareChosenOn(each)
+      // Random protocols are too small for runs that are chosen by their content.
+      if (each % 2 === 0) Minimiser.mostStates = 0
+      await compareOn(each, withFarProperties)
+    } catch (error) {
+      return `${error instanceof Error ? error.stack : error}\n\nTo repeat it: await tryFarViolations(${seed})`
+    } finally {
+      Minimiser.mostStates = mostStates
+    }
+  }
+  return undefined
+}
