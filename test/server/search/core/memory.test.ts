@@ -9,6 +9,8 @@ const asksNothing = Object.fromEntries(
     'fill',
     'putIn',
     'observe',
+    'describe',
+    'rename',
     'judgeConfiguration',
     'isInside',
     'judgeState',
