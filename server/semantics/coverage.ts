@@ -144,6 +144,9 @@ export class Coverage {
     }
     const nameOf = ({ role, type }: Received) => `${role}: ${type}`
     gaps.undeliveredMessages.push(...new Set(messages.map(nameOf).filter((name) => !this.#received.has(name))))
+    // These are met in an order that depends on threads and workers. The other lists have the order of the machines.
+    gaps.unhandledMessages.sort()
+    gaps.undeliveredMessages.sort()
     const reached = new Set([...this.#received, ...gaps.undeliveredMessages, ...given.map(nameOf)])
     for (const [role, machine] of this.#machines) {
       gaps.unreceivedMessages.push(...this.#unreceived(role, machine, sent).filter((name) => !reached.has(name)))

@@ -10,6 +10,7 @@ import {
   type PropertyKinds,
   ProtocolError,
   protocol,
+  send,
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { reportText } from '../../../server/text/index.js'
@@ -152,4 +153,19 @@ test('on random protocols, the conditions reported as never true are those of th
   })
   await fc.assert(property, { seed: 20261121, numRuns: 60 })
   assert.ok(idle > 3 && asked > 2, `${idle} never, ${asked} at least once`)
+})
+
+test('messages are listed by name, not in the order in which a search meets them', async () => {
+  const sender = setup({}).createMachine({
+    initial: 'waiting',
+    states: {
+      waiting: { after: { 10: 'sent' } },
+      sent: { entry: [send('deaf1', { type: 'second' }), send('deaf1', { type: 'first' })] },
+    },
+  })
+  const nodes = { sender: { machine: sender }, deaf: { machine: setup({}).createMachine({}) } }
+  const unheard = protocol({ name: 'Unheard', nodes, network: { unhandled: 'consume' } })
+  assert.deepEqual((await check(unheard)).vacuity.unhandledMessages, ['first', 'second'])
+  const { vacuity } = await check(unheard.with({ within: ({ messages }) => messages.length === 0 }))
+  assert.deepEqual(vacuity.undeliveredMessages, ['deaf: first', 'deaf: second'])
 })
