@@ -1,5 +1,6 @@
 /** Random protocols whose properties only late states decide, in threads with keys on disk, and on many machines. */
 import { Minimiser } from '../../server/traces/index.js'
+import { TooManyOrders } from '../reference/judging/histories.js'
 import { compareOn } from '../server/checker/cluster/randomProtocols.js'
 import { compareChosenOn } from '../server/checker/runs/chosenInThreads.js'
 import { withFarProperties } from '../server/checker/runs/farProperties.js'
@@ -17,6 +18,8 @@ export async function tryFarViolations(seed: number): Promise<string | undefined
       if (each % 2 === 0) Minimiser.mostStates = 0
       await compareOn(each, withFarProperties)
     } catch (error) {
+      // The reference cannot follow a trace with such a history.
+      if (error instanceof TooManyOrders) continue
       return `${error instanceof Error ? error.stack : error}\n\nTo repeat it: await tryFarViolations(${seed})`
     } finally {
       Minimiser.mostStates = mostStates
