@@ -197,9 +197,10 @@ function timers(protocol: Protocol, state: GlobalState): Successor[] {
     const ready = local.timers.filter(
       (timer) => !timed || (timer.due!.earliest === 0 && turnOf(timer, local.timers) === 0),
     )
-    // Equal timers give one action: it makes no difference which of them fires.
-    const different = new Map(ready.map((timer) => [keyOf(timer), timer]))
-    return [...different.values()].map((timer) => ({
+    // Equal timers give one action. The one that was set first fires, which decides the turns of those that stay.
+    const keys = ready.map(keyOf)
+    const different = ready.filter((_, at) => keys.indexOf(keys[at]!) === at)
+    return different.map((timer) => ({
       action: { type: 'timer', node: id, timer: timerText(timer) },
       state: afterStep(protocol, state, id, fire(nodeOf(protocol, id), local, timer)),
     }))
