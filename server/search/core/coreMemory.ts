@@ -294,7 +294,7 @@ export class CoreMemory {
 
   /** The bytes of a block. They are no copy. */
   block(address: number, bytes: number): Uint8Array {
-    return new Uint8Array(this.#reaching(address + bytes - 4).buffer, address >>> 0, bytes)
+    return new Uint8Array(this.#reaching(address + bytes - 1).buffer, address >>> 0, bytes)
   }
 
   /** Allocates a block of zeros. @returns its address */

@@ -55,3 +55,10 @@ test('blocks keep their content, and all freed memory becomes one block again', 
     { seed: 1, numRuns: 20 },
   )
 })
+
+test('a block can be read if only its last byte is in memory that has just been added', () => {
+  const memory = new CoreMemory(asksNothing)
+  const end = memory.words.byteLength
+  memory.allocate(end)
+  assert.equal(memory.block(end - 16, 17).length, 17)
+})
