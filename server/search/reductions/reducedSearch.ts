@@ -1,7 +1,7 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { Model, Successors } from '../../semantics/index.js'
 import { CoreSearch } from '../core/coreSearch.js'
-import type { CheckOptions } from '../options.js'
+import type { CheckOptions, Reductions } from '../options.js'
 import { isOutOfMemory } from '../outOfMemory.js'
 import type { Search } from '../search.js'
 import { CoreOrderSearch } from './partialOrder/inCore/coreOrderSearch.js'
@@ -13,6 +13,12 @@ import { SymmetricNodes } from './symmetry/symmetricNodes.js'
 import { SymmetricSearch } from './symmetry/symmetricSearch.js'
 import { CoreOrbitOrderSearch } from './together/coreOrbitOrderSearch.js'
 import { OrbitOrderSearch } from './together/orbitOrderSearch.js'
+
+/** Reductions of one search of a check. */
+export interface SearchedReductions extends Reductions {
+  /** Is symmetry kept out of the core? */
+  readonly isPlain?: boolean
+}
 
 /** Creates the search for the reductions in the options of a check. @returns `undefined` if there are none */
 export function reducedSearch(model: Model, successors: Successors, options: CheckOptions): Search | undefined {
@@ -45,7 +51,10 @@ export function reducedSearch(model: Model, successors: Successors, options: Che
   const [InCore, Plain] = partialOrder
     ? [CoreOrbitOrderSearch, OrbitOrderSearch]
     : [CoreSymmetricSearch, SymmetricSearch]
-  const fits = CoreSearch.knows(model) && new SymmetricNodes(model, symmetry).classes.flat().length <= mostSymmetric
+  const fits =
+    !(reductions as SearchedReductions).isPlain &&
+    CoreSearch.knows(model) &&
+    new SymmetricNodes(model, symmetry).classes.flat().length <= mostSymmetric
   return (fits && ifReserved(() => new InCore(...parameters, symmetry))) || new Plain(...parameters, symmetry)
 }
 

@@ -3,6 +3,9 @@ import { number, plural } from '../../wire/text/amounts.js'
 
 /** Error of a reduction that would not preserve the verdicts. */
 export class ReductionRefused extends ProtocolError {
+  /** Number of levels that the core had found. `undefined` if the refusal does not come from a search in the core. */
+  depth: number | undefined
+
   constructor(
     readonly reduction: 'symmetry' | 'partialOrder',
     why: string,

@@ -1,22 +1,44 @@
 /** Checks with the reductions that the author asks for. */
 import type { CheckReport } from '../../wire/report.js'
 import type { CheckOptions, Reductions } from '../options.js'
-import { SparesLittle } from './refusal.js'
+import type { SearchedReductions } from './reducedSearch.js'
+import { ReductionRefused, SparesLittle } from './refusal.js'
 import { secondsLeft } from './secondsLeft.js'
 
+type Run = (options: CheckOptions) => Promise<CheckReport>
+
 /** Checks with some reductions. If the partial-order reduction spares too little, checks again without it. */
-export async function withReductions(
-  { symmetry }: Reductions,
-  options: CheckOptions,
-  run: (options: CheckOptions) => Promise<CheckReport>,
-): Promise<CheckReport> {
+export async function withReductions(reductions: Reductions, options: CheckOptions, run: Run): Promise<CheckReport> {
   const left = secondsLeft(options)
   try {
-    return await run(options)
+    return await decidedOrRefused(reductions, options, run)
   } catch (error) {
     if (!(error instanceof SparesLittle)) throw error
-    const report = await run({ ...options, ...left(), reductions: symmetry ? { symmetry } : undefined })
-    const reductions = { ...report.statistics.reductions, refused: [error.message] }
-    return { ...report, statistics: { ...report.statistics, reductions } }
+    const { symmetry } = reductions
+    const rest = { ...options, ...left() }
+    const report = await (symmetry
+      ? decidedOrRefused({ symmetry }, rest, run)
+      : run({ ...rest, reductions: undefined }))
+    const noted = { ...report.statistics.reductions, refused: [error.message] }
+    return { ...report, statistics: { ...report.statistics, reductions: noted } }
+  }
+}
+
+/**
+ * The core refuses a whole level, although a part of it may decide all properties. The plain search stops at its last
+ * finding, so it repeats these levels. Its runs are real, whether or not the nodes are interchangeable.
+ */
+async function decidedOrRefused(reductions: Reductions, options: CheckOptions, run: Run): Promise<CheckReport> {
+  const left = secondsLeft(options)
+  try {
+    return await run({ ...options, reductions })
+  } catch (error) {
+    if (!(error instanceof ReductionRefused) || error.depth === undefined || options.complete) throw error
+    const plain: SearchedReductions = { ...reductions, isPlain: true }
+    const depth = Math.min(error.depth + 1, options.depth ?? Number.POSITIVE_INFINITY)
+    const report = await run({ ...options, ...left(), depth, reductions: plain })
+    const properties = Object.values(report.properties)
+    if (properties.length > 0 && properties.every(({ trace }) => trace)) return report
+    throw error
   }
 }

@@ -41,8 +41,7 @@ export class CoreOrbitOrderSearch extends CoreOrderSearch {
   }
 
   override run(...parameters: Parameters<CoreOrderSearch['run']>): boolean {
-    const orbits = this.#orbits
-    return orbits.unlessRefused(() => super.run(...parameters))
+    return this.#orbits.unlessRefused(this, () => super.run(...parameters))
   }
 
   override findSuccessor(): number {

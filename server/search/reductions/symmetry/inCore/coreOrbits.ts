@@ -11,6 +11,7 @@ import type { Renamed } from '../../../core/coreMemory.js'
 import type { Orbits } from '../../../core/coreStates.js'
 import type { MoveLists } from '../../../core/moveLists.js'
 import { RoleViews } from '../../../core/roleViews.js'
+import { ReductionRefused } from '../../refusal.js'
 import { erasedKey } from '../renamedValues.js'
 import type { SymmetricNodes } from '../symmetricNodes.js'
 import { Symmetry } from '../symmetry.js'
@@ -41,13 +42,14 @@ export class CoreOrbits implements Orbits {
    *
    * @throws ReductionRefused if a condition was found to be false, now or earlier
    */
-  unlessRefused<T>(search: () => T): T {
+  unlessRefused<T>(search: { readonly depth: number }, part: () => T): T {
     try {
-      const result = search()
+      const result = part()
       if (!this.#refusal) return result
     } catch (error) {
       if (!this.#refusal) throw error
     }
+    if (this.#refusal instanceof ReductionRefused) this.#refusal.depth = search.depth
     throw this.#refusal
   }
 

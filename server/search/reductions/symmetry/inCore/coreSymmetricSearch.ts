@@ -42,7 +42,7 @@ export class CoreSymmetricSearch extends CoreSearch {
   }
 
   override run(...parameters: Parameters<CoreSearch['run']>): boolean {
-    return this.#orbits.unlessRefused(() => super.run(...parameters))
+    return this.#orbits.unlessRefused(this, () => super.run(...parameters))
   }
 
   /** The search ends with its level, so that it does not depend on threads whether the reduction is refused. */
