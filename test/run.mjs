@@ -8,6 +8,9 @@ import { vsixFile } from './host/vsix.mjs'
 import { runCommand } from './run/command.mjs'
 
 const results = []
+/** They are printed again before the total, because the last lines are often all that a CI service shows. */
+const failures = []
+const repeatedCharacters = 4000
 const live = (text) => process.stdout.write(text)
 
 /** Runs a part of the tests, and prints its output at once. */
@@ -27,7 +30,15 @@ async function partBeside(name, ...command) {
 
 async function count(name, command, print) {
   const begin = performance.now()
-  const { passed, failed } = await runCommand(print, ...command)
+  let output = ''
+  const { passed, failed } = await runCommand(
+    (text) => {
+      output = (output + text).slice(-repeatedCharacters)
+      print(text)
+    },
+    ...command,
+  )
+  if (failed > 0) failures.push(`\n── ${name} has failed. The end of its output:\n${output}`)
   results.push({ name, passed, failed, seconds: Math.round((performance.now() - begin) / 1000) })
   return failed === 0
 }
@@ -53,7 +64,7 @@ async function inWindows() {
 const begin = performance.now()
 await part('compile', 'tsc', '-b')
 await Promise.all([inNode(), inWindows()])
-console.log('')
+console.log(failures.join('\n'))
 console.table(results)
 const sum = (key) => results.reduce((total, result) => total + result[key], 0)
 console.log(`In ${Math.round((performance.now() - begin) / 1000)} s:`)

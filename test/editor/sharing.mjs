@@ -23,10 +23,10 @@ export async function useSharing(page, workspace, userDataDir, cell) {
   await openFile(page, file, `${own} .view-line`)
   await page.locator(`${own} .view-line`).first().click() // the command is there for the notebook with the focus
   await runCommand(page, 'Protocol: Copy Link to Notebook')
-  await page.waitForFunction(async () => (await navigator.clipboard.readText()).includes('/shared#'))
+  const link = await copiedLink(page)
   await runCommand(page, 'View: Close Editor')
 
-  await page.evaluate(async () => navigator.clipboard.writeText(`<${await navigator.clipboard.readText()}>`))
+  await page.evaluate((pasted) => navigator.clipboard.writeText(pasted), `<${link}>`)
   await runCommand(page, 'Protocol: Open Shared Notebook')
   await page.locator('.quick-input-title', { hasText: 'Open Shared Notebook' }).waitFor()
   await page.keyboard.press('ControlOrMeta+V')
@@ -44,4 +44,13 @@ export async function useSharing(page, workspace, userDataDir, cell) {
   await runCommand(page, 'Notebook: Run All')
   await page.locator(`${own} .codicon-notebook-state-success`).first().waitFor()
   assert.ok(fs.existsSync(trace))
+}
+
+/** Waits until the clipboard has a link. `waitForFunction` cannot do that, because it takes any promise for `true`. */
+async function copiedLink(page, timeout = 300_000) {
+  for (const end = Date.now() + timeout; Date.now() < end; await page.waitForTimeout(100)) {
+    const text = await page.evaluate(() => navigator.clipboard.readText())
+    if (text.includes('/shared#')) return text
+  }
+  throw new Error(`the clipboard has no link after ${timeout} ms`)
 }

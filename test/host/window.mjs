@@ -1,10 +1,21 @@
 /** Actions of a user in a window of VS Code, for scripts that control one. Times are in milliseconds. */
 
-/** Runs a command by its title through the command palette. */
-export async function runCommand(page, title) {
-  await page.keyboard.press('F1')
-  await page.locator('.quick-input-widget input').fill(`>${title}`)
-  await page.locator('.quick-input-list .monaco-list-row').filter({ hasText: title }).first().click()
+/**
+ * Runs a command by its title through the command palette. The palette may have to be opened again: a webview that is
+ * loading loses keys and takes the focus, and an open palette does not learn that a command has become available.
+ */
+export async function runCommand(page, title, timeout = 300_000) {
+  const input = page.locator('.quick-input-widget input')
+  const row = page.locator('.quick-input-list .monaco-list-row').filter({ hasText: title }).first()
+  const end = Date.now() + timeout
+  for (let patience = 5000; Date.now() < end; patience *= 1.5) {
+    await page.keyboard.press('F1')
+    if (!(await succeeds(input.fill(`>${title}`, { timeout: patience })))) continue
+    // Only a trial has a time limit, because a click that runs out of time may have started the command.
+    if (await succeeds(row.click({ trial: true, timeout: patience }))) return row.click()
+    if (await input.isVisible()) await page.keyboard.press('Escape')
+  }
+  throw new Error(`the command palette did not offer "${title}" within ${timeout} ms`)
 }
 
 /** Selects a colour theme by its name in the list of themes. */
@@ -60,8 +71,10 @@ export async function frameWith(page, selector, timeout = 300_000) {
   throw new Error(`no webview shows ${selector} after ${timeout} ms`)
 }
 
-const shows = (locator, timeout) =>
-  locator.waitFor({ timeout }).then(
+const shows = (locator, timeout) => succeeds(locator.waitFor({ timeout }))
+
+const succeeds = (action) =>
+  action.then(
     () => true,
     () => false,
   )
