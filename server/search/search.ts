@@ -2,7 +2,7 @@
 
 import { ProtocolError } from '../../protocols/model/index.js'
 import { type Finding, JudgedStates, propertyOf, type ReplayableStates } from '../properties/index.js'
-import type { Model, Successors, Views } from '../semantics/index.js'
+import type { Model, Successors, VectorPair, Views } from '../semantics/index.js'
 import type { HuntReport } from '../wire/hunt.js'
 import type { ReductionReport, StorageReport } from '../wire/report.js'
 import type { SavedSearch } from './checkpoint/savedSearch.js'
@@ -320,6 +320,14 @@ export abstract class Search extends JudgedStates {
   /** Called when the cursor has come to the end of a level. May move it back, so that states are expanded again. */
   protected afterLevel(): void {}
 
+  /** Called for a state at the limit on the depth that has no successor but faults, before the search relies on that. */
+  protected verifyStuck(_state: VectorPair): void {}
+
+  /** Error of a state in the last level, even if it does not count because other states have decided all properties. */
+  protected get deferredFault(): ProtocolError | undefined {
+    return this.#fault
+  }
+
   /** Has the search found as many states as it may? */
   protected get hasMostStates(): boolean {
     return this.states.size >= this.#mostStates
@@ -397,7 +405,10 @@ export abstract class Search extends JudgedStates {
         },
       })
       if (cut) this.cutByDepth++
-      if (!this.successors.progress) this.judgeStuck(this.cursor)
+      if (this.successors.progress) continue
+      this.load(this.cursor)
+      this.verifyStuck(this.successors)
+      this.judgeStuck(this.cursor)
       if (this.stopped) return
     }
   }

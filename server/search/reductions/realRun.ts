@@ -1,5 +1,5 @@
 /** Run of the unreduced protocol to a finding of a symmetric search, whose states are representatives of orbits. */
-import type { Finding } from '../../properties/index.js'
+import { type Finding, propertyOf } from '../../properties/index.js'
 import { actionOf, type CodedAction } from '../../semantics/index.js'
 import { RebuiltRun } from '../rebuiltRun.js'
 import type { Run, Search } from '../search.js'
@@ -13,9 +13,11 @@ import type { Symmetry } from './symmetry/symmetry.js'
 export class RealRun extends RebuiltRun {
   readonly shortest: boolean
 
+  /** @param refusal reason why the search may have taken steps that real nodes do not take; it is thrown then */
   constructor(
     readonly search: Search,
     readonly symmetry: Symmetry,
+    readonly refusal?: Error,
   ) {
     // The judge may be shared, although configurations have other numbers here. `symmetry` refuses the properties that
     // need them.
@@ -30,10 +32,11 @@ export class RealRun extends RebuiltRun {
     })
     this.begin(() => first(this.successors))
     for (const next of others) {
-      if (!this.takeStep(() => next(this.successors))) throw new Error('A step of the reduced run has no real one.')
+      if (!this.takeStep(() => next(this.successors))) this.#fail('A step of the reduced run has no real one.')
     }
     const state = this.states.size - 1
     const { property, last } = finding
+    if (propertyOf(this.model.protocol, property)?.decidedBy === 'deadlock') this.#assertStuck(state)
     return {
       run: this,
       finding: last ? { property, state, last: this.#breaking(property, state) } : { property, state },
@@ -60,7 +63,17 @@ export class RealRun extends RebuiltRun {
         return found === undefined
       },
     })
-    if (!found) throw new Error('The step that breaks the property has no real one.')
-    return found
+    return found ?? this.#fail('The step that breaks the property has no real one.')
+  }
+
+  #assertStuck(state: number): void {
+    const { successors } = this
+    this.load(state)
+    successors.expand({ successor: () => !successors.progress })
+    if (successors.progress) this.#fail('The reduced run is stuck, but the real one is not.')
+  }
+
+  #fail(what: string): never {
+    throw this.refusal ?? new Error(what)
   }
 }

@@ -99,7 +99,11 @@ export class SymmetricSearch extends PlainSearch {
   }
 
   override runTo(finding: Finding) {
-    return new RealRun(this, this.symmetry).to(finding)
+    return new RealRun(this, this.symmetry, this.deferredFault).to(finding)
+  }
+
+  protected override verifyStuck({ configuration, network }: VectorPair): void {
+    this.symmetry.equivariance.verify(configuration, network)
   }
 
   protected override advance(to: number): void {

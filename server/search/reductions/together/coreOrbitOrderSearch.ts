@@ -3,7 +3,7 @@
  * fit together. Its conditions are about the region of an offer, so they are verified once, before the core gets the offer.
  */
 import type { Finding } from '../../../properties/index.js'
-import type { Model, Successors } from '../../../semantics/index.js'
+import type { Model, Successors, VectorPair } from '../../../semantics/index.js'
 import type { Limits } from '../../limits.js'
 import type { ShownRun } from '../../search.js'
 import { Assumptions } from '../partialOrder/assumptions.js'
@@ -42,6 +42,10 @@ export class CoreOrbitOrderSearch extends CoreOrderSearch {
 
   override run(...parameters: Parameters<CoreOrderSearch['run']>): boolean {
     return this.#orbits.unlessRefused(this, () => super.run(...parameters))
+  }
+
+  protected override verifyStuck({ configuration, network }: VectorPair): void {
+    this.#orbits.verifying(() => this.#orbits.symmetry.equivariance.verify(configuration, network))
   }
 
   override findSuccessor(): number {

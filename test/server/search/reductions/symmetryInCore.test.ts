@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { createMachine } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol, type View } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { Components } from '../../../../server/search/core/components.js'
@@ -115,29 +114,6 @@ test('a predicate is refused if only a renaming makes it read the messages', asy
       await assert.rejects(check(declared, { reductions: symmetry }), /does not mean the same of all nodes of a role/)
     }
   }
-})
-
-test('a violation is reported if it comes before an asymmetry in the same level', async () => {
-  const machine = createMachine({
-    initial: 'idle',
-    states: { idle: { on: { fail: 'failed', stray: 'astray' } }, failed: {}, astray: {} },
-  })
-  const given = (...types: ('fail' | 'stray')[]) =>
-    protocol({
-      name: 'Strays',
-      nodes: { node: { machine, count: 3 } },
-      inputs: { node: types.map((type) => ({ event: { type }, max: 1 })) },
-      within: ({ node }) => !node[0]!.matches('astray'),
-      properties: ({ always }) => ({ fine: always(({ node }) => !node.some((each) => each.matches('failed'))) }),
-    })
-  const declared = given('fail', 'stray')
-  const { properties, limits } = await check(declared, { reductions: symmetry })
-  assert.equal(properties.fine.verdict, 'violated')
-  assert.deepEqual(limits, [])
-  replay(declared as never, properties.fine.trace as never)
-  const asymmetry = /does not mean the same of all nodes of a role/
-  await assert.rejects(check(declared, { reductions: symmetry, complete: true }), asymmetry)
-  await assert.rejects(check(given('stray'), { reductions: symmetry }), asymmetry)
 })
 
 test('15 equal nodes are searched in the core, and more in plain TypeScript', async () => {

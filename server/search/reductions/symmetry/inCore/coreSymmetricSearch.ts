@@ -6,6 +6,7 @@ import {
   type Model,
   type StateVectors,
   type Successors,
+  type VectorPair,
   vectorsAfter,
 } from '../../../../semantics/index.js'
 import type { ReductionReport } from '../../../../wire/report.js'
@@ -43,6 +44,10 @@ export class CoreSymmetricSearch extends CoreSearch {
 
   override run(...parameters: Parameters<CoreSearch['run']>): boolean {
     return this.#orbits.unlessRefused(this, () => super.run(...parameters))
+  }
+
+  protected override verifyStuck({ configuration, network }: VectorPair): void {
+    this.#orbits.verifying(() => this.#orbits.symmetry.equivariance.verify(configuration, network))
   }
 
   /** The search ends with its level, so that it does not depend on threads whether the reduction is refused. */
