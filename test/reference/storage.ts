@@ -1,6 +1,6 @@
 /** Durable keys of a node that a crash may leave. */
 import { nodesOf, type Protocol } from '../../protocols/model/index.js'
-import { keyOf } from './values.js'
+import { filled, keyOf } from './values.js'
 
 /** The durable keys of a context. */
 export type Durable = Readonly<Record<string, unknown>>
@@ -42,15 +42,18 @@ export function leftAfter(
   if (!storage.explicit) return [after]
   const safe = synced ? [synced] : left
   const possible = [...safe, ...writes(synced ?? before, after, storage.torn)]
-  return possible.filter((one, index) => possible.findIndex((other) => keyOf(other) === keyOf(one)) === index)
+  return possible.filter((one, index) => possible.findIndex((other) => areSame(other, one)) === index)
 }
 
 /** Possible results of one write that is not lost: all of its keys, or any of them if writes may be torn. */
 function writes(before: Durable, after: Durable, torn: boolean): Durable[] {
   if (!torn) return [after]
-  const changed = Object.keys(after).filter((key) => keyOf(before[key]) !== keyOf(after[key]))
+  const changed = Object.keys(after).filter((key) => !areSame(before[key], after[key]))
   return changed.reduce<Durable[]>(
     (found, key) => found.concat(found.map((part) => ({ ...part, [key]: after[key] }))),
     [before],
   )
 }
+
+/** A node that restarts finds its Sets, Maps and objects in the order in which they were stored. */
+const areSame = (a: unknown, b: unknown): boolean => keyOf(filled(a)) === keyOf(filled(b))
