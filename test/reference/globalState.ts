@@ -7,7 +7,7 @@ import { keyOfLocal, type Local, type LocalStep, listening, type Node, start } f
 import { storageOf } from './storage.js'
 import { clockOf, namedDelays, ticksOfMessages } from './time/clock.js'
 import { type Clocks, showClocks } from './time/nodeClocks.js'
-import { keyOf } from './values.js'
+import { keptKey, keyOf } from './values.js'
 
 export interface Envelope {
   readonly from: NodeId
@@ -207,13 +207,9 @@ export function distinct(network: readonly Envelope[]): readonly Envelope[] {
 
 /** Key of a global state: two states are equal if their keys are. */
 export function keyOfState(protocol: Protocol, state: GlobalState): string {
-  const known = keys.get(state) ?? computeKey(protocol, state)
-  keys.set(state, known)
-  return known
+  // A state belongs to one protocol, so its key can be kept.
+  return keptKey(state, () => computeKey(protocol, state))
 }
-
-/** Keys by state. The protocol is not part of the lookup, because a state belongs to one protocol. */
-const keys = new WeakMap<GlobalState, string>()
 
 function computeKey(protocol: Protocol, state: GlobalState): string {
   const { network, nodes, inputs, blocked, budgets, monitors, histories, stabilised, clocks } = state

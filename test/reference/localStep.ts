@@ -17,7 +17,7 @@ import { isSync, type NodeId, orderOf } from '../../protocols/model/index.js'
 import { type Durable, durableOf, leftAfter, type Storage } from './storage.js'
 import type { Due } from './time/clock.js'
 import { atNode } from './time/nodeClocks.js'
-import { filled, keyOf } from './values.js'
+import { filled, keptKey, keyOf } from './values.js'
 
 /** Facts about a node that its steps depend on. */
 export interface Node {
@@ -138,15 +138,7 @@ export function turnOf(timer: Timer, timers: readonly Timer[]): number {
 }
 
 /** Key of a local state: two local states are equal if their keys are. */
-export function keyOfLocal(local: Local): string {
-  const known = keys.get(local)
-  if (known !== undefined) return known
-  const key = computeKey(local)
-  keys.set(local, key)
-  return key
-}
-
-const keys = new WeakMap<Local, string>()
+export const keyOfLocal = (local: Local): string => keptKey(local, () => computeKey(local))
 
 function computeKey(local: Local): string {
   if (!local.up) return keyOf(filled(local))

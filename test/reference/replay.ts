@@ -15,7 +15,7 @@ import { startsRight } from './judging/refinement.js'
 import { keyOfLocal } from './localStep.js'
 import { breaks, decides } from './search.js'
 import type { Successor } from './successor.js'
-import { keyOf } from './values.js'
+import { areAlike, keyOf } from './values.js'
 import { type AnyView, viewOf } from './view.js'
 
 interface Run {
@@ -135,7 +135,7 @@ function shows(
     .filter((part) => typeof part === 'object')
   return idsOf(protocol).every((id) => {
     const shown = nodes[id]
-    if (!shown) return before !== undefined && keyOfLocal(before.nodes[id]!) === keyOfLocal(state.nodes[id]!)
+    if (!shown) return before !== undefined && areAlike(before.nodes[id]!, state.nodes[id]!, keyOfLocal)
     const view = views.find((view) => 'id' in view && view.id === id) as AnyView[string][number]
     const { up, value, status, context } = view as never as NodeState
     const local = state.nodes[id]!

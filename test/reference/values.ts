@@ -56,3 +56,16 @@ export function filled(value: unknown): unknown {
   if (value instanceof Map) return ['Map', ...[...value].flat().map(filled)]
   return ['object', ...Object.entries(value).flat().map(filled)]
 }
+
+const keys = { withOrders: new WeakMap<object, string>(), withoutOrders: new WeakMap<object, string>() }
+
+/** Key of an object that never changes. It is computed once with orders, and once without them. */
+export function keptKey(owner: object, compute: () => string): string {
+  const kept = areOrdersKept ? keys.withOrders : keys.withoutOrders
+  const key = kept.get(owner) ?? compute()
+  kept.set(owner, key)
+  return key
+}
+
+/** Do two values have the same key, apart from orders? A trace of a check may not show orders that nothing reads. */
+export const areAlike = <T>(a: T, b: T, key: (value: T) => string): boolean => withoutOrders(() => key(a) === key(b))

@@ -6,7 +6,7 @@ import type { Action, Fairness, FairnessLevel, Property, Protocol } from '../../
 import { successors } from '../actions.js'
 import { type GlobalState, isInitial, keyOfState } from '../globalState.js'
 import type { Successor } from '../successor.js'
-import { keyOf } from '../values.js'
+import { areAlike, keyOf } from '../values.js'
 import { type AnyView, viewOf } from '../view.js'
 import { isPending } from './monitors.js'
 
@@ -82,7 +82,7 @@ export function isViolation(
   const { among, entered } = forbidden
   const repeated = path.map((_, at) => at).slice(loop)
   const entry = path.findIndex((_, at) => (entered?.(at) ?? at === loop) && path.every((_, to) => to < at || among(to)))
-  const closes = keyOfState(protocol, path[loop]!) === keyOfState(protocol, path.at(-1)!)
+  const closes = areAlike(path[loop]!, path.at(-1)!, (state) => keyOfState(protocol, state))
   if (!closes || entry < 0 || !repeated.every(among) || !isVisited(forbidden, repeated)) return false
   const fairness = fairnessFor(protocol, name)
   const taken = new Set(actions.slice(loop).map((action) => fairnessOf(fairness, action).label))
