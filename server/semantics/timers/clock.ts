@@ -1,14 +1,13 @@
 /** Clock of a timed model: it converts delays to ticks. The rules are at `Timing` in the kit. */
 import {
   type Delay,
-  type Machines,
   type NodeOfRole,
   type Protocol,
   ProtocolError,
   type Timing,
 } from '../../../protocols/model/index.js'
-import { stateNodes } from '../coverage.js'
 import { mayHit } from '../environment/targets.js'
+import { defaultTick, tolerance } from './defaultTick.js'
 import { computedRange } from './randomDelays.js'
 
 /** Time that a pending timer has left, in ticks. */
@@ -114,51 +113,6 @@ export class Clock {
   }
 }
 
-/** Tolerance for inexact products such as 100 * 1.1. Without it they would be rounded outward by a whole tick. */
-const tolerance = 1e-6
-
 /** Clock of a protocol; `undefined` if its model is asynchronous. */
 export const clockOf = (protocol: Protocol): Clock | undefined =>
   protocol.timing.kind === 'asynchronous' ? undefined : new Clock(protocol, protocol.timing)
-
-/** Largest factor by which the default tick becomes finer for drifting clocks. A finer tick makes a check longer. */
-const finest = 10
-
-/**
- * Default length of a tick: the greatest common divisor of delta, the skew and all known delays. If clocks drift, the
- * moments at which timers then fire are included, provided that they are whole milliseconds and make the tick at most
- * {@link finest} times finer.
- */
-function defaultTick(
-  protocol: Protocol,
-  { delta, drift = 0, skew = 0 }: Pick<Clock['timing'], 'delta' | 'drift' | 'skew'>,
-): number {
-  const delays = knownDelays(protocol)
-  const coarse = [delta, skew, ...delays].reduce(greatestCommonDivisor, 0) || 1
-  const drifts = [drift, protocol.faults.clockSkew?.drift ?? 0]
-  const moments = delays.flatMap((delay) => drifts.flatMap((wrong) => [delay * (1 - wrong), delay * (1 + wrong)]))
-  if (moments.some((moment) => Math.abs(moment - Math.round(moment)) > tolerance)) return coarse
-  const fine = moments.map(Math.round).reduce(greatestCommonDivisor, coarse)
-  return coarse > finest * fine ? coarse : fine
-}
-
-/** Delays of timers that are known before machines run, in whole milliseconds. */
-function knownDelays(protocol: Protocol): number[] {
-  const machines = Object.values((protocol as Protocol<Machines>).nodes).map(({ machine }) => machine)
-  const declared = Object.values(protocol.delays).flatMap((delay) =>
-    typeof delay === 'number' ? [delay] : [delay.min, delay.max],
-  )
-  const named = machines.flatMap((machine) =>
-    Object.entries((machine.implementations.delays ?? {}) as Record<string, unknown>).flatMap(([name, delay]) =>
-      name in protocol.delays ? [] : [delay],
-    ),
-  )
-  const written = machines
-    .flatMap(({ root }) => stateNodes(root))
-    .flatMap(({ after }) => (after as readonly { delay: unknown }[]).map(({ delay }) => delay))
-  return [...declared, ...named, ...written]
-    .map((delay) => (typeof delay === 'string' && delay.trim() !== '' ? Number(delay) : delay))
-    .filter((delay) => Number.isInteger(delay) && (delay as number) > 0) as number[]
-}
-
-const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : greatestCommonDivisor(b, a % b))
