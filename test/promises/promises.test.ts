@@ -19,7 +19,8 @@ const cli = path.join(repository, 'out/server/cli.js')
 const scratch = fs.mkdtempSync(path.join(tmpdir(), 'protocol-notebook-promises-'))
 after(() => fs.rmSync(scratch, { recursive: true }))
 
-const { courier, bumpyRide } = await import(path.join(releases, 'courier.mjs'))
+const { courier, bumpyRide, punctual } = await import(path.join(releases, 'courier.mjs'))
+const { askClerk } = await import(path.join(releases, 'clerk.mjs'))
 const versions = fs.readdirSync(releases).filter((name) => /^\d/.test(name))
 assert.ok(versions.includes('0.1.0'))
 
@@ -76,14 +77,23 @@ for (const version of versions) {
     }
   })
 
-  test(of('a search goes on from its file'), async () => {
-    const checkpoint = path.join(scratch, version)
-    fs.writeFileSync(checkpoint, gunzipSync(Buffer.from(fs.readFileSync(file('search.gz'), 'utf8'), 'base64')))
-    const { verdict, properties, statistics } = await kit.check(courier(kit, xstate), { checkpoint })
+  /** A copy of a recorded folder, because the product writes into it. */
+  function copyOf(name: string): string {
+    const copy = path.join(scratch, `${version}-${name}`)
+    fs.cpSync(file(name), copy, { recursive: true })
+    return copy
+  }
+
+  async function assertResumes(protocol: kit.Protocol, searchFile: string, resultFile: string): Promise<void> {
+    const checkpoint = path.join(scratch, `${version}-${searchFile}`)
+    fs.writeFileSync(checkpoint, gunzipSync(Buffer.from(fs.readFileSync(file(searchFile), 'utf8'), 'base64')))
+    const { verdict, properties, statistics } = await kit.check(protocol, { checkpoint })
     const verdicts = Object.fromEntries(Object.entries(properties).map(([name, property]) => [name, property.verdict]))
     const { distinct, generated } = statistics
-    assert.deepEqual({ verdict, verdicts, distinct, generated }, read('check.json'))
-  })
+    assert.deepEqual({ verdict, verdicts, distinct, generated }, read(resultFile))
+  }
+
+  test(of('a search goes on from its file'), () => assertResumes(courier(kit, xstate), 'search.gz', 'check.json'))
 
   test(of('a recorded timeline is gone through again'), async () => {
     const { seed, timeline } = read('timeline.json')
@@ -91,6 +101,32 @@ for (const version of versions) {
     const { ridden, world } = bumpyRide(kit, courier(kit, xstate))
     const { run } = await kit.simulate(ridden, { scenario: kit.scenario(ridden, { ...world, timeline }), seed })
     assert.deepEqual(JSON.parse(JSON.stringify(run?.timeline)), timeline)
+  })
+
+  // The first release had neither `cover` nor `node`, and only one of its checkpoints is recorded.
+  if (version === '0.1.0') continue
+
+  test(of('a search with liveness properties goes on from its file'), () =>
+    assertResumes(punctual(courier(kit, xstate)), 'liveness-search.gz', 'liveness-check.json'),
+  )
+
+  test(of('the traces of cover are taken again, and need no others'), async () => {
+    const folder = copyOf('cover')
+    const { verdict, properties } = await kit.cover(courier(kit, xstate), { folder })
+    const kept = fs.readdirSync(file('cover'))
+    assert.equal(verdict, 'holds')
+    assert.deepEqual(
+      missing(
+        kept,
+        Object.keys(properties).map((name) => `${name}.jsonl`),
+      ),
+      [],
+    )
+    assert.deepEqual(fs.readdirSync(folder), kept)
+  })
+
+  test(of('a node finds its durable keys'), () => {
+    assert.equal(askClerk(cli, copyOf('node'), { type: 'read' }).text, 'Ada Bo -Infinity')
   })
 }
 

@@ -1,30 +1,35 @@
 /**
  * Records what a release offers and stores, for promises.test.ts: `node test/promises/record.mjs CLONE`. The release
- * has to be built in that clone (`npm run build`). The folder is named after its version.
+ * has to be built in that clone (`npx tsc -b && npm run build`). The folder is named after its version and commit.
  */
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
+import { createRequire } from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
-import { bumpyRide, courier } from './fixtures/courier.mjs'
+import { askClerk } from './fixtures/clerk.mjs'
+import { bumpyRide, courier, punctual } from './fixtures/courier.mjs'
 
 const clone = path.resolve(process.argv[2])
 const load = (file) => import(pathToFileURL(path.join(clone, file)).href)
 const manifest = JSON.parse(fs.readFileSync(path.join(clone, 'package.json'), 'utf8'))
-const folder = path.join(import.meta.dirname, 'fixtures', manifest.version)
+const commit = execFileSync('git', ['rev-parse', '--short=8', 'HEAD'], { encoding: 'utf8', cwd: clone }).trim()
+const folder = path.join(import.meta.dirname, 'fixtures', `${manifest.version}-${commit}`)
 const write = (name, value) =>
   fs.writeFileSync(
     path.join(folder, name),
     typeof value === 'string' ? value : `${JSON.stringify(value, undefined, 1)}\n`,
   )
-const kit = await load('dist/api.js')
-const xstate = await load('node_modules/xstate/dist/xstate.esm.js')
-fs.mkdirSync(folder, { recursive: true })
+// The digest in a checkpoint covers the source text of the library's actions, which differs between out/ and dist/.
+// The tests run out/, so that is what records.
+const kit = await load('out/server/api.js')
+const xstate = createRequire(path.join(clone, 'package.json'))('xstate')
+fs.rmSync(folder, { recursive: true, force: true })
 fs.cpSync(path.join(clone, 'test/promises/offered'), folder, { recursive: true })
 
-const cli = (...args) =>
-  execFileSync(process.execPath, [path.join(clone, 'dist/cli.js'), ...args], { encoding: 'utf8', cwd: folder })
+const program = path.join(clone, 'dist/cli.js')
+const cli = (...args) => execFileSync(process.execPath, [program, ...args], { encoding: 'utf8', cwd: folder })
 
 write('offered.json', {
   exports: Object.keys(kit).sort(),
@@ -55,20 +60,35 @@ async function requests() {
 
 // what the command line prints and writes for a notebook
 const notebook = 'ping-pong.protocol.md'
-const traces = path.join(folder, 'traces')
-fs.rmSync(traces, { recursive: true, force: true })
-const printed = cli('run', '--json', '--traces', traces, '--format', 'jsonl,itf,shiviz,otlp,json', notebook)
+fs.copyFileSync(path.join(import.meta.dirname, 'fixtures/0.1.0', notebook), path.join(folder, notebook))
+const printed = cli('run', '--json', '--traces', 'traces', '--format', 'jsonl,itf,shiviz,otlp,json', notebook)
 write('run.json', `${JSON.stringify(JSON.parse(printed))}\n`)
+// Traces name their cells by absolute paths, which would differ from machine to machine.
+for (const name of ['run.json', ...fs.readdirSync(path.join(folder, 'traces')).map((name) => `traces/${name}`)])
+  write(name, fs.readFileSync(path.join(folder, name), 'utf8').replaceAll(folder, ''))
 
-// a search that stopped at a limit, and its final result
 const protocol = courier(kit, xstate)
-const checkpoint = path.join(folder, 'search')
-await kit.check(protocol, { checkpoint, seconds: 0.0001, threads: 1 })
-write('search.gz', gzipSync(fs.readFileSync(checkpoint), { level: 9 }).toString('base64'))
-fs.rmSync(checkpoint)
-const { verdict, properties, statistics } = await kit.check(protocol)
-const verdicts = Object.fromEntries(Object.entries(properties).map(([name, property]) => [name, property.verdict]))
-write('check.json', { verdict, verdicts, distinct: statistics.distinct, generated: statistics.generated })
+await recordSearch(protocol, 'search.gz', 'check.json')
+await recordSearch(punctual(protocol), 'liveness-search.gz', 'liveness-check.json')
+
+/** Records the checkpoint of a search that stopped after some states, and the result of the whole search. */
+async function recordSearch(protocol, searchFile, resultFile) {
+  const checkpoint = path.join(folder, 'search')
+  // A limit on states would be part of the checkpoint's fingerprint, so the search advances in short slices of time.
+  const advance = () => kit.check(protocol, { checkpoint, seconds: 0.0001, threads: 1 })
+  while ((await advance()).statistics.distinct < 500);
+  write(searchFile, gzipSync(fs.readFileSync(checkpoint), { level: 9 }).toString('base64'))
+  fs.rmSync(checkpoint)
+  const { verdict, properties, statistics } = await kit.check(protocol)
+  const verdicts = Object.fromEntries(Object.entries(properties).map(([name, property]) => [name, property.verdict]))
+  write(resultFile, { verdict, verdicts, distinct: statistics.distinct, generated: statistics.generated })
+}
+
+// the traces that `cover` keeps
+await kit.cover(protocol, { folder: path.join(folder, 'cover') })
+
+// the durable keys of a machine that runs as a program
+askClerk(program, path.join(folder, 'node'), { type: 'add', name: 'Ada' }, { type: 'add', name: 'Bo' })
 
 // a run with its timeline of faults
 const { ridden, world, chaos } = bumpyRide(kit, protocol)
