@@ -9,7 +9,7 @@ import {
   StateValue,
   whyViolated,
 } from '../properties/index.js'
-import { evaluate, type Model, type StateVectors, Views } from '../semantics/index.js'
+import { continuesStep, evaluate, type Model, type StateVectors, Views } from '../semantics/index.js'
 import type { PropertyValue } from '../wire/exploring/exploring.js'
 
 /** A step: the state before it, and its action. */
@@ -91,7 +91,7 @@ function evaluationOf(name: string, property: KnownProperty, model: Model, views
         views.forget()
         const before = views.of(moved.before.locals, moved.before.network) as never
         const after = views.of(state.locals, state.network) as never
-        return evaluate(name, () => property.predicate(before, after, moved.action))
+        return continuesStep(moved.action) || evaluate(name, () => property.predicate(before, after, moved.action))
           ? holds('The last step satisfies it.')
           : violated(`The last step breaks “${name}”.`)
       }

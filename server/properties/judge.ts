@@ -6,6 +6,7 @@ import { type Action, type Property, ProtocolError } from '../../protocols/model
 import {
   ActionKind,
   type CodedAction,
+  continuesStep,
   evaluate,
   type Model,
   mixPair,
@@ -222,7 +223,7 @@ export class Judge {
   step(before: StateVectors, after: StateVectors, action: number, described: Action): readonly string[] {
     this.#views.forget()
     const found = this.#refinements.filter((refinement) => !refinement.allows(before, after)).map(({ name }) => name)
-    if (this.#steps.length) {
+    if (this.#steps.length && !continuesStep(described)) {
       const view = this.#views.of(before.locals, before.network) as never
       const next = this.#views.of(after.locals, after.network) as never
       for (const { name, property } of this.#steps) {

@@ -9,7 +9,7 @@ export type { Displacement, MovableNumbers } from './displacement/movableNumbers
 export type { VectorPair } from './displacement/movedParts.js'
 export type { Relative } from './displacement/relative.js'
 export { messagesView } from './environment/messagesView.js'
-export { isNameOfHeld } from './environment/midStep.js'
+export { continuesStep, isNameOfHeld } from './environment/midStep.js'
 export { emptyMailbox, nowhere } from './environment/network.js'
 export { slot } from './environment/surroundings.js'
 export { mayHit } from './environment/targets.js'

@@ -3,6 +3,7 @@
 import type { AnyStateMachine, StateValue } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
 import { messagesView } from './environment/messagesView.js'
+import { heldIn } from './environment/midStep.js'
 import { slot } from './environment/surroundings.js'
 import type { Model } from './model.js'
 
@@ -27,7 +28,11 @@ export class Views {
   readonly #nodeViews: (NodeView<AnyStateMachine> | undefined)[] = []
   readonly #envelopeViews: (EnvelopeView | undefined)[] = []
 
-  constructor(readonly model: Model) {}
+  readonly #mayHold: boolean
+
+  constructor(readonly model: Model) {
+    this.#mayHold = model.nodes.some(({ breaksOff }) => breaksOff)
+  }
 
   /** Resets `networkRead` and `contentsRead`. Every evaluation of a property begins with this call. */
   forget(): void {
@@ -44,7 +49,8 @@ export class Views {
    */
   of(configuration: Int32Array, network: Int32Array): object {
     const { nodes } = this.model
-    const view = new GlobalView(this, network, this.stabilised(configuration[nodes.length])) as unknown as Record<
+    const stabilised = this.stabilised(configuration[nodes.length])
+    const view = new GlobalView(this, network, this.#sendingIn(configuration), stabilised) as unknown as Record<
       string,
       NodeView<AnyStateMachine>[]
     >
@@ -79,6 +85,54 @@ export class Views {
         if (what === 'contents') this.contentsRead = true
       },
     )
+  }
+
+  /**
+   * As {@link messages}, with those that wait to leave nodes in the middle of a step: see midStep.ts. Nothing is entered
+   * into the tables of the model, because a checkpoint relies on their numbers.
+   *
+   * @param sending local states of these nodes
+   */
+  messagesWithHeld(network: Int32Array, sending: readonly number[]): EnvelopeView[] {
+    const { localStates, envelopes, mailboxes, nodes, values } = this.model
+    const { ids } = envelopes
+    const isSet = mailboxes.discipline === 'set'
+    const all = this.#messages(network)
+    const isEqual = (one: EnvelopeView, other: EnvelopeView) =>
+      one.from === other.from && one.to === other.to && values.of(one.message).name === values.of(other.message).name
+    const inFlight = [...network].flatMap((mailbox) =>
+      Array.from({ length: mailboxes.count(mailbox) }, (_, position) => mailboxes.at(mailbox, position)),
+    )
+    /** Messages to which an equal one adds nothing. */
+    const absorbing = isSet ? all.filter((_, at) => envelopes.absorbs(inFlight[at])) : []
+    for (const local of sending) {
+      const { node, timers } = localStates.all[local]
+      for (const { to, event } of heldIn(timers)) {
+        const held = Object.freeze({ from: nodes[node].id, to, message: event }) as EnvelopeView
+        if (!envelopes.arrives(node, ids.indexOf(held.to)) || absorbing.some((other) => isEqual(other, held))) continue
+        all.push(held)
+        if (isSet) absorbing.push(held)
+      }
+    }
+    const linkOf = ({ from, to }: EnvelopeView) =>
+      ids.indexOf(to) * ids.length + (mailboxes.discipline === 'fifo' ? ids.indexOf(from) : 0)
+    return messagesView(
+      () => all.length,
+      () => all.sort((a, b) => linkOf(a) - linkOf(b)),
+      (what) => {
+        this.networkRead = true
+        // In a set, even the number depends on which messages are in flight.
+        if (what === 'contents' || isSet) this.contentsRead = true
+      },
+    )
+  }
+
+  /** Local states of the nodes that are in the middle of a step; `undefined` if there are none. */
+  #sendingIn(configuration: Int32Array): readonly number[] | undefined {
+    if (!this.#mayHold) return undefined
+    const { nodes, localStates } = this.model
+    const sending = [...configuration.subarray(0, nodes.length)].filter((local) => localStates.all[local].isSending)
+    return sending.length > 0 ? sending : undefined
   }
 
   /** Is the network stable? Always false in an asynchronous model. @param surroundings number of the surroundings */
@@ -160,17 +214,21 @@ export class Views {
 class GlobalView {
   readonly #views: Views
   readonly #network: Int32Array
+  readonly #sending: readonly number[] | undefined
 
   constructor(
     views: Views,
     network: Int32Array,
+    sending: readonly number[] | undefined,
     readonly stabilised: boolean,
   ) {
     this.#views = views
     this.#network = network
+    this.#sending = sending
   }
 
   get messages(): EnvelopeView[] {
-    return this.#views.messages(this.#network)
+    const views = this.#views
+    return this.#sending ? views.messagesWithHeld(this.#network, this.#sending) : views.messages(this.#network)
   }
 }

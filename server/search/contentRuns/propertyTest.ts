@@ -1,5 +1,12 @@
 import { type Judge, type KnownProperty, propertyOf, type StatePredicate } from '../../properties/index.js'
-import { actionOf, type CodedAction, evaluate, type StateVectors, type Views } from '../../semantics/index.js'
+import {
+  actionOf,
+  type CodedAction,
+  continuesStep,
+  evaluate,
+  type StateVectors,
+  type Views,
+} from '../../semantics/index.js'
 
 /** Tests which steps and states decide one property. Unlike a judge, it goes on after the first one. */
 export class PropertyTest {
@@ -33,9 +40,8 @@ export class PropertyTest {
     const { model } = judge
     if (property.judges === 'steps') {
       const [view, next] = [views.of(before.locals, before.network), views.of(after.locals, after.network)]
-      return !evaluate(name, () =>
-        property.predicate(view as never, next as never, actionOf(model, action, before.locals[action.a])),
-      )
+      const taken = actionOf(model, action, before.locals[action.a])
+      return !continuesStep(taken) && !evaluate(name, () => property.predicate(view as never, next as never, taken))
     }
     if (property.decidedBy === 'step') return !judge.refinement(name)!.allows(before, after)
     if (this.#predicate)

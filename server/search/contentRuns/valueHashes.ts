@@ -41,12 +41,13 @@ export class ValueHashes {
     const key = chart && snapshotKey({ ...chart, context: undefined, output: undefined } as never, values).key
     return [
       [node, shape.input, key, hashes(context), hashes(chart?.output)],
-      timers.map(({ id, to, forgotten, held, event, observed, left }) => [
+      timers.map(({ id, to, forgotten, held, event, left }) => [
         id,
         to,
         forgotten,
         held,
-        hashes([event, observed]),
+        // The runs that reports show depend on this form.
+        hashes([event, undefined]),
         ...(left ? [left.earliest, left.latest, left.turn] : []),
       ]),
       survivors?.map(({ a, b }) => [a, b]),

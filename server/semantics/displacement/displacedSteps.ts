@@ -64,7 +64,7 @@ function resultOf({ snapshot, sent, observed, timersSet, timers, handled, synced
     history.map(([id, nodes]) => [id, nodes.map((child) => child.id)]),
     snapshot.context,
     snapshot.output,
-    sent.map(({ to, event, observedBefore }) => [to, event, observedBefore]),
+    sent.map(({ to, event }) => [to, event]),
     observed,
     timersSet.map(({ id, event, delay, to }) => [id, event, delay, to]),
     timers.map(({ from, timer }) => [from, timer.forgotten]),

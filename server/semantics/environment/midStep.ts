@@ -2,27 +2,35 @@
  * Crashes in the middle of a step. If a protocol allows them, a step does not send its messages at once. The messages
  * wait at their node as timers without a delay, and leave one by one, in order, before the node does anything else. So
  * a crash can come before each message, and loses the messages that still wait.
+ *
+ * Only a crash may make a difference. So properties and fairness see a state as it is when these messages have left.
  */
+import type { Action } from '../../../protocols/model/index.js'
 import type { LocalStep } from '../machine/localStep.js'
 import type { Pending, Timer } from '../timers/timers.js'
 
-/** The step with its messages waiting as timers. Observations that follow a message wait with this message. */
+/** The step with its messages waiting as timers. It keeps its observations, because a step emits before it sends. */
 export function heldBack(step: LocalStep): LocalStep {
-  const { sent, observed, timers, timersSet } = step
+  const { sent, timers, timersSet } = step
   if (sent.length === 0) return step
-  const waiting = sent.map(({ to, event, observedBefore }, place): Pending => {
-    const after = observed.slice(observedBefore, sent[place + 1]?.observedBefore)
-    const id = nameOfHeld(place, sent.length)
-    const timer: Timer = { id, to, event, delay: 0, held: place, ...(after.length > 0 && { observed: after }) }
+  const waiting = sent.map(({ to, event }, place): Pending => {
+    const timer: Timer = { id: nameOfHeld(place, sent.length), to, event, delay: 0, held: place }
     return { timer, from: -1 - timersSet.length - place }
   })
-  return { ...step, sent: [], observed: observed.slice(0, sent[0].observedBefore), timers: [...timers, ...waiting] }
+  return { ...step, sent: [], timers: [...timers, ...waiting] }
 }
 
 const nameOfHeld = (place: number, count: number) => `message ${place + 1} of ${count}`
 
 /** Is this the name of a waiting message? */
 export const isNameOfHeld = (timer: string): boolean => /^message \d+ of \d+$/.test(timer)
+
+/** Does the action only let a waiting message leave? For properties it is no step of its own. */
+export const continuesStep = (action: Action): boolean => action.type === 'timer' && isNameOfHeld(action.timer)
+
+/** The timers that are waiting messages, in the order in which they leave. */
+export const heldIn = (timers: readonly Timer[]): Timer[] =>
+  timers.filter(({ held }) => held !== undefined).sort((a, b) => (a.held as number) - (b.held as number))
 
 /** Index of the timer that holds the next message to leave; -1 if no message waits. */
 export function nextHeld(timers: readonly Timer[]): number {

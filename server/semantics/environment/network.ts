@@ -96,6 +96,12 @@ export class Envelopes {
     return left === undefined ? envelope : this.#timed(content, left, true)
   }
 
+  /** In a network that is a set: is an equal message that is sent now the same message as this one? */
+  absorbs(envelope: number): boolean {
+    const { left, arrived } = this.all[envelope]
+    return left === undefined || (left === this.delta && !arrived)
+  }
+
   /** Must the message be delivered before time passes, if it can be delivered? */
   isDue(envelope: number): boolean {
     const { left, arrived } = this.all[envelope]

@@ -83,7 +83,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
           ? new Storage(values, durable, storage.torn ?? false)
           : undefined,
       byzantine: mayHit(byzantine?.nodes ?? [], node),
-      breaksOff: crash?.midStep === true && mayHit(crash.nodes, node),
+      breaksOff: crash?.midStep === true && crash.max > 0 && mayHit(crash.nodes, node),
       mayCrash: (crash?.max ?? 0) > 0 && mayHit(crash?.nodes, node),
       isMobile: membership !== undefined,
       isLate: mayHit(membership?.absent ?? [], node),

@@ -129,7 +129,7 @@ export class StepMaker {
   /** Step when a pending timer fires. @param place index of the timer */
   fire(local: number, place: number): Step {
     const { node, timers } = this.all[local]
-    const { name, event, to, observed = none } = timers[place]
+    const { name, event, to } = timers[place]
     if (to === undefined)
       return this.#again(local, event, place) ?? this.#compute(local, event, `when timer "${name}" fires`, place)
     const left = afterFiring(timers, place)
@@ -140,8 +140,7 @@ export class StepMaker {
       ...nothingElse,
       timers: timerChange(timers.length, pending),
       sent,
-      observed,
-      observations: this.#observe(node, observed, sent),
+      observations: this.#observe(node, none, sent),
     })
   }
 

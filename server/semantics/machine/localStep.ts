@@ -20,8 +20,6 @@ import type { AnyTransition } from './stateNode.js'
 export interface Sending {
   readonly to: NodeId
   readonly event: EventObject
-  /** Number of observations that the step made before it sent this message. */
-  readonly observedBefore: number
 }
 
 /** Effects of a local step, apart from the new snapshot. All lists are in order. */
@@ -134,7 +132,7 @@ export class LocalStepper {
         }
         const to = this.#receiver(target, event)
         const sent = isOwn ? { type: event.type } : event
-        this.#sent.push({ to, event: sent, observedBefore: this.#observed.length })
+        this.#sent.push({ to, event: sent })
       },
       _sendInspectionEvent: (event: { type: string; _transitions?: AnyTransition[] }) => {
         if (event.type !== '@xstate.microstep' || !event._transitions) return

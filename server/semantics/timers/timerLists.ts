@@ -151,10 +151,9 @@ export class TimerLists {
     // A timer of another table has a number, too.
     if (known?.timer === timer) return known
     const { left: _, ...content } = timer
-    const { id = null, to = null, forgotten = false, held = -1, observed } = timer
+    const { id = null, to = null, forgotten = false, held = -1 } = timer
     const event = this.values.of(timer.event, `timer "${timer.event.type}"`)
-    const observations = observed?.map((each) => this.values.of(each).name)
-    const key = JSON.stringify([node.role, id, to, event.name, forgotten, held, observations])
+    const key = JSON.stringify([node.role, id, to, event.name, forgotten, held])
     const always =
       this.#byKey.get(key) ??
       this.#add(key, event, undefined, {
@@ -172,9 +171,9 @@ export class TimerLists {
   }
 
   #add(key: string, event: Canonical, content: Known | undefined, timer: Omit<NamedTimer, 'number'>): Known {
-    const { id, event: of, delay, to, forgotten, held, observed, left, name } = timer
+    const { id, event: of, delay, to, forgotten, held, left, name } = timer
     // All timers have the same keys in the same order, because V8 reads such objects fastest.
-    const own = { id, event: of, delay, to, forgotten, held, observed, left, name, number: this.#all.length }
+    const own = { id, event: of, delay, to, forgotten, held, left, name, number: this.#all.length }
     const known: Known = { timer: own, event, content }
     this.#all.push(known)
     this.#byKey.set(key, known)

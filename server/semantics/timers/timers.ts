@@ -23,8 +23,6 @@ export interface Timer {
   readonly forgotten?: true
   /** Index of the message in its step, if this timer is a message that waits to leave. See midStep.ts. */
   readonly held?: number
-  /** Observations that the node makes after such a message has left. */
-  readonly observed?: readonly EventObject[]
 }
 
 /** A timer of a local state. */
@@ -128,8 +126,7 @@ export function areAlike(one: Timer, other: Timer): boolean {
     one.id === other.id &&
     one.to === other.to &&
     one.forgotten === other.forgotten &&
-    one.held === other.held &&
-    one.observed === other.observed
+    one.held === other.held
   )
 }
 

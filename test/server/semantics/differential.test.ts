@@ -179,7 +179,7 @@ function ourLife(machine: AnyStateMachine): Life {
       const { event, to } = pending[place]!
       const timers = afterFiring(pending, place)
       if (to === undefined) return step(event, timers)
-      return show({ ...now, timers, sent: [{ to, event, observedBefore: 0 }], observed: [], timersSet: [] })
+      return show({ ...now, timers, sent: [{ to, event }], observed: [], timersSet: [] })
     },
   }
 }

@@ -24,8 +24,12 @@ export class Visibility implements Sight {
     const pairs = locals[node].flatMap((before) =>
       this.actions.after(before, action).map((after): [number, number] => [before, after]),
     )
+    const { all } = this.actions.model.localStates
     const messages =
-      action.kind === ActionKind.deliver || locals[node].some((local) => this.#sends(local, { node, action }))
+      action.kind === ActionKind.deliver ||
+      // Predicates also see the messages that wait to leave a node.
+      pairs.some((pair) => pair.some((local) => all[local].isSending)) ||
+      locals[node].some((local) => this.#sends(local, { node, action }))
     const onlyMessages = messages ? this.unseenLoss(node, locals) : []
     if (!onlyMessages) return undefined
     const moving = pairs.filter(([before, after]) => before !== after)

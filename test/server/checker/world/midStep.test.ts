@@ -1,7 +1,7 @@
 /** Crashes in the middle of a step, which make a broadcast unreliable. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assign, emit, setup } from 'xstate'
+import { assign, createMachine, emit, setup } from 'xstate'
 import {
   broadcast,
   type Message,
@@ -9,6 +9,7 @@ import {
   type ProtocolError,
   protocol,
   reply,
+  send,
   type Timing,
 } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
@@ -58,12 +59,65 @@ test('who tells everybody at once is a reliable broadcast only if nobody crashes
     trace!.steps.map(({ text }) => text),
     ['speaker1 sends news to hearer1', 'hearer1 receives news from speaker1', 'speaker1 crashes'],
   )
-  const witness = broken.properties['all hear it'].trace!
-  assert.deepEqual(
-    witness.steps.flatMap(({ text, observed }) => (observed.length > 0 ? [text] : [])),
-    ['speaker1 sends news to hearer3'],
-    'what follows the last message is observed after it',
+})
+
+test('a step emits before its first message leaves', async () => {
+  const first = createMachine({
+    on: { go: { actions: [send('second1', { type: 'm' }), send('third1', { type: 'm' }), emit({ type: 'x' })] } },
+  })
+  const second = createMachine({ on: { m: { actions: emit({ type: 'y' }) } } })
+  const order = createMachine({
+    initial: 'none',
+    states: { none: { on: { x: 'right', y: 'wrong' } }, right: {}, wrong: { tags: 'violation' } },
+  })
+  const { properties } = await check(
+    protocol({
+      name: 'chain',
+      nodes: { first: { machine: first }, second: { machine: second }, third: { machine: createMachine({}) } },
+      inputs: { first: [{ event: { type: 'go' }, max: 1 }] },
+      faults: { crash: { max: 1, midStep: true } },
+      properties: ({ causally, monitor }) => ({
+        unrelated: causally((earlier, later) => !(earlier.type === 'x' && later.type === 'y')),
+        'x is first': monitor(order),
+      }),
+    }),
   )
+  assert.deepEqual([properties.unrelated.verdict, properties['x is first'].verdict], ['violated', 'holds'])
+})
+
+test('properties do not see the middle of a step', async () => {
+  const asker = createMachine({
+    initial: 'idle',
+    states: {
+      idle: { on: { go: 'asked' } },
+      asked: { entry: ['a', 'b', 'a'].map((type) => send('deaf1', { type })) },
+    },
+  })
+  for (const [network, sent] of [
+    [{}, 3],
+    [{ order: 'fifo' }, 3],
+    [{ duplication: 'unbounded' }, 2],
+  ] as const) {
+    const asking = protocol({
+      name: 'asking',
+      nodes: { asker: { machine: asker }, deaf: { machine: createMachine({}) } },
+      network: { ...network, unhandled: 'keep' },
+      inputs: { asker: [{ event: { type: 'go' }, max: 1 }] },
+      faults: { crash: { max: 1, nodes: ['asker'], restart: false, midStep: true } },
+      properties: ({ always, step }) => ({
+        'all are in flight': always(
+          ({ asker: [node] }) => node.matches('asked'),
+          ({ messages }) => messages.length === sent,
+        ),
+        'in order': always(
+          ({ asker: [node] }) => node.matches('asked') && 'order' in network,
+          ({ messages }) => messages.map(({ message }) => message.type).join('') === 'aba',
+        ),
+        'no timer fires': step((_before, _after, action) => action.type !== 'timer'),
+      }),
+    })
+    assert.equal((await check(asking)).verdict, 'holds', JSON.stringify(network))
+  }
 })
 
 test('a run with such a crash can be replayed, and its least budget is one crash', async () => {
