@@ -20,7 +20,7 @@ import { isOutOfMemory } from './outOfMemory.js'
 import { PlainSearch } from './plainSearch.js'
 import { Progress } from './progress/progress.js'
 import { reducedSearch } from './reductions/reducedSearch.js'
-import { RelativeSearch } from './relative/relativeSearch.js'
+import { RelativeDepthFirstSearch, RelativeSearch } from './relative/relativeSearch.js'
 import type { Search } from './search.js'
 import { CompactSearch } from './storage/compactSearch.js'
 import {
@@ -247,12 +247,13 @@ function searchOf(
   if (storage === 'fingerprints') return searchWithFingerprints(model, options, complete, true)
   const reduced = reducedSearch(model, successors, options)
   if (reduced) return reduced
+  const isRelative = model.relative !== undefined && !datesMatter
   switch (order) {
     case 'breadth-first':
-      if (model.relative && !datesMatter) return new RelativeSearch(model, successors, options, complete)
+      if (isRelative) return new RelativeSearch(model, successors, options, complete)
       return searchInCore(model, successors, options, complete) ?? new PlainSearch(model, successors, options, complete)
     case 'depth-first':
-      return new DepthFirstSearch(model, successors, options, complete)
+      return new (isRelative ? RelativeDepthFirstSearch : DepthFirstSearch)(model, successors, options, complete)
     case 'random':
     case 'priority':
       return new WalkingSearch(model, successors, options, complete, order, seed)

@@ -6,7 +6,8 @@ export class DepthFirstSearch extends HuntingSearch {
   /** Depth at which each state was found, by the state's number; 1 for the initial states. */
   readonly #depths = this.#stack.map(() => 1)
   #deepest = 1
-  #from = 0
+  /** Number of the state that was expanded last. */
+  protected from = 0
 
   override get depth(): number {
     return this.#deepest
@@ -21,23 +22,23 @@ export class DepthFirstSearch extends HuntingSearch {
   }
 
   protected step(): void {
-    this.#from = this.#stack.pop()!
-    const depth = this.#depths[this.#from]
-    this.load(this.#from)
+    this.from = this.#stack.pop()!
+    const depth = this.#depths[this.from]
+    this.load(this.from)
     if (this.limits.depth !== undefined && depth >= this.limits.depth) {
       this.cutByDepth++
       return
     }
     this.successors.expand(this)
-    if (!this.stopped && !this.successors.progress) this.judgeStuck(this.#from)
+    if (!this.stopped && !this.successors.progress) this.judgeStuck(this.from)
   }
 
   successor(kind: number, a: number, b: number): boolean {
     this.generated++
     const state = this.states.size
-    this.admit(this.#from, kind, a, b)
+    this.admit(this.from, kind, a, b)
     if (this.states.size > state) {
-      this.#depths[state] = this.#depths[this.#from] + 1
+      this.#depths[state] = this.#depths[this.from] + 1
       this.#deepest = Math.max(this.#deepest, this.#depths[state])
       this.#stack.push(state)
     }

@@ -2,14 +2,13 @@
  * Tests whether a protocol does the same if all its times are later, or if all its terms or ballots are larger. If not,
  * states that differ only in this must not be taken for one.
  */
-import { type Action, type Property, ProtocolError } from '../../../protocols/model/index.js'
+import { type Action, ProtocolError } from '../../../protocols/model/index.js'
 import {
   type Cause,
   clockReads,
   DisplacedSteps,
   type Displacement,
   displacedView,
-  evaluate,
   type Model,
   type MovableNumbers,
   PairMemo,
@@ -20,7 +19,7 @@ import {
 } from '../../semantics/index.js'
 import { listed } from '../../wire/text/amounts.js'
 import { eventText, stateText } from '../../wire/text/values.js'
-import { NumberedTexts } from '../reductions/numbered.js'
+import { Occasions } from './occasions.js'
 import { OtherNumbers } from './otherNumbers.js'
 
 /** A machine or a property does not only add, subtract and compare times. */
@@ -37,8 +36,6 @@ const mostTries = { steps: 40_000, functions: 10_000 }
 /** After {@link mostTries}, one transition in so many is tried. */
 const sampled = 8
 
-type StateFunction = (state: never) => unknown
-
 const toZero: Displacement = (number) => -number
 const unmoved: Displacement = () => 0
 
@@ -51,16 +48,7 @@ export class Invariance {
   readonly #others: OtherNumbers
   readonly #steps: DisplacedSteps
   readonly #views: Views
-  readonly #functions: readonly (readonly [name: string, of: StateFunction])[]
-  readonly #transitions: readonly (readonly [
-    name: string,
-    of: (before: never, after: never, action: Action) => unknown,
-  ])[]
-  /** Steps that were compared, by the numbers of machine and cause. */
-  readonly #known = new PairMemo()
-  /** Number of all that a machine can see, by local state. */
-  readonly #machines: number[] = []
-  readonly #texts = new NumberedTexts()
+  readonly #occasions: Occasions
   readonly #erasedLocals: string[] = []
   /** Steps and states that differ in more than these numbers. */
   readonly #kinds = new Set<string>()
@@ -76,16 +64,7 @@ export class Invariance {
     this.#steps = new DisplacedSteps(model, this.#numbers)
     this.#views = new Views(model)
     this.#observed = model.observers.all.map(() => new PairMemo())
-    const { properties, within } = model.protocol
-    const all = Object.entries(properties as Record<string, Property<never>>)
-    this.#functions = [
-      ...(within ? [['within', within as StateFunction] as const] : []),
-      ...model.inputs.flatMap(({ when, event }) => (when ? [[event.type, when] as const] : [])),
-      ...all.flatMap(([name, property]) => functionsOf(property).map((of) => [name, of] as const)),
-    ]
-    this.#transitions = all.flatMap(([name, property]) =>
-      property.kind === 'step' ? [[name, property.predicate] as const] : [],
-    )
+    this.#occasions = new Occasions(model)
     this.#verifyConstants()
   }
 
@@ -121,44 +100,13 @@ export class Invariance {
    * @throws DatesMatter, or ProtocolError
    */
   compare(state: VectorPair, number: number): void {
-    const { nodes } = this.model
-    for (let node = 0; node < nodes.length; node++) {
-      if (!nodes[node].byzantine) this.#compareNode(state.configuration[node], state.network[node])
-    }
-    if (this.#functions.length > 0 && !this.#settled.has(number)) this.#compareFunctions(state, number)
+    this.#occasions.newSteps(state, (local, cause) => this.#compareStep(local, cause))
+    if (this.#occasions.functions.length > 0 && !this.#settled.has(number)) this.#compareFunctions(state, number)
   }
 
-  #compareNode(local: number, mailbox: number): void {
-    const { localStates, mailboxes, envelopes, inputs, nodes, protocol, values, queues } = this.model
-    const { up, timers, node } = localStates.all[local]
-    if (!up) {
-      this.#compareStep(local, 'restart', -1)
-      return
-    }
-    for (let position = 0; position < mailboxes.count(mailbox); position++) {
-      const { content } = envelopes.all[mailboxes.at(mailbox, position)]
-      // If the node turns the message away, its machine may get another event for it.
-      for (const each of [content, queues?.refusedBy(content) ?? content]) {
-        if (!localStates.ignores(local, each)) this.#compareStep(local, envelopes.all[each].event, each)
-      }
-    }
-    for (const [index, { role, event }] of inputs.entries()) {
-      if (role === nodes[node].role && localStates.accepts(local, event)) this.#compareStep(local, event, -2 - index)
-    }
-    const isExact = protocol.timing.kind === 'synchronous'
-    for (const [index, { to, left, event, id }] of timers.entries()) {
-      if (to !== undefined || (isExact && left!.earliest > 0)) continue
-      this.#compareStep(local, index, -2 - inputs.length - this.#texts.of(`${id} ${values.of(event).name}`))
-    }
-  }
-
-  /** @param number number that distinguishes the cause from all others */
-  #compareStep(local: number, cause: Cause, number: number): void {
-    const machine = this.#machineOf(local)
-    if (this.#known.get(machine, number) >= 0) return
-    this.#known.add(machine, number, 0)
+  #compareStep(local: number, cause: Cause): void {
     const { parts } = this.#relative
-    const event = typeof cause === 'number' ? this.model.localStates.all[local].timers[cause].event : cause
+    const event = this.#occasions.eventOf(local, cause)
     const own = [...parts.ofLocal(local), ...this.#numbers.in(event)]
     const reads = clockReads()
     const expected = this.#steps.run(local, cause)
@@ -179,19 +127,6 @@ export class Invariance {
     return typeof cause === 'number'
       ? `when the timer ${timers[cause].name} of ${where} fires`
       : `when ${where} gets ${eventText(cause)}`
-  }
-
-  /** Number of all that a machine can see in a local state. */
-  #machineOf(local: number): number {
-    let number = this.#machines[local]
-    if (number === undefined) {
-      const { node, chart, context, timerList, shape } = this.model.localStates.all[local]
-      const { values } = this.model
-      const states = chart && [statesText(chart._nodes), chart.status, values.of(chart.output).name]
-      number = this.#texts.of(`${node} ${states} ${values.of(context).name} ${timerList.clock} ${shape.input}`)
-      this.#machines[local] = number
-    }
-    return number
   }
 
   /** Text that is the same for local states which differ only in these numbers and in names of nodes. */
@@ -244,7 +179,12 @@ export class Invariance {
         return `${this.#erased(state.configuration[node])} ${messages}`
       })
     for (const by of this.#tries('functions', () => kind().join(), this.#relative.parts.ofState(state))) {
-      this.#compareValues(this.#functions, expected, this.#valuesIn(displacedView(view, this.#numbers, by)), by)
+      this.#compareValues(
+        this.#occasions.functions,
+        expected,
+        this.#valuesIn(displacedView(view, this.#numbers, by)),
+        by,
+      )
     }
   }
 
@@ -259,17 +199,17 @@ export class Invariance {
   }
 
   #valuesIn(view: object): unknown[] {
-    return this.#functions.map(([name, of]) => this.#valueOf(name, () => of(view as never)))
+    return this.#occasions.functions.map(([name, of]) => this.#valueOf(name, () => of(view as never)))
   }
 
   /** Compares what `step` properties say of a transition with what they say with other numbers. @throws DatesMatter, or ProtocolError */
   compareTransition(before: VectorPair, after: VectorPair, action: Action): void {
-    if (this.#transitions.length === 0) return
+    if (this.#occasions.transitions.length === 0) return
     if (this.#tried.functions >= mostTries.functions && ++this.#skipped % sampled !== 0) return
     const [was, is] = [this.#viewOf(before), this.#viewOf(after)]
     const valuesAt = (by: Displacement) => {
       const [from, to] = [was, is].map((view) => displacedView(view, this.#numbers, by) as never)
-      return this.#transitions.map(([name, of]) =>
+      return this.#occasions.transitions.map(([name, of]) =>
         this.#valueOf(name, () => of(from, to, this.#numbers.moved(action, by))),
       )
     }
@@ -279,7 +219,7 @@ export class Invariance {
     const expected = valuesAt(unmoved)
     for (const by of this.#others.some(some.functions, ways)) {
       this.#tried.functions++
-      this.#compareValues(this.#transitions, expected, valuesAt(by), by)
+      this.#compareValues(this.#occasions.transitions, expected, valuesAt(by), by)
     }
   }
 
@@ -313,28 +253,13 @@ export class Invariance {
     }
   }
 
-  /** Value of a function of the author. An error counts as a value, because the search may never judge this state. */
+  /** Value of a function of the author, in a form that `===` compares. */
   #valueOf(name: string, run: () => unknown): unknown {
-    let value: unknown
-    try {
-      value = evaluate(name, run, () => true)
-    } catch (error) {
-      if (error instanceof ProtocolError) return 'fails'
-      throw error
-    }
+    const value = this.#occasions.outcomeOf(name, run)
     return typeof value === 'object' && value !== null ? this.model.values.of(value) : value
   }
 
   #viewOf({ configuration, network }: VectorPair): object {
     return this.#views.of(configuration, network)
   }
-}
-
-function functionsOf(property: Property<never>): StateFunction[] {
-  const found: StateFunction[] = []
-  if ('antecedent' in property) found.push(property.antecedent)
-  if ('value' in property) found.push(property.value)
-  if ('map' in property && property.map) found.push(property.map as StateFunction)
-  if ('predicate' in property && property.kind !== 'step') found.push(property.predicate)
-  return found
 }

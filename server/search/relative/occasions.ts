@@ -1,0 +1,114 @@
+/** The places at which the author's code sees times or growing numbers: steps of machines, and functions of states. */
+import { type Action, type Property, ProtocolError } from '../../../protocols/model/index.js'
+import { type Cause, evaluate, type Model, PairMemo, statesText, type VectorPair } from '../../semantics/index.js'
+import { NumberedTexts } from '../reductions/numbered.js'
+
+type StateFunction = (state: never) => unknown
+type StepFunction = (before: never, after: never, action: Action) => unknown
+type Named<T> = readonly [name: string, of: T]
+
+export class Occasions {
+  /** `within`, the conditions of inputs, and the functions that properties have of a state. */
+  readonly functions: readonly Named<StateFunction>[]
+  /** Predicates of `step` properties. */
+  readonly transitions: readonly Named<StepFunction>[]
+  /** Steps that were visited, by the numbers of machine and cause. */
+  readonly #known = new PairMemo()
+  /** Number of all that a machine can see, by local state. */
+  readonly #machines: number[] = []
+  readonly #texts = new NumberedTexts()
+
+  /** @param names properties whose functions count. Default: all */
+  constructor(
+    readonly model: Model,
+    names: readonly string[] = Object.keys(model.protocol.properties),
+  ) {
+    const { properties, within } = model.protocol
+    const all = names.map((name) => [name, properties[name] as Property<never>] as const)
+    this.functions = [
+      ...(within ? [['within', within as StateFunction] as const] : []),
+      ...model.inputs.flatMap(({ when, event }) => (when ? [[event.type, when] as const] : [])),
+      ...all.flatMap(([name, property]) => functionsOf(property).map((of) => [name, of] as const)),
+    ]
+    this.transitions = all.flatMap(([name, property]) =>
+      property.kind === 'step' ? [[name, property.predicate] as const] : [],
+    )
+  }
+
+  /** Visits the steps that machines may take in a state, except those that an earlier call has visited. */
+  newSteps({ configuration, network }: VectorPair, visit: (local: number, cause: Cause) => void): void {
+    const { nodes } = this.model
+    for (let node = 0; node < nodes.length; node++) {
+      if (nodes[node].byzantine) continue
+      const local = configuration[node]
+      const machine = this.#machineOf(local)
+      this.#causes(local, network[node], (cause, number) => {
+        if (this.#known.get(machine, number) >= 0) return
+        this.#known.add(machine, number, 0)
+        visit(local, cause)
+      })
+    }
+  }
+
+  /** The event of a cause; `'restart'` for a restart. */
+  eventOf(local: number, cause: Cause): Exclude<Cause, number> {
+    return typeof cause === 'number' ? this.model.localStates.all[local].timers[cause].event : cause
+  }
+
+  /** Value of a function of the author. An error counts as a value, because the search may never judge this state. */
+  outcomeOf(name: string, run: () => unknown): unknown {
+    try {
+      return evaluate(name, run, () => true)
+    } catch (error) {
+      if (error instanceof ProtocolError) return 'fails'
+      throw error
+    }
+  }
+
+  /** @param visit gets a number that distinguishes the cause from all others */
+  #causes(local: number, mailbox: number, visit: (cause: Cause, number: number) => void): void {
+    const { localStates, mailboxes, envelopes, inputs, nodes, protocol, values, queues } = this.model
+    const { up, timers, node } = localStates.all[local]
+    if (!up) {
+      visit('restart', -1)
+      return
+    }
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
+      const { content } = envelopes.all[mailboxes.at(mailbox, position)]
+      // If the node turns the message away, its machine may get another event for it.
+      for (const each of [content, queues?.refusedBy(content) ?? content]) {
+        if (!localStates.ignores(local, each)) visit(envelopes.all[each].event, each)
+      }
+    }
+    for (const [index, { role, event }] of inputs.entries()) {
+      if (role === nodes[node].role && localStates.accepts(local, event)) visit(event, -2 - index)
+    }
+    const isExact = protocol.timing.kind === 'synchronous'
+    for (const [index, { to, left, event, id }] of timers.entries()) {
+      if (to !== undefined || (isExact && left!.earliest > 0)) continue
+      visit(index, -2 - inputs.length - this.#texts.of(`${id} ${values.of(event).name}`))
+    }
+  }
+
+  /** Number of all that a machine can see in a local state. */
+  #machineOf(local: number): number {
+    let number = this.#machines[local]
+    if (number === undefined) {
+      const { node, chart, context, timerList, shape } = this.model.localStates.all[local]
+      const { values } = this.model
+      const states = chart && [statesText(chart._nodes), chart.status, values.of(chart.output).name]
+      number = this.#texts.of(`${node} ${states} ${values.of(context).name} ${timerList.clock} ${shape.input}`)
+      this.#machines[local] = number
+    }
+    return number
+  }
+}
+
+function functionsOf(property: Property<never>): StateFunction[] {
+  const found: StateFunction[] = []
+  if ('antecedent' in property) found.push(property.antecedent)
+  if ('value' in property) found.push(property.value)
+  if ('map' in property && property.map) found.push(property.map as StateFunction)
+  if ('predicate' in property && property.kind !== 'step') found.push(property.predicate)
+  return found
+}
