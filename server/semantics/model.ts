@@ -5,7 +5,8 @@
  */
 
 import type { EventObject } from 'xstate'
-import { nodesOf, type Protocol } from '../../protocols/model/index.js'
+import { nodesOf, type Property, type Protocol } from '../../protocols/model/index.js'
+import { traitsOf } from '../wire/propertyKinds.js'
 import { Coverage } from './coverage.js'
 import type { Relative } from './displacement/relative.js'
 import { RelativeNumbers } from './displacement/relativeNumbers.js'
@@ -20,6 +21,7 @@ import { Topology } from './environment/topology.js'
 import { type InputEntry, LocalStates } from './locals/localStates.js'
 import type { Node } from './locals/nodes.js'
 import { Observations } from './observers/observations.js'
+import type { Observer } from './observers/observer.js'
 import { Observers } from './observers/observers.js'
 import { observersOf } from './observers/observersOf.js'
 import { type Clock, clockOf } from './timers/clock.js'
@@ -88,7 +90,9 @@ export class Model {
     const observations = new Observations(this.values, followsMessages)
     this.observations = observations
     this.observers = new Observers(observers, ids.length + 1, observations)
-    this.mailboxes = new Mailboxes(disciplineOf(protocol), this.envelopes)
+    const discipline = disciplineOf(protocol)
+    const marksArrivals = discipline === 'set' && (this.clock !== undefined || asksWhatMustHappen(protocol, observers))
+    this.mailboxes = new Mailboxes(discipline, this.envelopes, marksArrivals)
     this.localStates = new LocalStates(
       protocol,
       this.values,
@@ -135,6 +139,14 @@ export class Model {
     return this.mailboxes.bytes + this.localStates.bytes + this.observers.bytes
   }
 }
+
+/** Is any property about deadlocks or fair paths? */
+const asksWhatMustHappen = ({ properties }: Protocol, observers: readonly Observer[]): boolean =>
+  observers.some(({ mayPend }) => mayPend) ||
+  Object.values<Property<never>>(properties).some(({ kind }) => {
+    const { decidedBy } = traitsOf(kind)
+    return decidedBy === 'deadlock' || decidedBy === 'path'
+  })
 
 const disciplineOf = ({ network }: Protocol): Discipline =>
   network.order === 'fifo' ? 'fifo' : network.duplication === 'unbounded' ? 'set' : 'multiset'

@@ -37,6 +37,7 @@ export interface SuccessorSink {
 export class NodeActions extends LoadedState {
   /**
    * True if the last expanded state allows a delivery, timer, input, restart, join, heal or tick. Otherwise it is stuck.
+   * A delivery of a message that has arrived before does not count.
    */
   progress = false
   /** Nodes whose actions are left out, as bits. */
@@ -132,9 +133,9 @@ export class NodeActions extends LoadedState {
     const mailbox = network[node]
     const local = configuration[node]
     for (let i = 0; i < moves.length; i++) {
-      const { envelope, position, from, without, after, step } = moves[i]
+      const { envelope, position, from, without, after, arrived, step } = moves[i]
       if (step !== undefined && !(keep && step.silent) && !(partition?.blocks(from, node) ?? false)) {
-        this.progress = true
+        if (!arrived) this.progress = true
         step.taken = true
         configuration[node] = step.next
         const changed = step.next === local ? 0 : componentBit(node)

@@ -26,6 +26,16 @@ const networks = {
     lost: 'network \\ {l}',
     sent: 'net \\cup messages',
   },
+  // A message that has arrived stays as its duplicate, with a number above those of the messages.
+  marked: {
+    empty: '{}',
+    count: 'Cardinality(network)',
+    deliverable: '{IF m > Len(Messages) THEN m - Len(Messages) ELSE m : m \\in network}',
+    without: '(network \\ {m}) \\cup {m + Len(Messages)}',
+    losses: 'network',
+    lost: 'network \\ {l}',
+    sent: '(net \\ {m + Len(Messages) : m \\in messages}) \\cup messages',
+  },
   fifo: {
     empty: '[l \\in Links |-> <<>>]',
     count: 'Cardinality(UNION {{<<l, i>> : i \\in 1..Len(network[l])} : l \\in Links})',
@@ -51,8 +61,9 @@ export class Actions {
   text(conditions: readonly string[]): string[] {
     const { model, tables } = this
     const { network, faults } = model.protocol
-    const { discipline } = model.mailboxes
-    const forms = networks[discipline]
+    const { discipline, marksArrivals } = model.mailboxes
+    const collection = marksArrivals ? 'marked' : discipline
+    const forms = networks[collection]
     const names: string[] = []
     const add = (name: string, ...conjuncts: string[]) => {
       names.push(name)
@@ -64,12 +75,12 @@ export class Actions {
     ]
     const takes = (node: string) =>
       `\\E m \\in Deliverable : \\E n \\in {To[m]} : \\E s \\in OnMessage[${node}][local[${node}]] :`
-    const delivery = (net: string) =>
+    const delivery = (net: string, more: string[] = []) =>
       [
         takes('n'),
         '     /\\ s[1] = m',
         '     /\\ s[2] # 0',
-        ...step('s', '2', net).map((each) => `     /\\ ${each}`),
+        ...[...more, ...step('s', '2', net)].map((each) => `     /\\ ${each}`),
       ].join('\n')
     const ofNode = (table: string, next: string, more: string[] = []) =>
       [
@@ -78,7 +89,8 @@ export class Actions {
       ].join('\n')
     const duplicable = discipline === 'set' ? undefined : network.duplication
     const actions = [
-      ...add('Deliver', delivery('Without(m)'), 'UNCHANGED <<left, cut>>'),
+      ...add('Deliver', delivery('Without(m)', marksArrivals ? ['m \\in network'] : []), 'UNCHANGED <<left, cut>>'),
+      ...(marksArrivals ? add('Duplicate', delivery('network', ['~(m \\in network)']), 'UNCHANGED <<left, cut>>') : []),
       ...(isPossible(duplicable)
         ? add('Duplicate', this.#may('duplications', duplicable), delivery('network'), 'UNCHANGED cut')
         : []),
@@ -172,7 +184,7 @@ export class Actions {
         'Has every message that can arrive a step in the tables?',
       ),
       '',
-      defined('Shown', this.#shown(discipline), 'A state as TLC shows it.'),
+      defined('Shown', this.#shown(collection), 'A state as TLC shows it.'),
       '',
     ]
   }
@@ -196,13 +208,15 @@ export class Actions {
     )
   }
 
-  #shown(discipline: keyof typeof networks): string {
+  #shown(collection: keyof typeof networks): string {
     const inFlight = {
       multiset:
         '[m \\in {Messages[m] : m \\in BagToSet(network)} |-> CopiesIn(CHOOSE i \\in BagToSet(network) : Messages[i] = m, network)]',
       set: '{Messages[m] : m \\in network}',
+      marked:
+        '{IF m > Len(Messages) THEN "duplicate of " \\o Messages[m - Len(Messages)] ELSE Messages[m] : m \\in network}',
       fifo: '{[i \\in 1..Len(network[l]) |-> Messages[network[l][i]]] : l \\in Links}',
-    }[discipline]
+    }[collection]
     return `[nodes |-> [n \\in Nodes |-> NodeNames[n] \\o ": " \\o States[n][local[n]]], network |-> ${inFlight}, left |-> left, cut |-> cut]`
   }
 }

@@ -127,7 +127,7 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
         switch (kind) {
           case ActionKind.deliver:
           case ActionKind.duplicate:
-            from(model.envelopes.all[a].to).onMessage.set(a, stepOf(step!))
+            from(model.envelopes.all[a].to).onMessage.set(model.envelopes.all[a].content, stepOf(step!))
             break
           case ActionKind.timer:
             from(a).onTimer.set(b, stepOf(step!))
@@ -151,12 +151,17 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
 }
 
 /** Notes messages that have to wait in the mailbox of a node, because its machine does not handle them. */
-function noteWaiting({ protocol, mailboxes, localStates }: Model, from: StepsFrom, state: Successors, node: number) {
+function noteWaiting(
+  { protocol, mailboxes, envelopes, localStates }: Model,
+  from: StepsFrom,
+  state: Successors,
+  node: number,
+) {
   if (protocol.network.unhandled !== 'keep') return
   const [local, mailbox] = [state.configuration[node], state.network[node]]
   if (!localStates.all[local].isReachable) return
   for (let position = 0; position < mailboxes.count(mailbox); position++) {
-    const envelope = mailboxes.at(mailbox, position)
+    const envelope = envelopes.all[mailboxes.at(mailbox, position)].content
     if (mailboxes.deliverable(mailbox, position) && localStates.onMessage(local, envelope).silent)
       from.onMessage.set(envelope, undefined)
   }

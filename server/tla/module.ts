@@ -47,7 +47,7 @@ export function tlaOf(protocol: Protocol, mostStates = 1_000_000): TlaModule {
   conditions.forEach(({ when }, input) => {
     if (when) predicates.set(conditionName(input), when as Predicate)
   })
-  const found = localStepsOf({ ...protocol, properties: {} }, predicates, mostStates)
+  const found = localStepsOf({ ...protocol, properties: Object.fromEntries(judged) }, predicates, mostStates)
   const readsMessages = (name: string) => found.decisions.get(name)?.readsMessages === true
   for (const name of ['within', ...conditions.map((_, input) => conditionName(input))]) {
     if (readsMessages(name))

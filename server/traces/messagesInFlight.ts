@@ -49,7 +49,7 @@ export class MessagesInFlight {
     const index = mailboxes.discipline === 'fifo' ? position : found
     const { id } = mailbox[index]
     if (!stays) mailbox.splice(index, 1)
-    else if (this.model.mailboxes.discipline === 'set') {
+    else if (mailboxes.marksArrivals) {
       mailbox[index] = { id, envelope: this.model.envelopes.arrived(envelope) }
       mailbox.splice(0, mailbox.length, ...this.#distinct(mailbox))
     }
@@ -119,7 +119,13 @@ export class MessagesInFlight {
     const envelope = envelopes.entering(content)
     if (envelope === nowhere) return []
     const mailbox = this.#mailboxes[to]
-    if (mailboxes.discipline === 'set' && mailbox.some((message) => message.envelope === envelope)) return []
+    const isEqual = (message: InFlight) =>
+      envelopes.all[message.envelope].content === content && envelopes.absorbs(message.envelope)
+    const equal = mailboxes.discipline === 'set' ? mailbox.findIndex(isEqual) : -1
+    if (equal >= 0) {
+      mailbox[equal] = { id: mailbox[equal].id, envelope }
+      return []
+    }
     const id = `m${++this.#count}`
     const after = mailbox.findIndex((message) => envelopes.all[message.envelope].from > from)
     const position = mailboxes.discipline === 'fifo' && after >= 0 ? after : mailbox.length

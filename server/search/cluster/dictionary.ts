@@ -113,11 +113,13 @@ export class Dictionary {
     return Array.from({ length: mailboxes.count(mailbox) }, (_, position) => mailboxes.at(mailbox, position))
   }
 
-  /** Entry of an envelope's message, and its time as a number; `undefined` if the message has no entry. */
+  /** Entry of an envelope's message, and its time and mark as a number; `undefined` if the message has no entry. */
   sharedEnvelope(envelope: number): readonly [entry: number, time: number] | undefined {
     const { content, left, arrived } = this.model.envelopes.all[envelope]
     const entry = this.entryOf(this.count, content)
-    return entry === undefined ? undefined : [entry, left === undefined ? 0 : 1 + 2 * left + Number(arrived)]
+    return entry === undefined
+      ? undefined
+      : [entry, left === undefined ? Number(arrived) : 1 + 2 * left + Number(arrived)]
   }
 
   /** @param action action of a state whose components have entries */
@@ -211,6 +213,7 @@ export class Dictionary {
     const { envelopes } = this.model
     const content = this.meanings[entry]
     if (time === 0) return content
+    if (envelopes.delta === undefined) return envelopes.arrived(content)
     return envelopes.timedLike(content, { ...envelopes.all[content], left: (time - 1) >> 1, arrived: time % 2 === 0 })
   }
 

@@ -23,7 +23,7 @@ export class ValueHashes {
     if (!this.#envelopes[envelope]) {
       const { to, event, left, arrived } = this.model.envelopes.all[envelope]
       const { a, b } = this.model.values.of(event)
-      this.#envelopes[envelope] = hashOf([to, a, b, ...(left === undefined ? [] : [left, arrived])])
+      this.#envelopes[envelope] = hashOf([to, a, b, ...(left === undefined && !arrived ? [] : [left, arrived])])
     }
     return this.#envelopes[envelope]
   }

@@ -19,6 +19,8 @@ export interface Move {
   readonly after: number
   /** True if the message must be delivered before time passes. */
   readonly due: boolean
+  /** True if a delivery is a duplicate, because the message has arrived before. */
+  readonly arrived: boolean
   /**
    * Step of the receiver on the message. `undefined` if the message cannot be delivered: the node has crashed or still
    * sends the messages of its last step, or the message is not at the head of its queue.
@@ -64,7 +66,7 @@ export class Moves {
     const { mailboxes, localStates, envelopes } = this
     const { isReachable, isSending } = localStates.all[local]
     const envelope = mailboxes.at(mailbox, position)
-    const { from, content, order } = envelopes.all[envelope]
+    const { from, content, order, arrived } = envelopes.all[envelope]
     const without = mailboxes.without(mailbox, position)
     return {
       envelope,
@@ -73,6 +75,7 @@ export class Moves {
       without,
       after: mailboxes.discipline === 'set' ? mailboxes.afterDelivery(mailbox, position) : without,
       due: envelopes.isDue(envelope),
+      arrived,
       step:
         (isReachable || order) && !isSending && mailboxes.deliverable(mailbox, position)
           ? localStates.onMessage(local, content)

@@ -23,7 +23,10 @@ export interface Envelope {
   readonly content: number
   /** Ticks that are left to deliver the message. `undefined` outside of the network, and in an asynchronous model. */
   readonly left: number | undefined
-  /** True if the message was delivered but stays in the network: in a timed model whose network is a set. */
+  /**
+   * True if the message was delivered, and only its duplicate stays in a network that is a set. See
+   * {@link Mailboxes.marksArrivals}.
+   */
   readonly arrived: boolean
 }
 
@@ -71,29 +74,29 @@ export class Envelopes {
     return number
   }
 
-  /** Number of the envelope with the given content and the time of another envelope. */
+  /** Number of the envelope with the given content, and the time and the mark of another envelope. */
   timedLike(content: number, { left, arrived }: Envelope): number {
-    return left === undefined ? content : this.#timed(content, left, arrived)
+    return this.#variant(content, left, arrived)
   }
 
   /** Number of the envelope when it enters the network, where its time begins; {@link nowhere} if it vanishes. */
   entering(envelope: number): number {
     const { from, to, content, left } = this.all[envelope]
     if (!this.arrives(from, to)) return nowhere
-    return this.delta === undefined || left !== undefined ? envelope : this.#timed(content, this.delta, false)
+    return this.delta === undefined || left !== undefined ? envelope : this.#variant(content, this.delta, false)
   }
 
   /** Number of a timed envelope after a tick; {@link nowhere} if it expires. */
   ticked(envelope: number): number {
     const { content, left = 0, arrived } = this.all[envelope]
-    if (left > 0) return this.#timed(content, left - 1, arrived)
+    if (left > 0) return this.#variant(content, left - 1, arrived)
     return arrived ? nowhere : envelope
   }
 
-  /** Number of an envelope after its delivery in a network that is a set. */
+  /** Number of the same envelope, marked as arrived. */
   arrived(envelope: number): number {
     const { content, left } = this.all[envelope]
-    return left === undefined ? envelope : this.#timed(content, left, true)
+    return this.#variant(content, left, true)
   }
 
   /** In a network that is a set: is an equal message that is sent now the same message as this one? */
@@ -108,7 +111,8 @@ export class Envelopes {
     return left === 0 && !arrived
   }
 
-  #timed(content: number, left: number, arrived: boolean): number {
+  #variant(content: number, left: number | undefined, arrived: boolean): number {
+    if (left === undefined && !arrived) return content
     const whole = `${content} ${left} ${arrived}`
     let number = this.#numbers.get(whole)
     if (number === undefined) {
@@ -127,9 +131,15 @@ export class Mailboxes {
   readonly #with = new PairMemo()
   readonly #envelopes: readonly Envelope[]
 
+  /**
+   * @param marksArrivals does a set tell messages that were delivered from those that were not? Another delivery of the
+   *   former is a duplicate, which need not happen. Marks multiply the states, and only time, deadlocks and fairness
+   *   depend on them.
+   */
   constructor(
     readonly discipline: Discipline,
     readonly envelopes: Envelopes,
+    readonly marksArrivals: boolean,
   ) {
     this.#envelopes = envelopes.all
   }
@@ -195,6 +205,7 @@ export class Mailboxes {
   /** The mailbox after the message at the position is delivered. */
   afterDelivery(mailbox: number, position: number): number {
     if (this.discipline !== 'set') return this.without(mailbox, position)
+    if (!this.marksArrivals) return mailbox
     const envelope = this.at(mailbox, position)
     const arrived = this.envelopes.arrived(envelope)
     return arrived === envelope ? mailbox : this.#insert(this.without(mailbox, position), arrived)
@@ -220,7 +231,15 @@ export class Mailboxes {
 
   #insert(mailbox: number, envelope: number): number {
     const length = this.count(mailbox)
-    const { from } = this.#envelopes[envelope]
+    const { from, left, content } = this.#envelopes[envelope]
+    if (this.marksArrivals && left === undefined) {
+      // Without time, a set holds a message once. It has arrived only if it was not sent again since.
+      for (let position = 0; position < length; position++) {
+        const here = this.at(mailbox, position)
+        if (this.#envelopes[here].content !== content) continue
+        return here === content || here === envelope ? mailbox : this.#insert(this.without(mailbox, position), envelope)
+      }
+    }
     const fifo = this.discipline === 'fifo'
     let position = 0
     while (position < length) {

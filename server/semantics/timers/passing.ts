@@ -7,7 +7,7 @@ import { PairMemo } from '../interning/pairMemo.js'
 import type { Model } from '../model.js'
 
 export class Passing {
-  /** Mailboxes after a tick, by mailbox, and by the partition in force and whether the receiver is down. */
+  /** Mailboxes after a tick, by mailbox, and by the partition in force and what matters of the receiver. */
   readonly #mailboxes = new PairMemo()
 
   constructor(
@@ -46,22 +46,28 @@ export class Passing {
     if (after < 0) return undefined
     if (mailbox === emptyMailbox) return { local: after, mailbox }
     if (this.#waits(local, mailbox, inForce, protocol.network.unhandled === 'keep')) return undefined
-    return { local: after, mailbox: this.#ticked(mailbox, inForce, localStates.all[local].isReachable) }
+    return { local: after, mailbox: this.#ticked(mailbox, inForce, local) }
   }
 
   /**
    * Does the time that a message has left stand still? It does while the link is cut, and while the receiver is down,
-   * unless the message is an order to start or stop it.
+   * unless the message is an order to start or stop it. A duplicate does not expire while its receiver keeps it waiting.
    */
   standsStill(envelope: number, configuration: Int32Array): boolean {
-    const { localStates, surroundings, nodes, envelopes } = this.model
+    const { surroundings, nodes, envelopes } = this.model
     const inForce = surroundings.at(configuration[nodes.length], slot.partition)
-    return this.#standsStill(envelope, inForce, localStates.all[configuration[envelopes.all[envelope].to]].isReachable)
+    return this.#standsStill(envelope, inForce, configuration[envelopes.all[envelope].to])
   }
 
-  #standsStill(envelope: number, inForce: number, isReachable: boolean): boolean {
-    const { from, to, order } = this.model.envelopes.all[envelope]
-    return !(isReachable || order) || this.#blocks(inForce, from, to)
+  #standsStill(envelope: number, inForce: number, local: number): boolean {
+    const { envelopes, localStates } = this.model
+    const { from, to, order, content, left, arrived } = envelopes.all[envelope]
+    if (!(localStates.all[local].isReachable || order) || this.#blocks(inForce, from, to)) return true
+    return this.#keepsDuplicates && arrived && left === 0 && localStates.onMessage(local, content).silent
+  }
+
+  get #keepsDuplicates(): boolean {
+    return this.model.mailboxes.marksArrivals && this.model.protocol.network.unhandled === 'keep'
   }
 
   /** Is there a message that is due and can be delivered? */
@@ -72,13 +78,15 @@ export class Passing {
       .some(({ due, step, from }) => due && step && !(keep && step.silent) && !this.#blocks(inForce, from, node))
   }
 
-  #ticked(mailbox: number, inForce: number, isReachable: boolean): number {
-    const conditions = 2 * inForce + Number(isReachable)
+  #ticked(mailbox: number, inForce: number, local: number): number {
+    const { localStates, partitions } = this.model
+    const receiver = this.#keepsDuplicates ? local : Number(localStates.all[local].isReachable)
+    const conditions = receiver * (partitions.length + 1) + inForce
     let after = this.#mailboxes.get(mailbox, conditions)
     if (after < 0) {
       const { envelopes, mailboxes } = this.model
       after = mailboxes.map(mailbox, (envelope) =>
-        this.#standsStill(envelope, inForce, isReachable) ? envelope : envelopes.ticked(envelope),
+        this.#standsStill(envelope, inForce, local) ? envelope : envelopes.ticked(envelope),
       )
       this.#mailboxes.add(mailbox, conditions, after)
     }

@@ -144,7 +144,7 @@ export class PersistentSets {
   }
 }
 
-function refuseUnknown({ protocol, clock, nodes, hasConditions, queues }: Model): void {
+function refuseUnknown({ protocol, clock, nodes, hasConditions, queues, mailboxes }: Model): void {
   const refuse = (why: string): never => {
     throw new ReductionRefused('partialOrder', why)
   }
@@ -154,5 +154,7 @@ function refuseUnknown({ protocol, clock, nodes, hasConditions, queues }: Model)
   if (protocol.membership) refuse('nodes join and leave, and share the limits on that.')
   if (queues) refuse('a full queue depends on the messages of all senders, so no node is independent.')
   if (hasConditions) refuse('the condition of an input may look at every node, so no node is independent.')
+  if (mailboxes.marksArrivals)
+    refuse("with `duplication: 'unbounded'`, a deadlock or a fair path depends on the order of sending and delivering.")
   if (nodes.length > mostNodes) refuse(`it works with at most ${mostNodes} nodes.`)
 }
