@@ -54,6 +54,7 @@ async function inWindows() {
   fs.rmSync(vsixFile(), { force: true }) // so that no old package is tested
   if (!(await partBeside('package', 'npm', 'run', '--silent', 'package'))) return
   await partBeside('installed with npm', 'node', '--test', 'test/package/installed.mjs')
+  await partBeside('second start', 'node', '--test', 'test/package/secondStart.mjs')
   await partBeside('in VS Code', 'node', 'test/run/editorTests.mjs', 'trusted', vsixFile())
   await partBeside('in VS Code, workspace not trusted', 'node', 'test/run/editorTests.mjs', 'restricted', vsixFile())
   await partBeside('pictures', 'node', 'test/editor/pictures.mjs', vsixFile())

@@ -1,4 +1,5 @@
 /** The command `mcp`: serves assistants until their client ends. */
+import { importerIn } from '../execution/bundles/importerIn.js'
 import type { TypeService } from '../language/types/typeService.js'
 import { startTypeService } from '../language/types/typeServiceThread.js'
 import type { CommandLineOptions } from '../terminal/commandLineOptions.js'
@@ -18,7 +19,7 @@ export async function serveAssistants(
   { kernelPath, parts, types, version, signal, errors }: CommandLineOptions,
   { server, root }: Places,
 ): Promise<void> {
-  const { serveMcp }: typeof import('./mcp.js') = await import(server.href)
+  const { serveMcp } = (await importerIn(root)(server.href)) as typeof import('./mcp.js')
   if (process.stdin.isTTY) errors.write('This command waits for an AI assistant: see docs/agents.md. Ctrl+C ends it.\n')
   const failed = (message: string) => void errors.write(`protocol-notebook: ${message}\n`)
   let service: TypeService | undefined

@@ -1,0 +1,87 @@
+/**
+ * Starts each command of dist/ twice over one cache: `node --test secondStart.mjs`, after `npm run build`. A second start
+ * runs from V8's code cache (server/quickStart.ts), where Node.js 20 refuses a plain `import()`.
+ */
+import assert from 'node:assert/strict'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import fs from 'node:fs'
+import path from 'node:path'
+import { after, before, test } from 'node:test'
+import { setTimeout as delay } from 'node:timers/promises'
+import { transformSync } from 'esbuild'
+import { commands } from '../../out/server/terminal/arguments.js'
+import { repository, scratchFolder } from '../host/locations.mjs'
+
+const project = scratchFolder('protocol-notebook-second-start')
+after(() => fs.rmSync(project, { recursive: true, force: true, maxRetries: 3 }))
+const file = (name) => path.join(project, name)
+const cli = path.join(repository, 'dist/cli.js')
+const env = { ...process.env, XDG_CACHE_HOME: file('cache'), PROTOCOL_NOTEBOOK_REDIS: '' }
+const options = { cwd: project, env, encoding: 'utf8' }
+
+const notebook = 'lamp.protocol.md'
+const cell = `import { setup } from 'xstate'
+import { check, protocol, scenario } from 'protocol-notebook'
+import { name } from 'names'
+const machine = setup({}).createMachine({ initial: 'on', states: { on: { after: { 5: 'off' } }, off: { type: 'final' } } })
+const lamp = protocol({ name, nodes: { lamp: { machine } } })
+const calm = scenario(lamp, { name: 'calm', duration: 100 })
+await check(lamp)`
+fs.writeFileSync(file(notebook), `\`\`\`ts protocol\n${cell}\n\`\`\`\n`)
+fs.writeFileSync(file('run.jsonl'), '{"seen":"lamp1"}\n')
+fs.mkdirSync(file('node_modules/names'), { recursive: true })
+fs.writeFileSync(file('node_modules/names/index.js'), "exports.name = 'Lamp'")
+fs.writeFileSync(file('node_modules/names/index.d.ts'), 'export const name: string')
+
+const line = (message) => `${JSON.stringify(message)}\n`
+const init = { type: 'init', node_id: 'lamp1', node_ids: ['lamp1'] }
+const starts = {
+  run: { args: ['--no-cache', '--reporter', 'json=run.json', notebook], prints: /Lamp/ },
+  simulate: { args: ['--runs', '1', notebook], prints: /Lamp/ },
+  validate: { args: [notebook, 'run.jsonl'], prints: /holds/ },
+  lint: { args: [notebook] },
+  types: { args: [notebook] },
+  merge: { args: ['run.json'], prints: /Lamp/ },
+  mcp: { input: line({ jsonrpc: '2.0', id: 1, method: 'ping' }), prints: /"result"/ },
+  node: { args: [notebook], input: line({ src: 'c1', dest: 'lamp1', body: init }), prints: /init_ok/ },
+  cluster: { args: [notebook], prints: /lamp1/ },
+  tla: { args: [notebook], prints: /Lamp\.tla/ },
+  // installed.mjs starts a worker that has a queue.
+  worker: { code: 2, prints: /PROTOCOL_NOTEBOOK_REDIS/ },
+}
+
+// A process stores its code only if it lives long enough, and `mcp` lives until its input ends.
+before(async () => {
+  const server = spawn(process.execPath, [cli, 'mcp'], { ...options, stdio: ['pipe', 'ignore', 'inherit'] })
+  const closed = once(server, 'close')
+  const folder = file('cache/protocol-notebook/code')
+  const isStored = () => fs.existsSync(folder) && fs.readdirSync(folder).some((name) => /^cli\.cjs-\w+$/.test(name))
+  while (!isStored() && server.exitCode === null) await delay(100)
+  server.stdin.end()
+  assert.deepEqual(await closed, [0, null])
+})
+
+for (const name of new Set([...commands, ...Object.keys(starts)])) {
+  test(`${name} starts twice`, () => {
+    const { args = [], input = '', code = 0, prints = /^/ } = starts[name]
+    for (const start of ['first', 'second']) {
+      const { status, stdout, stderr } = spawnSync(process.execPath, [cli, name, ...args], { ...options, input })
+      assert.equal(status, code, `${start} start: ${stdout}${stderr}`)
+      assert.match(stdout + stderr, prints)
+    }
+  })
+}
+
+test('no bundle that starts from the cache has an import() of its own: use importerIn', () => {
+  const folder = path.join(repository, 'dist/code')
+  const count = (code) => code.split(/\bimport\(/).length
+  for (const name of fs.readdirSync(folder).filter((each) => each.endsWith('.cjs'))) {
+    const source = fs.readFileSync(path.join(folder, name), 'utf8')
+    // Strings may contain the word, too. These two outputs differ only in real calls.
+    const [kept, replaced] = [true, false].map(
+      (isSupported) => transformSync(source, { supported: { 'dynamic-import': isSupported } }).code,
+    )
+    assert.equal(count(kept), count(replaced), name)
+  }
+})
