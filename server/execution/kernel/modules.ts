@@ -254,15 +254,20 @@ async function run(file: string, code: string, names: Record<string, unknown>): 
   await script.runInThisContext()(...Object.values(names))
 }
 
-/** Exports of a module for compiled code. For a CommonJS package they include names that Node.js did not recognise. */
+/**
+ * Exports of a package for compiled code. Node.js imports a CommonJS package with `module.exports` as its default
+ * export. The view adds the names that Node.js did not detect there. If the package was compiled from an ES module, the
+ * default export is `exports.default`, as with TypeScript's `esModuleInterop`.
+ */
 function viewOf(module: Exports): Exports {
+  const whole = (Object(module.default) === module.default ? module.default : {}) as Exports
+  const sources = new Map<string, Exports>()
+  for (const name of Object.keys(module)) sources.set(name, module)
+  for (const name of Object.keys(whole)) if (!sources.has(name)) sources.set(name, whole)
+  if ('__esModule' in whole && whole.__esModule && 'default' in whole) sources.set('default', whole)
+  sources.delete('__esModule')
   const view: Exports = {}
-  const whole = module.default
-  const more = typeof whole === 'object' || typeof whole === 'function' ? Object.keys(whole ?? {}) : []
-  for (const name of new Set([...Object.keys(module), ...more])) {
-    const from = name in module ? module : (whole as Exports)
-    Object.defineProperty(view, name, { enumerable: true, get: () => from[name] })
-  }
+  for (const [name, source] of sources) Object.defineProperty(view, name, { enumerable: true, get: () => source[name] })
   return Object.defineProperty(view, '__esModule', { value: true })
 }
 

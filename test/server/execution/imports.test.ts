@@ -59,6 +59,37 @@ later`,
   )
 })
 
+test('a CommonJS package that was compiled from an ES module has its own default export', async (context) => {
+  const mark = "Object.defineProperty(exports, '__esModule', { value: true })"
+  const notebook = await run(
+    context,
+    {
+      'node_modules/tsc/index.js': `${mark}\nexports.named = 1\nexports.default = 'tsc'`,
+      'node_modules/loose/index.js': "exports.__esModule = true\nexports.default = 'loose'",
+      // Node.js detects no names in a bundle.
+      'node_modules/bundled/index.js':
+        "module.exports = (() => ({ __esModule: true, default: 'bundled', hidden: 2 }))()",
+      'node_modules/unmarked/index.js': "exports.default = 'unmarked'",
+      'node_modules/wrapped/package.json': '{ "exports": "./index.mjs" }',
+      'node_modules/wrapped/index.mjs': "export * from './main.js'\nexport { default } from './main.js'",
+      'node_modules/wrapped/main.js': `${mark}\nexports.inner = 3`,
+      'again.ts': "export * from 'tsc'\nexport { default } from 'tsc'",
+      'required.cjs': "exports.required = require('tsc').default",
+    },
+    `import tsc, * as all from 'tsc'
+import loose from 'loose'
+import bundled, { hidden } from 'bundled'
+import unmarked from 'unmarked'
+import wrapped, { inner } from 'wrapped'
+import again, { named } from './again'
+import { required } from './required.cjs'
+const later = (await import('tsc')).default
+;[tsc, Object.keys(all), loose, bundled, hidden, unmarked.default, wrapped.inner, inner, again, named, required, later].join(' ')`,
+  )
+  assert.deepEqual(notebook.errors, [])
+  assert.match(notebook.texts[0], /^'?tsc default,named loose bundled 2 unmarked 3 3 tsc 1 tsc tsc'?$/)
+})
+
 test('files beside the notebook: TypeScript, JavaScript in both forms, JSON, folders', async (context) => {
   const notebook = await run(
     context,
