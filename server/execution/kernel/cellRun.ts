@@ -194,7 +194,7 @@ export class CellRun implements CellFunctions {
   /** Refuses in a look-ahead run, because the files may be large. */
   openLog(file: string, options?: OpenOptions): Promise<SystemLog | GrowingLog> {
     if (this.#settings.trial) return Promise.reject(new Interrupted())
-    return this.#call(() => openLog(resolve(this.#settings.folder, file), options as OpenOptions & { follow: true }))
+    return this.#call(() => openLog(resolve(this.#settings.folder, file), options))
   }
 
   /** Shows each report only once in a run. */

@@ -31,6 +31,12 @@ export interface OpenOptions {
  */
 export function openLog(file: string, options: OpenOptions & { readonly follow: true }): Promise<GrowingLog>
 export function openLog(file: string, options?: OpenOptions & { readonly follow?: false }): Promise<SystemLog>
+export function openLog(
+  file: string,
+  options: OpenOptions & { readonly follow: boolean },
+): Promise<SystemLog | GrowingLog>
+// Programs that are older than `follow` pass a plain `OpenOptions`, and read the result as a complete log.
+export function openLog(file: string, options?: OpenOptions): Promise<SystemLog>
 export async function openLog(
   file: string,
   { from = 1, follow = false }: OpenOptions = {},
