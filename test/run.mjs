@@ -2,11 +2,15 @@
  * `npm test` builds, lints, and tests the engines in Node. At the same time it tests the packaged extension in a real
  * VS Code and its pictures in a real browser, which wait most of the time. The last line is the total.
  * PROTOCOL_NOTEBOOK_VSCODE selects the VS Code: the path of one, or "download".
+ *
+ * `npm run test:quick` only compiles, lints, and runs the tests in Node that are not named *.slow.test.ts.
  */
 import fs from 'node:fs'
+import { parseArgs } from 'node:util'
 import { vsixFile } from './host/vsix.mjs'
 import { runCommand } from './run/command.mjs'
 
+const { quick } = parseArgs({ options: { quick: { type: 'boolean' } } }).values
 const results = []
 /** They are printed again before the total, because the last lines are often all that a CI service shows. */
 const failures = []
@@ -43,11 +47,13 @@ async function count(name, command, print) {
   return failed === 0
 }
 
+const nodeTests = (...flags) =>
+  part('engines and format', 'node', 'test/run/nodeTests.mjs', ...flags, 'out/test', 'editor', 'host', 'bench')
+
 async function inNode() {
-  await part('format and style', 'biome', 'ci', '--error-on-warnings', '--colors=off')
   await part('arrows between folders', 'depcruise', 'extension', 'server', 'protocols', 'notebooks', 'test')
   await part('unused code', 'knip')
-  await part('engines and format', 'node', 'test/run/nodeTests.mjs', 'out/test', 'editor', 'host', 'bench')
+  await nodeTests()
 }
 
 async function inWindows() {
@@ -64,7 +70,8 @@ async function inWindows() {
 
 const begin = performance.now()
 await part('compile', 'tsc', '-b')
-await Promise.all([inNode(), inWindows()])
+await part('format and style', 'biome', 'ci', '--error-on-warnings', '--colors=off')
+await (quick ? nodeTests('--quick') : Promise.all([inNode(), inWindows()]))
 console.log(failures.join('\n'))
 console.table(results)
 const sum = (key) => results.reduce((total, result) => total + result[key], 0)

@@ -1,34 +1,45 @@
 /**
- * `node nodeTests.mjs FOLDER EXCLUDED...` runs every *.test.js below a folder except in its excluded folders, as many
- * files at a time as there are cores.
+ * `node nodeTests.mjs [--quick] FOLDER EXCLUDED...` runs every *.test.js below a folder except in its excluded folders,
+ * as many files at a time as there are cores, and prints the time of each. `--quick` leaves out *.slow.test.js.
  */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
+import { parseArgs } from 'node:util'
 import { repository } from '../host/locations.mjs'
 import { tell } from './command.mjs'
+import { isSlow, longestFirst, saveTimes } from './fileTimes.mjs'
 
 // A lower priority, because the tests in a window run at the same time and need quick responses.
 os.setPriority(os.constants.priority.PRIORITY_BELOW_NORMAL)
 
-const [folder, ...excluded] = process.argv.slice(2)
+const { values, positionals } = parseArgs({ options: { quick: { type: 'boolean' } }, allowPositionals: true })
+const [folder, ...excluded] = positionals
 const root = path.join(repository, folder)
+const sourceOf = (file) => path.relative(path.join(repository, 'out'), file).replace(/js$/, 'ts')
 const files = fs
   .readdirSync(root, { recursive: true })
   .filter((file) => file.endsWith('.test.js') && !excluded.includes(file.split(path.sep)[0]))
+  .filter((file) => !(values.quick && isSlow(file)))
   .map((file) => path.join(root, file))
   // Compiled files remain when their source is deleted, so they are skipped.
-  .filter((file) =>
-    fs.existsSync(path.join(repository, path.relative(path.join(repository, 'out'), file)).replace(/js$/, 'ts')),
-  )
-  .sort()
+  .filter((file) => fs.existsSync(path.join(repository, sourceOf(file))))
 const counts = { pass: 0, fail: 0, cancelled: 0 }
-const events = run({ files, concurrency: os.availableParallelism(), timeout: 1_200_000 })
+const times = {}
+const events = run({ files: longestFirst(files), concurrency: os.availableParallelism(), timeout: 1_200_000 })
 events.on('test:diagnostic', ({ nesting, message }) => {
   const [, kind, count] = /^(pass|fail|cancelled) (\d+)$/.exec(message) ?? []
   if (nesting === 0 && kind) counts[kind] += Number(count)
 })
+// Node.js reports each file as a test that is named after it.
+events.on('test:complete', ({ name, details }) => {
+  const file = path.resolve(name)
+  if (!files.includes(file)) return
+  times[file] = details.duration_ms / 1000
+  console.log(`⏱ ${times[file].toFixed(1).padStart(6)} s  ${sourceOf(file)}`)
+})
 for await (const text of events.compose(new spec())) process.stdout.write(text)
+saveTimes(times)
 tell({ passed: counts.pass, failed: counts.fail + counts.cancelled + (files.length === 0 ? 1 : 0) })

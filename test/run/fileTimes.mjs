@@ -1,0 +1,28 @@
+/** Remembers how long each test file took. The longest start first, so that no core idles at the end of a run. */
+import fs from 'node:fs'
+import path from 'node:path'
+import { repository } from '../host/locations.mjs'
+
+const timesFile = path.join(repository, 'out', 'test-times.json')
+
+export const isSlow = (file) => file.endsWith('.slow.test.js')
+
+/** A file that has not run in this clone is judged by its name. */
+export function longestFirst(files) {
+  const times = savedTimes()
+  const secondsOf = (file) => times[file] ?? (isSlow(file) ? 30 : 1)
+  return files.toSorted().sort((one, other) => secondsOf(other) - secondsOf(one))
+}
+
+/** @param {Record<string, number>} times seconds by file. Other files keep their times. */
+export function saveTimes(times) {
+  fs.writeFileSync(timesFile, JSON.stringify({ ...savedTimes(), ...times }))
+}
+
+function savedTimes() {
+  try {
+    return JSON.parse(fs.readFileSync(timesFile, 'utf8'))
+  } catch {
+    return {}
+  }
+}
