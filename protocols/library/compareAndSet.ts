@@ -1,3 +1,4 @@
+import { agree } from '../model/agreement.js'
 import type { SequentialSpec } from '../model/index.js'
 import { type RegisterOperation, register } from './register.js'
 import { unknownOperation } from './unknownOperation.js'
@@ -24,7 +25,7 @@ export function compareAndSet<Value>(
         case 'write':
           return plain.apply(state, operation)
         case 'compareAndSet':
-          return Object.is(state, operation.expected)
+          return agree([state, operation.expected])
             ? { state: operation.value, result: true }
             : { state, result: false }
         default:

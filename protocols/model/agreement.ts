@@ -1,11 +1,14 @@
+import { finished } from './results.js'
+
 /**
  * Are all values the same? Plain data is compared by its contents.
  *
- * @throws TypeError if `values` is not a list
+ * @throws TypeError if `values` is not a list, or holds a promise
  */
 export function agree(values: readonly unknown[]): boolean {
-  if (!Array.isArray(values)) throw new TypeError('The function must return a list of values, one for each replica.')
-  return values.every((value) => isSame(values[0], value))
+  if (!Array.isArray(finished(values)))
+    throw new TypeError('The function must return a list of values, one for each replica.')
+  return values.every((value) => isSame(values[0], finished(value)))
 }
 
 function isSame(one: unknown, other: unknown): boolean {

@@ -74,7 +74,7 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
   /**
    * Partitions. A partition cuts links until it heals, which may happen at any moment. Messages on a cut link wait.
    * There is one partition at a time. Default of `shape`: `halves`. `nodes` are the nodes that are separated (default:
-   * all); all others stay connected with everybody.
+   * all); all others stay connected with everybody. If `nodes` is a single node, `isolate` cuts it off from all others.
    */
   readonly partition?: {
     readonly max: number

@@ -4,6 +4,7 @@ import type { SequentialSpec } from './actions/linearizability.js'
 import type { NodeId } from './actions/messages.js'
 import { agree } from './agreement.js'
 import type { Fairness } from './fairness.js'
+import { truthOf } from './results.js'
 
 /** A node as a property sees it: its state, its context and its tags. Read-only. */
 export type NodeView<M extends AnyStateMachine> = {
@@ -349,7 +350,7 @@ export const propertyKinds: PropertyKinds<never> = {
   always: (p: (state: never) => boolean, q?: (state: never) => boolean) => {
     if (!q) return { kind: 'always', predicate: p }
     const implication = { antecedent: p, consequent: q }
-    return { kind: 'always', predicate: (state) => !p(state) || q(state), implication }
+    return { kind: 'always', predicate: (state) => !truthOf(p(state)) || q(state), implication }
   },
   step: (predicate) => ({ kind: 'step', predicate }),
   reachable: (predicate) => ({ kind: 'reachable', predicate }),

@@ -7,10 +7,10 @@ import {
   ActionKind,
   type CodedAction,
   continuesStep,
-  evaluate,
   type Model,
   mixPair,
   type StateVectors,
+  satisfies,
   Views,
 } from '../semantics/index.js'
 import { propertiesOf } from './known.js'
@@ -227,7 +227,7 @@ export class Judge {
       const view = this.#views.of(before.locals, before.network) as never
       const next = this.#views.of(after.locals, after.network) as never
       for (const { name, property } of this.#steps) {
-        if (!evaluate(name, () => Boolean(property.predicate(view, next, described)))) found.push(name)
+        if (!satisfies(name, () => property.predicate(view, next, described))) found.push(name)
       }
     }
     if (found.length) return this.decide(found)

@@ -1,5 +1,5 @@
 /** Predicates of properties. A predicate that does not look at the network runs once for each configuration. */
-import { evaluate, type Views } from '../semantics/index.js'
+import { satisfies, type Views } from '../semantics/index.js'
 
 /** Known value of a predicate in a configuration. */
 export const Known = { nothing: 0, true: 1, false: 2, dependsOnNetwork: 3 } as const
@@ -47,7 +47,7 @@ export class StatePredicate {
     if (known === Known.false) return false
     this.views.forget()
     const value = this.views.valueOf(this, locals, () =>
-      evaluate(this.name, () => Boolean(this.predicate(this.views.of(locals, network) as never))),
+      satisfies(this.name, () => this.predicate(this.views.of(locals, network) as never)),
     )
     this.#known[configuration] = this.views.networkRead ? Known.dependsOnNetwork : value ? Known.true : Known.false
     return value

@@ -1,6 +1,7 @@
 /** Judges refinements: each step of a protocol must be a step of an abstract machine, or leave its state unchanged. */
 import type { StateValue } from 'xstate'
 import type { AbstractState, Property } from '../../protocols/model/index.js'
+import { finished } from '../../protocols/model/results.js'
 import { evaluate, type Model, Refinement, type StateVectors, type Views } from '../semantics/index.js'
 import { eventText, stateText, valueText } from '../wire/text/values.js'
 
@@ -30,14 +31,14 @@ export class RefinementJudge {
 
   /** Does the initial state map to the machine's initial state? */
   startsRight(state: StateVectors): boolean {
-    return this.#mapped(state) === this.#refinement.initial
+    return this.#refinement.unordered(this.#mapped(state)) === this.#refinement.initial
   }
 
   /** Is the step between two states a step of the abstract machine, or does it leave the abstract state unchanged? */
   allows(before: StateVectors, after: StateVectors): boolean {
     const from = this.#mapped(before)
-    const to = this.#mapped(after)
-    return from === to || this.#refinement.steps(from).has(to)
+    const to = this.#refinement.unordered(this.#mapped(after))
+    return this.#refinement.unordered(from) === to || this.#refinement.steps(from).has(to)
   }
 
   /** The abstract state as a trace shows it. */
@@ -54,7 +55,7 @@ export class RefinementJudge {
   /** Reason why a step is not allowed, as a sentence. */
   whyNot(before: StateVectors, after: StateVectors): string {
     const from = this.#mapped(before)
-    const steps = [...this.#refinement.steps(from)].filter(([to]) => to !== from)
+    const steps = [...this.#refinement.steps(from)].filter(([to]) => to !== this.#refinement.unordered(from))
     const listed = steps.slice(0, mostListed).map(([to, event]) => `to ${this.#text(to)} on ${eventText(event)}`)
     const more = steps.length > mostListed ? [`${steps.length - mostListed} more`] : []
     const may = steps.length ? `it can only go ${[...listed, ...more].join(', or ')}` : 'it cannot go anywhere'
@@ -77,7 +78,7 @@ export class RefinementJudge {
     const map = this.property.map as (state: object) => AbstractState<StateValue, object>
     const isSame = (one: object, other: object) =>
       this.#refinement.place(one as never) === this.#refinement.place(other as never)
-    const mapped = evaluate(this.name, () => map(this.views.of(locals, network)), isSame)
+    const mapped = evaluate(this.name, () => finished(map(this.views.of(locals, network))), isSame)
     const state = this.#refinement.place(mapped)
     this.#refinement.reached(state)
     this.#remember(configuration, this.views.networkRead ? dependsOnNetwork : state)

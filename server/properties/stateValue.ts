@@ -1,4 +1,5 @@
 /** Value of a function of the state, for properties that compare values of different states. */
+import { finished } from '../../protocols/model/results.js'
 import { evaluate, NotPlainError, type Views } from '../semantics/index.js'
 
 /** Number for `undefined`, `null` and `false`, which count as no value. */
@@ -31,7 +32,10 @@ export class StateValue {
     return known >= 0 ? known : undefined
   }
 
-  /** Number of the value in a state; {@link noValue} if there is none. Equal values have equal numbers. */
+  /**
+   * Number of the value in a state; {@link noValue} if there is none. Equal values have equal numbers, whatever the
+   * order of their Sets, Maps and keys.
+   */
   at(configuration: number, locals: Int32Array, network: Int32Array): number {
     const known = this.known(configuration)
     if (known !== undefined) return known
@@ -43,7 +47,7 @@ export class StateValue {
 
   #numberOf(value: unknown): number {
     if (value === undefined || value === null || value === false) return noValue
-    const key = this.#keyOf(value)
+    const key = this.#keyOf(finished(value))
     let number = this.numbers.get(key)
     if (number === undefined) {
       number = this.numbers.size + 1
@@ -54,7 +58,7 @@ export class StateValue {
 
   #keyOf(value: unknown): string {
     try {
-      return this.views.model.values.of(value).key
+      return this.views.model.values.of(value).sortedKey
     } catch (error) {
       if (!(error instanceof NotPlainError)) throw error
       throw new Error(`${error.message}. Return the id of a node instead of the node.`)

@@ -1,7 +1,6 @@
 /** Coverage: the states, transitions, guards and messages that computed steps have used. */
 import { type AnyStateMachine, and, not, or } from 'xstate'
 import { transitionText as describe } from '../wire/text/transitions.js'
-import { watched } from './machine/guardFaults.js'
 import type { AnyStateNode, AnyTransition } from './machine/stateNode.js'
 
 /** Parts of a protocol that no computed step has used, as texts such as `server: waiting`. */
@@ -49,11 +48,11 @@ export class Coverage {
         results.true = true
         continue
       }
-      guards[name] = watched((...args: unknown[]) => {
+      guards[name] = (...args: unknown[]) => {
         const result = guard(...args)
         results.true ||= Boolean(result)
         return result
-      })
+      }
     }
     return machine.provide({ guards } as never)
   }

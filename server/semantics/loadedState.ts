@@ -7,7 +7,7 @@ import { emptyMailbox } from './environment/network.js'
 import { componentBit } from './interning/tupleTree.js'
 import type { Step } from './locals/steps.js'
 import type { Model } from './model.js'
-import { evaluate } from './values/evaluate.js'
+import { satisfies } from './values/evaluate.js'
 import { Views } from './view.js'
 
 export class LoadedState {
@@ -45,7 +45,7 @@ export class LoadedState {
     if (!initially) return true
     this.#begin(this.model.starts.steps(inputs))
     const view = this.views.of(this.configuration, this.network)
-    return evaluate('initially', () => Boolean(initially(view as never)))
+    return satisfies('initially', () => initially(view as never))
   }
 
   /**

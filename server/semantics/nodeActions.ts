@@ -13,7 +13,7 @@ import { componentBit } from './interning/tupleTree.js'
 import { LoadedState } from './loadedState.js'
 import type { Step } from './locals/steps.js'
 import type { Model } from './model.js'
-import { evaluate } from './values/evaluate.js'
+import { satisfies } from './values/evaluate.js'
 
 /**
  * Receives the successors of a state one by one, while the vectors of `Successors` hold them.
@@ -248,7 +248,7 @@ export class NodeActions extends LoadedState {
     const { when, event } = this.model.inputs[input]
     if (!when) return true
     const state = this.views.of(this.configuration, this.network) as never
-    return evaluate(`the condition of input ${event.type}`, () => Boolean(when(state)))
+    return satisfies(`the condition of input ${event.type}`, () => when(state))
   }
 
   /** Crashes, restarts, joins and leaves, node by node. */

@@ -4,7 +4,7 @@
  */
 import type { AnyStateMachine } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
-import { evaluate, type Model, messagesView, Views } from '../semantics/index.js'
+import { type Model, messagesView, satisfies, Views } from '../semantics/index.js'
 
 /**
  * A question about a node, with the next decision by its local state; or the value of the predicate. In place of a
@@ -35,7 +35,7 @@ export class Decisions {
     const views = this.#views
     views.forget()
     views.read.clear()
-    const value = evaluate(this.name, () => Boolean(this.predicate(views.of(configuration, network) as never)))
+    const value = satisfies(this.name, () => this.predicate(views.of(configuration, network) as never))
     this.readsMessages ||= views.contentsRead
     this.#add([...views.read], answers, value)
     return value

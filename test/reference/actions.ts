@@ -314,7 +314,12 @@ function partitions(protocol: Protocol, state: GlobalState): Successor[] {
   const shapes = typeof partition.shape === 'string' ? [partition.shape] : (partition.shape ?? ['halves'])
   const members = targetsOf(protocol, partition.nodes)
   const found = new Map<string, readonly Link[]>()
-  for (const cut of shapes.flatMap((shape) => partitionsOf(shape, members))) {
+  const everybody = targetsOf(protocol, undefined)
+  const cutsOf = (shape: PartitionShape) =>
+    shape === 'isolate' && members.length === 1
+      ? [partitionsOf('one-way', everybody).flatMap((cut) => cut.filter((link) => link.includes(members[0]!)))]
+      : partitionsOf(shape, members)
+  for (const cut of shapes.flatMap(cutsOf)) {
     const blocked = cut.filter(([from, to]) => isLinked(protocol, from, to))
     if (blocked.length > 0) found.set(keyOf(new Set(blocked)), blocked)
   }

@@ -52,8 +52,10 @@ export function partitionsOf(protocol: Protocol, topology = new Topology(protoco
       separate([first, ...rest.filter((_, index) => (bits >> index) & 1)], among)
     }
   }
+  // A single node has no other named node from which it could be cut off.
+  const isolatedFrom = targets.length === 1 ? [...all.keys()] : targets
   for (const shape of shapes) {
-    if (shape === 'isolate') for (const node of targets) separate([node], targets)
+    if (shape === 'isolate') for (const node of targets) separate([node], isolatedFrom)
     if (shape === 'one-way') {
       for (const from of targets) for (const to of targets) if (from !== to) add([[from, to]])
     }

@@ -1,4 +1,5 @@
 import { type Outcome, ProtocolError, type SequentialSpec } from '../../../protocols/model/index.js'
+import { finished } from '../../../protocols/model/results.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
 
@@ -25,9 +26,10 @@ export class Sequential {
     readonly spec: SequentialSpec,
     readonly values: CanonicalValues,
   ) {
-    this.#states = new Numbers(values, 'state')
-    this.#operations = new Numbers(values, 'operation')
-    this.#results = new Numbers(values, 'result')
+    this.#states = new Numbers(values, 'state', 'key')
+    this.#operations = new Numbers(values, 'operation', 'key')
+    // A specification may read the order of a Set in its state or in an operation. Results are only compared.
+    this.#results = new Numbers(values, 'result', 'sortedKey')
     this.initial = this.#states.of(spec.initial)
   }
 
@@ -37,6 +39,12 @@ export class Sequential {
 
   stateAt(number: number): unknown {
     return this.#states.at(number)
+  }
+
+  /** Are two states equal, apart from the order of their Sets, Maps and keys? */
+  areAlike(one: number, other: number): boolean {
+    const textOf = (state: number) => this.values.of(this.stateAt(state)).sortedKey
+    return one === other || textOf(one) === textOf(other)
   }
 
   operationAt(number: number): unknown {
@@ -69,7 +77,9 @@ export class Sequential {
   keyOf(operation: unknown): string {
     const { spec, values } = this
     if (!spec.keyOf) return ''
-    return this.#run(operation, () => inAnyOrder(() => this.#keyText(spec.keyOf?.(values.of(operation).value))))
+    return this.#run(operation, () =>
+      inAnyOrder(() => this.#keyText(finished(spec.keyOf?.(values.of(operation).value)))),
+    )
   }
 
   /**
@@ -84,7 +94,7 @@ export class Sequential {
     // An operation that the object does not have is reported by `apply`.
     this.outcomes(this.initial, operation)
     const given = this.#operations.at(operation)
-    const access = this.#run(given, () => inAnyOrder(() => spec.accessOf?.(given)))
+    const access = this.#run(given, () => inAnyOrder(() => finished(spec.accessOf?.(given))))
     if (access === undefined || access === 'read' || access === 'write') {
       this.#accesses.set(operation, access)
       return access
@@ -104,7 +114,7 @@ export class Sequential {
   }
 
   #keyText(given: unknown): string {
-    const { key, value } = this.values.of(given)
+    const { sortedKey: key, value } = this.values.of(given)
     this.#keys.set(key, value)
     return key
   }
@@ -138,7 +148,10 @@ export class Sequential {
 
   #applyOnce(state: number, operation: number): NumberedOutcome[] {
     const given = this.#operations.at(operation)
-    const outcomes = this.#run(given, () => [this.spec.apply(this.#states.at(state), given)].flat() as Outcome[])
+    const outcomes = this.#run(
+      given,
+      () => [finished(this.spec.apply(this.#states.at(state), given))].flat() as Outcome[],
+    )
     const distinct = new Map<string, NumberedOutcome>()
     for (const outcome of outcomes) {
       if (typeof outcome !== 'object' || outcome === null || !('state' in outcome)) {
@@ -174,10 +187,12 @@ class Numbers {
   constructor(
     readonly values: CanonicalValues,
     readonly name: string,
+    /** The text that tells values apart. */
+    readonly by: 'key' | 'sortedKey',
   ) {}
 
   of(given: unknown): number {
-    const { key, value } = this.values.of(given, this.name)
+    const { [this.by]: key, value } = this.values.of(given, this.name)
     let number = this.#numbers.get(key)
     if (number === undefined) {
       number = this.#all.push(value) - 1

@@ -15,7 +15,7 @@ import { ignores } from '../machine/descriptors.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { MachineError } from '../machine/machineError.js'
-import type { Observations } from '../observers/observations.js'
+import type { Observations, Traffic } from '../observers/observations.js'
 import { type Arranged, type ClockFace, noTimers } from '../timers/timerLists.js'
 import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
 import type { Canonical } from '../values/canonical.js'
@@ -89,7 +89,7 @@ export class StepMaker {
     const step = order
       ? this.#obey(local, order)
       : (this.#again(local, event, event.type) ?? this.#compute(local, event, `on message "${event.type}"`))
-    return this.observations?.followsMessages ? this.#receiving(step, envelope) : step
+    return this.observations?.followsMessages ? this.#receiving(local, step, envelope) : step
   }
 
   /** Step on an order. An order without an effect is ignored, but it does not wait until it has one. */
@@ -107,18 +107,24 @@ export class StepMaker {
   }
 
   /** The same step for observers that follow messages. */
-  #receiving({ next, effects }: Step, envelope: number): Step {
-    const { to } = this.envelopes.all[envelope]
-    return this.#step(next, { ...effects, observations: this.#observe(to, effects.observed, effects.sent, envelope) })
+  #receiving(before: number, { next, effects }: Step, received: number): Step {
+    const { node, isAbsent } = this.all[before]
+    const arrival = { received, isLost: isAbsent && this.all[next].isAbsent }
+    return this.#step(next, { ...effects, observations: this.#observe(node, effects.observed, effects.sent, arrival) })
   }
 
   /** Number of the observations of a step; 0 if there are none, or no observers. */
-  #observe(node: number, observed: readonly EventObject[], sent: readonly number[], received?: number): number {
+  #observe(
+    node: number,
+    observed: readonly EventObject[],
+    sent: readonly number[],
+    arrival?: Omit<Traffic, 'sent'>,
+  ): number {
     if (!this.observations) return 0
     const { all, arrives } = this.envelopes
     // An observer would wait for ever for a message that vanishes.
     const arriving = this.runs.arriving(sent).filter((envelope) => arrives(all[envelope].from, all[envelope].to))
-    return this.observations.intern(node, observed, { received, sent: arriving })
+    return this.observations.intern(node, observed, { ...arrival, sent: arriving })
   }
 
   /** Step of a node that is up on an event from outside. */

@@ -2,21 +2,32 @@
  * Errors of guards. XState wraps them in errors of its own and drops their stacks. So they are remembered here, and a
  * message can point to the line in the guard that failed.
  */
+import { finished } from '../../../protocols/model/results.js'
+
 type Guard = (...args: never[]) => unknown
 
 let fault: unknown
 
-/** Copy of a guard that remembers its error. */
-export function watched<G extends Guard>(guard: G): G {
+/** Copy of a guard that remembers its error, and refuses a promise. Names of guards stay as they are. */
+export function watched<G>(guard: G): G {
+  if (typeof guard !== 'function') return guard
+  if (!('check' in guard)) return watchedFunction(guard as unknown as Guard) as G
+  // XState never calls what and(), or() and not() return. It reads their properties.
+  return 'guards' in guard
+    ? Object.assign(guard.bind(undefined), guard, { guards: (guard.guards as G[]).map(watched) })
+    : guard
+}
+
+function watchedFunction(guard: Guard): Guard {
   const watching = (...args: never[]) => {
     try {
-      return guard(...args)
+      return finished(guard(...args))
     } catch (error) {
       fault = error
       throw error
     }
   }
-  return Object.defineProperty(watching, 'name', { value: guard.name }) as G
+  return Object.defineProperty(watching, 'name', { value: guard.name })
 }
 
 /** Original cause of an error from XState: the error of a guard, or the given error itself. */

@@ -30,14 +30,14 @@ export function prepareMachine(
   const StateMachine = machine.constructor as new (config: object, implementations: object) => AnyStateMachine
   const asked = config.options?.maxIterations
   const maxIterations = asked === undefined || asked === Number.POSITIVE_INFINITY ? maxMicrosteps : asked
+  const named = Object.entries(machine.implementations.guards)
+  const guards = Object.fromEntries(named.map(([name, guard]) => [name, watched(guard)]))
   const prepared = new StateMachine(
     { ...config, context, options: { ...config.options, maxIterations } },
-    { ...machine.implementations, delays: { ...withNumbers(machine.implementations.delays), ...delays } },
+    { ...machine.implementations, guards, delays: { ...withNumbers(machine.implementations.delays), ...delays } },
   )
   for (const transition of stateNodes(prepared.root).flatMap(transitionsOf)) {
-    const { guard } = transition
-    // XState reads properties of the functions that and(), or() and not() return, so these functions are not wrapped.
-    if (typeof guard === 'function' && !('check' in guard)) transition.guard = watched(guard)
+    transition.guard &&= watched(transition.guard)
   }
   return prepared
 }

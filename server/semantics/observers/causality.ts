@@ -13,7 +13,7 @@ import type { EventObject } from 'xstate'
 import { type NodeId, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { Envelopes } from '../environment/network.js'
 import type { Canonical } from '../values/canonical.js'
-import { evaluate } from '../values/evaluate.js'
+import { satisfies } from '../values/evaluate.js'
 import type { CanonicalValues } from '../values/values.js'
 import type { Observer, ObserverContent } from './observer.js'
 
@@ -69,7 +69,9 @@ export class Causality implements Observer {
     return 16 * this.#length + 200 * this.#all.length
   }
 
-  received(state: number, node: number, envelope: number): number {
+  received(state: number, node: number, envelope: number, isLost: boolean): number {
+    // In an unordered network, an equal message may still be on its way.
+    if (isLost && !this.inOrder) return state
     const { pasts, flights } = this.#all[state]
     const place = flights.findIndex((flight) => flight.envelope === envelope)
     // Its receiver knows already what the message tells.
@@ -82,7 +84,7 @@ export class Causality implements Observer {
       pasts,
       flights.filter((flight, at) => !isGone(flight, at)),
       node,
-      flights[place].news,
+      isLost ? [] : flights[place].news,
     )
   }
 
@@ -151,7 +153,7 @@ export class Causality implements Observer {
 
   #isRelated(earlier: number, later: number): boolean {
     const [one, other] = [this.#observed[earlier].value, this.#observed[later].value]
-    return evaluate(this.property, () => Boolean(this.relation(one as never, other as never)))
+    return satisfies(this.property, () => this.relation(one as never, other as never))
   }
 
   #linkOf(envelope: number): number {

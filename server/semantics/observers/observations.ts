@@ -13,6 +13,8 @@ export interface Observed {
 export interface Traffic {
   /** Message that the node received; `undefined` if the step has another cause. */
   readonly received?: number | undefined
+  /** True if that message has found the node absent, so that it is lost. */
+  readonly isLost?: boolean
   readonly sent: readonly number[]
 }
 
@@ -33,7 +35,7 @@ export class Observations {
   intern(node: number, events: readonly EventObject[], traffic: Traffic = none): number {
     const isSilent = !this.followsMessages || (traffic.received === undefined && traffic.sent.length === 0)
     if (events.length === 0 && isSilent) return 0
-    const messages = isSilent ? '' : `${traffic.received}>${traffic.sent}`
+    const messages = isSilent ? '' : `${traffic.received}${traffic.isLost ? ' lost' : ''}>${traffic.sent}`
     const key = `${node}:${this.values.of(events).name}:${messages}`
     let number = this.#numbers.get(key)
     if (number === undefined) {

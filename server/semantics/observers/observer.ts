@@ -32,8 +32,9 @@ export interface Observer {
    * State after a node has received a message, before its observations in the same step. Default: unchanged.
    *
    * @param envelope number of the envelope without a time
+   * @param isLost true if the node is absent, and does not notice the message
    */
-  received?(state: number, node: number, envelope: number): number
+  received?(state: number, node: number, envelope: number, isLost: boolean): number
   /** State after a node has sent messages, after its observations in the same step. Default: unchanged. */
   sent?(state: number, node: number, envelopes: readonly number[]): number
   /** Estimate of the memory that the states take. Default: 0. */

@@ -28,7 +28,7 @@ class Remembered {
       const { observer } = this
       const { node, events, traffic } = this.observations.at(observations)
       if (traffic?.received !== undefined && observer.received && !this.violates(after))
-        after = observer.received(after, node, traffic.received)
+        after = observer.received(after, node, traffic.received, traffic.isLost ?? false)
       for (const event of events) {
         if (this.violates(after)) break
         after = observer.after(after, node, event)

@@ -7,7 +7,9 @@ import { PureMachine } from './pureMachine.js'
 
 interface Abstract {
   readonly snapshot: AnyMachineSnapshot
-  /** Next states, each with the first event that leads there; `undefined` until they are needed. */
+  /** Number of the first state that differs from this one only in the order of Sets, Maps and keys. */
+  readonly first: number
+  /** See {@link Refinement.steps}; `undefined` until they are needed. */
   steps?: ReadonlyMap<number, EventObject>
 }
 
@@ -21,6 +23,8 @@ export class Refinement {
   readonly #machine: PureMachine
   readonly #all: Abstract[] = []
   readonly #numbers = new Map<string, number>()
+  /** {@link Abstract.first}, by the text without orders. */
+  readonly #firsts = new Map<string, number>()
 
   /**
    * @param events events that the machine may take
@@ -71,7 +75,15 @@ export class Refinement {
     }
   }
 
-  /** Next states of an abstract state, each with the first event that leads there. */
+  /**
+   * One number for all states that differ only in the order of Sets, Maps and keys. States are compared by it. They keep
+   * their orders, because the machine may read them.
+   */
+  unordered(state: number): number {
+    return this.#all[state].first
+  }
+
+  /** Next states of an abstract state, {@link unordered}, each with the first event that leads there. */
   steps(state: number): ReadonlyMap<number, EventObject> {
     const abstract = this.#all[state]
     abstract.steps ??= this.#compute(abstract.snapshot)
@@ -88,19 +100,22 @@ export class Refinement {
     const steps = new Map<number, EventObject>()
     if (snapshot.status !== 'active') return steps
     for (const event of this.events) {
-      const after = this.#intern(this.#machine.step(snapshot, event, `on "${event.type}"`).snapshot)
+      const after = this.unordered(this.#intern(this.#machine.step(snapshot, event, `on "${event.type}"`).snapshot))
       if (!steps.has(after)) steps.set(after, event)
     }
     return steps
   }
 
   #intern({ value, context }: AnyMachineSnapshot): number {
-    const { name: key } = this.values.of([value, context])
-    let number = this.#numbers.get(key)
+    const canonical = this.values.of([value, context])
+    let number = this.#numbers.get(canonical.name)
     if (number === undefined) {
+      const { sortedKey } = canonical
+      const first = this.#firsts.get(sortedKey) ?? this.#all.length
+      this.#firsts.set(sortedKey, first)
       // Resolved again, so that the snapshot is the same if the machine or the mapping reaches the state first.
-      number = this.#all.push({ snapshot: this.#resolved(value, this.values.of(context).value) }) - 1
-      this.#numbers.set(key, number)
+      number = this.#all.push({ snapshot: this.#resolved(value, this.values.of(context).value), first }) - 1
+      this.#numbers.set(canonical.name, number)
     }
     return number
   }

@@ -44,7 +44,8 @@ export function accessesOf(sequential: Sequential, operations: readonly Recorded
     states.set(key, earlier)
     const [{ state }] = sequential.outcomes(sequential.initial, operation)
     const after = sequential.outcomes(earlier[earlier.length - 1].state, operation)
-    if (after.some((outcome) => outcome.state !== state)) throw sequential.moreThan('write', operation)
+    if (after.some((outcome) => !sequential.areAlike(outcome.state, state)))
+      throw sequential.moreThan('write', operation)
     earlier.push({ index, state })
   })
   const sources = new Map<string, ReadonlyMap<number, number>>()
@@ -55,7 +56,8 @@ export function accessesOf(sequential: Sequential, operations: readonly Recorded
     const found = new Map<number, number>()
     for (const { index, state } of states.get(key) ?? [{ index: atStart, state: sequential.initial }]) {
       const outcomes = sequential.outcomes(state, operation)
-      if (outcomes.length !== 1 || outcomes[0].state !== state) throw sequential.moreThan('read', operation)
+      if (outcomes.length !== 1 || !sequential.areAlike(outcomes[0].state, state))
+        throw sequential.moreThan('read', operation)
       const twin = found.get(outcomes[0].result)
       if (twin !== undefined) {
         const what = textOf(operations[index].operation)

@@ -15,7 +15,7 @@ export function finalStates(sequential: Sequential, writes: readonly Recorded[])
   for (const write of writes) {
     const [{ state }, ...others] = sequential.outcomes(sequential.initial, write.operation)
     const again = sequential.outcomes(before, write.operation)
-    if ([...others, ...again].some((outcome) => outcome.state !== state)) {
+    if ([...others, ...again].some((outcome) => !sequential.areAlike(outcome.state, state))) {
       throw sequential.moreThan('write', write.operation)
     }
     after.set(write, state)
@@ -31,6 +31,7 @@ export function finalStates(sequential: Sequential, writes: readonly Recorded[])
 /** Does a read return this result in a state? @throws ProtocolError if the read changes something */
 export function isResultIn(sequential: Sequential, state: number, { operation, result }: Recorded): boolean {
   const outcomes = sequential.outcomes(state, operation)
-  if (outcomes.some((outcome) => outcome.state !== state)) throw sequential.moreThan('read', operation)
+  if (outcomes.some((outcome) => !sequential.areAlike(outcome.state, state)))
+    throw sequential.moreThan('read', operation)
   return outcomes.some((outcome) => outcome.result === result)
 }

@@ -3,6 +3,7 @@
  * result is the list of their results. A single operation is a transaction, too.
  */
 import { type Outcome, ProtocolError, type SequentialSpec, type WeakPromise } from '../../../protocols/model/index.js'
+import { finished } from '../../../protocols/model/results.js'
 import { Sequential } from '../linearizability/sequential.js'
 import type { CanonicalValues } from '../values/values.js'
 import { hasOrder, mostPoints, type Work } from './order.js'
@@ -35,7 +36,7 @@ class Transactions implements SequentialSpec {
     const last = listOf(transaction).reduce<(typeof first)[]>(
       (points, operation) =>
         points.flatMap(({ state, results }) =>
-          [this.single.apply(state, operation)].flat().map((outcome) => ({
+          [finished(this.single.apply(state, operation))].flat().map((outcome) => ({
             state: outcome.state,
             results: [...results, outcome.result],
           })),
@@ -46,7 +47,9 @@ class Transactions implements SequentialSpec {
   }
 
   accessOf(transaction: unknown): 'read' | undefined {
-    return listOf(transaction).every((operation) => this.single.accessOf?.(operation) === 'read') ? 'read' : undefined
+    return listOf(transaction).every((operation) => finished(this.single.accessOf?.(operation)) === 'read')
+      ? 'read'
+      : undefined
   }
 
   /** The operations of a transaction that write, and the parts of the object that they write to. */
@@ -59,7 +62,7 @@ class Transactions implements SequentialSpec {
         `${values.of(operation).key} of "${this.name}" does not only read or only write. Use register() or kvMap(), add accessOf to the specification, or promise serializable.`,
       )
     })
-    const keys = writes.map((operation) => (single.keyOf ? values.of(single.keyOf(operation)).key : ''))
+    const keys = writes.map((operation) => (single.keyOf ? values.of(single.keyOf(operation)).sortedKey : ''))
     return { writes, keys: [...new Set(keys)] }
   }
 }

@@ -59,6 +59,7 @@ export const isUndefined = new Primitive(undefined)
 /** An array, object, Map or Set. */
 export class Composite implements Canonical {
   #key: string | undefined
+  #sortedKey: string | undefined
 
   constructor(
     readonly value: object,
@@ -84,7 +85,10 @@ export class Composite implements Canonical {
   }
 
   get sortedKey(): string {
-    return textOf(this.value, false)
+    if (this.#sortedKey !== undefined) return this.#sortedKey
+    const key = textOf(this.value, false)
+    if (key.length <= longestCachedText) this.#sortedKey = key
+    return key
   }
 }
 

@@ -7,7 +7,7 @@
 import type { EventObject } from 'xstate'
 import type { Property } from '../../../protocols/model/index.js'
 import { brokenText } from '../../properties/index.js'
-import { evaluate, type Seen } from '../../semantics/index.js'
+import { type Seen, satisfies } from '../../semantics/index.js'
 
 /** Reports a violation: the name of the property, and the reason in a sentence. */
 export type Violated = (property: string, text: string) => void
@@ -57,7 +57,7 @@ export class Causalities {
       for (const { name, property } of this.properties) {
         if (this.#decided.has(name)) continue
         const earlier = this.#before(node).find(
-          (other) => !evaluate(name, () => Boolean(property.relation(other as never, later as never))),
+          (other) => !satisfies(name, () => property.relation(other as never, later as never)),
         )
         if (!earlier) continue
         this.#decided.add(name)

@@ -2,7 +2,7 @@
 import type { EventObject } from 'xstate'
 import type { Arrivals, ClosedWorkload, OpenWorkload, Request, Workload } from '../../../protocols/model/index.js'
 import type { Random } from '../../search/index.js'
-import { evaluate } from '../../semantics/index.js'
+import { satisfies } from '../../semantics/index.js'
 import { keySamplerOf, samplerOf } from '../chance/sampling.js'
 import { NodeChooser } from '../faults/nodeChooser.js'
 import { OptionError } from '../optionError.js'
@@ -55,7 +55,7 @@ export class Workloads {
           const time = Math.floor(random.unit() * duration)
           const first = random.below(nodes.length)
           const give = () => {
-            if (when && !evaluate(`the condition of input ${event.type}`, () => when(run.view as never))) {
+            if (when && !satisfies(`the condition of input ${event.type}`, () => when(run.view as never))) {
               // The input waits for its condition.
               const next = run.now + Math.ceil(duration / lookedAt)
               if (next < duration) run.later(next, give)

@@ -108,6 +108,7 @@ function repeated(past: PastStates, from: number, to: number, { keys, mailbox }:
     const event = localEventOf(model, action, locals)
     if (!event) {
       if (!outside.includes(action.kind)) return undefined
+      if (action.kind === ActionKind.byzantine && staysInFlight(past, from, to, action.b)) return undefined
       continue
     }
     if (action.kind === ActionKind.input && model.hasConditions) return undefined
@@ -123,6 +124,13 @@ function repeated(past: PastStates, from: number, to: number, { keys, mailbox }:
     }
   }
   return mailbox === undefined ? found : moreMessages(past, from, to, mailbox)
+}
+
+/** Is a lie still in flight after the steps, and was not before them? Then its node does not send it again. */
+function staysInFlight({ model, states }: PastStates, from: number, to: number, lie: number): boolean {
+  const { to: node, envelope } = model.lies[lie]
+  const isInFlight = (at: number) => model.mailboxes.holds(states[at].network[node], envelope)
+  return isInFlight(to) && !isInFlight(from)
 }
 
 function moreMessages({ model, states }: PastStates, from: number, to: number, node: number): Growing {
