@@ -23,6 +23,7 @@ export type {
   CheckProgress,
   CheckReport,
   CheckStatistics,
+  ImpossibleFault,
   LimitReport,
   PropertyReport,
   VacuityReport,

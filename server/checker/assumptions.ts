@@ -1,8 +1,10 @@
 /** Assumptions of a verdict, in words: the network, the timing, the faults and their budgets. */
 import { type Budget, choicesOf, idsByRole, type Network, type Protocol } from '../../protocols/model/index.js'
 import { clockOf, undeclaredDelays } from '../semantics/index.js'
+import type { ImpossibleFault } from '../wire/report.js'
 import { listed, percent, plural, pluralOf } from '../wire/text/amounts.js'
 import { fairnessText } from './fairnessText.js'
+import { impossibleFaults } from './faults/declared.js'
 import { inputsText } from './inputsText.js'
 
 const budget = (of: Budget | undefined, one: string): string =>
@@ -15,11 +17,18 @@ const budget = (of: Budget | undefined, one: string): string =>
 /** Assumption about crashes, for protocols in which a step can send several messages. */
 export const wholeSteps = 'a crash comes between steps: a step sends all its messages or none'
 
-/** Assumptions of a protocol, one phrase each. @param several has a node that may crash sent several messages in one step? */
-export function assumptionsOf(protocol: Protocol, several = false): string[] {
+/**
+ * Assumptions of a protocol, one phrase each.
+ *
+ * @param several has a node that may crash sent several messages in one step?
+ * @param impossible faults that can never happen. They are named as such, and not among those that were assumed.
+ */
+export function assumptionsOf(protocol: Protocol, several = false, impossible = impossibleFaults(protocol)): string[] {
   const { network, faults, inputs, nodes, within } = protocol
+  const can: Can = (fault) => !impossible.some((each) => each.fault === fault)
   const roles = Object.entries(nodes).map(([role, { count = 1 }]) => plural(count, role))
   const { crash, partition } = faults
+  const shapes = [partition?.shape ?? 'halves'].flat().filter((one) => !impossible.some(({ shape }) => shape === one))
   const durable = Object.entries(nodes).flatMap(([role, { durable: keys }]) =>
     keys?.length
       ? [
@@ -32,25 +41,26 @@ export function assumptionsOf(protocol: Protocol, several = false): string[] {
     ...startsText(protocol),
     network.order === 'fifo' ? 'messages between two nodes stay in order' : 'messages may overtake each other',
     ...linksText(network.links),
-    budget(network.loss, 'loss'),
-    budget(network.duplication, 'duplicate'),
-    timingText(protocol),
-    ...(crash?.max
+    budget(can('loss') ? network.loss : undefined, 'loss'),
+    budget(can('duplication') ? network.duplication : undefined, 'duplicate'),
+    timingText(protocol, can),
+    ...(crash?.max && can('crash')
       ? [
           `at most ${plural(crash.max, 'crash')}${targets(crash.nodes)}${crash.restart === false ? ', without restart' : ''}`,
-          ...(crash.midStep ? ['a crash may come in the middle of a step, before any of its messages'] : []),
+          ...(crash.midStep && can('midStep') ? ['a crash may come in the middle of a step, before any of its messages'] : []),
           ...(several ? [wholeSteps] : []),
           ...durable,
         ]
       : ['no crashes']),
-    ...(partition?.max
+    ...(partition?.max && shapes.length > 0
       ? [
-          `at most ${plural(partition.max, 'partition')}${targets(partition.nodes)} (${[partition.shape ?? 'halves'].flat().join(', ')})`,
+          `at most ${plural(partition.max, 'partition')}${targets(partition.nodes)} (${shapes.join(', ')})`,
         ]
       : ['no partitions']),
-    ...membershipText(protocol),
-    ...storageText(protocol),
-    ...byzantineText(protocol),
+    ...membershipText(protocol, can),
+    ...storageText(protocol, can),
+    ...(can('byzantine') ? byzantineText(protocol) : []),
+    ...impossible.map(impossibleText),
     ...Object.entries(inputs).flatMap(([role, entries]) => inputsText(role, entries)),
     ...(network.unhandled === 'keep' ? ['a message waits until its receiver handles it'] : []),
     ...(within ? ['only states within the declared bound'] : []),
@@ -60,6 +70,27 @@ export function assumptionsOf(protocol: Protocol, several = false): string[] {
     ...fairnessText(protocol),
   ]
 }
+
+/** Is a fault not known to be impossible? */
+type Can = (fault: ImpossibleFault['fault']) => boolean
+
+const faultNames: Record<ImpossibleFault['fault'], string> = {
+  loss: 'loss',
+  duplication: 'duplication',
+  crash: 'a crash',
+  midStep: 'a crash in the middle of a step',
+  partition: 'a partition',
+  storage: 'a lost write to storage',
+  torn: 'a torn write',
+  byzantine: 'a byzantine message',
+  clockSkew: 'clock skew',
+  join: 'a join',
+  leave: 'a leave',
+  capacity: 'a full queue',
+}
+
+const impossibleText = ({ fault, shape, reason }: ImpossibleFault): string =>
+  `${faultNames[fault]}${shape ? ` (${shape})` : ''} is declared but can never happen (${reason})`
 
 /** Largest number of links that are listed. */
 const mostLinks = 8
@@ -84,12 +115,12 @@ function startsText(protocol: Protocol): string[] {
 }
 
 /** Assumptions about nodes that come and go, if the protocol has such nodes. */
-function membershipText({ membership }: Protocol): string[] {
+function membershipText({ membership }: Protocol, can: Can): string[] {
   if (!membership) return []
   const { absent = [], join, leave, storage } = membership
   const moves = [join, leave].map((move, index) => {
-    const what = ['join', 'leave'][index]
-    if (!move?.max) return `no node ${what}s by itself`
+    const what = (['join', 'leave'] as const)[index]
+    if (!move?.max || !can(what)) return `no node ${what}s by itself`
     return `nodes${targets(move.nodes)} ${what} ${move.max === 1 ? 'at most once' : `at most ${move.max} times`}`
   })
   return [
@@ -101,13 +132,13 @@ function membershipText({ membership }: Protocol): string[] {
 
 const targets = (nodes: readonly string[] | undefined) => (nodes ? ` of ${nodes.join(', ')}` : '')
 
-function timingText(protocol: Protocol): string {
+function timingText(protocol: Protocol, can: Can): string {
   const { timing, faults } = protocol
   const clock = clockOf(protocol)
   if (timing.kind === 'asynchronous' || !clock) {
     return 'asynchronous: a timer may fire and a message may arrive at any moment'
   }
-  const skew = faults.clockSkew
+  const skew = can('clockSkew') ? faults.clockSkew : undefined
   // Without `nodes`, the skew replaces the drift of all clocks.
   const drift = skew && !skew.nodes ? skew.drift : timing.drift
   const clocks = drift ? `clocks ${driftText(drift)}` : 'clocks exact'
@@ -126,10 +157,10 @@ function readClocksText({ skew, horizon }: Exclude<Protocol['timing'], { kind: '
 
 const driftText = (drift: number): string => `up to ${percent(drift, 6)} fast or slow`
 
-function storageText({ faults }: Protocol): string[] {
+function storageText({ faults }: Protocol, can: Can): string[] {
   const { storage } = faults
-  if (storage?.sync !== 'explicit') return []
-  const torn = storage.torn ? ', and perhaps a part of the next write' : ''
+  if (storage?.sync !== 'explicit' || !can('storage')) return []
+  const torn = storage.torn && can('torn') ? ', and perhaps a part of the next write' : ''
   return [
     `after a crash, durable keys${targets(storage.nodes)} have the values of the last sync or of a later write${torn}`,
   ]

@@ -29,6 +29,8 @@ import {
 import { number, plural, rounded } from '../wire/text/amounts.js'
 import { assumptionsOf } from './assumptions.js'
 import { exercisedBy } from './exercised.js'
+import { impossibleFaults } from './faults/declared.js'
+import { reasonsFrom } from './faults/searched.js'
 import { pathVerdict } from './pathVerdict.js'
 import { allVisited, noneSatisfies, roundingText, sentenceOf, stoppedAt } from './sentences.js'
 
@@ -82,11 +84,13 @@ export function reportOf(
   const advised = ended.growing?.endless ? limits.map(withoutRaising) : limits
   const verdicts = Object.values(properties).map(({ verdict }) => verdict)
   const roles = exercisedBy(search)
+  const impossible = impossibleFaults(protocol, complete ? reasonsFrom(search) : {})
   return {
     type: 'check',
     version: 1,
     protocol: protocol.name,
-    assumptions: assumptionsOf(protocol, search.stepFacts.sendsSeveral),
+    assumptions: assumptionsOf(protocol, search.stepFacts.sendsSeveral, impossible),
+    ...(impossible.length > 0 && { impossibleFaults: impossible }),
     verdict: overall(verdicts, complete),
     asExpected: verdicts.length ? Object.values(properties).every((property) => property.asExpected) : complete,
     properties,

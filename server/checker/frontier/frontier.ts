@@ -5,7 +5,7 @@ import { validateOptions } from '../../../protocols/model/validation/validation.
 import { now } from '../../semantics/index.js'
 import type { Budgets, FrontierReport } from '../../wire/frontier.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
-import type { CheckReport, LimitReport, PropertyReport } from '../../wire/report.js'
+import type { CheckReport, ImpossibleFault, LimitReport, PropertyReport } from '../../wire/report.js'
 import { wholeSteps } from '../assumptions.js'
 import { check } from '../check.js'
 import { Box, type Point } from './box.js'
@@ -42,6 +42,8 @@ class Exploration {
   #distinct = 0
   /** Has a node that may crash sent several messages in one step? */
   #several = false
+  /** Faults that cannot happen with the largest budgets. */
+  #impossible: readonly ImpossibleFault[] = []
 
   constructor(
     readonly protocol: Protocol,
@@ -81,6 +83,7 @@ class Exploration {
       checks: this.#checks,
       distinct: this.#distinct,
       several: this.#several,
+      impossible: this.#impossible,
       seconds: this.#seconds,
       limits: [...this.#limits.values()].map((limit) => this.#worded(limit)),
     })
@@ -100,7 +103,9 @@ class Exploration {
     const { states = Number.POSITIVE_INFINITY, signal } = this.options
     if (signal?.aborted) return
     const limited = { ...this.options, states: Math.min(states, probed) }
-    this.#learn(corner, await this.#check(corner, [...this.#known.keys()], limited, this.#secondsLeft()))
+    const report = await this.#check(corner, [...this.#known.keys()], limited, this.#secondsLeft())
+    this.#impossible = report.impossibleFaults ?? []
+    this.#learn(corner, report)
   }
 
   async #check(

@@ -9,7 +9,7 @@ import {
   type FrontierReport,
 } from '../../wire/frontier.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
-import type { LimitReport, Verdict } from '../../wire/report.js'
+import type { ImpossibleFault, LimitReport, Verdict } from '../../wire/report.js'
 import { plural } from '../../wire/text/amounts.js'
 import { assumptionsOf, wholeSteps } from '../assumptions.js'
 import type { Box, Point } from './box.js'
@@ -21,6 +21,7 @@ interface Made {
   readonly distinct: number
   /** See `StepFacts.sendsSeveral`. */
   readonly several: boolean
+  readonly impossible: readonly ImpossibleFault[]
   readonly seconds: number
   readonly limits: readonly LimitReport[]
 }
@@ -29,19 +30,18 @@ export function frontierReport(
   box: Box,
   known: ReadonlyMap<string, Known>,
   { expect = {} }: FrontierOptions,
-  { checks, distinct, several, seconds, limits }: Made,
+  { checks, distinct, several, impossible, seconds, limits }: Made,
 ): FrontierReport {
   const { protocol, points, upTo } = box
   const properties: Record<string, FrontierProperty> = {}
   for (const [name, of] of known)
     properties[name] = judged(box, points, name, of, expect[name] as Budgets[] | undefined)
-  const asked = new Set(phrasesOfBox(box))
   return {
     type: 'frontier',
     version: 1,
     protocol: protocol.name,
     upTo,
-    assumptions: [...assumptionsOf(protocol).filter((phrase) => !asked.has(phrase)), ...(several ? [wholeSteps] : [])],
+    assumptions: [...sharedPhrases(box, impossible), ...(several ? [wholeSteps] : [])],
     asExpected: Object.values(properties).every((property) => property.asExpected),
     properties,
     statistics: { budgets: points.length, checks, distinct, seconds },
@@ -50,12 +50,13 @@ export function frontierReport(
   }
 }
 
-/** Assumptions that differ between the ends of the box, because they are about a budget that the frontier varies. */
-function phrasesOfBox(box: Box): string[] {
+/** Assumptions that are the same at both ends of the box. The others are about a budget that the frontier varies. */
+function sharedPhrases(box: Box, impossible: readonly ImpossibleFault[]): string[] {
   const { points, protocol } = box
-  const same = new Set(assumptionsOf(box.at(points[points.length - 1])))
-  const least = new Set(assumptionsOf(box.at(points[0])))
-  return assumptionsOf(protocol).filter((phrase) => !(same.has(phrase) && least.has(phrase)))
+  const [own, ...ends] = [protocol, box.at(points[0]), box.at(points[points.length - 1])].map((each) =>
+    assumptionsOf(each, false, impossible),
+  )
+  return own.filter((phrase) => ends.every((phrases) => phrases.includes(phrase)))
 }
 
 function judged(

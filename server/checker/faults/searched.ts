@@ -1,0 +1,74 @@
+/**
+ * Faults that a complete search never had the occasion for. They are found after the search, in the tables of the model.
+ * These hold all that any thread or machine has met, and perhaps more, so a fault that can happen is never named.
+ */
+import { JoinedSearch, type Search } from '../../search/index.js'
+import { type Model, mayHit, slot } from '../../semantics/index.js'
+import { placesAt, type Reasons } from './declared.js'
+
+/** @param search must be complete */
+export function reasonsFrom(search: Search): Reasons {
+  const { model } = search
+  const { protocol, envelopes, localStates, nodes } = model
+  const { crash, clockSkew, storage } = protocol.faults
+  type Local = Model['localStates']['all'][number]
+  const never = (targets: readonly string[] | undefined, test: (local: Local) => boolean) =>
+    !localStates.all.some((local) => {
+      const node = nodes[local.node]
+      return test(local) && !node.byzantine && mayHit(targets, node)
+    })
+  const nothingSent = !envelopes.all.some(({ from, to }) => envelopes.arrives(from, to)) && 'no message is ever in flight'
+  const mayCrash = ({ up, node }: Local) => up && nodes[node].mayCrash
+  const noCrash = storage && never(storage.nodes, mayCrash) && 'no node with this storage is ever up to crash'
+  const hasClocks = model.clock?.timing.skew !== undefined
+  const { join, leave } = protocol.membership ?? {}
+  const unspent = (component: number) => isNeverSpent(search, component) && 'no reachable state allows it'
+  return {
+    loss: nothingSent || unspent(slot.loss),
+    duplication: nothingSent || unspent(slot.duplication),
+    crash: crash && ((never(crash.nodes, ({ up }) => up) && 'none of its nodes is ever up') || unspent(slot.crash)),
+    midStep: crash?.midStep && never(crash.nodes, ({ isSending }) => isSending) && 'no node that may crash ever sends',
+    storage: noCrash,
+    torn: noCrash,
+    byzantine: unspent(slot.byzantine),
+    clockSkew:
+      clockSkew &&
+      !hasClocks &&
+      never(clockSkew.nodes, ({ timers }) => timers.some(({ held }) => held === undefined)) &&
+      'none of its nodes ever sets a timer',
+    join:
+      join &&
+      ((never(join.nodes, ({ isAbsent }) => isAbsent) && 'none of its nodes is ever absent') || unspent(slot.join)),
+    leave:
+      leave &&
+      ((never(leave.nodes, ({ isAbsent }) => !isAbsent) && 'none of its nodes is ever there') || unspent(slot.leave)),
+    capacity: model.queues && !mayOverflow(model) && 'no node ever has more messages on their way than it has room for',
+  }
+}
+
+function mayOverflow({ protocol, mailboxes, envelopes, nodes }: Model): boolean {
+  const places = nodes.map((node) => placesAt(protocol, node))
+  for (let mailbox = 0; mailbox < mailboxes.size; mailbox++) {
+    const count = mailboxes.count(mailbox)
+    if (count > 0 && count > places[envelopes.all[mailboxes.at(mailbox, 0)].to]) return true
+  }
+  return false
+}
+
+/**
+ * Is a budget whole in all states, although the tables show an occasion for its fault? Only `within` and messages that
+ * wait to be handled can cause this. A fault that happens is usually found among the first states.
+ */
+function isNeverSpent(search: Search, component: number): boolean {
+  const { surroundings, nodes, protocol } = search.model
+  const whole = surroundings.at(surroundings.initial, component)
+  const mayBeBlocked = search.outside > 0 || protocol.network.unhandled === 'keep'
+  const hasAllStates = !(search instanceof JoinedSearch) && !search.reductions?.partialOrder
+  if (whole <= 0 || !mayBeBlocked || !hasAllStates) return false
+  const locals = new Int32Array(search.model.width)
+  for (let state = 0; state < search.states.size; state++) {
+    search.configurations.read(search.states.configuration(state), locals)
+    if (surroundings.at(locals[nodes.length], component) !== whole) return false
+  }
+  return true
+}

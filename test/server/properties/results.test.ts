@@ -1,0 +1,116 @@
+/** What the functions of properties return: promises and other slips are refused, and Sets compare as sets. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { and, assign, createMachine, emit, not, setup } from 'xstate'
+import { compareAndSet, register } from '../../../protocols/library/index.js'
+import { invoke, type PropertyKinds, type Protocol, protocol, respond } from '../../../protocols/model/index.js'
+import { check } from '../../../server/checker/check.js'
+import { simulate } from '../../../server/simulator/index.js'
+
+// biome-ignore lint/suspicious/noExplicitAny: these protocols are written as in a cell without types
+type Any = any
+
+const operations = (...pairs: [operation: object, result?: unknown][]) =>
+  createMachine({ entry: pairs.flatMap(([operation, result]) => [invoke(operation), respond(() => result)]) as never })
+const busy = createMachine({
+  entry: [emit({ type: 'one' }), emit({ type: 'two' }), invoke({ type: 'read' }), respond(0)] as never,
+  initial: 'a',
+  states: { a: { after: { 10: 'b' }, on: { go: 'b' } }, b: {} },
+})
+const declared = (property: (kinds: PropertyKinds<Any>) => object, more: object = {}) =>
+  protocol({
+    name: 'Results',
+    nodes: { node: { machine: busy } },
+    properties: (kinds: Any) => ({ it: property(kinds) }),
+    ...more,
+  } as never) as unknown as Protocol
+const fine = ({ always }: PropertyKinds<Any>) => always(() => true)
+const late: Any = async () => false
+const yes = () => true
+
+test('a function that returns a promise is refused wherever its result is judged', async () => {
+  const guarded = (guard: Any) => ({
+    nodes: { node: { machine: setup({ guards: { late } }).createMachine({ after: { 10: { guard, actions: [] } } }) } },
+  })
+  const simulated = [
+    ...(['always', 'step', 'reachable', 'causally'] as const).map((kind) => declared((kinds) => kinds[kind](late))),
+    declared(({ always }) => always(late, yes)),
+    declared(({ always }) => always(yes, late)),
+    declared(({ linearizable }) => linearizable({ ...register(0), apply: late })),
+    declared(fine, { initially: late }),
+    ...[late, 'late', and([yes, not(late)])].map((guard) => declared(fine, guarded(guard))),
+  ]
+  const checked = [
+    ...(['quiescent', 'eventually', 'infinitelyOften', 'stabilizes', 'settles', 'converges'] as const).map((kind) =>
+      declared((kinds) => kinds[kind](late)),
+    ),
+    declared(({ converges }) => converges(() => [late(), late()])),
+    declared(({ leadsTo }) => leadsTo(late, yes)),
+    declared(({ refines }) => refines(createMachine({}) as Any, { events: [], map: late })),
+    declared(({ serializable }) => serializable({ ...register(0), apply: late })),
+    declared(({ monitor }) => monitor(setup({ guards: { late } }).createMachine({ on: { one: { guard: 'late' } } }))),
+    declared(fine, { within: late }),
+    declared(fine, { inputs: { node: [{ event: { type: 'go' }, max: 1, when: late }] } }),
+  ]
+  for (const [index, each] of [...simulated, ...checked].entries())
+    await assert.rejects(check(each), /returns a promise/, `check ${index}`)
+  for (const [index, each] of simulated.entries())
+    await assert.rejects(simulate(each, { duration: 100, threads: 1 }), /returns a promise/, `simulation ${index}`)
+})
+
+test('other results that are true in every state are refused, but any part of the state may count as true', async () => {
+  const judged = (predicate: (state: Any) => unknown) => check(declared(({ always }) => always(predicate as Any)))
+  await assert.rejects(judged(function* () {}), /a generator/)
+  await assert.rejects(judged(({ node }) => node[0].matches), /a function/)
+  await assert.rejects(judged(({ node }) => node.map(({ up }: Any) => !up)), /a list/)
+  assert.equal((await judged(({ node }) => node.find(({ up }: Any) => up))).verdict, 'holds')
+})
+
+test('refines and settles compare Sets, Maps and keys in any order, also if another property reads an order', async () => {
+  const forms: ((items: string[]) => unknown)[] = [
+    (items) => new Set(items),
+    (items) => new Map(items.map((item) => [item, 1])),
+    (items) => Object.fromEntries(items.map((item) => [item, 1])),
+  ]
+  for (const of of forms) {
+    const turning = createMachine({
+      context: { all: new Set(['a', 'b']) },
+      initial: 'on',
+      states: {
+        on: { after: { 10: { target: 'on', reenter: true, actions: assign(({ context }) => ({ all: new Set([...context.all].reverse()) })) } } },
+      },
+    })
+    const value = ({ node }: Any) => of([...node[0].context.all])
+    const { properties } = await check(
+      declared(fine, {
+        nodes: { node: { machine: turning } },
+        properties: ({ refines, settles, converges, reachable }: Any) => ({
+          refines: refines(createMachine({ context: { all: of(['b', 'a']) } }), {
+            events: [],
+            map: (state: Any) => ({ value: {}, context: { all: value(state) } }),
+          }),
+          settles: settles(value),
+          converges: converges((state: Any) => [value(state), of(['a', 'b'])]),
+          first: reachable(({ node }: Any) => [...node[0].context.all][0] === 'b'),
+        }),
+      }),
+    )
+    for (const [name, { verdict }] of Object.entries(properties)) assert.equal(verdict, 'holds', name)
+  }
+})
+
+test('consistency models compare answers in any order of their Sets and keys', async () => {
+  const [written, read] = [{ x: new Set([1, 2]), y: 0 }, { y: 0, x: new Set([2, 1]) }]
+  const history = (...more: [object, unknown][]) => ({
+    nodes: { node: { machine: operations([{ type: 'write', value: written }], [{ type: 'read' }, read], ...more) } },
+  })
+  const kinds = ['linearizable', 'sequentiallyConsistent', 'causallyConsistent', 'readYourWrites', 'serializable'] as const
+  const swap = { type: 'compareAndSet', expected: read, value: 1 }
+  for (const each of [
+    ...kinds.map((kind) => declared((all) => all[kind](register<unknown>(0)), history())),
+    declared(({ linearizable }) => linearizable(compareAndSet<unknown>(0)), history([swap, true])),
+  ]) {
+    assert.equal((await check(each)).verdict, 'holds')
+    assert.notEqual((await simulate(each, { duration: 100, threads: 1 })).properties.it.verdict, 'violated')
+  }
+})
