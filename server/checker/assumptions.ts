@@ -23,7 +23,11 @@ export const wholeSteps = 'a crash comes between steps: a step sends all its mes
  * @param several has a node that may crash sent several messages in one step?
  * @param impossible faults that can never happen. They are named as such, and not among those that were assumed.
  */
-export function assumptionsOf(protocol: Protocol, several = false, impossible = impossibleFaults(protocol)): string[] {
+export function assumptionsOf(
+  protocol: Protocol,
+  several = false,
+  impossible: readonly ImpossibleFault[] = impossibleFaults(protocol),
+): string[] {
   const { network, faults, inputs, nodes, within } = protocol
   const can: Can = (fault) => !impossible.some((each) => each.fault === fault)
   const roles = Object.entries(nodes).map(([role, { count = 1 }]) => plural(count, role))
@@ -47,15 +51,15 @@ export function assumptionsOf(protocol: Protocol, several = false, impossible = 
     ...(crash?.max && can('crash')
       ? [
           `at most ${plural(crash.max, 'crash')}${targets(crash.nodes)}${crash.restart === false ? ', without restart' : ''}`,
-          ...(crash.midStep && can('midStep') ? ['a crash may come in the middle of a step, before any of its messages'] : []),
+          ...(crash.midStep && can('midStep')
+            ? ['a crash may come in the middle of a step, before any of its messages']
+            : []),
           ...(several ? [wholeSteps] : []),
           ...durable,
         ]
       : ['no crashes']),
     ...(partition?.max && shapes.length > 0
-      ? [
-          `at most ${plural(partition.max, 'partition')}${targets(partition.nodes)} (${shapes.join(', ')})`,
-        ]
+      ? [`at most ${plural(partition.max, 'partition')}${targets(partition.nodes)} (${shapes.join(', ')})`]
       : ['no partitions']),
     ...membershipText(protocol, can),
     ...storageText(protocol, can),

@@ -91,8 +91,7 @@ function reasonsIn(protocol: Protocol): Reasons {
     join: nobody(membership?.join?.nodes),
     leave: nobody(membership?.leave?.nodes),
     capacity:
-      noLink ||
-      (!correct.some((node) => Number.isFinite(placesAt(protocol, node))) && 'all its nodes are byzantine'),
+      noLink || (!correct.some((node) => Number.isFinite(placesAt(protocol, node))) && 'all its nodes are byzantine'),
   }
 }
 

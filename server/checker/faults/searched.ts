@@ -17,7 +17,8 @@ export function reasonsFrom(search: Search): Reasons {
       const node = nodes[local.node]
       return test(local) && !node.byzantine && mayHit(targets, node)
     })
-  const nothingSent = !envelopes.all.some(({ from, to }) => envelopes.arrives(from, to)) && 'no message is ever in flight'
+  const nothingSent =
+    !envelopes.all.some(({ from, to }) => envelopes.arrives(from, to)) && 'no message is ever in flight'
   const mayCrash = ({ up, node }: Local) => up && nodes[node].mayCrash
   const noCrash = storage && never(storage.nodes, mayCrash) && 'no node with this storage is ever up to crash'
   const hasClocks = model.clock?.timing.skew !== undefined

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
-import { type Protocol, protocol, reply, send, synchronous } from '../../../protocols/model/index.js'
+import { type Protocol, protocol, send, synchronous } from '../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../server/checker/check.js'
 import { frontier } from '../../../server/checker/index.js'
 import { reportText } from '../../../server/text/index.js'
@@ -17,7 +17,7 @@ const client = createMachine({
 })
 const server = createMachine({
   context: { a: 0, b: 0 },
-  on: { ping: { actions: [assign({ a: 1, b: 1 }), reply({ type: 'pong' })] } },
+  on: { ping: { actions: [assign({ a: 1, b: 1 }), send('client1', { type: 'pong' })] } },
 })
 const silent = { client: { machine: createMachine({}) }, server: { machine: server, count: 2 } }
 const pings = (more: object) =>
@@ -41,7 +41,11 @@ const cases: [name: string, declared: object, impossible: string[]][] = [
   ['nothing is sent', { nodes: silent, network: { loss: 'unbounded', duplication: once } }, ['loss', 'duplication']],
   ['budgets of 0', { nodes: silent, network: { loss: { max: 0 } }, faults: { crash: { max: 0, nodes: [] } } }, []],
   ['crashes', { faults: { crash: { max: 1, midStep: true }, storage: { sync: 'explicit', torn: true } } }, []],
-  ['only a byzantine node may crash', { faults: { crash: { max: 1, nodes: ['server2'] }, byzantine: lies } }, ['crash']],
+  [
+    'only a byzantine node may crash',
+    { faults: { crash: { max: 1, nodes: ['server2'] }, byzantine: lies } },
+    ['crash'],
+  ],
   ['only a silent node may crash', { faults: { crash: { max: 1, nodes: ['server2'], midStep: true } } }, ['midStep']],
   ['storage without a crash', { faults: { storage: { sync: 'explicit', torn: true } } }, ['storage', 'torn']],
   ['no durable key', { faults: { crash: { max: 1, nodes: ['client'] }, storage: { sync: 'explicit' } } }, ['storage']],
@@ -60,14 +64,20 @@ const cases: [name: string, declared: object, impossible: string[]][] = [
   ['a node leaves and joins', { membership: { join: once, leave: once } }, []],
   [
     'a node is never there',
-    { membership: { absent: ['server2'], leave: { max: 1, nodes: ['server2'] } }, faults: { crash: { max: 1, nodes: ['server2'] } } },
+    {
+      membership: { absent: ['server2'], leave: { max: 1, nodes: ['server2'] } },
+      faults: { crash: { max: 1, nodes: ['server2'] } },
+    },
     ['crash', 'leave'],
   ],
   ['a short queue', { capacity: { server: { queue: 0 } } }, []],
   ['a long queue', { capacity: { server: { queue: 1 } } }, ['capacity']],
   [
     'the bound forbids a crash',
-    { faults: { crash: { max: 1, nodes: ['client'] } }, within: ({ client }: { client: { up: boolean }[] }) => client[0].up },
+    {
+      faults: { crash: { max: 1, nodes: ['client'] } },
+      within: ({ client }: { client: { up: boolean }[] }) => client[0].up,
+    },
     ['crash'],
   ],
 ]
@@ -86,7 +96,9 @@ test('the order of the search and reductions make no difference', async () => {
 })
 
 test('a search that is cut names only what the declaration rules out', async () => {
-  assert.deepEqual(await named({ membership: { join: once }, faults: { clockSkew: { drift: 0.1 } } }, { depth: 1 }), ['clockSkew'])
+  assert.deepEqual(await named({ membership: { join: once }, faults: { clockSkew: { drift: 0.1 } } }, { depth: 1 }), [
+    'clockSkew',
+  ])
 })
 
 test('such a fault does not stand among the assumptions as survived', async () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { assign, emit, setup } from 'xstate'
+import { assign, createMachine, emit, setup } from 'xstate'
 import {
   type Message,
   type NodeId,
@@ -226,4 +226,31 @@ test('a check refuses protocols in which it cannot know what happened before', a
   }
   await assert.rejects(check(right, { reductions: { symmetry: true } }), /compares what single nodes observed/)
   await assert.rejects(check(right, { reductions: { partialOrder: true } }), /depends on the order/)
+})
+
+test('an absent node learns nothing from a message that is lost there', async () => {
+  const early = createMachine({ entry: [emit({ type: 'x' }), send('late1', { type: 'm' })] })
+  const late = createMachine({
+    context: { got: false },
+    on: {
+      m: { actions: assign({ got: true }) },
+      go: { actions: emit(({ context }) => ({ type: 'y', got: context.got })) },
+    },
+  })
+  for (const order of ['unordered', 'fifo'] as const) {
+    const { properties } = await check(
+      protocol({
+        name: 'A late member',
+        nodes: { early: { machine: early }, late: { machine: late } },
+        network: { order },
+        inputs: { late: [{ event: { type: 'go' }, max: 1 }] },
+        membership: { absent: ['late1'], join: { max: 1 } },
+        properties: ({ causally }) => ({
+          told: causally((earlier, later) => earlier.type !== 'x' || later.got),
+          never: causally((earlier) => earlier.type !== 'x'),
+        }),
+      }),
+    )
+    assert.deepEqual([properties.told.verdict, properties.never.verdict], ['holds', 'violated'], order)
+  }
 })

@@ -37,7 +37,6 @@ test('a function that returns a promise is refused wherever its result is judged
     declared(({ always }) => always(late, yes)),
     declared(({ always }) => always(yes, late)),
     declared(({ linearizable }) => linearizable({ ...register(0), apply: late })),
-    declared(fine, { initially: late }),
     ...[late, 'late', and([yes, not(late)])].map((guard) => declared(fine, guarded(guard))),
   ]
   const checked = [
@@ -45,11 +44,12 @@ test('a function that returns a promise is refused wherever its result is judged
       declared((kinds) => kinds[kind](late)),
     ),
     declared(({ converges }) => converges(() => [late(), late()])),
-    declared(({ leadsTo }) => leadsTo(late, yes)),
+    declared(({ leadsTo }) => leadsTo(late, () => false)),
     declared(({ refines }) => refines(createMachine({}) as Any, { events: [], map: late })),
     declared(({ serializable }) => serializable({ ...register(0), apply: late })),
     declared(({ monitor }) => monitor(setup({ guards: { late } }).createMachine({ on: { one: { guard: 'late' } } }))),
     declared(fine, { within: late }),
+    declared(fine, { initially: late }),
     declared(fine, { inputs: { node: [{ event: { type: 'go' }, max: 1, when: late }] } }),
   ]
   for (const [index, each] of [...simulated, ...checked].entries())
@@ -60,9 +60,18 @@ test('a function that returns a promise is refused wherever its result is judged
 
 test('other results that are true in every state are refused, but any part of the state may count as true', async () => {
   const judged = (predicate: (state: Any) => unknown) => check(declared(({ always }) => always(predicate as Any)))
-  await assert.rejects(judged(function* () {}), /a generator/)
-  await assert.rejects(judged(({ node }) => node[0].matches), /a function/)
-  await assert.rejects(judged(({ node }) => node.map(({ up }: Any) => !up)), /a list/)
+  await assert.rejects(
+    judged(function* () {}),
+    /a generator/,
+  )
+  await assert.rejects(
+    judged(({ node }) => node[0].matches),
+    /a function/,
+  )
+  await assert.rejects(
+    judged(({ node }) => node.map(({ up }: Any) => !up)),
+    /a list/,
+  )
   assert.equal((await judged(({ node }) => node.find(({ up }: Any) => up))).verdict, 'holds')
 })
 
@@ -77,7 +86,15 @@ test('refines and settles compare Sets, Maps and keys in any order, also if anot
       context: { all: new Set(['a', 'b']) },
       initial: 'on',
       states: {
-        on: { after: { 10: { target: 'on', reenter: true, actions: assign(({ context }) => ({ all: new Set([...context.all].reverse()) })) } } },
+        on: {
+          after: {
+            10: {
+              target: 'on',
+              reenter: true,
+              actions: assign(({ context }) => ({ all: new Set([...context.all].reverse()) })),
+            },
+          },
+        },
       },
     })
     const value = ({ node }: Any) => of([...node[0].context.all])
@@ -100,17 +117,26 @@ test('refines and settles compare Sets, Maps and keys in any order, also if anot
 })
 
 test('consistency models compare answers in any order of their Sets and keys', async () => {
-  const [written, read] = [{ x: new Set([1, 2]), y: 0 }, { y: 0, x: new Set([2, 1]) }]
+  const [written, read] = [
+    { x: new Set([1, 2]), y: 0 },
+    { y: 0, x: new Set([2, 1]) },
+  ]
   const history = (...more: [object, unknown][]) => ({
     nodes: { node: { machine: operations([{ type: 'write', value: written }], [{ type: 'read' }, read], ...more) } },
   })
-  const kinds = ['linearizable', 'sequentiallyConsistent', 'causallyConsistent', 'readYourWrites', 'serializable'] as const
+  const kinds = [
+    'linearizable',
+    'sequentiallyConsistent',
+    'causallyConsistent',
+    'readYourWrites',
+    'serializable',
+  ] as const
   const swap = { type: 'compareAndSet', expected: read, value: 1 }
   for (const each of [
     ...kinds.map((kind) => declared((all) => all[kind](register<unknown>(0)), history())),
     declared(({ linearizable }) => linearizable(compareAndSet<unknown>(0)), history([swap, true])),
   ]) {
     assert.equal((await check(each)).verdict, 'holds')
-    assert.notEqual((await simulate(each, { duration: 100, threads: 1 })).properties.it.verdict, 'violated')
+    assert.equal((await simulate(each, { duration: 100, threads: 1 })).properties.it.count, 0)
   }
 })

@@ -139,3 +139,10 @@ test('messages that nobody takes', async () => {
   const found = await endlessIn(model)
   assert.deepEqual(found, { of: 'store', by: 1, with: 'put' })
 })
+
+test('lies are no proof of endless growth, because none is sent again while it is in flight', async () => {
+  const machine = setup({}).createMachine({ on: { value: {} } })
+  const messages = Array.from({ length: 12 }, (_, value) => ({ type: 'value', value }))
+  const model = of({ liar: { machine }, server: { machine } }, { faults: { byzantine: { nodes: ['liar'], messages } } })
+  assert.equal((await check(model, { states: 2000 })).growing?.endless, undefined)
+})
