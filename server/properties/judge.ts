@@ -2,15 +2,17 @@
  * Judges states and transitions by the properties of a protocol. A predicate that does not look at the network is
  * evaluated once for each configuration. A property that is decided is not evaluated again.
  */
+
 import { type Action, type Property, ProtocolError } from '../../protocols/model/index.js'
+import { truthOf } from '../../protocols/model/results.js'
 import {
   ActionKind,
   type CodedAction,
   continuesStep,
+  evaluate,
   type Model,
   mixPair,
   type StateVectors,
-  satisfies,
   Views,
 } from '../semantics/index.js'
 import { propertiesOf } from './known.js'
@@ -227,7 +229,7 @@ export class Judge {
       const view = this.#views.of(before.locals, before.network) as never
       const next = this.#views.of(after.locals, after.network) as never
       for (const { name, property } of this.#steps) {
-        if (!satisfies(name, () => property.predicate(view, next, described))) found.push(name)
+        if (!evaluate(name, () => truthOf(property.predicate(view, next, described)))) found.push(name)
       }
     }
     if (found.length) return this.decide(found)

@@ -1,5 +1,6 @@
 /** Predicates of properties. A predicate that does not look at the network runs once for each configuration. */
-import { satisfies, type Views } from '../semantics/index.js'
+import { truthOf } from '../../protocols/model/results.js'
+import { evaluate, type Views } from '../semantics/index.js'
 
 /** Known value of a predicate in a configuration. */
 export const Known = { nothing: 0, true: 1, false: 2, dependsOnNetwork: 3 } as const
@@ -47,7 +48,7 @@ export class StatePredicate {
     if (known === Known.false) return false
     this.views.forget()
     const value = this.views.valueOf(this, locals, () =>
-      satisfies(this.name, () => this.predicate(this.views.of(locals, network) as never)),
+      evaluate(this.name, () => truthOf(this.predicate(this.views.of(locals, network) as never))),
     )
     this.#known[configuration] = this.views.networkRead ? Known.dependsOnNetwork : value ? Known.true : Known.false
     return value

@@ -3,11 +3,12 @@
  * surroundings, then a state for each observer; `network` has a mailbox for each node.
  */
 
+import { truthOf } from '../../protocols/model/results.js'
 import { emptyMailbox } from './environment/network.js'
 import { componentBit } from './interning/tupleTree.js'
 import type { Step } from './locals/steps.js'
 import type { Model } from './model.js'
-import { satisfies } from './values/evaluate.js'
+import { evaluate } from './values/evaluate.js'
 import { Views } from './view.js'
 
 export class LoadedState {
@@ -45,7 +46,7 @@ export class LoadedState {
     if (!initially) return true
     this.#begin(this.model.starts.steps(inputs))
     const view = this.views.of(this.configuration, this.network)
-    return satisfies('initially', () => initially(view as never))
+    return evaluate('initially', () => truthOf(initially(view as never)))
   }
 
   /**

@@ -3,6 +3,7 @@
  * restarts, joins and leaves, and the messages that byzantine nodes send to it. See `Successors` for the order.
  */
 
+import { truthOf } from '../../protocols/model/results.js'
 import { ActionKind } from './actionKind.js'
 import { type Move, Moves } from './environment/moves.js'
 import { emptyMailbox } from './environment/network.js'
@@ -13,7 +14,7 @@ import { componentBit } from './interning/tupleTree.js'
 import { LoadedState } from './loadedState.js'
 import type { Step } from './locals/steps.js'
 import type { Model } from './model.js'
-import { satisfies } from './values/evaluate.js'
+import { evaluate } from './values/evaluate.js'
 
 /**
  * Receives the successors of a state one by one, while the vectors of `Successors` hold them.
@@ -248,7 +249,7 @@ export class NodeActions extends LoadedState {
     const { when, event } = this.model.inputs[input]
     if (!when) return true
     const state = this.views.of(this.configuration, this.network) as never
-    return satisfies(`the condition of input ${event.type}`, () => when(state))
+    return evaluate(`the condition of input ${event.type}`, () => truthOf(when(state)))
   }
 
   /** Crashes, restarts, joins and leaves, node by node. */

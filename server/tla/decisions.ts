@@ -2,9 +2,11 @@
  * Values of a predicate, as a tree of questions: in which local state is this node, or how many messages are in flight?
  * The tree asks in the order in which the predicate reads, so it has no more questions than the predicate needs.
  */
+
 import type { AnyStateMachine } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
-import { type Model, messagesView, satisfies, Views } from '../semantics/index.js'
+import { truthOf } from '../../protocols/model/results.js'
+import { evaluate, type Model, messagesView, Views } from '../semantics/index.js'
 
 /**
  * A question about a node, with the next decision by its local state; or the value of the predicate. In place of a
@@ -35,7 +37,7 @@ export class Decisions {
     const views = this.#views
     views.forget()
     views.read.clear()
-    const value = satisfies(this.name, () => this.predicate(views.of(configuration, network) as never))
+    const value = evaluate(this.name, () => truthOf(this.predicate(views.of(configuration, network) as never)))
     this.readsMessages ||= views.contentsRead
     this.#add([...views.read], answers, value)
     return value

@@ -9,11 +9,13 @@
  * Steps do not say which of several equal messages they receive. In an unordered network the one that was sent last is
  * taken: any of them may arrive, and this one tells most. In a network that keeps the order it is the first one.
  */
+
 import type { EventObject } from 'xstate'
 import { type NodeId, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { truthOf } from '../../../protocols/model/results.js'
 import type { Envelopes } from '../environment/network.js'
 import type { Canonical } from '../values/canonical.js'
-import { satisfies } from '../values/evaluate.js'
+import { evaluate } from '../values/evaluate.js'
 import type { CanonicalValues } from '../values/values.js'
 import type { Observer, ObserverContent } from './observer.js'
 
@@ -153,7 +155,7 @@ export class Causality implements Observer {
 
   #isRelated(earlier: number, later: number): boolean {
     const [one, other] = [this.#observed[earlier].value, this.#observed[later].value]
-    return satisfies(this.property, () => this.relation(one as never, other as never))
+    return evaluate(this.property, () => truthOf(this.relation(one as never, other as never)))
   }
 
   #linkOf(envelope: number): number {

@@ -1,5 +1,4 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { truthOf } from '../../../protocols/model/results.js'
 import { withStackOf } from '../machine/machineError.js'
 import { showClock } from '../timers/nodeClock.js'
 import { inAnyOrder, OrderMatters } from './orders.js'
@@ -24,10 +23,3 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
     throw error
   }
 }
-
-/**
- * Runs a predicate of a property.
- *
- * @throws as {@link evaluate} does; also if the result is no truth value, such as a promise
- */
-export const satisfies = (name: string, run: () => unknown): boolean => evaluate(name, () => truthOf(run()))

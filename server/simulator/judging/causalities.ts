@@ -6,8 +6,9 @@
 
 import type { EventObject } from 'xstate'
 import type { Property } from '../../../protocols/model/index.js'
+import { truthOf } from '../../../protocols/model/results.js'
 import { brokenText } from '../../properties/index.js'
-import { type Seen, satisfies } from '../../semantics/index.js'
+import { evaluate, type Seen } from '../../semantics/index.js'
 
 /** Reports a violation: the name of the property, and the reason in a sentence. */
 export type Violated = (property: string, text: string) => void
@@ -57,7 +58,7 @@ export class Causalities {
       for (const { name, property } of this.properties) {
         if (this.#decided.has(name)) continue
         const earlier = this.#before(node).find(
-          (other) => !satisfies(name, () => property.relation(other as never, later as never)),
+          (other) => !evaluate(name, () => truthOf(property.relation(other as never, later as never))),
         )
         if (!earlier) continue
         this.#decided.add(name)

@@ -1,8 +1,10 @@
 /** Gives nodes the requests of workloads. */
+
 import type { EventObject } from 'xstate'
 import type { Arrivals, ClosedWorkload, OpenWorkload, Request, Workload } from '../../../protocols/model/index.js'
+import { truthOf } from '../../../protocols/model/results.js'
 import type { Random } from '../../search/index.js'
-import { satisfies } from '../../semantics/index.js'
+import { evaluate } from '../../semantics/index.js'
 import { keySamplerOf, samplerOf } from '../chance/sampling.js'
 import { NodeChooser } from '../faults/nodeChooser.js'
 import { OptionError } from '../optionError.js'
@@ -55,7 +57,7 @@ export class Workloads {
           const time = Math.floor(random.unit() * duration)
           const first = random.below(nodes.length)
           const give = () => {
-            if (when && !satisfies(`the condition of input ${event.type}`, () => when(run.view as never))) {
+            if (when && !evaluate(`the condition of input ${event.type}`, () => truthOf(when(run.view as never)))) {
               // The input waits for its condition.
               const next = run.now + Math.ceil(duration / lookedAt)
               if (next < duration) run.later(next, give)
