@@ -21,10 +21,11 @@ export {
   type Path,
   stepsOf,
 } from './leastPaths/leastPaths.js'
-export { Level, unfair } from './liveness/fairGraph.js'
+export { Level } from './liveness/fairGraph.js'
 export { defaultFairness, FairLabels } from './liveness/fairLabels.js'
 export { forbiddenBy, isOneValue } from './liveness/forbidden.js'
 export { type FairViolation, Liveness } from './liveness/liveness.js'
+export { Obligations } from './liveness/obligations.js'
 export {
   type CheckOptions,
   type ClusterOptions,

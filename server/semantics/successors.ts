@@ -39,6 +39,16 @@ export class Successors extends NodeActions {
     return this.ofNodes(sink, 0, this.nodeCount) && this.#partitions(sink) && this.#time(sink)
   }
 
+  /** Changes the state in the vectors: all messages leave that wait at a node in the middle of its step. */
+  finishStep(node: number): void {
+    const { localStates } = this.model
+    for (let local = this.configuration[node]; localStates.all[local].isSending; local = this.configuration[node]) {
+      const step = localStates.onTimer(local, localStates.all[local].timerList.nextHeld)
+      this.configuration[node] = step.next
+      this.effects(step)
+    }
+  }
+
   /** As {@link expand}, but only the start or the end of a partition. */
   expandPartitions(sink: SuccessorSink): boolean {
     this.save()

@@ -3,7 +3,15 @@
  * dates, so a run may reach it later than the search did.
  */
 import type { ReplayableStates } from '../properties/index.js'
-import { areEqual, type CodedAction, findStep, type StateVectors, type VectorPair } from '../semantics/index.js'
+import {
+  ActionKind,
+  areEqual,
+  type CodedAction,
+  findStep,
+  type Model,
+  type StateVectors,
+  type VectorPair,
+} from '../semantics/index.js'
 
 /**
  * Finds the action of the run that does the same as an action in a stored state, at another date. Puts the state of the
@@ -22,6 +30,7 @@ export function datedStep(
   const state = { configuration: now.locals, network: now.network }
   if (!relative || isSame(successors, state) || !isSame(relative.normal(successors), relative.normal(state)))
     return action
+  const subject = subjectOf(model, successors, action)
   let wanted: VectorPair | undefined
   findStep(model, successors, action, () => {
     wanted = relative.normal(successors)
@@ -31,12 +40,29 @@ export function datedStep(
   let dated = action
   successors.expand({
     successor: (kind, a, b) => {
-      const isWanted = kind === action.kind && wanted !== undefined && isSame(relative.normal(successors), wanted)
+      const isWanted =
+        kind === action.kind &&
+        wanted !== undefined &&
+        isSame(relative.normal(successors), wanted) &&
+        subjectOf(model, state, { kind, a, b }) === subject
       if (isWanted) dated = { kind, a, b }
       return !isWanted
     },
   })
   return dated
+}
+
+/** Who acts, and on what, without the date. Two actions may lead to the same state, but differ for fairness. */
+function subjectOf(model: Model, state: VectorPair, { kind, a, b }: CodedAction): string {
+  const { relative, envelopes, localStates, values } = model
+  const normal = (event: object) => values.of(relative!.parts.numbers.moved(event, relative!.toNormal(state))).name
+  if (kind <= ActionKind.lose) {
+    const { to, event, left, arrived } = envelopes.all[a]
+    return `${to} ${left} ${arrived} ${b < 0} ${normal(event)}`
+  }
+  if (kind !== ActionKind.timer) return kind === ActionKind.input ? `${a} ${b}` : ''
+  const { id, event } = localStates.all[state.configuration[a]].timers[b]
+  return `${a} ${id} ${normal(event)}`
 }
 
 const isSame = (one: VectorPair, other: VectorPair): boolean =>

@@ -1,6 +1,5 @@
 import { type Model, nowhere, type Step } from '../semantics/index.js'
 import { toJson } from '../wire/text/json.js'
-import { eventText } from '../wire/text/values.js'
 import type { TraceMessage } from '../wire/trace/trace.js'
 
 interface InFlight {
@@ -87,11 +86,13 @@ export class MessagesInFlight {
     return renewed
   }
 
-  /** Key of a message. Equal messages have equal keys, also if they hold times and were sent at different dates. */
+  /** Key of a message. Equal messages have equal keys, also if their times or growing numbers are shifted. */
   #keyOf(envelope: number): number | string {
-    if (!this.model.times) return envelope
+    const { relative } = this.model
+    if (!relative) return envelope
     const { from, to, sent, left, arrived } = this.model.envelopes.all[envelope]
-    return `${from} ${to} ${left} ${arrived} ${eventText(toJson(sent)).replace(/\bt[+-][\d.]+/g, 't')}`
+    const erased = relative.parts.numbers.moved(sent, (number) => 1 - number)
+    return `${from} ${to} ${left} ${arrived} ${this.model.values.of(erased).name}`
   }
 
   /** Lets one tick pass. @param standsStill whether an envelope does not age */

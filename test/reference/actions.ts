@@ -1,14 +1,7 @@
 /** All actions that are possible in a global state, each with the state it leads to. */
 
 import type { EventObject } from 'xstate'
-import {
-  type Action,
-  type NodeId,
-  nodesOf,
-  orderOf,
-  type PartitionShape,
-  type Protocol,
-} from '../../protocols/model/index.js'
+import { type NodeId, nodesOf, orderOf, type PartitionShape, type Protocol } from '../../protocols/model/index.js'
 import {
   afterSending,
   afterStep,
@@ -21,6 +14,7 @@ import {
   isSet,
   keyOfState,
   type Link,
+  marksArrivals,
   nodeOf,
   targetsOf,
 } from './globalState.js'
@@ -40,7 +34,7 @@ export function successors(protocol: Protocol, state: GlobalState): readonly Suc
   const ofProtocol = known.get(protocol) ?? new Map<string, readonly Successor[]>()
   known.set(protocol, ofProtocol)
   const key = keyOfState(protocol, state)
-  const found = ofProtocol.get(key) ?? compute(protocol, state)
+  const found = ofProtocol.get(key) ?? compute(protocol, state).map((each) => ({ ...each, before: state }))
   ofProtocol.set(key, found)
   return found
 }
@@ -74,8 +68,8 @@ function compute(protocol: Protocol, state: GlobalState): Successor[] {
 }
 
 /** Does the action let the protocol go on? A fault that merely may happen does not. */
-export const isProgress = ({ type }: Action) =>
-  ['deliver', 'timer', 'input', 'restart', 'join', 'heal', 'tick'].includes(type)
+export const isProgress = ({ action, envelope }: Successor) =>
+  ['deliver', 'timer', 'input', 'restart', 'join', 'heal', 'tick'].includes(action.type) && !envelope?.arrived
 
 /** A message that can be delivered, and the step that its receiver takes. */
 interface Delivery {
@@ -114,8 +108,9 @@ function delivered(protocol: Protocol, state: GlobalState, { envelope, position,
   const happens = (type: 'deliver' | 'duplicate', before: GlobalState): Successor => ({
     action: { type, node: to, from, message, ...(envelope.left === 0 && !envelope.arrived && { due: true }) },
     state: afterStep(protocol, before, to, taken),
+    envelope,
   })
-  if (isSet(protocol)) return [happens('deliver', { ...state, network: arrivedIn(network, position) })]
+  if (isSet(protocol)) return [happens('deliver', { ...state, network: arrivedIn(protocol, network, position) })]
   const kept = { ...state, budgets: { ...budgets, duplication: budgets.duplication - 1 } }
   return [
     happens('deliver', { ...state, network: network.toSpliced(position, 1) }),
@@ -123,10 +118,9 @@ function delivered(protocol: Protocol, state: GlobalState, { envelope, position,
   ]
 }
 
-/** Network after a delivery from a set of messages: the message stays. In timed models it is marked as arrived. */
-function arrivedIn(network: readonly Envelope[], position: number): readonly Envelope[] {
-  const envelope = network[position]!
-  return envelope.left === undefined ? network : distinct(network.with(position, { ...envelope, arrived: true }))
+/** Network after a delivery from a set of messages: the message stays, as its own duplicate. */
+function arrivedIn(protocol: Protocol, network: readonly Envelope[], position: number): readonly Envelope[] {
+  return marksArrivals(protocol) ? distinct(network.with(position, { ...network[position]!, arrived: true })) : network
 }
 
 function losses(protocol: Protocol, state: GlobalState): Successor[] {
@@ -145,6 +139,7 @@ function losses(protocol: Protocol, state: GlobalState): Successor[] {
       {
         action: { type: 'lose', from, to, message: { ...event, from } },
         state: next,
+        envelope,
       },
     ]
   })
@@ -184,6 +179,7 @@ function turnedAway(protocol: Protocol, state: GlobalState): Successor[] {
       return {
         action: { type: 'lose', from, to, message: { ...event, from } as EventObject, turnedAway: true },
         state: refuse ? afterStep(protocol, next, id, refuse) : next,
+        envelope: gone,
       }
     })
   })
@@ -203,6 +199,7 @@ function timers(protocol: Protocol, state: GlobalState): Successor[] {
     return different.map((timer) => ({
       action: { type: 'timer', node: id, timer: timerText(timer) },
       state: afterStep(protocol, state, id, fire(nodeOf(protocol, id), local, timer)),
+      timer,
     }))
   })
 }

@@ -1,8 +1,15 @@
 /** Global states as plain objects: nodes, messages in flight, remaining budgets, the current partition. */
 import type { EventObject } from 'xstate'
-import { type Budget, choicesOf, type NodeId, nodesOf, type Protocol } from '../../protocols/model/index.js'
+import {
+  type Budget,
+  choicesOf,
+  type NodeId,
+  nodesOf,
+  type Property,
+  type Protocol,
+} from '../../protocols/model/index.js'
 import { type Histories, keyOfHistories, record, startHistories } from './judging/histories.js'
-import { type Monitors, observe, startMonitors } from './judging/monitors.js'
+import { type Monitors, mayPend, observe, startMonitors } from './judging/monitors.js'
 import { keyOfLocal, type Local, type LocalStep, listening, type Node, start } from './localStep.js'
 import { storageOf } from './storage.js'
 import { clockOf, namedDelays, ticksOfMessages } from './time/clock.js'
@@ -15,7 +22,7 @@ export interface Envelope {
   readonly event: EventObject
   /** In timed models: the number of ticks within which the message arrives. */
   readonly left?: number
-  /** In timed models whose network is a set: was the message already delivered? */
+  /** Was the message already delivered? See {@link marksArrivals}. */
   readonly arrived?: boolean
 }
 
@@ -188,13 +195,28 @@ export function isLinked(protocol: Protocol, from: NodeId, to: NodeId): boolean 
 /** Is the network a set, in which every message that was sent stays? */
 export const isSet = ({ network }: Protocol) => network.order === 'unordered' && network.duplication === 'unbounded'
 
+/** Does a set of messages note which were delivered? Only if time, a deadlock or a fair path depends on it. */
+export const marksArrivals = ({ timing, properties }: Protocol): boolean =>
+  timing.kind !== 'asynchronous' ||
+  Object.values<Property<never>>(properties).some((property) =>
+    property.kind === 'monitor' ? mayPend(property.machine) : aboutProgress.includes(property.kind),
+  )
+
+const aboutProgress = [
+  ...['noDeadlock', 'quiescent', 'eventually', 'leadsTo', 'infinitelyOften', 'stabilizes', 'settles', 'converges'],
+  'eventuallyConsistent',
+]
+
 export function afterSending(protocol: Protocol, network: readonly Envelope[], envelopes: readonly Envelope[]) {
   const next = [...network]
   const left = ticksOfMessages(protocol)
   for (const sent of envelopes) {
     if (isByzantine(protocol, sent.to) || !isLinked(protocol, sent.from, sent.to)) continue
     const envelope = left === undefined ? sent : { ...sent, left }
-    if (!isSet(protocol) || !next.some((other) => keyOf(other) === keyOf(envelope))) next.push(envelope)
+    const arrived =
+      left === undefined ? next.findIndex((other) => keyOf(other) === keyOf({ ...sent, arrived: true })) : -1
+    if (arrived >= 0) next[arrived] = envelope
+    else if (!isSet(protocol) || !next.some((other) => keyOf(other) === keyOf(envelope))) next.push(envelope)
   }
   return next
 }

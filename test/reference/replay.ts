@@ -44,7 +44,7 @@ export function replay(protocol: Protocol, trace: Trace): void {
       if (property.kind === 'refines') return !action && !startsRight(property, view)
       if (property.kind === 'monitor') return isViolating(state.monitors[trace.property]!)
       if (property.kind === 'linearizable') return isUnexplained(protocol, trace.property, state.histories)
-      return decides(property, view, !successors(protocol, state).some((next) => isProgress(next.action)))
+      return decides(property, view, !successors(protocol, state).some(isProgress))
     }),
     `the end of the trace does not decide "${trace.property}"`,
   )

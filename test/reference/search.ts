@@ -80,7 +80,7 @@ export function search<R extends Machines, P extends string>(declared: Protocol<
       const view = viewOf(protocol, state)
       const enabled = successors(protocol, state)
       expanded.set(state, enabled)
-      const stuck = !enabled.some(({ action, isIdle }) => isProgress(action) && !isIdle)
+      const stuck = !enabled.some((next) => isProgress(next) && !next.isIdle)
       for (const [name, property] of properties) {
         const violating =
           (property.kind === 'monitor' && isViolating(state.monitors[name]!)) ||

@@ -1,10 +1,17 @@
 /** An action that is possible in a state, and the next state. */
 import type { Action } from '../../protocols/model/index.js'
-import type { GlobalState } from './globalState.js'
+import type { Envelope, GlobalState } from './globalState.js'
+import type { Timer } from './localStep.js'
 
 export interface Successor {
   readonly action: Action
   readonly state: GlobalState
+  /** The state before the action, as the object that has `envelope` and `timer`. `successors` sets it. */
+  readonly before?: GlobalState
+  /** The message that is delivered or lost. */
+  readonly envelope?: Envelope
+  /** The timer that fires. */
+  readonly timer?: Timer
   /** True if only the date changes. Then a state without other successors is stuck. */
   readonly isIdle?: boolean
 }

@@ -2,11 +2,10 @@
  * Fair components of a graph: sets of states in which a fair path can stay for ever.
  *
  * Tarjan's algorithm (SIAM J. Comput. 1, 1972) finds the strongly connected components, with stacks of its own in place
- * of recursion. If a strongly fair action is possible in some states of a component, but never happens inside the
+ * of recursion. If a strongly fair label is owed in some states of a component, but never settled inside the
  * component, these states are removed, and the rest is decomposed again (Emerson, Lei, "Modalities for model checking",
  * Sci. Comput. Program. 8, 1987; Streett acceptance).
  */
-import { grown } from '../../semantics/index.js'
 import { type FairGraph, Level, type StateTest } from './fairGraph.js'
 import { NumberStack } from './numberStack.js'
 
@@ -14,7 +13,7 @@ import { NumberStack } from './numberStack.js'
 const out = 0
 
 /** Facts about the edges of a state, as bits. */
-const edgeFacts = { fairLabel: 1, edgeToItself: 2 } as const
+const edgeFacts = { owes: 1, edgeToItself: 2 } as const
 
 /** Number of visits to states and edges between two pauses. */
 const stride = 1024
@@ -141,11 +140,10 @@ export class FairComponents {
   #pushEdges(state: number, part: number, edges: NumberStack): void {
     const { graph } = this
     const count = graph.expand(state)
-    const { targets, edgeLabels } = graph
-    let flags = 0
+    const { targets } = graph
+    let flags = graph.owed.length > 0 ? edgeFacts.owes : 0
     for (let edge = 0; edge < count; edge++) {
       const target = targets[edge]
-      if (edgeLabels[edge] >= 0) flags |= edgeFacts.fairLabel
       if (target === state) flags |= edgeFacts.edgeToItself
       else if (target >= 0 && this.#part[target] === part) edges.push(target)
     }
@@ -153,11 +151,11 @@ export class FairComponents {
   }
 
   /**
-   * Judges a state that no path leaves and reaches again. A path can stay in it for ever if no fair action is possible.
+   * Judges a state that no path leaves and reaches again. A path can stay in it for ever if it owes nothing.
    */
   #single(state: number, isWanted: SetTest): void {
     this.#part[state] = out
-    if ((this.#edgeFacts[state] & edgeFacts.fairLabel) === 0 && isWanted([state])) this.of[state] = ++this.count
+    if ((this.#edgeFacts[state] & edgeFacts.owes) === 0 && isWanted([state])) this.of[state] = ++this.count
   }
 
   /**
@@ -174,11 +172,11 @@ export class FairComponents {
     for (const state of states) {
       if (++this.#worked % stride === 0) yield
       const count = graph.expand(state)
+      for (const label of graph.owed) labels.owe(label)
       for (let edge = 0; edge < count; edge++) {
-        const label = graph.edgeLabels[edge]
-        if (label < 0) continue
         const target = graph.targets[edge]
-        labels.note(label, state, target >= 0 && this.#part[target] === component)
+        if (target >= 0 && this.#part[target] === component)
+          for (const label of graph.settled[edge]) labels.settle(label)
       }
     }
     const missing = labels.missing(states.length)
@@ -191,73 +189,48 @@ export class FairComponents {
       if (++this.#worked % stride === 0) yield
       this.#part[state] = out
       if (!missing?.size) continue
-      const here = graph.edgeLabels.subarray(0, graph.expand(state))
-      if (!here.some((label) => missing.has(label))) rest.push(state)
+      graph.expand(state)
+      if (!graph.owed.some((label) => missing.has(label))) rest.push(state)
     }
     if (rest.length > 0) work.push(Int32Array.from(rest))
   }
 }
 
-/**
- * Counts for each label in how many states of a component it is possible, and notes whether it happens inside the
- * component.
- */
+/** Counts for each label how many states of a component owe it, and notes whether an edge inside the component settles it. */
 class LabelCounts {
-  #states = new Int32Array(64)
-  #last = new Int32Array(64)
-  #inside = new Uint8Array(64)
-  /** Labels that are possible in the component. They are few of all labels, because each message has its own. */
-  #possible: number[] = []
+  readonly #owed = new Map<number, number>()
+  readonly #settled = new Set<number>()
 
   constructor(readonly graph: FairGraph) {}
 
   start(): void {
-    for (const label of this.#possible) this.#states[label] = 0
-    this.#possible = []
+    this.#owed.clear()
+    this.#settled.clear()
+  }
+
+  owe(label: number): void {
+    this.#owed.set(label, (this.#owed.get(label) ?? 0) + 1)
+  }
+
+  settle(label: number): void {
+    this.#settled.add(label)
   }
 
   /**
-   * Notes an edge. All edges of a state have to be noted one after the other.
-   *
-   * @param inside does the edge stay in the component?
-   */
-  note(label: number, state: number, inside: boolean): void {
-    if (label >= this.#states.length) this.#grow(label)
-    if (this.#states[label] === 0) {
-      this.#possible.push(label)
-      this.#inside[label] = 0
-      this.#last[label] = -1
-    }
-    if (this.#last[label] !== state) {
-      this.#last[label] = state
-      this.#states[label]++
-    }
-    if (inside) this.#inside[label] = 1
-  }
-
-  /**
-   * Strongly fair labels that are possible in some state of the component, but never happen inside it.
+   * Strongly fair labels that some state of the component owes, but that are never settled inside it.
    *
    * @param states number of states in the component
-   * @returns `undefined` if a weakly fair label is possible in all states and never happens inside. Then no part of the
+   * @returns `undefined` if all states owe a weakly fair label that is never settled inside. Then no part of the
    * component is fair.
    */
   missing(states: number): Set<number> | undefined {
+    const { graph } = this
     const missing = new Set<number>()
-    for (const label of this.#possible) {
-      if (this.#inside[label] === 1) continue
-      if (this.graph.levelOf(label) === Level.strong) missing.add(label)
-      else if (this.#states[label] === states) return undefined
+    for (const [label, count] of this.#owed) {
+      if (this.#settled.has(label) || this.#settled.has(graph.groupOf(label))) continue
+      if (graph.levelOf(label) === Level.strong) missing.add(label)
+      else if (count === states) return undefined
     }
     return missing
-  }
-
-  #grow(label: number): void {
-    const size = 2 * label
-    this.#states = grown(this.#states, this.#states.length, size)
-    this.#last = grown(this.#last, this.#last.length, size)
-    const inside = new Uint8Array(size)
-    inside.set(this.#inside)
-    this.#inside = inside
   }
 }

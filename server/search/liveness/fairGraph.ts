@@ -1,26 +1,37 @@
 /** Fairness of a label; see `FairnessLevel` in the kit. An action that need not happen has no label. */
 export const Level = { weak: 1, strong: 2 } as const
 
-/** Label of an edge whose action is not assumed to be fair. */
-export const unfair = -1
+/**
+ * Labels of what a fair path owes, such as the delivery of a message. States owe labels, and edges settle them. A path
+ * is unfair if from some moment on it never settles a label that is weak and owed in every state, or strong and owed
+ * again and again.
+ */
+export interface Labels {
+  /** Returns the {@link Level} of a label. */
+  levelOf(label: number): number
+  /** A label that no state owes, and that settles this one together with others; the label itself if there is none. */
+  groupOf(label: number): number
+}
+
+/** Is a label among the settled ones, by itself or with its group? */
+export const isSettled = (labels: Labels, label: number, settled: readonly number[]): boolean =>
+  settled.includes(label) || settled.includes(labels.groupOf(label))
 
 /**
- * Graph of states whose edges have labels for fair actions. The edges are not stored: `expand` computes the edges of
- * one state into `targets` and `edgeLabels`.
+ * Graph of states with labels for fairness. The edges are not stored: `expand` computes those of one state.
  *
- * Every state has an implicit edge to itself without a label, because a path may stay in a state for ever. Such a path
- * is fair only if no fair action is possible in the state.
+ * Every state has an implicit edge to itself that settles nothing, because a path may stay in a state for ever. Such a
+ * path is fair only if the state owes nothing.
  */
-export interface FairGraph {
+export interface FairGraph extends Labels {
   readonly size: number
-  /**
-   * State to which each edge leads; -1 if the search has not stored that state. The edge's label is possible all the
-   * same.
-   */
+  /** State to which each edge leads; -1 if the search has not stored that state. */
   readonly targets: Int32Array
-  /** Label of each edge, or {@link unfair}. */
-  readonly edgeLabels: Int32Array
-  /** Computes the edges of a state, always in the same order. @returns the number of edges */
+  /** Labels that each edge settles. */
+  readonly settled: readonly (readonly number[])[]
+  /** Labels that the state owes, each once. */
+  readonly owed: readonly number[]
+  /** Computes the edges and labels of a state, always in the same order. @returns the number of edges */
   expand(state: number): number
   /**
    * Indexes of the edges that were computed last, in an order that does not depend on the numbers of states or
@@ -29,8 +40,6 @@ export interface FairGraph {
    * @param count number of these edges
    */
   inOrder(count: number): Iterable<number>
-  /** Returns the {@link Level} of a label. */
-  levelOf(label: number): number
   /**
    * State from which this one is reached first; -1 for an initial state. A state that is nearer to the initial states
    * has a lower number.

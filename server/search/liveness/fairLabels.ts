@@ -1,6 +1,7 @@
+import type { EventObject } from 'xstate'
 import type { Fairness, FairnessLevel } from '../../../protocols/model/index.js'
 import { ActionKind, type Model, timerIdentity } from '../../semantics/index.js'
-import { Level, unfair } from './fairGraph.js'
+import { type Labels, Level } from './fairGraph.js'
 
 /** Default fairness of each kind of action. */
 export const defaultFairness = {
@@ -11,12 +12,27 @@ export const defaultFairness = {
   heals: 'none',
 } as const satisfies { [K in keyof Fairness]-?: FairnessLevel }
 
+/** An event with numbers that are the same in all states; see `Shifts`. */
+export interface Unshifted {
+  readonly event: EventObject
+  /** Newest block of numbers that the event has. */
+  readonly block: number
+}
+
+/** Converts the events of one state. @returns `undefined` if the event has no numbers that shift */
+export type Unshift = (event: EventObject) => Unshifted | undefined
+
+type NamedTimer = Model['localStates']['all'][number]['timers'][number]
+
 /** Gives numbers to the labels of fair actions. `Fairness` in the kit says which actions have a label. */
-export class FairLabels {
+export class FairLabels implements Labels {
   readonly #levels: number[] = []
+  readonly #groups: number[] = []
   readonly #numbers = new Map<string, number>()
-  readonly #ofEnvelopes: number[] = []
-  readonly #ofTimers: number[][] = []
+  readonly #ofEnvelopes: (readonly number[])[] = []
+  /** By the number of the timer and the node. */
+  readonly #ofTimers: (readonly number[])[] = []
+  readonly #ofOthers = new Map<number, readonly number[]>()
 
   /** @param fairness assumptions of the property that is judged */
   constructor(
@@ -28,71 +44,116 @@ export class FairLabels {
     return this.#levels[label]
   }
 
+  groupOf(label: number): number {
+    return this.#groups[label]
+  }
+
+  /** Group of the labels whose newest number is in a block. */
+  ofBlock(block: number): number {
+    return this.#labels(`block ${block}`, 'strong')[0]
+  }
+
+  /** Fairness that is declared for the deliveries of a message. */
+  levelOfMessage(envelope: number): FairnessLevel {
+    return this.#level('deliveries', this.model.envelopes.all[envelope].event.type)
+  }
+
   /**
-   * Label of an action, or `unfair`.
-   *
-   * @param before number of the node's local state before the action; only used for timers
+   * Labels of a message. Equal messages share them, because a state cannot tell which of them is the oldest. A duplicate
+   * has none.
    */
-  of(kind: number, a: number, b: number, before: number): number {
+  ofMessage(envelope: number, unshift?: Unshift): readonly number[] {
+    const { envelopes, values } = this.model
+    const { to, event, arrived } = envelopes.all[envelope]
+    if (arrived) return none
+    const unshifted = unshift?.(event)
+    const known = unshifted ? undefined : this.#ofEnvelopes[envelope]
+    if (known) return known
+    const name = `message ${to} ${values.of(unshifted?.event ?? event).name}`
+    const labels = this.#timed(name, this.levelOfMessage(envelope), envelopes.isDue(envelope), unshifted)
+    if (!unshifted) this.#ofEnvelopes[envelope] = labels
+    return labels
+  }
+
+  /** Labels of a pending timer. They are never strong, because a timer that is set again is another timer. */
+  ofTimer(node: number, timer: NamedTimer, unshift?: Unshift): readonly number[] {
+    if (timer.held !== undefined) return this.ofSending(node)
+    // A timer that XState remembers is known by its id alone.
+    const unshifted = timer.id === undefined || timer.forgotten ? unshift?.(timer.event) : undefined
+    const key = timer.number * this.model.nodes.length + node
+    const known = unshifted ? undefined : this.#ofTimers[key]
+    if (known) return known
+    const name = `timer ${node} ${timerIdentity({ ...timer, event: unshifted?.event ?? timer.event }, this.model.values)}`
+    const level = this.#level('timers', timer.name) === 'none' ? 'none' : 'weak'
+    const labels = this.#timed(name, level, timer.left?.latest === 0, unshifted)
+    if (!unshifted) this.#ofTimers[key] = labels
+    return labels
+  }
+
+  /** Labels of a node in the middle of a step. It always continues, whatever the fairness of timers is. */
+  ofSending(node: number): readonly number[] {
+    return this.ofOther(ActionKind.timer, node, 0)
+  }
+
+  /** Labels of an action that is not about one message or timer. */
+  ofOther(kind: number, a: number, b: number): readonly number[] {
+    const key = (b * this.model.nodes.length + (kind === ActionKind.tick ? 0 : a)) * 16 + kind
+    let labels = this.#ofOthers.get(key)
+    if (!labels) {
+      labels = this.#other(kind, a, b)
+      this.#ofOthers.set(key, labels)
+    }
+    return labels
+  }
+
+  #other(kind: number, a: number, b: number): readonly number[] {
     switch (kind) {
-      case ActionKind.deliver:
-        this.#ofEnvelopes[a] ??= this.#delivery(a)
-        return this.#ofEnvelopes[a]
       case ActionKind.timer:
-        this.#ofTimers[before] ??= this.#timers(a, before)
-        return this.#ofTimers[before][b]
+        return this.#labels(`sending ${a}`, 'weak')
       case ActionKind.input: {
         const { type } = this.model.inputs[b].event
-        return this.#label(`input ${a} ${type}`, this.#level('inputs', type))
+        return this.#labels(`input ${a} ${type}`, this.#level('inputs', type))
       }
       case ActionKind.restart:
-        return this.#label(`restart ${a}`, this.#level('restarts'))
+        return this.#labels(`restart ${a}`, this.#level('restarts'))
       case ActionKind.heal:
-        return this.#label('heal', this.#level('heals'))
+        return this.#labels('heal', this.#level('heals'))
       case ActionKind.stabilise:
-        return this.#label('stabilise', 'weak')
+        return this.#labels('stabilise', 'weak')
       case ActionKind.tick:
         // With weak fairness, time could stand still for ever in a loop with a state in which no tick is possible.
-        return this.#label('tick', 'strong')
+        return this.#labels('tick', 'strong')
       default:
-        return unfair
+        return none
     }
   }
 
   /**
-   * Label of a delivery. Each message has its own label, so that one that is delivered again and again does not count
-   * for another that never arrives. Equal messages share a label, because a state cannot distinguish them. In a timed
-   * model, a message that is due has a label of its own, because otherwise deliveries of equal messages that are not
-   * due could keep time from passing for ever.
+   * Labels of a message or timer. One that is due has a second label, whatever its fairness is, because time waits for
+   * it. Equal ones that are not due do not settle this label.
    */
-  #delivery(envelope: number): number {
-    const { content, event } = this.model.envelopes.all[envelope]
-    const itself = this.model.envelopes.isDue(envelope) ? `due ${envelope}` : `deliver ${content}`
-    return this.#label(itself, this.#level('deliveries', event.type))
-  }
-
-  #timers(node: number, local: number): number[] {
-    const { timers } = this.model.localStates.all[local]
-    return timers.map((timer) => {
-      // A node that is in the middle of a step always continues it, whatever the fairness of timers is.
-      const level = timer.held === undefined ? this.#level('timers', timer.name) : 'weak'
-      return this.#label(`timer ${node} ${timerIdentity(timer, this.model.values)}`, level)
-    })
+  #timed(name: string, level: FairnessLevel, isDue: boolean, unshifted: Unshifted | undefined): readonly number[] {
+    const group = unshifted && this.ofBlock(unshifted.block)
+    return [...this.#labels(name, level, group), ...this.#labels(`due ${name}`, isDue ? 'weak' : 'none', group)]
   }
 
   #level(kind: keyof Fairness, name?: string): FairnessLevel {
     const declared = this.fairness[kind]
     if (typeof declared !== 'object') return declared ?? defaultFairness[kind]
-    return (name === undefined ? undefined : declared[name]) ?? defaultFairness[kind]
+    return (name !== undefined && Object.hasOwn(declared, name) ? declared[name] : undefined) ?? defaultFairness[kind]
   }
 
-  #label(name: string, level: FairnessLevel): number {
-    if (level === 'none') return unfair
+  /** The label with a name, or none. */
+  #labels(name: string, level: FairnessLevel, group?: number): readonly number[] {
+    if (level === 'none') return none
     let label = this.#numbers.get(name)
     if (label === undefined) {
       label = this.#levels.push(Level[level]) - 1
+      this.#groups.push(group ?? label)
       this.#numbers.set(name, label)
     }
-    return label
+    return [label]
   }
 }
+
+const none: readonly number[] = []

@@ -1,5 +1,5 @@
 /** Lassos: infinite paths that consist of a stem into a fair component and a fair loop in it. */
-import { type FairGraph, Level, type StateTest } from './fairGraph.js'
+import { type FairGraph, isSettled, Level, type StateTest } from './fairGraph.js'
 import type { LeastStem } from './leastStem.js'
 
 /** Edge between two states. `edge` is its index among the edges of `from`. */
@@ -58,7 +58,7 @@ export class Loops {
     for (;;) {
       while (demands.open || !met) {
         const edge = (step: Edge) => demands.settledByTaking(step) || (!met && visited(step.to))
-        walk(this.#shortest(here, inside, edge, (count) => demands.settledByVisiting(count)))
+        walk(this.#shortest(here, inside, edge, () => demands.settledByVisiting()))
       }
       if (here === start) return loop
       // On the way back, a strongly fair action may become possible for the first time, which is a new demand.
@@ -78,14 +78,9 @@ export class Loops {
    * Shortest path that ends with an edge or in a state that passes a test. There must be one.
    *
    * @param withEdge test of an edge
-   * @param inState test of the state whose edges the graph holds; it receives the number of these edges
+   * @param inState test of the state whose edges the graph holds
    */
-  #shortest(
-    start: number,
-    inside: StateTest,
-    withEdge: (step: Edge) => boolean,
-    inState: (count: number) => boolean,
-  ): Edge[] {
+  #shortest(start: number, inside: StateTest, withEdge: (step: Edge) => boolean, inState: () => boolean): Edge[] {
     const { graph } = this
     const from = this.#from
     const reached = [start]
@@ -94,7 +89,7 @@ export class Loops {
     for (let next = 0; next < reached.length; next++) {
       const state = reached[next]
       const count = graph.expand(state)
-      if (next > 0 && inState(count)) return this.#pathTo(start, state)
+      if (next > 0 && inState()) return this.#pathTo(start, state)
       for (const edge of graph.inOrder(count)) {
         const to = graph.targets[edge]
         if (to < 0 || !inside(to)) continue
@@ -119,62 +114,51 @@ export class Loops {
   }
 }
 
-/** Demands of fairness that a loop still has to fulfil, as labels of actions. */
+/** Labels that a loop still has to settle. */
 class Demands {
-  readonly #settled = new Set<number>()
-  readonly #weak = new Set<number>()
-  readonly #strong = new Set<number>()
+  readonly #settled: number[] = []
+  #open: readonly number[]
 
   constructor(
     readonly graph: FairGraph,
     start: number,
   ) {
-    for (const label of this.#possible(start)) {
-      if (graph.levelOf(label) === Level.strong) this.#strong.add(label)
-      else this.#weak.add(label)
-    }
+    graph.expand(start)
+    this.#open = [...graph.owed]
   }
 
   get open(): boolean {
-    return this.#weak.size + this.#strong.size > 0
+    return this.#open.length > 0
   }
 
   /** Does taking the edge fulfil a demand? The graph must hold the edges of its state. */
   settledByTaking({ edge }: Edge): boolean {
-    const label = this.graph.edgeLabels[edge]
-    return this.#weak.has(label) || this.#strong.has(label)
+    return this.#open.some((label) => isSettled(this.graph, label, this.graph.settled[edge]))
   }
 
-  /**
-   * Does visiting the state whose edges the graph holds fulfil a demand? A weakly fair action need not happen if it is
-   * impossible in some state of the loop.
-   *
-   * @param count number of the state's edges
-   */
-  settledByVisiting(count: number): boolean {
-    if (this.#weak.size === 0) return false
-    const possible = new Set(this.graph.edgeLabels.subarray(0, count))
-    return [...this.#weak].some((label) => !possible.has(label))
+  /** Does visiting the state whose edges the graph holds fulfil a demand? */
+  settledByVisiting(): boolean {
+    return this.#open.some((label) => this.#isInterrupted(label))
   }
 
   take({ from, edge }: Edge): void {
-    this.graph.expand(from)
-    const label = this.graph.edgeLabels[edge]
-    this.#settled.add(label)
-    this.#weak.delete(label)
-    this.#strong.delete(label)
+    const { graph } = this
+    graph.expand(from)
+    this.#settled.push(...graph.settled[edge].filter((label) => !this.#settled.includes(label)))
+    this.#open = this.#open.filter((label) => !isSettled(graph, label, graph.settled[edge]))
   }
 
   visit(state: number): void {
-    const possible = this.#possible(state)
-    for (const label of this.#weak) if (!possible.has(label)) this.#weak.delete(label)
-    for (const label of possible) {
-      if (this.graph.levelOf(label) === Level.strong && !this.#settled.has(label)) this.#strong.add(label)
-    }
+    const { graph } = this
+    graph.expand(state)
+    const strong = graph.owed.filter(
+      (label) => graph.levelOf(label) === Level.strong && !isSettled(graph, label, this.#settled),
+    )
+    this.#open = [...new Set([...this.#open.filter((label) => !this.#isInterrupted(label)), ...strong])]
   }
 
-  #possible(state: number): Set<number> {
-    const labels = this.graph.edgeLabels.subarray(0, this.graph.expand(state))
-    return new Set(labels.filter((label) => label >= 0))
+  /** A weakly fair label need not be settled if some state of the loop does not owe it. */
+  #isInterrupted(label: number): boolean {
+    return this.graph.levelOf(label) === Level.weak && !this.graph.owed.includes(label)
   }
 }

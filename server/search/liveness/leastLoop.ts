@@ -3,7 +3,7 @@
  * state and the demands that the loop still has to fulfil. Of several shortest loops it finds the first in an order
  * that does not depend on the numbers of states.
  */
-import { type FairGraph, Level, type StateTest, unfair } from './fairGraph.js'
+import { type FairGraph, isSettled, Level, type StateTest } from './fairGraph.js'
 import type { Edge } from './lasso.js'
 
 /** Position of a loop: its current state and its demands. Sets of labels are sorted lists. */
@@ -11,11 +11,11 @@ interface Place {
   readonly state: number
   /** Has the loop visited one of the states that it must visit? */
   readonly met: boolean
-  /** Weakly fair labels that were possible in all states so far, and not taken. */
+  /** Weakly fair labels that all states so far have owed, and that are not settled. */
   readonly weak: readonly number[]
-  /** Strongly fair labels that were possible in some state so far. */
+  /** Strongly fair labels that some state so far has owed. */
   readonly strong: readonly number[]
-  /** Strongly fair labels that were taken. */
+  /** Strongly fair labels and groups that are settled. */
   readonly taken: readonly number[]
   readonly before?: { readonly place: Place; readonly edge: Edge }
 }
@@ -41,13 +41,13 @@ export function* leastLoop(
   visited: StateTest,
   length: number,
 ): Generator<void, readonly Edge[] | undefined | 'unknown'> {
-  const possible = labelsOf(graph, graph.expand(start))
+  const possible = owedIn(graph, start)
   const isStrong = (label: number) => graph.levelOf(label) === Level.strong
   const first: Place = {
     ...{ state: start, met: visited(start), taken: [] },
     ...{ weak: possible.filter((label) => !isStrong(label)), strong: possible.filter(isStrong) },
   }
-  if (length === 0 || isFair(first)) return length === 0 ? undefined : []
+  if (length === 0 || isFair(graph, first)) return length === 0 ? undefined : []
   const known = new Set([keyOf(first)])
   let level = [first]
   let visits = 0
@@ -58,7 +58,7 @@ export function* leastLoop(
       if (visits % stride === 0) yield
       for (const edge of edgesOf(graph, place.state, inside)) {
         const reached = after(graph, place, edge, visited)
-        if (edge.to === start && isFair(reached)) return edgesTo(reached)
+        if (edge.to === start && isFair(graph, reached)) return edgesTo(reached)
         const key = keyOf(reached)
         if (known.has(key)) continue
         known.add(key)
@@ -73,38 +73,40 @@ export function* leastLoop(
 const keyOf = ({ state, met, weak, strong, taken }: Place): string => `${state} ${met} ${weak} ${strong} ${taken}`
 
 /** Is a loop that ends in this place fair? */
-const isFair = ({ met, weak, strong, taken }: Place): boolean =>
-  met && weak.length === 0 && strong.every((label) => taken.includes(label))
+const isFair = (graph: FairGraph, { met, weak, strong, taken }: Place): boolean =>
+  met && weak.length === 0 && strong.every((label) => isSettled(graph, label, taken))
 
 interface Labelled extends Edge {
-  readonly label: number
+  readonly settled: readonly number[]
 }
 
 function edgesOf(graph: FairGraph, state: number, inside: StateTest): Labelled[] {
   const edges: Labelled[] = []
   for (const edge of graph.inOrder(graph.expand(state))) {
     const to = graph.targets[edge]
-    if (to >= 0 && inside(to)) edges.push({ from: state, edge, to, label: graph.edgeLabels[edge] })
+    if (to >= 0 && inside(to)) edges.push({ from: state, edge, to, settled: graph.settled[edge] })
   }
   return edges
 }
 
-function after(graph: FairGraph, place: Place, { label, ...edge }: Labelled, visited: StateTest): Place {
-  const possible = labelsOf(graph, graph.expand(edge.to))
+function after(graph: FairGraph, place: Place, { settled, ...edge }: Labelled, visited: StateTest): Place {
+  const possible = owedIn(graph, edge.to)
   const isStrong = (each: number) => graph.levelOf(each) === Level.strong
   return {
     state: edge.to,
     met: place.met || visited(edge.to),
-    weak: place.weak.filter((each) => each !== label && possible.includes(each)),
+    weak: place.weak.filter((each) => !isSettled(graph, each, settled) && possible.includes(each)),
     strong: inOrder([...place.strong, ...possible.filter(isStrong)]),
-    taken: label !== unfair && isStrong(label) ? inOrder([...place.taken, label]) : place.taken,
+    taken: inOrder([...place.taken, ...settled.filter(isStrong)]),
     before: { place, edge },
   }
 }
 
-/** Labels of the edges that the graph holds, sorted. @param count number of these edges */
-const labelsOf = (graph: FairGraph, count: number): number[] =>
-  inOrder([...graph.edgeLabels.subarray(0, count)].filter((label) => label !== unfair))
+/** Labels that a state owes, sorted. */
+function owedIn(graph: FairGraph, state: number): number[] {
+  graph.expand(state)
+  return inOrder(graph.owed)
+}
 
 const inOrder = (labels: readonly number[]): number[] => [...new Set(labels)].sort((a, b) => a - b)
 

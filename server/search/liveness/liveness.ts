@@ -8,6 +8,7 @@ import { FairPaths } from './fairPaths.js'
 import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'
 import type { Lasso } from './lasso.js'
 import { type LeastStem, LeastStems } from './leastStem.js'
+import { Shifts } from './shifts.js'
 import { StateGraph } from './stateGraph.js'
 
 /** Step of a loop: the state before it, the action, and the state after it. */
@@ -54,13 +55,14 @@ export class Liveness {
     const open = this.#open()
     if (open.length > 0) {
       const stems = this.search.shortest ? new LeastStems(this.search) : undefined
+      const shifts = yield* Shifts.of(this.search)
       /** By fairness, because the fair components depend on it. */
       const known = new Map<string, { graph: StateGraph; paths: FairPaths }>()
       for (const [property, forbidden, fairness] of open) {
         const key = JSON.stringify(fairness)
         let found = known.get(key)
         if (!found) {
-          const graph = new StateGraph(this.search, fairness)
+          const graph = new StateGraph(this.search, fairness, shifts)
           found = { graph, paths: new FairPaths(graph, stems) }
           known.set(key, found)
         }

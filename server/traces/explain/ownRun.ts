@@ -5,7 +5,7 @@
  * is fair, and it violates the property.
  */
 import { fairnessFor, type KnownProperty, propertyOf, StateValue } from '../../properties/index.js'
-import { FairLabels, forbiddenBy, isOneValue, Level, unfair } from '../../search/index.js'
+import { FairLabels, forbiddenBy, isOneValue, Level, Obligations } from '../../search/index.js'
 import { ActionKind, areEqual, type CodedAction, Successors, Views } from '../../semantics/index.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import type { Replayed } from './replayed.js'
@@ -49,7 +49,7 @@ class OwnRun {
   readonly #property: KnownProperty
   readonly #views: Views
   readonly #successors: Successors
-  readonly #labels: FairLabels
+  readonly #obligations: Obligations
   readonly #observer: number
 
   /** @param loop number of steps before the part that repeats */
@@ -61,7 +61,8 @@ class OwnRun {
     this.#property = propertyOf(model.protocol, property)!
     this.#views = new Views(model)
     this.#successors = new Successors(model)
-    this.#labels = new FairLabels(model, fairnessFor(model.protocol, this.#property))
+    const labels = new FairLabels(model, fairnessFor(model.protocol, this.#property))
+    this.#obligations = new Obligations(this.#successors, labels)
     this.#observer = model.observers.all.findIndex((each) => each.property === property)
   }
 
@@ -109,9 +110,7 @@ class OwnRun {
     let next: Passed | undefined
     this.#successors.expand({
       successor: (kind, a, b) => {
-        // The position of a message in its mailbox depends on the other messages, so it is not compared.
-        const isSame = kind <= ActionKind.lose ? b < 0 === wanted.b < 0 : b === wanted.b
-        if (kind === wanted.kind && a === wanted.a && isSame) next = this.#now()
+        if (isLike({ kind, a, b }, wanted)) next = this.#now()
         return next === undefined
       },
     })
@@ -130,29 +129,22 @@ class OwnRun {
   }
 
   #isFair(steps: readonly number[], path: readonly Passed[], start: number): boolean {
-    const taken = new Set<number>()
-    const possible: Set<number>[] = []
+    const obligations = this.#obligations
+    const settled = new Set<number>()
+    const owed: (readonly number[])[] = []
     for (let at = start; at < Math.max(start + 1, steps.length); at++) {
       this.#load(path[at])
-      const { locals } = path[at]
-      const labels = new Set<number>()
-      this.#successors.expand({
-        successor: (kind, a, b) => {
-          labels.add(this.#labels.of(kind, a, b, locals[a]))
-          return true
-        },
+      let wanted = at < steps.length ? this.replayed.coded[steps[at]] : undefined
+      obligations.expand((kind, a, b, labels) => {
+        if (!wanted || !isLike({ kind, a, b }, wanted)) return
+        for (const label of labels) settled.add(label)
+        wanted = undefined
       })
-      labels.delete(unfair)
-      possible.push(labels)
-      if (at < steps.length) {
-        const { kind, a, b } = this.replayed.coded[steps[at]]
-        taken.add(this.#labels.of(kind, a, b, locals[a]))
-      }
+      owed.push(obligations.owed)
     }
-    const open = new Set(possible.flatMap((labels) => [...labels]).filter((label) => !taken.has(label)))
-    return ![...open].some(
-      (label) => this.#labels.levelOf(label) === Level.strong || possible.every((labels) => labels.has(label)),
-    )
+    const isUnfair = (label: number) =>
+      obligations.labels.levelOf(label) === Level.strong || owed.every((labels) => labels.includes(label))
+    return !owed.flat().some((label) => !settled.has(label) && isUnfair(label))
   }
 
   /** @param start index of the state from which the path repeats */
@@ -188,6 +180,10 @@ class OwnRun {
     return outside < start && states.slice(outside + 1).some(entered) && isRepeated
   }
 }
+
+/** The position of a message in its mailbox depends on the other messages, so it is not compared. */
+const isLike = ({ kind, a, b }: CodedAction, other: CodedAction): boolean =>
+  kind === other.kind && a === other.a && (kind <= ActionKind.lose ? b < 0 === other.b < 0 : b === other.b)
 
 const any = () => true
 

@@ -6,19 +6,20 @@
  * A strongly fair action must be taken again and again, or must at some point never be possible again. So the fixpoint
  * is computed for each choice of actions of the second kind, without the states in which one of them is possible.
  */
-import type { Action, Fairness, FairnessLevel, Property, Protocol } from '../../../protocols/model/index.js'
+import type { Fairness, FairnessLevel, Property, Protocol } from '../../../protocols/model/index.js'
 import { type GlobalState, isInitial, keyOfState } from '../globalState.js'
 import type { Successor } from '../successor.js'
-import { keyOf } from '../values.js'
 import { type AnyView, viewOf } from '../view.js'
+import { owedBy, settledBy } from './fairness.js'
 import { fairnessFor } from './fairPaths.js'
 import { isPending } from './monitors.js'
 
 /** A possible move. To stay in the same state is a move without fairness. */
 interface Move {
   readonly to: number | undefined
-  readonly kind: string
-  readonly level: FairnessLevel
+  readonly settled: readonly string[]
+  /** Kinds that the state before the move owes. */
+  readonly owed: ReadonlyMap<string, FairnessLevel>
 }
 
 /** Limit on the number of strongly fair kinds, because each subset of them is tried. */
@@ -43,16 +44,20 @@ export function violatedOnPaths(
   if (!properties.length) return new Set()
   const numbers = new Map(states.map((state, number) => [keyOfState(protocol, state), number]))
   const movesUnder = (fairness: Fairness) =>
-    states.map((state, number): Move[] => [
-      { to: number, kind: 'stays', level: 'none' },
-      ...after(state).map(({ action, state: next }) => ({
-        to: numbers.get(keyOfState(protocol, next)),
-        ...fairnessOf(fairness, action),
-      })),
-    ])
+    states.map((state, number): Move[] => {
+      const owed = owedBy(protocol, fairness, after(state))
+      const moves = after(state).map((successor) => ({
+        to: numbers.get(keyOfState(protocol, successor.state)),
+        settled: settledBy(protocol, fairness, successor),
+        owed,
+      }))
+      return [{ to: number, settled: [], owed }, ...moves]
+    })
   const movesOf = new Map(properties.map(([name]) => [name, movesUnder(fairnessFor(protocol, name))]))
   for (const moves of movesOf.values()) {
-    const strong = new Set(moves.flat().flatMap(({ kind, level }) => (level === 'strong' ? [kind] : [])))
+    const strong = new Set(
+      moves.flat().flatMap(({ owed }) => [...owed].flatMap(([kind, level]) => (level === 'strong' ? [kind] : []))),
+    )
     if (strong.size > most) return undefined
   }
   const all = states.map((_, number) => number)
@@ -106,20 +111,20 @@ function forEver(
   within: ReadonlySet<number>,
   ...visits: readonly (readonly number[])[]
 ): Set<number> {
-  const kinds = new Map(moves.flat().map(({ kind, level }) => [kind, level]))
+  const kinds = new Map(moves.flatMap(([stays]) => [...stays!.owed]))
   const strong = [...kinds].flatMap(([kind, level]) => (level === 'strong' ? [kind] : []))
   const weak = [...kinds].flatMap(([kind, level]) => (level === 'weak' ? [kind] : []))
   const found = new Set<number>()
   for (let choice = 0; choice < 2 ** strong.length; choice++) {
     const givenUp = strong.filter((_, index) => (choice >> index) & 1)
     const kept = strong.filter((kind) => !givenUp.includes(kind))
-    const avoids = (state: number) => !moves[state]!.some(({ kind }) => givenUp.includes(kind))
-    const possible = (state: number, kind: string) => moves[state]!.some((move) => move.kind === kind)
+    const possible = (state: number, kind: string) => moves[state]![0]!.owed.has(kind)
+    const avoids = (state: number) => !givenUp.some((kind) => possible(state, kind))
     /** Conditions that a fair path must meet again and again, each by a state or by a move from the state. */
     const demands: ((state: number, move: Move) => boolean)[] = [
       ...visits.map((visited) => (state: number) => visited.includes(state)),
-      ...kept.map((kind) => (_: number, move: Move) => move.kind === kind),
-      ...weak.map((kind) => (state: number, move: Move) => move.kind === kind || !possible(state, kind)),
+      ...kept.map((kind) => (_: number, move: Move) => move.settled.includes(kind)),
+      ...weak.map((kind) => (state: number, move: Move) => move.settled.includes(kind) || !possible(state, kind)),
     ]
     let stay = new Set([...within].filter(avoids))
     for (;;) {
@@ -150,43 +155,3 @@ function reaching(moves: readonly Move[][], within: ReadonlySet<number>, goal: R
   }
   return reached
 }
-
-/** Kind of an action, and the fairness that the protocol declares for it. */
-function fairnessOf(fairness: Fairness, action: Action): { kind: string; level: FairnessLevel } {
-  const of = (levels: Fairness['inputs'], name: string, otherwise: FairnessLevel) =>
-    (typeof levels === 'object' ? levels[name] : levels) ?? otherwise
-  switch (action.type) {
-    case 'deliver': {
-      const { type } = action.message
-      return {
-        kind: `${action.from} to ${action.node}${action.due ? ' at once' : ''}: ${keyOf(action.message)}`,
-        level: of(fairness.deliveries, type, 'weak'),
-      }
-    }
-    case 'timer': {
-      const level = of(fairness.timers, timerName(action.timer), 'weak')
-      return { kind: `${action.node}: timer ${action.timer}`, level }
-    }
-    case 'input':
-      return {
-        kind: `${action.node}: input ${action.event.type}`,
-        level: of(fairness.inputs, action.event.type, 'none'),
-      }
-    case 'restart':
-      return { kind: `${action.node}: restart`, level: fairness.restarts ?? 'none' }
-    case 'heal':
-      return { kind: 'heal', level: fairness.heals ?? 'none' }
-    case 'tick':
-      return { kind: 'tick', level: 'strong' }
-    case 'stabilise':
-      return { kind: 'stabilise', level: 'weak' }
-    default:
-      return { kind: action.type, level: 'none' }
-  }
-}
-
-/**
- * Name of a timer in the fairness settings: the delay in XState's id of an `after`, the event type in a text that the
- * reference made, or the author's id.
- */
-const timerName = (id: string) => /^xstate\.after\.([^.]+)\./.exec(id)?.[1] ?? /"type":"([^"]+)"/.exec(id)?.[1] ?? id

@@ -6,16 +6,18 @@ import type { Action, Fairness, FairnessLevel, Property, Protocol } from '../../
 import { successors } from '../actions.js'
 import { type GlobalState, isInitial, keyOfState } from '../globalState.js'
 import type { Successor } from '../successor.js'
-import { areAlike, keyOf } from '../values.js'
+import { areAlike } from '../values.js'
 import { type AnyView, viewOf } from '../view.js'
+import { owedBy, settledBy } from './fairness.js'
 import { isPending } from './monitors.js'
 
 interface Edge {
   readonly from: number
   /** `undefined` if the successor was not explored. */
   readonly to: number | undefined
-  readonly label: string
-  readonly level: FairnessLevel
+  readonly settled: readonly string[]
+  /** Labels that the state `from` owes. */
+  readonly owed: ReadonlyMap<string, FairnessLevel>
 }
 
 /**
@@ -85,14 +87,14 @@ export function isViolation(
   const closes = areAlike(path[loop]!, path.at(-1)!, (state) => keyOfState(protocol, state))
   if (!closes || entry < 0 || !repeated.every(among) || !isVisited(forbidden, repeated)) return false
   const fairness = fairnessFor(protocol, name)
-  const taken = new Set(actions.slice(loop).map((action) => fairnessOf(fairness, action).label))
-  const possible = repeated.map((at) =>
-    successors(protocol, path[at]!).map(({ action }) => fairnessOf(fairness, action)),
+  const taken = actions.flatMap((action, at) =>
+    at < loop ? [] : successors(protocol, path[at]!).filter((successor) => successor.action === action),
   )
-  return possible.flat().every(({ label, level }) => {
-    if (level === 'none' || taken.has(label)) return true
-    return level === 'weak' && possible.some((here) => !here.some((other) => other.label === label))
-  })
+  const settled = new Set(taken.flatMap((successor) => settledBy(protocol, fairness, successor)))
+  const owed = repeated.map((at) => owedBy(protocol, fairness, successors(protocol, path[at]!)))
+  return owed
+    .flatMap((here) => [...here])
+    .every(([label, level]) => settled.has(label) || (level === 'weak' && owed.some((here) => !here.has(label))))
 }
 
 function forbiddenBy(
@@ -139,52 +141,16 @@ function edgesOf(
   fairness: Fairness,
 ): Edge[] {
   const numbers = new Map(states.map((state, number) => [keyOfState(protocol, state), number]))
-  return states.flatMap((state, from) =>
-    after(state).map(({ action, state: next }) => ({
+  return states.flatMap((state, from) => {
+    const owed = owedBy(protocol, fairness, after(state))
+    return after(state).map((successor) => ({
       from,
-      to: numbers.get(keyOfState(protocol, next)),
-      ...fairnessOf(fairness, action),
-    })),
-  )
+      to: numbers.get(keyOfState(protocol, successor.state)),
+      settled: settledBy(protocol, fairness, successor),
+      owed,
+    }))
+  })
 }
-
-function fairnessOf(declared: Fairness, action: Action): { label: string; level: FairnessLevel } {
-  const level = (kind: 'deliveries' | 'timers' | 'inputs', name: string): FairnessLevel => {
-    const usual = kind === 'inputs' ? 'none' : 'weak'
-    const levels = declared[kind] ?? usual
-    return typeof levels === 'string' ? levels : (levels[name] ?? usual)
-  }
-  switch (action.type) {
-    case 'deliver': {
-      const { type } = action.message
-      const message = `${action.from} ${action.node} ${keyOf(action.message)}`
-      // A delivery that is due has a label of its own, because its fairness must not depend on deliveries that are not
-      // due.
-      return { label: `${action.due ? 'due' : 'deliver'} ${message}`, level: level('deliveries', type) }
-    }
-    case 'timer':
-      return { label: `timer ${action.node} ${action.timer}`, level: level('timers', nameOfTimer(action.timer)) }
-    case 'input':
-      return { label: `input ${action.node} ${action.event.type}`, level: level('inputs', action.event.type) }
-    case 'restart':
-      return { label: `restart ${action.node}`, level: declared.restarts ?? 'none' }
-    case 'heal':
-      return { label: 'heal', level: declared.heals ?? 'none' }
-    case 'stabilise':
-      return { label: 'stabilise', level: 'weak' }
-    case 'tick':
-      return { label: 'tick', level: 'strong' }
-    default:
-      return { label: action.type, level: 'none' }
-  }
-}
-
-/**
- * Name of a timer in the fairness settings: the delay in XState's id of an `after`, the event type in a text that the
- * reference made, or the author's id.
- */
-const nameOfTimer = (id: string): string =>
-  /^xstate\.after\.([^.]+)\./.exec(id)?.[1] ?? /"type":"([^"]+)"/.exec(id)?.[1] ?? id
 
 /**
  * All stems of a given length that lead to a fair path that violates a property; `undefined` if there are too many.
@@ -275,12 +241,12 @@ function fairSets(edges: readonly Edge[], states: readonly number[]): number[][]
 
 function fairPartsOf(edges: readonly Edge[], set: readonly number[]): number[][] {
   const within = new Set<number | undefined>(set)
-  const own = edges.filter(({ from, level }) => within.has(from) && level !== 'none')
-  const starved = [...new Set(own.map(({ label }) => label))].filter(
-    (label) => !own.some((edge) => edge.label === label && within.has(edge.to)),
-  )
-  const whereOf = (label: string) => new Set(own.filter((edge) => edge.label === label).map(({ from }) => from))
-  const isStrong = (label: string) => own.some((edge) => edge.label === label && edge.level === 'strong')
+  const own = edges.filter(({ from }) => within.has(from))
+  const levels = new Map(own.flatMap(({ owed }) => [...owed]))
+  const settled = new Set(own.flatMap((edge) => (within.has(edge.to) ? edge.settled : [])))
+  const starved = [...levels.keys()].filter((label) => !settled.has(label))
+  const whereOf = (label: string) => new Set(own.filter(({ owed }) => owed.has(label)).map(({ from }) => from))
+  const isStrong = (label: string) => levels.get(label) === 'strong'
   if (starved.some((label) => !isStrong(label) && whereOf(label).size === set.length)) return []
   const barred = starved.filter(isStrong).flatMap((label) => [...whereOf(label)])
   if (barred.length === 0) return [[...set]]

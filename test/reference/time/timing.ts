@@ -37,7 +37,7 @@ function counted(protocol: Protocol, state: GlobalState, due: readonly Envelope[
     return undefined
   if (due.some(({ left, arrived }) => left === 0 && !arrived)) return undefined
   const later = network
-    .filter((envelope) => !(envelope.arrived && envelope.left === 0 && !standsStill(state, envelope)))
+    .filter((envelope) => !(envelope.arrived && envelope.left === 0 && due.includes(envelope)))
     .map((envelope) =>
       standsStill(state, envelope) ? envelope : { ...envelope, left: Math.max(0, envelope.left! - 1) },
     )

@@ -42,7 +42,7 @@ function leastCost(protocol: Protocol, name: string, length: number, inFlight: n
     if (++tried > most) return false
     const enabled = successors(protocol, state)
     if (left === 0) {
-      const stuck = !enabled.some(({ action }) => isProgress(action))
+      const stuck = !enabled.some(isProgress)
       const violating = property.kind === 'monitor' && isViolating(state.monitors[name]!)
       if (violating || decides(property, viewOf(protocol, state), stuck)) offer(faults, nodes)
       return true

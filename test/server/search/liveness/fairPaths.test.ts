@@ -114,18 +114,18 @@ test('a path may stay where nothing fair is possible, though something unfair is
 test('a long chain and a long cycle need no recursion', () => {
   const length = 300_000
   const targets = new Int32Array(1)
-  const edgeLabels = new Int32Array(1)
   const graph = {
     size: length,
-    labels: 1,
     targets,
-    edgeLabels,
+    settled: [[0]],
+    owed: [0],
     expand(state: number) {
       targets[0] = state === length - 1 ? length / 2 : state + 1
       return 1
     },
     inOrder: () => [0],
     levelOf: () => 1,
+    groupOf: (label: number) => label,
     predecessor: (state: number) => state - 1,
   }
   const lasso = run(new FairPaths(graph).lasso({ among: (state) => state >= length / 2 }))

@@ -82,19 +82,23 @@ function reachable(arcs: readonly Arc[], strong: readonly boolean[]): SmallGraph
 /** The graph in the form that the search for lassos reads. */
 export function fairGraphOf({ size, arcs, strong, predecessors }: SmallGraph): FairGraph {
   const targets = new Int32Array(arcs.length)
-  const edgeLabels = new Int32Array(arcs.length)
+  const settled: number[][] = []
+  const owed: number[] = []
   return {
     size,
     targets,
-    edgeLabels,
+    settled,
+    owed,
     expand(state) {
       const own = arcs.filter(({ from }) => from === state)
       targets.set(own.map(({ to }) => to))
-      edgeLabels.set(own.map(({ label }) => label))
+      settled.splice(0, settled.length, ...own.map(({ label }) => (label < 0 ? [] : [label])))
+      owed.splice(0, owed.length, ...new Set(settled.flat()))
       return own.length
     },
     inOrder: (count) => Array.from({ length: count }, (_, edge) => edge),
     levelOf: (label) => (strong[label] ? Level.strong : Level.weak),
+    groupOf: (label) => label,
     predecessor: (state) => predecessors[state]!,
   }
 }

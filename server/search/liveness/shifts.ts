@@ -1,0 +1,133 @@
+/**
+ * Fairness where a stored state stands for all states with shifted numbers (`growing`, clocks). One message may have
+ * other numbers in two stored states, and two messages may have the same.
+ *
+ * So each state gets a base: the lowest value that its least number has in any run. Labels name messages and timers by
+ * the numbers that they have on this base. An edge either keeps all numbers, or leads to numbers above the base of its
+ * target; it never leads below it. So a loop without an edge of the second kind repeats the same messages. In any other
+ * loop the numbers grow for ever, and no message with numbers stays or comes again: such an edge settles them all.
+ *
+ * With a `horizon`, old times may stay while the clocks go on. The numbers then fall into blocks with long gaps between
+ * them. The oldest block has the base, and an edge that changes the start of another block settles this block and the
+ * newer ones.
+ */
+import { blocksOf, type Relative, type VectorPair } from '../../semantics/index.js'
+import type { Search } from '../search.js'
+import type { Unshift } from './fairLabels.js'
+
+/** Distance between the numbers of two blocks in labels. It is larger than any block. */
+const blockDistance = 1e11
+/** Number of states between two pauses. */
+const stride = 256
+
+/** Rounds to microseconds, so that sums of times do not depend on their order. */
+const rounded = (number: number): number => Math.round(1000 * number) / 1000
+
+/** The numbers of one state. */
+export interface Frame {
+  readonly unshift: Unshift
+  /**
+   * Blocks that an edge settles.
+   *
+   * @param after state after the edge, with its real numbers
+   * @param target number of the stored state that stands for it
+   */
+  settledBlocks(after: VectorPair, target: number): readonly number[]
+}
+
+export class Shifts {
+  readonly #bases: Float64Array
+  /** Largest number of blocks in a state. */
+  #blocks = 1
+
+  private constructor(
+    readonly search: Search,
+    readonly relative: Relative,
+  ) {
+    this.#bases = new Float64Array(search.states.size)
+  }
+
+  /** Pauses often. @returns `undefined` if no message or timer has numbers that shift */
+  static *of(search: Search): Generator<void, Shifts | undefined> {
+    const { relative, envelopes, localStates } = search.model
+    if (!relative || search.areAllWaysRuns) return undefined
+    const hasNumbers = ({ event }: { readonly event: object }) => relative.parts.numbers.in(event).length > 0
+    if (!envelopes.all.some(hasNumbers) && !localStates.all.some(({ timers }) => timers.some(hasNumbers)))
+      return undefined
+    const shifts = new Shifts(search, relative)
+    yield* shifts.#findBases()
+    return shifts
+  }
+
+  /** Frame of a state, which must be in the vectors of the search's `successors`. */
+  frameOf(state: number): Frame {
+    const { numbers } = this.relative.parts
+    const starts = this.#startsOf(this.search.successors)
+    const shift = rounded(this.#bases[state] - starts[0])
+    const blockOf = (number: number) => starts.findLastIndex((start) => start <= number)
+    const by = (number: number) => {
+      const block = blockOf(number)
+      return block > 0 ? block * blockDistance - starts[block] : shift
+    }
+    return {
+      unshift: (event) => {
+        const own = numbers.in(event)
+        return own.length === 0 ? undefined : { event: numbers.moved(event, by), block: blockOf(Math.max(...own)) }
+      },
+      settledBlocks: (after, target) => {
+        const later = this.#startsOf(after)
+        const isKept = (block: number) =>
+          block === 0 ? rounded(later[0] + shift) === this.#bases[target] : later[block] === starts[block]
+        let first = 0
+        while (first < this.#blocks && isKept(first)) first++
+        return Array.from({ length: this.#blocks - first }, (_, index) => first + index)
+      },
+    }
+  }
+
+  /** Least number of each block of a state, the oldest first. */
+  #startsOf(state: VectorPair): readonly number[] {
+    const numbers = this.relative.parts.ofState(state)
+    const least = numbers.length > 0 ? Math.min(...numbers) : 1
+    const { times } = this.search.model
+    const gaps = times ? blocksOf(numbers, times.now(state), times.horizon) : []
+    return [least, ...gaps.map(({ latest, gap }) => latest + gap).reverse()].map(rounded)
+  }
+
+  /** Lowers the bases until no edge leads below one (Bellman and Ford). */
+  *#findBases(): Generator<void, void> {
+    const { search } = this
+    const bases = this.#bases
+    /** Keeps numbers that fall in a loop from lowering the bases for ever. */
+    let lowest = Number.POSITIVE_INFINITY
+    for (let state = 0; state < bases.length; state++) {
+      if (state % stride === 0) yield
+      search.load(state)
+      const starts = this.#startsOf(search.successors)
+      bases[state] = starts[0]
+      lowest = Math.min(lowest, starts[0])
+      this.#blocks = Math.max(this.#blocks, starts.length)
+    }
+    const isOpen = new Uint8Array(bases.length).fill(1)
+    let expanded = 0
+    while (isOpen.includes(1)) {
+      for (let state = isOpen.indexOf(1); state >= 0; state = isOpen.indexOf(1, state + 1)) {
+        if (++expanded % stride === 0) yield
+        isOpen[state] = 0
+        search.load(state)
+        const shift = bases[state] - this.#startsOf(search.successors)[0]
+        search.successors.expand({
+          successor: () => {
+            const target = search.find()
+            const base = rounded(this.#startsOf(search.successors)[0] + shift)
+            if (target >= 0 && base < bases[target] && base >= lowest) {
+              bases[target] = base
+              isOpen[target] = 1
+            }
+            return true
+          },
+        })
+      }
+    }
+  }
+}
