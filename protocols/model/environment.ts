@@ -106,8 +106,8 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
     readonly max?: number
   }
   /**
-   * Nodes whose clocks may be wrong by more than `timing` allows. For these nodes, this `drift` replaces the drift of
-   * `timing`: for their timers, and for what `readClock()` returns to their machines.
+   * Nodes whose clocks may be wrong by more than `timing` allows. For these nodes, the larger of this `drift` and that of
+   * `timing` applies to their timers and to `readClock()`. A `skew` of the timing bounds their clocks, too.
    */
   readonly clockSkew?: { readonly drift: number; readonly nodes?: Targets<Role> }
 }

@@ -143,10 +143,11 @@ function timingText(protocol: Protocol, can: Can): string {
     return 'asynchronous: a timer may fire and a message may arrive at any moment'
   }
   const skew = can('clockSkew') ? faults.clockSkew : undefined
-  // Without `nodes`, the skew replaces the drift of all clocks.
-  const drift = skew && !skew.nodes ? skew.drift : timing.drift
+  const worst = Math.max(timing.drift ?? 0, skew?.drift ?? 0)
+  // Without `nodes`, the fault hits all clocks.
+  const drift = skew?.nodes ? timing.drift : worst
   const clocks = drift ? `clocks ${driftText(drift)}` : 'clocks exact'
-  const skewed = skew?.nodes ? `, clocks${targets(skew.nodes)} ${driftText(skew.drift)}` : ''
+  const skewed = skew?.nodes ? `, clocks${targets(skew.nodes)} ${driftText(worst)}` : ''
   const before = timing.kind === 'synchronous' ? 'synchronous' : 'asynchronous until the network stabilises, then'
   const unit = `in ticks of ${clock.tick} ms`
   return `${before}${timing.kind === 'synchronous' ? ':' : ''} messages within ${timing.delta} ms, ${clocks}${skewed}${readClocksText(timing)} (${unit})`

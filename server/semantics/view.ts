@@ -79,7 +79,7 @@ export class Views {
   messages(network: Int32Array): EnvelopeView[] {
     return messagesView(
       () => this.#count(network),
-      () => this.#messages(network),
+      () => this.inFlight(network).map((envelope) => this.envelope(envelope)),
       (what) => {
         this.networkRead = true
         if (what === 'contents') this.contentsRead = true
@@ -97,12 +97,10 @@ export class Views {
     const { localStates, envelopes, mailboxes, nodes, values } = this.model
     const { ids } = envelopes
     const isSet = mailboxes.discipline === 'set'
-    const all = this.#messages(network)
+    const inFlight = this.inFlight(network)
+    const all = inFlight.map((envelope) => this.envelope(envelope))
     const isEqual = (one: EnvelopeView, other: EnvelopeView) =>
       one.from === other.from && one.to === other.to && values.of(one.message).name === values.of(other.message).name
-    const inFlight = [...network].flatMap((mailbox) =>
-      Array.from({ length: mailboxes.count(mailbox) }, (_, position) => mailboxes.at(mailbox, position)),
-    )
     /** Messages to which an equal one adds nothing. */
     const absorbing = isSet ? all.filter((_, at) => envelopes.absorbs(inFlight[at])) : []
     for (const local of sending) {
@@ -168,7 +166,7 @@ export class Views {
         hasTag: (tag: string) => chart?.hasTag(tag as never) ?? false,
       }
       Object.defineProperty(facts, 'clock', clock)
-      clocks.set(facts, () => this.clockOf(node, local))
+      clocks.set(facts, () => this.clockOf(local))
       view = Object.freeze(facts) as NodeView<AnyStateMachine>
       this.#nodeViews[local] = view
     }
@@ -176,8 +174,8 @@ export class Views {
   }
 
   /** Time on the clock of a node. @throws Error if the model has no clocks */
-  protected clockOf(_node: number, local: number): number {
-    const time = this.model.localStates.table.timeOf(local)
+  protected clockOf(local: number): number {
+    const time = this.model.localStates.timeOf(local)
     if (typeof time === 'string') throw new Error(time)
     return time
   }
@@ -188,22 +186,26 @@ export class Views {
     return count
   }
 
-  #messages(network: Int32Array): EnvelopeView[] {
-    const { mailboxes, envelopes, nodes } = this.model
-    const all: EnvelopeView[] = []
+  /** Envelopes of the messages in flight. */
+  protected inFlight(network: Int32Array): number[] {
+    const { mailboxes } = this.model
+    const all: number[] = []
     for (const mailbox of network) {
-      for (let position = 0; position < mailboxes.count(mailbox); position++) {
-        const envelope = mailboxes.at(mailbox, position)
-        let view = this.#envelopeViews[envelope]
-        if (view === undefined) {
-          const { from, to, sent } = envelopes.all[envelope]
-          view = Object.freeze({ from: nodes[from].id, to: nodes[to].id, message: sent })
-          this.#envelopeViews[envelope] = view
-        }
-        all.push(view)
-      }
+      for (let position = 0; position < mailboxes.count(mailbox); position++) all.push(mailboxes.at(mailbox, position))
     }
     return all
+  }
+
+  /** A message as properties see it. */
+  protected envelope(envelope: number): EnvelopeView {
+    let view = this.#envelopeViews[envelope]
+    if (view === undefined) {
+      const { envelopes, nodes } = this.model
+      const { from, to, sent } = envelopes.all[envelope]
+      view = Object.freeze({ from: nodes[from].id, to: nodes[to].id, message: sent })
+      this.#envelopeViews[envelope] = view
+    }
+    return view
   }
 }
 

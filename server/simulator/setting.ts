@@ -49,6 +49,8 @@ export class Setting {
    * Maximum latency that the protocol's timing promises, in milliseconds; `undefined` if the timing is asynchronous.
    */
   readonly delta: number | undefined
+  /** Largest difference between clocks that the timing promises, in milliseconds; `undefined` if it promises none. */
+  readonly skew: number | undefined
   readonly latency: Distribution
   /** Names that options can use for each node: its id, its role, and the places where it is. */
   readonly names: readonly (readonly string[])[]
@@ -72,6 +74,7 @@ export class Setting {
     this.recorded = Array.isArray(timeline) ? timeline : []
     const { timing } = protocol
     this.delta = timing.kind === 'asynchronous' ? undefined : timing.delta
+    this.skew = timing.kind === 'asynchronous' ? undefined : timing.skew
     this.stable = timing.kind === 'partially synchronous' ? toMicros(timing.gst ?? duration / 4) : 0
     this.latency = this.delta === undefined ? defaultLatency : { kind: 'uniform', min: 0, max: this.delta }
     const places = Object.entries(options.places ?? {})
@@ -139,6 +142,14 @@ export class Setting {
     const nodes = this.options.nodes as Record<string, NodeOptions | undefined> | undefined
     const { capacity } = this.protocol
     return { ...capacity?.[role], ...capacity?.[id], ...nodes?.[role], ...nodes?.[id] }
+  }
+
+  /** Are both the queue of a node and its inputs those of the protocol? Then inputs take no place, as in a check. */
+  hasDeclaredQueue({ id, role }: { readonly id: string; readonly role: string }): boolean {
+    const limits = (all: Readonly<Record<string, NodeOptions | undefined>> | undefined) =>
+      (all?.[id]?.queue ?? all?.[role]?.queue) !== undefined
+    const { workload, nodes } = this.options
+    return workload === undefined && limits(this.protocol.capacity) && !limits(nodes)
   }
 
   /** Names of all properties and deadlines. */

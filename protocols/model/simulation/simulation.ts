@@ -51,8 +51,9 @@ export interface SimulationOptions<R extends Machines = Machines, P extends stri
    */
   readonly cluster?: boolean
   /**
-   * Ends a run at its first violation. Properties that are undecided at that time are not judged. Default: a run ends
-   * at a violation only if none of its violations was expected and nothing else is left to judge.
+   * Ends a run at its first violation that is not expected; properties that are undecided at that time are not judged.
+   * After an expected violation, the run goes on while anything is left to judge. Default: a run ends at a violation
+   * only if none of its violations was expected and nothing else is left to judge.
    */
   readonly stop?: boolean
   /** Ends the simulation after the first run with a violation. Default: false, all runs are made. */

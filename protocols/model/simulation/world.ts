@@ -37,8 +37,8 @@ export interface NetworkOptions<Role extends string = string> extends LinkOption
   })[]
   /**
    * What happens to a message that arrives while its receiver is down or the link is cut. `wait`: it arrives later,
-   * when the receiver is up and the link is open. `lose`: it is lost. Default: `lose` if the protocol's network may
-   * lose messages, otherwise `wait`. A message to an absent node is always lost.
+   * when the receiver is up and the link is open. `lose`: it is lost. Default: as many are lost as the `loss` of the
+   * protocol's network allows, and the others wait. A message to an absent node is always lost.
    */
   readonly unreachable?: 'wait' | 'lose'
   /** Returns the size of a message in bytes. Default: the length of its JSON text. */
@@ -57,7 +57,7 @@ export interface ClockOptions {
   readonly offset?: Distribution
   /**
    * Speed error of the clock: 0.01 is 1% fast, -0.01 is 1% slow. Default: 0; in a protocol with `synchronous` or
-   * `partiallySynchronous` timing, any error up to its `drift`.
+   * `partiallySynchronous` timing, any error up to its `drift`, as long as the clocks stay within its `skew`.
    */
   readonly drift?: number | { readonly min: number; readonly max: number }
 }

@@ -7,6 +7,7 @@ import { number } from '../../wire/text/amounts.js'
 import type { LocalStates } from '../locals/localStates.js'
 import type { Step } from '../locals/steps.js'
 import type { Clock } from '../timers/clock.js'
+import { clockReads } from '../timers/nodeClock.js'
 
 /** Largest number of combinations that are tried. */
 const mostCombinations = 1 << 20
@@ -51,8 +52,10 @@ export class Starts {
       if (!this.areSeveral) return this.localStates.initial(node)
       const { length } = this.localStates.nodes[node].inputs
       const clock = 1000 * (this.clock?.tick ?? 0) * Math.floor(input / length)
-      this.#steps[node][input] ??= this.localStates.initial(node, input % length, clock)
-      return this.#steps[node][input]
+      const reads = clockReads()
+      const step = this.#steps[node][input] ?? this.localStates.initial(node, input % length, clock)
+      if (!this.localStates.isOfItsMoment(reads)) this.#steps[node][input] = step
+      return step
     })
   }
 

@@ -92,6 +92,14 @@ export class LocalStates {
     this.#maker.clocks = clocks
   }
 
+  /** Time on the clock of a local state's node; a text says why there is none. */
+  timeOf(local: number): number | string {
+    const { node, timerList } = this.all[local]
+    const { clocks } = this.#maker
+    const time = clocks ? clocks(node) + timerList.clock / 1000 : this.table.timeAt(timerList)
+    return typeof time === 'number' ? Math.floor(time) : time
+  }
+
   /**
    * Does a simulated step depend on the moment at which it happens? Then it must not be remembered.
    *

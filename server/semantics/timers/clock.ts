@@ -6,8 +6,8 @@ import {
   ProtocolError,
   type Timing,
 } from '../../../protocols/model/index.js'
-import { mayHit } from '../environment/targets.js'
 import { defaultTick, tolerance } from './defaultTick.js'
+import { driftOf, type Range, realTimes } from './drift.js'
 import { computedRange } from './randomDelays.js'
 
 /** Time that a pending timer has left, in ticks. */
@@ -32,8 +32,6 @@ export interface Rounding {
   readonly exact: Range
   readonly rounded: Range
 }
-
-type Range = readonly [earliest: number, latest: number]
 
 const roundedBy = ({ exact, rounded }: Rounding): number => exact[0] - rounded[0] + rounded[1] - exact[1]
 
@@ -88,9 +86,7 @@ export class Clock {
     const declared = computedRange(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange] : delay)
     const { min, max } = typeof declared === 'number' ? { min: declared, max: declared } : declared
     for (const end of [min, max]) this.#check(node, timer, end)
-    const { clockSkew } = this.protocol.faults
-    const drift = clockSkew && mayHit(clockSkew.nodes, node) ? clockSkew.drift : (this.timing.drift ?? 0)
-    const exact = [min * (1 - drift), max * (1 + drift)] as const
+    const exact = realTimes([min, max], driftOf(this.protocol, node))
     const earliest = Math.floor(exact[0] / this.tick + tolerance)
     const latest = Math.ceil(exact[1] / this.tick - tolerance)
     this.#round({ delay: [min, max], exact, rounded: [earliest * this.tick, latest * this.tick] })

@@ -34,3 +34,6 @@ export function nodeClock(by = 0): number {
 export const withoutClocks =
   'a clock needs a timing that says how far clocks may be apart: `timing: synchronous({ delta: 10, skew: 20 })`, or `skew: 0` ' +
   'if all clocks agree.'
+
+/** Has a machine or a property failed because it uses a clock in a model without clocks? */
+export const needsClocks = (error: unknown): boolean => error instanceof Error && error.message.includes(withoutClocks)

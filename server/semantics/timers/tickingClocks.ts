@@ -1,6 +1,6 @@
 /** Movement of the nodes' clocks with a tick. The rules are at `Timing` in the kit. */
-import { mayHit } from '../environment/targets.js'
 import type { Model } from '../model.js'
+import { driftOf } from './drift.js'
 
 export class TickingClocks {
   /** By node: the times by which its clock may go on with a tick, in microseconds. The first is the exact one. */
@@ -15,11 +15,9 @@ export class TickingClocks {
     skew: number,
   ) {
     const { protocol, nodes, clock } = model
-    const { clockSkew } = protocol.faults
     const tick = 1000 * clock!.tick
     this.#paces = nodes.map((node) => {
-      const drift = clockSkew && mayHit(clockSkew.nodes, node) ? clockSkew.drift : (clock!.timing.drift ?? 0)
-      const off = Math.round(tick * drift)
+      const off = Math.round(tick * driftOf(protocol, node))
       // The machine of a byzantine node does not run, so nobody reads its clock.
       if (node.byzantine) return [0]
       return off === 0 ? [tick] : [tick, tick - off, tick + off]

@@ -38,8 +38,9 @@ export function undecidedIn({ now, isFinished, setting, judging, violations }: J
 /** Is there nothing more to be learnt from a run? */
 export function isDecided(run: JudgedRun): boolean {
   const { setting, violations, stop } = run
-  if (violations.length === 0 || stop !== undefined) return stop === true && violations.length > 0
+  if (violations.length === 0 || stop === false) return false
   const { expect = {} } = setting.options
   const isExpected = ({ property }: Violation) => (expect as Record<string, unknown>)[property] === 'violated'
-  return !violations.some(isExpected) && undecidedIn(run).every((name) => setting.unbounded.has(name))
+  if (stop ? !violations.every(isExpected) : violations.some(isExpected)) return stop === true
+  return undecidedIn(run).every((name) => setting.unbounded.has(name))
 }

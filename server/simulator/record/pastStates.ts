@@ -44,14 +44,14 @@ export class PastStates {
     const last = this.#states[(this.#count - 1) % capacity]
     if (last?.events === log.count) return
     if (last?.since !== now) this.#count++
-    const { flights, clocks } = memory.views
+    const { flights } = memory.views
     this.#states[(this.#count - 1) % capacity] = {
       events: log.count,
       since: now,
       memory,
       locals: state.slice(),
       messages: flights!.messages,
-      clocks: memory.model.nodes.map((_, node) => clocks!(node)),
+      clocks: memory.model.nodes.map((_, node) => memory.model.localStates.timeOf(state[node]) as number),
     }
   }
 
@@ -74,7 +74,7 @@ export class PastStates {
         drawn = state
         views!.forget()
         views!.flights = { messages }
-        views!.clocks = (node) => clocks[node]
+        views!.clocks = clocks
         const { picture } = new Pictures(this.run.setting.protocol).next(views!, { locals, network: nothing })
         const index = packing.add(picture)
         if (shown.at(-1)?.[1] !== index) shown.push([0, index])

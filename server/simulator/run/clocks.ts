@@ -1,10 +1,9 @@
 /** The nodes' clocks, and the timers that run on them. */
-import type { NodeOfRole } from '../../../protocols/model/index.js'
-import type { Random } from '../../search/index.js'
 import { follow, noChange, type TimerChange } from '../../semantics/index.js'
-import { samplerOf } from '../chance/sampling.js'
-import type { Setting } from '../setting.js'
+import { clockStart } from '../../wire/text/times.js'
+import type { DrawnClocks } from './drawnClocks.js'
 import { toMicros } from './time.js'
+import type { World } from './world.js'
 
 /** Puts an event into the queue for the time at which a timer fires. */
 export type SetAlarm = (time: number, record: number, version: number) => void
@@ -63,6 +62,12 @@ export class Timers {
     this.#realarm(node, now)
   }
 
+  /** Changes the rate that a node's clock has by itself. */
+  correct(node: number, rate: number, now: number): void {
+    this.clocks.correct(node, rate, now)
+    this.#realarm(node, now)
+  }
+
   #realarm(node: number, now: number): void {
     const inTime = (a: number, b: number) => this.#due[a] - this.#due[b] || this.#order[a] - this.#order[b]
     for (const record of (this.#pending[node] ?? []).toSorted(inTime)) {
@@ -110,22 +115,18 @@ export class Timers {
 export class Clocks {
   readonly #offset: Float64Array
   readonly #rate: Float64Array
-  /** Rates at the start of the run. */
+  /** Rates without the fault `slow`. */
   readonly #ownRate: Float64Array
+  /** Factors by which that fault slows the clocks. */
+  readonly #factor: Float64Array
+  readonly #areRead: boolean
 
-  /**
-   * @param offset draws a node's offset, in microseconds
-   * @param drift draws a node's drift, as a share of the true time
-   */
-  constructor(
-    nodes: number,
-    offset: (node: number, random: Random) => number,
-    drift: (node: number, random: Random) => number,
-    random: Random,
-  ) {
-    this.#offset = Float64Array.from({ length: nodes }, (_, node) => offset(node, random))
-    this.#rate = Float64Array.from({ length: nodes }, (_, node) => 1 + drift(node, random))
+  constructor({ offsets, rates, areRead }: DrawnClocks) {
+    this.#areRead = areRead
+    this.#offset = Float64Array.from(offsets)
+    this.#rate = Float64Array.from(rates)
     this.#ownRate = this.#rate.slice()
+    this.#factor = this.#rate.map(() => 1)
   }
 
   /** Time that a node's clock shows. @param now true time */
@@ -133,43 +134,50 @@ export class Clocks {
     return this.#offset[node] + now * this.#rate[node]
   }
 
+  /** Time that a node's machine reads, in whole milliseconds since the start. */
+  reads(node: number, now: number): number {
+    return readingOf(this.shows(node, now))
+  }
+
+  /** Lets the machines and properties of a run read these clocks. */
+  showIn(run: World): void {
+    run.memory.model.localStates.clocks = (node) => clockStart + this.reads(node, run.now)
+  }
+
+  /** True time at which a node's machine reads the next millisecond. */
+  nextReading(node: number, now: number): number {
+    return Math.max(now + 1, this.when(node, toMicros(this.reads(node, now) + 1), now))
+  }
+
   /** True time at which a node's clock shows a given time; `now` if the clock has already passed it. */
   when(node: number, shows: number, now: number): number {
-    return Math.max(now, Math.round((shows - this.#offset[node]) / this.#rate[node]))
+    const time = Math.round((shows - this.#offset[node]) / this.#rate[node])
+    // Rounding to a microsecond must not change the millisecond that the machine reads.
+    const amendment = this.#areRead ? Math.sign(readingOf(shows) - this.reads(node, time)) : 0
+    return Math.max(now, time + amendment)
   }
 
   jump(node: number, by: number): void {
     this.#offset[node] += by
   }
 
-  /** Makes a node's clock `factor` times slower than at the start of the run. */
+  /** Makes a node's clock `factor` times slower than it is by itself. */
   pace(node: number, factor: number, now: number): void {
+    this.#factor[node] = factor
+    this.correct(node, this.#ownRate[node], now)
+  }
+
+  /** Changes the rate that a node's clock has by itself. */
+  correct(node: number, rate: number, now: number): void {
     const shown = this.shows(node, now)
-    this.#rate[node] = this.#ownRate[node] / factor
+    this.#ownRate[node] = rate
+    this.#rate[node] = rate / this.#factor[node]
     this.#offset[node] = shown - now * this.#rate[node]
   }
 }
 
-/** Creates the clocks with the offsets and drifts that the options and the protocol's timing define. */
-export function clocksOf(setting: Setting, nodes: readonly NodeOfRole[], random: Random): Clocks {
-  const { timing, faults } = setting.protocol
-  const promised = timing.kind === 'asynchronous' ? 0 : (timing.drift ?? 0)
-  const apart = timing.kind === 'asynchronous' ? 0 : (timing.skew ?? 0)
-  const { clockSkew } = faults
-  const isSkewed = ({ id, role }: NodeOfRole) =>
-    clockSkew && (!clockSkew.nodes || clockSkew.nodes.some((target) => target === id || target === role))
-  const clock = (node: number) => setting.nodeOptions(nodes[node]).clock ?? {}
-  return new Clocks(
-    nodes.length,
-    (node, random) =>
-      toMicros(samplerOf(clock(node).offset ?? (apart === 0 ? 0 : { kind: 'uniform', min: 0, max: apart }))(random)),
-    (node, random) => {
-      const { drift } = clock(node)
-      if (typeof drift === 'number') return drift
-      const most = isSkewed(nodes[node]) ? (clockSkew?.drift ?? 0) : promised
-      const { min, max } = drift ?? { min: -most, max: most }
-      return min === max ? min : min + (max - min) * random.unit()
-    },
-    random,
-  )
-}
+/**
+ * Whole milliseconds that a machine reads when its clock shows a time in microseconds. The added microsecond keeps
+ * errors of floating point away from the usual times, which are whole milliseconds.
+ */
+const readingOf = (shows: number): number => Math.floor((shows + 1) / 1000)

@@ -163,14 +163,13 @@ export function hashOfText(text: string): number {
  */
 export class RunViews extends Views {
   flights: Pick<Flights, 'messages'> | undefined
-  /** Time that the clock of a node shows now. */
-  clocks: ((node: number) => number) | undefined
+  /** By node: time that its clock showed, if the state is a past one. */
+  clocks: readonly number[] | undefined
   /** Envelopes that a step took out of the network and put into it, while the step is judged. */
   taken: number[] = []
   put: Iterable<number> = []
   /** Network vector that stands for the messages before the step. Any other vector stands for the current messages. */
   readonly before = new Int32Array(0)
-  readonly #messageViews: (EnvelopeView | undefined)[] = []
   readonly #predicateCache = new PredicateCache(this.model)
 
   override valueOf(predicate: object, locals: Int32Array, run: () => boolean): boolean {
@@ -181,17 +180,17 @@ export class RunViews extends Views {
     return this.#predicateCache.watched(local, super.node(local))
   }
 
-  protected override clockOf(node: number, local: number): number {
+  protected override clockOf(local: number): number {
     // Time passes without a step, so the value of the predicate must not be remembered.
     this.networkRead = true
-    return Math.floor(this.clocks!(node) + this.model.localStates.all[local].timerList.clock / 1000)
+    return this.clocks?.[this.model.localStates.all[local].node] ?? super.clockOf(local)
   }
 
   override messages(network: Int32Array): EnvelopeView[] {
-    const list = () => this.#list(network === this.before)
+    const list = () => this.inFlight(network)
     return messagesView(
       () => list().length,
-      () => list().map((envelope) => this.#view(envelope)),
+      () => list().map((envelope) => this.envelope(envelope)),
       (what) => {
         this.networkRead = true
         if (what === 'contents') this.contentsRead = true
@@ -203,21 +202,14 @@ export class RunViews extends Views {
     return surroundings === 1
   }
 
-  #list(isBefore: boolean): number[] {
+  protected override inFlight(network: Int32Array): number[] {
     const now = this.flights?.messages ?? []
-    if (!isBefore) return now
+    if (network !== this.before) return now
     for (const envelope of this.put) {
       const at = now.indexOf(envelope)
       if (at >= 0) now.splice(at, 1)
     }
     return [...now, ...this.taken]
-  }
-
-  #view(envelope: number): EnvelopeView {
-    const { envelopes, nodes } = this.model
-    const { from, to, sent } = envelopes.all[envelope]
-    this.#messageViews[envelope] ??= Object.freeze({ from: nodes[from].id, to: nodes[to].id, message: sent })
-    return this.#messageViews[envelope]
   }
 }
 

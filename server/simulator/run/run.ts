@@ -8,7 +8,6 @@ import type { Fault, TimedFault } from '../../../protocols/model/index.js'
 import { Random } from '../../search/index.js'
 import { ActionKind, type Step } from '../../semantics/index.js'
 import type { Span } from '../../wire/simulation/spans.js'
-import { clockStart } from '../../wire/text/times.js'
 import type { RunCoverage } from '../campaign/runCoverage.js'
 import { absentNodes } from '../faults/absentNodes.js'
 import { Faults } from '../faults/faults.js'
@@ -23,12 +22,12 @@ import { meterOf, Samples } from '../record/measuring.js'
 import type { RunData } from '../record/runData.js'
 import { type StateNames, stateNamesOf } from '../record/stateNames.js'
 import type { Setting } from '../setting.js'
-import { type Clocks, clocksOf, Timers } from './clocks.js'
+import { Clocks, Timers } from './clocks.js'
 import { EventQueue } from './eventQueue.js'
 import type { Memory } from './memory.js'
 import { Presence } from './presence.js'
 import { drawnStart, type Start } from './start.js'
-import { toMicros, toMillis } from './time.js'
+import { toMicros } from './time.js'
 import { Traffic } from './traffic.js'
 import { Workloads } from './workloads.js'
 
@@ -56,7 +55,6 @@ export class Run {
   /** Request that a workload is giving to a node. Set only if the run is recorded. */
   asked: Asked | undefined
   readonly #queue = new EventQueue()
-  readonly #clocks: Clocks
   readonly #timers: Timers
   readonly #calls = new Map<number, () => void>()
   #callCount = 0
@@ -67,8 +65,7 @@ export class Run {
   readonly #coverage: RunCoverage | undefined
 
   /**
-   * @param stop whether the run ends at its first violation. Default: after a violation, the run ends as soon as
-   * nothing is left to judge, unless a violation was expected
+   * @param stop see `stop` in the options of a simulation
    */
   constructor(
     readonly setting: Setting,
@@ -91,14 +88,13 @@ export class Run {
     const { nodes } = this.memory.model
     this.state = new Int32Array(nodes.length + 1)
     this.#delays = nodes.map(({ id }) => this.random(`delays ${id}`))
-    this.#clocks = clocksOf(setting, nodes, this.random('clocks'))
+    this.start = drawnStart(this)
     this.#timers = new Timers(
-      this.#clocks,
+      new Clocks(this.start.clocks),
       (node, delay) => this.#due(node, delay),
       (time, record, version) => queue.push(time, EntryKind.timer, record, version),
     )
-    this.#showClocks()
-    this.start = drawnStart(this.memory.model, () => this.random('start'))
+    this.#timers.clocks.showIn(this)
     this.meter = detail && meterOf(this, detail === 'in full')
     this.film = detail && filmOf(this, detail === 'in full')
     this.#stateNames = stateNamesOf(this)
@@ -151,9 +147,7 @@ export class Run {
           if (flights.version[queue.a] === queue.b) this.traffic.served(queue.a)
           break
         case EntryKind.timer:
-          if (this.#timers.version[queue.a] === queue.b) {
-            this.fire(this.#timers.node[queue.a], this.#timers.placeOf(queue.a))
-          }
+          if (this.#timers.version[queue.a] === queue.b) this.#ring(queue.a)
           break
         default: {
           const call = this.#calls.get(queue.a)
@@ -205,17 +199,18 @@ export class Run {
     return this.memory.views.of(this.state, new Int32Array(0))
   }
 
-  /** Gives a node an event from outside. @returns whether the node takes the event, at once or into its queue */
-  give(node: number, event: EventObject): boolean {
+  /** See `OpenWorld`. */
+  give(node: number, event: EventObject, isAllowed?: () => boolean): boolean {
     if (!this.isUp(node)) return this.#refused()
     const input = this.memory.input(event)
     if (!this.traffic.stations[node].takesTime) return this.given(node, input)
-    this.traffic.give(node, input)
+    this.traffic.give(node, input, isAllowed)
     return true
   }
 
   /** Gives an input to a node's machine. @param input number in the memory @returns whether the machine takes it */
   given(node: number, input: number): boolean {
+    this.finishSending(node)
     const step = this.memory.onInput(this.state[node], input)
     if (!step) return this.#refused()
     this.meter?.count(Counter.inputs)
@@ -240,6 +235,17 @@ export class Run {
     this.log.note(ActionKind.timer, this.now, node, timer)
     this.log.recorded?.push({ at: this.now, type: 'timer', node, timer: localStates.all[local].timers[timer].name })
     this.apply(node, localStates.onTimer(local, timer), ActionKind.timer, node, timer)
+  }
+
+  /** Lets the messages of a node's last step leave, because with `midStep` it does nothing else before. */
+  finishSending(node: number): void {
+    const { all } = this.memory.model.localStates
+    while (all[this.state[node]].isSending) this.fire(node, all[this.state[node]].timerList.nextHeld)
+  }
+
+  /** Time at which the machine of a node reads the next millisecond, in microseconds. */
+  nextReading(node: number): number {
+    return this.#timers.clocks.nextReading(node, this.now)
   }
 
   /** Removes the timers of a node, and puts the node into a state in which it is down. */
@@ -315,6 +321,9 @@ export class Run {
     this.state[memory.model.nodes.length] = setting.delta !== undefined && setting.stable === 0 ? 1 : 0
     judging.begin()
     if (setting.stable > 0 && setting.stable < setting.duration) this.later(setting.stable, () => this.#stabilise())
+    for (const { node, at, rate } of this.start.clocks.corrections) {
+      if (at <= setting.duration) this.later(at, () => this.#timers.correct(node, rate, this.now))
+    }
     setting.deadlines.start(this, this.violate)
     for (const node of absent) {
       if (this.isAbsent(node)) this.presence.changed(node)
@@ -323,6 +332,14 @@ export class Run {
     new Timeline(this).start()
     new Workloads(this).start()
     judging.judgeConditions()
+  }
+
+  /** Fires a timer that is due. @param record see {@link Timers} */
+  #ring(record: number): void {
+    const node = this.#timers.node[record]
+    const { isSending, timers } = this.memory.model.localStates.all[this.state[node]]
+    if (isSending && timers[this.#timers.placeOf(record)].held === undefined) this.finishSending(node)
+    this.fire(node, this.#timers.placeOf(record))
   }
 
   #stabilise(): void {
@@ -356,6 +373,8 @@ export class Run {
     const { localStates, lies, nodes } = this.memory.model
     const { membership } = this.setting.protocol
     if (this.traffic.links.ids.length > 0 || lies.length > 0) return true
+    // An input may become possible when time passes.
+    if (localStates.readsClocks && this.memory.model.inputs.length > 0) return true
     return nodes.some((_, node) => {
       if (membership && this.isAbsent(node)) return (membership.join?.max ?? 0) > 0
       return !this.isUp(node) || localStates.onInputs(this.state[node]).length > 0
@@ -388,14 +407,6 @@ export class Run {
     return toMicros(typeof sampler === 'number' ? sampler : sampler(this.#delays[node]))
   }
 
-  /** Lets machines and properties read the clocks of this run. */
-  #showClocks(): void {
-    // When a timer fires, its clock may show a fraction of a microsecond less than the timer's delay.
-    const clocks = (node: number) => clockStart + Math.floor(toMillis(this.#clocks.shows(node, this.now) + 1))
-    this.memory.model.localStates.clocks = clocks
-    this.memory.views.clocks = clocks
-  }
-
   #moved(node: number, local: number): void {
     if (local === this.state[node]) return
     this.judging.hasMoved = true
@@ -414,7 +425,7 @@ export class Run {
     fresh.views.flights = this.traffic.flights
     this.memory = fresh
     this.setting.memory = fresh
-    this.#showClocks()
+    this.#timers.clocks.showIn(this)
     this.#stateNames?.renew()
     this.judging.renew()
   }

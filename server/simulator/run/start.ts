@@ -1,12 +1,15 @@
 /** The initial state of a run. If the protocol has several, the seed chooses one. */
 import { choicesOf, nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import type { Random } from '../../search/index.js'
-import { type Model, type Step, Successors } from '../../semantics/index.js'
+import { type Step, Successors } from '../../semantics/index.js'
+import { Clocks } from './clocks.js'
+import { type DrawnClocks, drawnClocks } from './drawnClocks.js'
+import type { World } from './world.js'
 
-/** First step of each node, and the index of the input with which it starts. */
+/** First step of each node, the index of the input with which it starts, and the clocks. */
 export interface Start {
   readonly steps: readonly Step[]
   readonly inputs: readonly number[]
+  readonly clocks: DrawnClocks
 }
 
 /**
@@ -15,15 +18,26 @@ export interface Start {
 const mostDraws = 1000
 
 /** Draws an initial state. Each of them is equally probable. */
-export function drawnStart(model: Model, random: () => Random): Start {
+export function drawnStart(run: World): Start {
+  const { setting } = run
+  const { model } = run.memory
   const { starts } = model
-  const startWith = (inputs: readonly number[]): Start => ({ steps: starts.steps(inputs), inputs })
-  if (!starts.areSeveral) return startWith(starts.inputs(0))
-  const numbers = random()
+  const ofClocks = run.random('clocks')
+  const drawClocks = (inTicks: boolean): DrawnClocks => {
+    const drawn = drawnClocks(setting, model.nodes, ofClocks, inTicks)
+    new Clocks(drawn).showIn(run)
+    return drawn
+  }
+  let clocks = drawClocks(false)
+  const startWith = (inputs: readonly number[]): Start => ({ steps: starts.steps(inputs), inputs, clocks })
+  const mayRejectClocks = Boolean(setting.skew && model.protocol.initially)
+  if (!starts.areSeveral && !mayRejectClocks) return startWith(starts.inputs(0))
+  const numbers = run.random('start')
   const successors = new Successors(model)
   for (let draw = 0; draw < mostDraws; draw++) {
     const inputs = starts.choices.map((count) => numbers.below(count))
     if (successors.mayStartWith(inputs)) return startWith(inputs)
+    if (mayRejectClocks) clocks = drawClocks(true)
   }
   const { starts: all } = successors
   return startWith(starts.inputs(all[numbers.below(all.length)]))

@@ -25,7 +25,11 @@ export class Station {
   readonly #byType: ReadonlyMap<string, Sampler> | undefined
   readonly #others: Sampler | undefined
 
-  constructor({ service, concurrency = 1, queue = Number.POSITIVE_INFINITY, shed, refuse, beside = [] }: NodeOptions) {
+  /** @param hasInputsBeside whether inputs are handled beside the messages */
+  constructor(
+    { service, concurrency = 1, queue = Number.POSITIVE_INFINITY, shed, refuse, beside = [] }: NodeOptions,
+    readonly hasInputsBeside: boolean,
+  ) {
     this.concurrency = concurrency
     this.capacity = queue
     this.shedsOldest = shed === 'oldest'
@@ -45,8 +49,8 @@ export class Station {
   }
 
   /** Is an event of this type handled beside the others? */
-  isBeside(type: string): boolean {
-    return this.#beside.length > 0 && this.#beside.includes(type)
+  isBeside(type: string, isInput: boolean): boolean {
+    return (isInput && this.hasInputsBeside) || (this.#beside.length > 0 && this.#beside.includes(type))
   }
 
   /** Draws the time that handling an event takes, in microseconds. */

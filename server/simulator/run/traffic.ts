@@ -1,13 +1,15 @@
 /** Messages and inputs on their way: from the sender over a link to the receiver's queue, and into its machine. */
 
 import type { Random } from '../../search/index.js'
-import { ActionKind, nowhere, type Step } from '../../semantics/index.js'
+import { ActionKind, clockReads, nowhere, type Step } from '../../semantics/index.js'
 import { type Sampler, samplerOf } from '../chance/sampling.js'
 import { Counter } from '../metrics/counters.js'
 import type { Meter } from '../metrics/meter.js'
 import type { EventLog } from '../record/eventLog.js'
 import type { Film, UnderWay } from '../record/film.js'
+import type { Setting } from '../setting.js'
 import { alone, Flights } from './flights.js'
+import { Lanes } from './lanes.js'
 import { Links, lostOnTheWay } from './links.js'
 import type { Memory } from './memory.js'
 import { Station } from './stations.js'
@@ -33,22 +35,33 @@ interface ConnectedWorld extends World {
   readonly presence: { obey(node: number, deliver: () => void): void }
   /** Gives an input to a node's machine. */
   given(node: number, input: number): boolean
+  finishSending(node: number): void
+  /** Time at which the machine of a node reads the next millisecond. */
+  nextReading(node: number): number
 }
 
 export class Traffic {
   readonly flights = new Flights()
   readonly links: Links
   readonly stations: readonly Station[]
-  /** True if messages wait while the receiver is down or the link is cut. Otherwise they are lost. */
-  readonly #waits: boolean
+  /** Number of messages that are still lost if their receiver is down or their link is cut. The others wait. */
+  #losses: number
+  /** `undefined` if messages may overtake each other. */
+  readonly #lanes: Lanes | undefined
+  /** Slots whose handling is over, but which wait for an earlier message of their link. */
+  readonly #handled = new Set<number>()
+  /** Nodes whose waiting messages are tried again when their clocks have gone on. */
+  readonly #retrying = new Set<number>()
   /** True if a message that would not change its receiver stays in flight. */
   readonly #keeps: boolean
   /** Slots of messages that wait, by receiver. */
-  readonly #parked: number[][]
+  readonly #parked: Set<number>[]
   readonly #latency: readonly Random[]
   readonly #service: readonly Random[]
   /** By slot: time at which the message or input came to its node. */
   readonly #arrivedAt: number[] = []
+  /** By slot: condition of the input. */
+  readonly #conditions: ((() => boolean) | undefined)[] = []
   /** Draws the latency of messages that are sent before the network is stable. */
   readonly #early: Sampler
 
@@ -63,10 +76,11 @@ export class Traffic {
     const everywhere = { ...(loss && { loss }), ...(duplication && { duplication }), ...(reordering && { reordering }) }
     const isFifo = protocol.network.order === 'fifo'
     this.links = new Links(options.network ?? {}, setting.latency, everywhere, setting.names, isFifo)
-    this.stations = nodes.map((node) => new Station(setting.nodeOptions(node)))
-    this.#waits = (options.network?.unreachable ?? (protocol.network.loss ? 'lose' : 'wait')) === 'wait'
+    this.stations = nodes.map((node) => new Station(setting.nodeOptions(node), setting.hasDeclaredQueue(node)))
+    this.#losses = lossesOf(setting)
+    this.#lanes = isFifo ? new Lanes() : undefined
     this.#keeps = protocol.network.unhandled === 'keep'
-    this.#parked = nodes.map(() => [])
+    this.#parked = nodes.map(() => new Set())
     this.#latency = nodes.map(({ id }) => run.random(`latency ${id}`))
     this.#service = nodes.map(({ id }) => run.random(`service ${id}`))
     this.#early = samplerOf({ kind: 'exponential', mean: 10 * (setting.delta ?? 0) })
@@ -90,6 +104,7 @@ export class Traffic {
       this.lose(slot)
       return
     }
+    this.#lanes?.add(slot, from * this.stations.length + to)
     this.schedule.arrival(arrival, slot)
     if (!links.duplicates(from, to, random)) return
     const again = links.arrival(from, to, bytes, now, slowness, random)
@@ -99,6 +114,7 @@ export class Traffic {
     flights.twin[twin] = slot
     flights.twin[slot] = twin
     meter?.count(Counter.duplicated)
+    this.#lanes?.add(twin, from * this.stations.length + to)
     this.schedule.arrival(again, twin)
   }
 
@@ -108,16 +124,18 @@ export class Traffic {
     const { from, to, order } = memory.model.envelopes.all[this.flights.envelope[slot]]
     const passage = this.links.passage(from, to, now)
     if (passage === 'lose') this.lose(slot)
-    else if (passage === 'wait') this.#hold(slot, this.#waits)
+    else if (passage === 'wait') this.#hold(slot, this.#waits())
     else if (order) this.run.presence.obey(to, () => this.#deliver(slot))
     else if (!this.run.isUp(to)) this.#hold(slot, this.#waitsFor(to))
-    else if (this.stations[to].takesTime) this.#queueUp(slot)
+    else if (this.stations[to].takesTime && !this.#handled.has(slot)) this.#queueUp(slot)
     else this.#deliver(slot)
   }
 
   /** Queues an input at a node that takes time to handle it. @param input number in the memory */
-  give(node: number, input: number): void {
-    this.#queueUp(this.flights.add(~input, node, this.run.now))
+  give(node: number, input: number, isAllowed: (() => boolean) | undefined): void {
+    const slot = this.flights.add(~input, node, this.run.now)
+    this.#conditions[slot] = isAllowed
+    this.#queueUp(slot)
   }
 
   /** Ends the handling of a slot: its message or input reaches the machine. */
@@ -132,10 +150,12 @@ export class Traffic {
       if (!this.#keeps) this.#serveNext(to)
     }
     const envelope = flights.envelope[slot]
-    if (envelope >= 0) this.#deliver(slot)
-    else {
+    if (envelope >= 0) {
+      if (this.#lanes?.isBlocked(slot)) this.#handled.add(slot)
+      this.#deliver(slot)
+    } else {
       flights.remove(slot)
-      run.given(to, ~envelope)
+      if (this.#conditions[slot]?.() ?? true) run.given(to, ~envelope)
     }
     // The new state of the node decides which message it has a use for.
     if (takesPlace && this.#keeps) this.#serveNext(to)
@@ -146,7 +166,7 @@ export class Traffic {
     const { flights, run } = this
     const envelope = flights.envelope[slot]
     const twin = flights.twin[slot]
-    flights.remove(slot)
+    this.#remove(slot)
     run.meter?.deliveries?.lost(slot, run.memory.typeOf[envelope])
     const { from, to } = run.memory.model.envelopes.all[envelope]
     run.film?.message(1, run.memory.typeOf[envelope], from, to, slot)
@@ -159,15 +179,15 @@ export class Traffic {
   /** Clears the queue of a node that has crashed or left. Its messages wait or are lost; its inputs are dropped. */
   crashed(node: number): void {
     const station = this.stations[node]
-    const waits = this.#waitsFor(node)
     for (const slot of [...station.served, ...station.aside, ...station.waiting]) {
       if (this.flights.envelope[slot] < 0) this.flights.remove(slot)
-      else if (waits) {
+      else if (this.#waitsFor(node)) {
         // After the restart, handling begins again, so the event for its end is outdated.
         this.flights.version[slot]++
         this.#park(slot)
       } else this.lose(slot)
     }
+    for (const slot of this.#parked[node]) this.#handled.delete(slot)
     station.served.clear()
     station.aside.clear()
     station.waiting.length = 0
@@ -182,9 +202,9 @@ export class Traffic {
   /** Lets the messages that wait for a node arrive again. */
   release(node: number): void {
     const parked = this.#parked[node]
-    if (parked.length === 0) return
-    this.#parked[node] = []
+    if (parked.size === 0) return
     for (const slot of parked) this.schedule.arrival(this.run.now, slot)
+    parked.clear()
   }
 
   releaseAll(): void {
@@ -224,7 +244,7 @@ export class Traffic {
       return
     }
     const type = this.#typeOf(slot)
-    if (station.isBeside(type)) {
+    if (station.isBeside(type, flights.envelope[slot] < 0)) {
       station.aside.add(slot)
       this.schedule.served(run.now + station.serviceTime(type, this.#service[to]), slot)
       return
@@ -285,7 +305,23 @@ export class Traffic {
   #isOfNoUse(slot: number): boolean {
     const envelope = this.flights.envelope[slot]
     if (!this.#keeps || envelope < 0) return false
-    return this.run.memory.model.localStates.onMessage(this.run.state[this.flights.to[slot]], envelope).silent
+    return this.#stepOn(slot).silent
+  }
+
+  /** Step of the receiver on a message. If it keeps the message because of its clock, the message is tried again. */
+  #stepOn(slot: number): Step {
+    const { flights, run } = this
+    const to = flights.to[slot]
+    const reads = clockReads()
+    const step = run.memory.model.localStates.onMessage(run.state[to], flights.envelope[slot])
+    if (this.#keeps && step.silent && clockReads() !== reads && !this.#retrying.has(to)) {
+      this.#retrying.add(to)
+      run.later(run.nextReading(to), () => {
+        this.#retrying.delete(to)
+        this.release(to)
+      })
+    }
+    return step
   }
 
   #typeOf(slot: number): string {
@@ -299,15 +335,21 @@ export class Traffic {
     const { memory, meter, log } = run
     const envelope = flights.envelope[slot]
     const to = flights.to[slot]
-    const step = memory.model.localStates.onMessage(run.state[to], envelope)
+    if (this.#lanes?.isBlocked(slot)) {
+      this.#park(slot)
+      return
+    }
+    run.finishSending(to)
+    const step = this.#stepOn(slot)
     if (step.silent && this.#keeps) {
+      this.#handled.delete(slot)
       this.#park(slot)
       return
     }
     const twin = flights.twin[slot]
     const kind = twin === alone ? ActionKind.deliver : ActionKind.duplicate
     if (twin !== alone) flights.twin[twin] = alone
-    flights.remove(slot)
+    this.#remove(slot)
     if (meter) {
       meter.deliveries?.delivered(step.handled, slot)
       if (meter.transit && meter.warm) meter.transit.add((run.now - flights.since[slot]) / 1000)
@@ -318,6 +360,16 @@ export class Traffic {
     this.#record(kind === ActionKind.deliver ? 'deliver' : 'duplicate', envelope)
     if (memory.judge.judgesSteps) memory.views.taken = twin === alone ? [envelope] : []
     run.apply(to, step, kind, envelope, 0)
+  }
+
+  /** Takes a message out of the network. If the next message of its link has waited for that, it arrives again. */
+  #remove(slot: number): void {
+    this.flights.remove(slot)
+    if (!this.#lanes) return
+    this.#handled.delete(slot)
+    const next = this.#lanes.remove(slot)
+    if (next === undefined || !this.#parked[this.flights.to[next]].delete(next)) return
+    this.schedule.arrival(this.run.now, next)
   }
 
   #record(type: 'deliver' | 'duplicate' | 'lose', envelope: number): void {
@@ -341,7 +393,14 @@ export class Traffic {
 
   /** Do messages wait for a node that is not up? An absent node never gets them, unless every message is kept. */
   #waitsFor(node: number): boolean {
-    return this.run.isAbsent(node) ? this.#keeps : this.#waits
+    return this.run.isAbsent(node) ? this.#keeps : this.#waits()
+  }
+
+  /** Does a message wait that cannot reach its receiver? If not, its loss is counted. */
+  #waits(): boolean {
+    if (this.#losses === 0) return true
+    this.#losses--
+    return false
   }
 
   #hold(slot: number, waits: boolean): void {
@@ -350,6 +409,14 @@ export class Traffic {
   }
 
   #park(slot: number): void {
-    this.#parked[this.flights.to[slot]].push(slot)
+    this.#parked[this.flights.to[slot]].add(slot)
   }
+}
+
+/** Number of messages that are lost because they cannot reach their receivers. Default: the protocol's budget. */
+function lossesOf({ options, protocol }: Setting): number {
+  const { unreachable } = options.network ?? {}
+  const { loss } = protocol.network
+  if (unreachable === 'wait') return 0
+  return unreachable === 'lose' || loss === 'unbounded' ? Number.POSITIVE_INFINITY : (loss?.max ?? 0)
 }

@@ -3,6 +3,7 @@ import type { EventObject } from 'xstate'
 import type { Fault } from '../../../protocols/model/index.js'
 import type { Random } from '../../search/index.js'
 import type { Setting } from '../setting.js'
+import type { Flights } from './flights.js'
 import type { Memory } from './memory.js'
 
 export interface World {
@@ -26,11 +27,17 @@ export interface VisibleWorld extends World {
 
 /** A world to which faults can be applied. */
 export interface FragileWorld extends World {
+  readonly traffic: { readonly flights: Pick<Flights, 'messages'> }
   inflict(fault: Fault): void
 }
 
 /** A world that takes events from outside. */
 export interface OpenWorld extends World {
-  /** Gives a node an event from outside. @returns whether the node takes the event, at once or into its queue */
-  give(node: number, event: EventObject): boolean
+  /**
+   * Gives a node an event from outside.
+   *
+   * @param isAllowed condition that must still be true if the event reaches the machine later
+   * @returns whether the node takes the event, at once or into its queue
+   */
+  give(node: number, event: EventObject, isAllowed?: () => boolean): boolean
 }

@@ -4,6 +4,7 @@
  * simulated again with fewer faults. A much smaller run that is possible only without time is added to the result.
  */
 import { propertyOf } from '../../properties/index.js'
+import { needsClocks } from '../../semantics/index.js'
 import { startText } from '../../traces/index.js'
 import type { RunSummary } from '../../wire/simulation/simulation.js'
 import { plural } from '../../wire/text/amounts.js'
@@ -38,7 +39,22 @@ export function* shrunk(
   const first = known ?? (yield* recorded(setting, run.seed, property, effort))
   // The actions alone do not say what the clocks showed, so machines that read them would take other steps.
   if (!first || setting.memory.model.localStates.readsClocks) return undefined
-  const { protocol } = setting
+  try {
+    return yield* smallTrace(first, run, property, effort)
+  } catch (error) {
+    // The same holds for a property that reads them.
+    if (needsClocks(error)) return undefined
+    throw error
+  }
+}
+
+function* smallTrace(
+  first: Recorded,
+  run: RunSummary,
+  property: string,
+  effort: Effort,
+): Generator<undefined, SmallTrace | undefined> {
+  const { protocol } = first.setting
   const decidedBy = propertyOf(protocol, property)?.decidedBy
   const isSafety = decidedBy !== undefined && decidedBy !== 'deadlock' && decidedBy !== 'path'
   const steps = first.actions.length

@@ -40,19 +40,24 @@ export interface Due {
   readonly exact: boolean
 }
 
+/** Largest error of a node's clock. */
+export function driftOf(protocol: Protocol, id: string): number {
+  const { clockSkew } = protocol.faults
+  const { role } = nodesOf(protocol).find((node) => node.id === id)!
+  const skewed = clockSkew && (!clockSkew.nodes || clockSkew.nodes.includes(id) || clockSkew.nodes.includes(role))
+  return Math.max(skewed ? clockSkew.drift : 0, boundsOf(protocol)?.drift ?? 0)
+}
+
 /** Converts the delays of a node's timers, in milliseconds, to ticks; `undefined` if the model is asynchronous. */
 export function clockOf(protocol: Protocol, id: string): ((delay: number) => Due) | undefined {
   const bounds = boundsOf(protocol)
   if (!bounds) return undefined
-  const { clockSkew } = protocol.faults
-  const { role } = nodesOf(protocol).find((node) => node.id === id)!
-  const skewed = clockSkew && (!clockSkew.nodes || clockSkew.nodes.includes(id) || clockSkew.nodes.includes(role))
-  const drift = skewed ? clockSkew.drift : (bounds.drift ?? 0)
+  const drift = driftOf(protocol, id)
   const tick = tickOf(protocol)
   return (delay) => {
     const named: Delay = Object.values(protocol.delays).find((_, index) => standIn(index) === delay) ?? delay
     const [min, max] = typeof named === 'number' ? [named, named] : [named.min, named.max]
-    const [earliest, latest] = [Math.floor((min * (1 - drift)) / tick), Math.ceil((max * (1 + drift)) / tick)]
+    const [earliest, latest] = [Math.floor(min / (1 + drift) / tick + 1e-9), Math.ceil(max / (1 - drift) / tick - 1e-9)]
     return { earliest, latest, exact: earliest === latest }
   }
 }

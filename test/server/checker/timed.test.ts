@@ -43,14 +43,13 @@ test('a timer fires exactly when it is due', async () => {
 })
 
 test('a drifting clock fires early or late, rounded outward', async () => {
-  // 27 to 33 ms is between the 2nd and the 4th tick. States by earliest and latest tick: (2,4) (1,3) (0,2) (0,1) (0,0)
+  // 27.3 to 33.3 ms is between the 2nd and the 4th tick. States by earliest and latest tick: (2,4) (1,3) (0,2) (0,1) (0,0)
   // and done, with four ticks and three firings.
   const drifting = alarm.with({ timing: synchronous({ delta: 10, drift: 0.1, tick: 10 }) })
   assert.deepEqual(await sizes(drifting), { distinct: 6, generated: 8, depth: 5 })
-  // A finer tick needs no rounding: 27 to 33 ticks of 1 ms. There are 34 waiting states and done, with 33 ticks and 7
-  // firings.
+  // A finer tick rounds less: 27 to 34 ticks of 1 ms. There are 35 waiting states and done, with 34 ticks and 8 firings.
   const finer = alarm.with({ timing: synchronous({ delta: 10, drift: 0.1, tick: 1 }) })
-  assert.deepEqual(await sizes(finer), { distinct: 35, generated: 1 + 33 + 7, depth: 34 })
+  assert.deepEqual(await sizes(finer), { distinct: 36, generated: 1 + 34 + 8, depth: 35 })
   // The default is the longest tick without rounding: the greatest common divisor of 10, 27, 30 and 33.
   const usual = alarm.with({ timing: synchronous({ delta: 10, drift: 0.1 }) })
   assert.deepEqual(await sizes(usual), await sizes(finer))

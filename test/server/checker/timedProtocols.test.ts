@@ -48,8 +48,8 @@ test('and is right in the end, though nobody can know from when on', async () =>
 })
 
 test('a lease is safe as long as clocks drift little', async () => {
-  // A client gives the lease back by 10 + 30 (1 + drift) ms, and the server lends it again from 60 (1 - drift) ms on.
-  // So the lease is safe if the drift is below 2/9.
+  // A client gives the lease back by 10 + 30 / (1 - drift) ms, and the server lends it again from 60 / (1 + drift) on.
+  // So the lease is safe if the drift is below 0.228.
   const drifting = (drift: number, tick = 2) => lease.with({ timing: synchronous({ delta: 10, drift, tick }) })
   assert.equal((await check(drifting(0))).verdict, 'holds')
   assert.equal((await check(drifting(0.2))).verdict, 'holds')
@@ -130,7 +130,10 @@ test('the default tick is fine enough for the drift of clocks; where it is not, 
   assert.ok(report.assumptions.some((phrase) => phrase.includes('ticks of 2 ms')))
   const { verdict, text } = (await check(beats({ delta: 10, drift: 0.1, tick: 10 }))).properties['no false alarm']
   assert.equal(verdict, 'violated')
-  assert.match(text, /rounded to ticks of 10 ms: a timer of 20 ms fires after 10 to 30 ms instead of 18 to 22\./)
+  assert.match(
+    text,
+    /rounded to ticks of 10 ms: a timer of 20 ms fires after 10 to 30 ms instead of 18\.18 to 22\.22\./,
+  )
 })
 
 test('once the network is stable, timers due at once fire in the order in which they were set', async () => {
