@@ -49,7 +49,9 @@ export interface ShownRun {
 export class OtherSteps extends Error {}
 
 /** Number of states that are expanded before the clock is read again. */
-const stride = 256
+const usualStride = 256
+/** With more renamings than this, the stride is shorter: a state may need an evaluation of a predicate for each. */
+const fewRenamings = 120
 
 /** A breadth-first search. It runs in slices, so that its caller can stop it between two of them. */
 export abstract class Search extends JudgedStates {
@@ -254,6 +256,8 @@ export abstract class Search extends JudgedStates {
    * only if no other state of the level decides all properties.
    */
   run(now: () => number, until: number, untilWhole = false): boolean {
+    const renamings = Math.max(fewRenamings, this.reductions?.symmetry?.renamings ?? 0)
+    const stride = Math.ceil((usualStride * fewRenamings) / renamings)
     while (!this.stopped && !this.done) {
       if (this.cursor === this.#levelEnd) {
         if (this.#fault) throw this.#fault

@@ -9,6 +9,7 @@ import type { CheckOptions, Reductions } from '../options.js'
 import { ReductionRefused, SparesLittle } from './refusal.js'
 import { secondsLeft } from './secondsLeft.js'
 import { severalOf } from './severalOf.js'
+import { factorial } from './symmetry/symmetricNodes.js'
 
 /**
  * Numbers of states up to which no reduction is tried: the search is fast, its counterexamples are the shortest, and it
@@ -27,6 +28,9 @@ const most = { ordered: 10_000, probe: 500 }
  * search of all states.
  */
 const worthRenamings = 24
+
+/** Largest number of renamings that are tried if the author has not asked for reductions. */
+const mostUnasked = 24
 
 /** Runs a check with other options. `reductions` is never `auto` there. */
 type Run = (options: CheckOptions, pause?: Pause) => Promise<CheckReport>
@@ -58,7 +62,7 @@ const ofRoom: readonly string[] = ['memory', 'states', 'fingerprints']
 class Attempts {
   /** Reasons why reductions are not used. */
   readonly refused = new Set<string>()
-  /** Has the author asked for reductions? Otherwise only those are used that are verified completely. */
+  /** Has the author asked for reductions? Otherwise only those are tried that cost little. */
   readonly #isAsked: boolean
   readonly #left: ReturnType<typeof secondsLeft>
   /** Roles whose nodes seem interchangeable, and the number of their renamings. */
@@ -115,16 +119,18 @@ class Attempts {
 
   /** Roles whose nodes seem interchangeable: all, or those that are accepted one by one. */
   async #symmetricRoles() {
+    const several = severalOf(this.protocol)
     const accepted = async (symmetry: true | readonly string[]) => {
-      const found = (await this.#trial({ symmetry }, most.probe))?.statistics.reductions?.symmetry
-      if (this.#isAsked || !found?.sampled) return found
+      const counts = (symmetry === true ? several : symmetry).map((role) => this.protocol.nodes[role].count ?? 1)
+      const renamings = counts.reduce((product, count) => product * factorial(count), 1)
+      if (this.#isAsked || renamings <= mostUnasked)
+        return (await this.#trial({ symmetry }, most.probe))?.statistics.reductions?.symmetry
       this.refused.add(
-        `The reduction \`symmetry\` is not used unless you ask for it: the properties cannot be compared under all ${number(found.renamings)} renamings.`,
+        `The reduction \`symmetry\` is not tried unless you ask for it: comparing the properties under all ${number(renamings)} renamings may take long.`,
       )
       return undefined
     }
     const all = await accepted(true)
-    const several = severalOf(this.protocol)
     if (all || several.length < 2) return all
     let found: ReductionReport['symmetry']
     for (const role of several) found = (await accepted([...(found?.roles ?? []), role])) ?? found

@@ -2,7 +2,7 @@
  * Enumerates permutations of the nodes up to the order inside given sets of nodes. The nodes of one set may be
  * exchanged without effect, so that one order of them is enough.
  */
-import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
+import { factorial, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
 
 /**
  * Divides the nodes of each class into sets. Two nodes are in the same set if each part has both in the same cell, or
@@ -56,6 +56,13 @@ export function arrange(
     }
   }
   place(0, 0)
+}
+
+/** Number of permutations that {@link arrange} visits. */
+export function countArrangements(sets: readonly (readonly (readonly number[])[])[]): number {
+  const ofClass = (all: readonly (readonly number[])[]) =>
+    all.reduce((count, { length }) => count / factorial(length), factorial(all.flat().length))
+  return Math.round(sets.reduce((count, all) => count * ofClass(all), 1))
 }
 
 /** A number larger than the number of cells in a part, which is at most 31, the largest number of nodes. */

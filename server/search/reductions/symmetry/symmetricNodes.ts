@@ -7,18 +7,6 @@ export type Permutation = readonly number[]
 
 /** Largest number of nodes, because sets of nodes are stored as the bits of an integer. */
 const mostNodes = 31
-/**
- * Largest number of permutations with which properties are compared completely. Of a larger group, only samples are
- * used.
- */
-const smallGroup = 24
-/**
- * Samples from a larger group: the first `freshSamples` are drawn at random, and later one in `freshEvery`. The others
- * come from a pool of `pooled` permutations, because renamings by the same permutation are remembered.
- */
-const freshSamples = 64
-const freshEvery = 8
-const pooled = 7
 
 export class SymmetricNodes {
   /** Nodes of each symmetric role, in increasing order. */
@@ -35,11 +23,6 @@ export class SymmetricNodes {
   readonly fewest: readonly Permutation[]
   /** Number of permutations. */
   readonly size: number
-  /** Does {@link sample} return only some of the permutations? */
-  readonly isSampled: boolean
-  #others: readonly Permutation[] | undefined
-  readonly #pool: Permutation[] = []
-  #samples = 0
   readonly #exchanges: (Permutation | undefined)[] = []
 
   /**
@@ -64,7 +47,6 @@ export class SymmetricNodes {
     if (model.nodes.length > mostNodes) refuse(`it works with at most ${mostNodes} nodes.`)
     this.classes = this.roles.map(members)
     this.size = this.classes.reduce((product, { length }) => product * factorial(length), 1)
-    this.isSampled = this.size > smallGroup
     this.classOf = model.nodes.map((_, node) => this.classes.findIndex((nodes) => nodes.includes(node)))
     this.generators = this.classes.flatMap((nodes) =>
       nodes.slice(1).map((node, index) => this.exchange(nodes[index], node)),
@@ -111,48 +93,6 @@ export class SymmetricNodes {
     return to
   }
 
-  /**
-   * Permutations with which properties are compared: all but the identity if the group is small, otherwise two samples.
-   *
-   * @param below returns a random whole number from 0 to `bound` - 1
-   */
-  sample(below: (bound: number) => number): readonly Permutation[] {
-    if (!this.isSampled) return (this.#others ??= this.all().slice(1))
-    const turn = this.#samples++
-    if (turn < freshSamples || turn % freshEvery === 0) return [this.#drawn(below), this.#drawn(below)]
-    if (this.#pool.length < pooled) this.#pool.push(this.#drawn(below))
-    return [this.#pool[turn % this.#pool.length], this.#pool[(turn + 1) % this.#pool.length]]
-  }
-
-  #drawn(below: (bound: number) => number): Permutation {
-    const drawn = this.model.nodes.map((_, node) => node)
-    for (const nodes of this.classes) {
-      for (let i = nodes.length - 1; i > 0; i--) {
-        const j = below(i + 1)
-        ;[drawn[nodes[i]], drawn[nodes[j]]] = [drawn[nodes[j]], drawn[nodes[i]]]
-      }
-    }
-    return drawn
-  }
-
-  /** All permutations, the identity first. */
-  all(): Permutation[] {
-    let found: number[][] = [this.model.nodes.map((_, node) => node)]
-    for (const nodes of this.classes) {
-      const orders = ordersOf(nodes)
-      found = found.flatMap((permutation) =>
-        orders.map((order) => {
-          const next = [...permutation]
-          nodes.forEach((node, index) => {
-            next[node] = order[index]
-          })
-          return next
-        }),
-      )
-    }
-    return found
-  }
-
   #refuseUnknown(): void {
     const { faults, network, membership } = this.model.protocol
     const ids = this.classes.flat().map((node) => this.model.nodes[node].id)
@@ -178,9 +118,4 @@ function refuse(why: string): never {
   throw new ReductionRefused('symmetry', why)
 }
 
-const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1))
-
-const ordersOf = (items: readonly number[]): number[][] =>
-  items.length === 0
-    ? [[]]
-    : items.flatMap((first) => ordersOf(items.filter((other) => other !== first)).map((rest) => [first, ...rest]))
+export const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1))

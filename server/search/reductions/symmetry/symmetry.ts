@@ -6,7 +6,7 @@
  * renamed node gives the renamed result. The first condition is verified here. The search has the others verified in
  * what it meets, and ends with the reason if one does not hold.
  */
-import { areEqual, type Model, type Successors, type VectorPair, type Views } from '../../../semantics/index.js'
+import { areEqual, type Model, type Successors, type VectorPair } from '../../../semantics/index.js'
 import type { ReductionReport } from '../../../wire/report.js'
 import { ReductionRefused } from '../refusal.js'
 import { Canonical } from './canonical.js'
@@ -24,14 +24,10 @@ export class Symmetry {
   readonly equivariance: Equivariance
   readonly properties: SymmetricProperties
 
-  /**
-   * @param views makes the views in which properties are compared
-   * @throws ReductionRefused if the nodes are not interchangeable at the start
-   */
+  /** @throws ReductionRefused if the nodes are not interchangeable at the start */
   constructor(
     readonly nodes: SymmetricNodes,
     readonly successors: Successors,
-    views?: Views,
   ) {
     const { model } = nodes
     this.model = model
@@ -41,17 +37,17 @@ export class Symmetry {
     this.observers = new RenamedObservers(model, nodes, this.renaming)
     this.canonical = new Canonical(model, nodes, this.renaming, this.observers)
     this.equivariance = new Equivariance(model, nodes, this.renaming, this.observers)
-    this.properties = new SymmetricProperties(model, nodes, this.renaming, this.canonical, views)
+    this.properties = new SymmetricProperties(this.canonical)
     this.#verifyInitial()
   }
 
   get report(): NonNullable<ReductionReport['symmetry']> {
-    const { roles, size, isSampled } = this.nodes
-    return { roles, renamings: size, sampled: isSampled }
+    const { roles, size } = this.nodes
+    return { roles, renamings: size, sampled: false }
   }
 
   get bytes(): number {
-    return this.renaming.bytes + this.canonical.bytes + this.observers.bytes
+    return this.renaming.bytes + this.canonical.bytes + this.observers.bytes + this.properties.bytes
   }
 
   /** Test of a state: is it a renaming of this one? */

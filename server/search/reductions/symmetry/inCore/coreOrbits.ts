@@ -12,6 +12,7 @@ import type { Orbits } from '../../../core/coreStates.js'
 import type { MoveLists } from '../../../core/moveLists.js'
 import { RoleViews } from '../../../core/roleViews.js'
 import { ReductionRefused } from '../../refusal.js'
+import type { Reads } from '../projection.js'
 import { erasedKey } from '../renamedValues.js'
 import type { SymmetricNodes } from '../symmetricNodes.js'
 import { Symmetry } from '../symmetry.js'
@@ -29,7 +30,7 @@ export class CoreOrbits implements Orbits {
     this.views = new ComparingViews(nodes.model, (predicate, state) =>
       this.verifying(() => this.symmetry.properties.compareOne(predicate, state)),
     )
-    this.symmetry = new Symmetry(nodes, successors, this.views)
+    this.symmetry = new Symmetry(nodes, successors)
   }
 
   begin(moves: MoveLists): void {
@@ -99,15 +100,15 @@ export class CoreOrbits implements Orbits {
 }
 
 /**
- * Views that have each evaluation of a predicate compared with those in the renamed states. These use the same views, so
- * a value is remembered for a configuration, an excerpt or a number of messages only if no renaming reads more.
+ * Views that have each evaluation of a predicate compared with those in the renamed states. What it reads there counts as
+ * read, so a value is remembered for a configuration, an excerpt or a number of messages only if no renaming reads more.
  */
 class ComparingViews extends RoleViews {
   #network: Int32Array = new Int32Array(0)
 
   constructor(
     model: Model,
-    readonly compare: (predicate: unknown, state: VectorPair) => void,
+    readonly compare: (predicate: unknown, state: VectorPair) => Reads | undefined,
   ) {
     super(model)
   }
@@ -119,7 +120,11 @@ class ComparingViews extends RoleViews {
 
   override valueOf({ predicate }: StatePredicate, configuration: Int32Array, run: () => boolean): boolean {
     const value = run()
-    this.compare(predicate, { configuration, network: this.#network })
+    const reads = this.compare(predicate, { configuration, network: this.#network })
+    if (!reads) return value
+    this.networkRead ||= reads.network
+    this.contentsRead ||= reads.contents
+    for (const { role } of reads.facts) this.unread.delete(role)
     return value
   }
 }

@@ -65,19 +65,17 @@ export class CoreSymmetricSearch extends CoreSearch {
   }
 
   protected override judgeStepTo(state: number, action: CodedAction, after: StateVectors): boolean {
-    const { views, symmetry } = this.#orbits
+    const { symmetry } = this.#orbits
     const before = this.#before
     this.readState(state, before.configuration, before.network)
-    views.forget()
-    this.#orbits.verifying(() =>
+    const isOfConfiguration = this.#orbits.verifying(() =>
       symmetry.properties.compareStep(
         before,
         { configuration: after.locals, network: after.network },
         actionOf(this.model, action, before.configuration[action.a]),
       ),
     )
-    const { networkRead } = views
-    return super.judgeStepTo(state, action, after) && !networkRead
+    return super.judgeStepTo(state, action, after) && isOfConfiguration
   }
 
   /** A checkpoint has no shapes. */

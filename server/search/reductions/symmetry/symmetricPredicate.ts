@@ -1,0 +1,185 @@
+/**
+ * Establishes that a predicate has the same value in all renamings of a state.
+ *
+ * Trying the generators of the group would prove nothing, because only representatives are tried. But a predicate
+ * reads a part of the state, and this {@link Projection} has few different renamings. So the predicate is evaluated once
+ * for each of them, and again with a finer projection if it reads more in one of them. The projections that are done are
+ * remembered, so a search without symmetry would need at least as many evaluations.
+ */
+import type { Action } from '../../../../protocols/model/index.js'
+import { blockedLinks, inAnyOrder, OrderMatters, slot, type VectorPair } from '../../../semantics/index.js'
+import { number } from '../../../wire/text/amounts.js'
+import { examination } from '../partialOrder/notedViews.js'
+import { ReductionRefused } from '../refusal.js'
+import { arrange, countArrangements } from './arrangements.js'
+import type { Canonical } from './canonical.js'
+import { Projection, type Reads, type Subject } from './projection.js'
+import type { RecordingViews } from './recordingViews.js'
+import { moved, type Permutation } from './symmetricNodes.js'
+
+/** Largest number of evaluations for one state. They take a few seconds, in which the check cannot be interrupted. */
+const mostArrangements = 500_000
+/** Limits on the remembered projections. They only save evaluations. */
+const mostRemembered = { projections: 64, bytes: 64 * 2 ** 20 }
+
+export class SymmetricPredicate {
+  /** The keys of each projection in whose renamings the predicate has one value, and reads nothing else. */
+  readonly #verified = new Map<Projection, Set<number>>()
+  /** Vectors of the renamed states. */
+  readonly #renamed: readonly VectorPair[]
+
+  /** @param name names the predicate in a refusal */
+  constructor(
+    readonly name: string,
+    readonly predicate: (...subject: never[]) => unknown,
+    readonly canonical: Canonical,
+    readonly views: RecordingViews,
+  ) {
+    const { configuration, network } = canonical
+    this.#renamed = [0, 1].map(() => ({ configuration: configuration.slice(), network: network.slice() }))
+  }
+
+  get bytes(): number {
+    let bytes = 0
+    for (const [projection, keys] of this.#verified) bytes += projection.bytes + 16 * keys.size
+    return bytes
+  }
+
+  /**
+   * @returns all that the predicate reads in the subject and in its renamings
+   * @throws ReductionRefused if it has another value in a renaming, or if there are too many to try
+   */
+  verify(subject: Subject): Reads {
+    for (const [projection, keys] of this.#verified) if (keys.has(projection.keyOf(subject))) return projection.reads
+    if (this.#verified.size > mostRemembered.projections || this.bytes > mostRemembered.bytes) this.#verified.clear()
+    const { value, reads } = this.#evaluate(subject)
+    let wanted = new Projection({ ...reads, facts: new Set(reads.facts) }, this.views.plain)
+    for (;;) {
+      const same = [...this.#verified.keys()].find((known) => known.covers(wanted.reads) && wanted.covers(known.reads))
+      const projection = same ?? wanted
+      const more = this.#tryRenamings(subject, value, projection)
+      if (!more) return projection.reads
+      wanted = projection.with(more)
+    }
+  }
+
+  /** @returns reads in a renaming that the projection does not cover; `undefined` if the subject is verified */
+  #tryRenamings(subject: Subject, value: Value, projection: Projection): Reads | undefined {
+    const { nodes } = this.canonical
+    const key = projection.keyOf(subject)
+    const sets = this.#setsOf(subject, projection, key)
+    const count = countArrangements(sets)
+    if (count > mostArrangements) this.#refuseCount(count)
+    const keys = new Set([key])
+    let more: Reads | undefined
+    arrange(nodes, sets, (to) => {
+      if (more) return
+      const renamed = this.#rename(subject, projection, to)
+      const key = projection.keyOf(renamed)
+      if (keys.has(key)) return
+      keys.add(key)
+      const there = this.#evaluate(renamed)
+      if (!projection.covers(there.reads)) more = there.reads
+      else if (there.value !== value) this.#refuse(to)
+    })
+    if (more) return more
+    const verified = this.#verified.get(projection) ?? new Set()
+    for (const key of keys) verified.add(key)
+    this.#verified.set(projection, verified)
+    return undefined
+  }
+
+  /** Divides each class into sets of nodes that can be exchanged without changing the projection, whose key is given. */
+  #setsOf(subject: Subject, projection: Projection, key: number): number[][][] {
+    const { nodes } = this.canonical
+    return nodes.classes.map((members) => {
+      const sets: number[][] = []
+      for (const node of members) {
+        const isLike = ([other]: readonly number[]) =>
+          projection.keyOf(this.#rename(subject, projection, nodes.exchange(other, node))) === key
+        const set = sets.find(isLike)
+        if (set) set.push(node)
+        else sets.push([node])
+      }
+      return sets
+    })
+  }
+
+  /** Renames a subject, but its messages and its action only if the projection keeps them. The next call overwrites it. */
+  #rename({ states, action }: Subject, { reads }: Projection, to: Permutation): Subject {
+    const renamed = states.map(({ configuration, network }, index) => {
+      const into = this.#renamed[index]
+      if (reads.contents) this.canonical.image(configuration, network, to, into)
+      else this.canonical.imageOfConfiguration(configuration, to, into)
+      return reads.contents ? into : { configuration: into.configuration, network }
+    })
+    return { states: renamed, action: action && reads.action ? this.#renameAction(action, renamed[1], to) : action }
+  }
+
+  /** The action that the renamed nodes take. @param after the renamed state after it */
+  #renameAction(action: Action, after: VectorPair, to: Permutation): Action {
+    const { model, renaming } = this.canonical
+    // All nodes get the same inputs and have the same timers, also if these contain an id.
+    if (action.type === 'input' || action.type === 'timer')
+      return { ...action, node: renaming.value(action.node, to) as typeof action.node }
+    if (action.type !== 'partition') return model.values.of(renaming.value(action, to)).value as Action
+    const partition = model.surroundings.at(after.configuration[model.nodes.length], slot.partition)
+    return { ...action, blocked: blockedLinks(model, partition) }
+  }
+
+  /** The facts in the result are valid until the next call. */
+  #evaluate({ states, action }: Subject): { readonly value: Value; readonly reads: Reads } {
+    const { views } = this
+    let isActionRead = false
+    const note = () => {
+      isActionRead = true
+    }
+    const recorded = action && [
+      new Proxy(action, {
+        get: (target, key) => {
+          note()
+          return Reflect.get(target, key)
+        },
+        ...examination(note),
+      }),
+    ]
+    views.forget()
+    const value = outcomeOf(() => {
+      const seen = states.map(({ configuration, network }) => views.of(configuration, network))
+      return this.predicate(...([...seen, ...(recorded ?? [])] as never[]))
+    })
+    const reads = { facts: views.read, network: views.networkRead, contents: views.contentsRead, action: isActionRead }
+    return { value, reads }
+  }
+
+  #refuse(to: Permutation): never {
+    const { nodes } = this.canonical.model
+    const names = moved(to).map((node) => `${nodes[node].id} → ${nodes[to[node]].id}`)
+    throw new ReductionRefused(
+      'symmetry',
+      `${this.name} does not mean the same of all nodes of a role: its value changes when nodes are renamed ` +
+        `(${names.join(', ')}). If it names a node or an index, write it with some, every or filter instead.`,
+    )
+  }
+
+  #refuseCount(count: number): never {
+    throw new ReductionRefused(
+      'symmetry',
+      `to establish that ${this.name} treats all nodes alike, it would have to be evaluated in ${number(count)} ` +
+        `renamings of one state; the limit is ${number(mostArrangements)}. Use fewer nodes, let it read less of each node, ` +
+        'or check without `symmetry`.',
+    )
+  }
+}
+
+type Value = boolean | 'throws'
+
+/** An error counts as a value, because the search may never judge this state. Only a difference between renamings matters. */
+function outcomeOf(evaluate: () => unknown): Value {
+  try {
+    return inAnyOrder(() => Boolean(evaluate()))
+  } catch (error) {
+    if (error instanceof OrderMatters) throw error
+    return 'throws'
+  }
+}
