@@ -85,8 +85,11 @@ export class Projection {
         contexts.push(context)
         add(contexts.indexOf(context))
       }
+      if (!reads.network) continue
       if (reads.contents) network.forEach(add)
-      else if (reads.network) add(network.reduce((sum, mailbox) => sum + mailboxes.count(mailbox), 0))
+      else add(network.reduce((sum, mailbox) => sum + mailboxes.count(mailbox), 0))
+      // Predicates also see the messages that wait to leave a node in the middle of a step.
+      for (const local of configuration.subarray(0, nodes.length)) add(localStates.all[local].isSending ? local : -1)
     }
     // A step property can compare the two views of a node with `===`, which cannot be recorded.
     const [before, after] = states

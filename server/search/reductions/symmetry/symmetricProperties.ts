@@ -5,7 +5,7 @@
  */
 import type { Action } from '../../../../protocols/model/index.js'
 import { propertiesOf } from '../../../properties/index.js'
-import type { VectorPair } from '../../../semantics/index.js'
+import { continuesStep, type VectorPair } from '../../../semantics/index.js'
 import { ReductionRefused } from '../refusal.js'
 import type { Canonical } from './canonical.js'
 import type { Reads } from './projection.js'
@@ -96,6 +96,7 @@ export class SymmetricProperties {
    * @throws ReductionRefused if a value differs
    */
   compareStep(before: VectorPair, after: VectorPair, action: Action): boolean {
+    if (continuesStep(action)) return true
     let isOfConfiguration = true
     for (const symmetric of this.#steps.values()) {
       if (symmetric.verify({ states: [before, after], action }).network) isOfConfiguration = false
@@ -107,6 +108,6 @@ export class SymmetricProperties {
   violates(name: string, before: VectorPair, after: VectorPair, action: Action): boolean {
     const views = [before, after].map(({ configuration, network }) => this.#views.plain.of(configuration, network))
     const found = this.#steps.get(name)
-    return found !== undefined && !found.predicate(...([...views, action] as never[]))
+    return found !== undefined && !continuesStep(action) && !found.predicate(...([...views, action] as never[]))
   }
 }
