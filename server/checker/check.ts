@@ -166,7 +166,7 @@ async function searchedWith(
     const stays = isInterrupted && checkpoints.areWritten
     const runs = stays ? new Map() : await shownRuns(exploration)
     const early = { search: ended, paths: cut, growing, large }
-    const report = checkpoints.withAssumption(reportOf(search, liveness, runs, options, early, seconds))
+    const report = reportOf(search, liveness, runs, options, early, seconds)
     if (isInterrupted) checkpoints.writeInterrupted(seconds)
     const notes = [
       ...(forgotten ? [] : [ordersMatterNote]),

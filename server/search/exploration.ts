@@ -103,7 +103,7 @@ export class Exploration implements ReplaceableSearch {
    */
   async run(pause?: Pause): Promise<Ended | undefined> {
     this.#pause = pause
-    const ended = await this.#exploreAll()
+    const ended = (await this.#resume()) ?? (await this.#exploreAll())
     if (ended !== 'cancelled') await this.checkpoints.end(ended, this.seconds)
     else this.progress.reportInterrupt(this.search)
     return ended
@@ -137,6 +137,16 @@ export class Exploration implements ReplaceableSearch {
   close(): void {
     this.search.close()
     this.next?.close()
+  }
+
+  /** Judges the states of a checkpoint again, if the search continues from one. */
+  async #resume(): Promise<Ended | undefined> {
+    const { search, checkpoints, options } = this
+    if (!checkpoints.isResumed) return undefined
+    if (search.states.size > worthThreads.states) search.startThreads(options.threads ?? processors)
+    const ended = await this.complete(checkpoints.judgeAgain(), () => undefined).finally(() => search.stopThreads())
+    if (!ended) checkpoints.resumeAt(this.seconds)
+    return ended
   }
 
   async #exploreAll(): Promise<Ended | undefined> {

@@ -45,7 +45,7 @@ export interface ShownRun {
   readonly finding: Finding
 }
 
-/** Error of a saved search that contains steps which the model does not take. */
+/** Error of a saved search whose states or steps are not those of the model. */
 export class OtherSteps extends Error {}
 
 /** Number of states that are expanded before the clock is read again. */
@@ -128,13 +128,20 @@ export abstract class Search extends JudgedStates {
   }
 
   /**
-   * Continues a saved search of the same protocol with the same limits.
+   * Takes over the states of a saved search with the same limits. {@link judgeAgain} has to follow.
    *
    * @throws OtherSteps if the saved search contains steps that the model does not take
    */
   restore(_saved: SavedSearch): void {
     throw new Error('This search cannot be restored.')
   }
+
+  /**
+   * Judges all that {@link restore} has taken over by the properties and the bound of this search. Pauses often.
+   *
+   * @throws OtherSteps if the bound admits other states
+   */
+  *judgeAgain(): Generator<void, void> {}
 
   /** Position of the search. A search that takes over the states of another one also takes over its position. */
   get position(): Position {

@@ -17,9 +17,10 @@ interface Header {
   readonly version: number
   readonly fingerprint: string
   /**
-   * Digest of the protocol with the values that its functions close over. `undefined` in files of the first versions.
+   * Digest of the protocol with the values that its functions close over. It only names a change early and clearly: the
+   * steps and the states of a file are verified in any case. `undefined` in files of earlier releases.
    */
-  readonly values?: string
+  readonly digest?: string
   /** Wall time of the search so far. */
   readonly seconds: number
   readonly scalars: unknown
@@ -45,9 +46,7 @@ const underWay = new Map<string, Promise<void>>()
 
 export class CheckpointFile {
   readonly #fingerprint: string
-  #values: string | undefined
-  /** Digest with the variables of Node's modules, which files of version 6 may have. */
-  readonly #valuesWithNode: () => string
+  readonly #digest: string
 
   /**
    * @param file path of the file
@@ -60,15 +59,7 @@ export class CheckpointFile {
     readonly isOrdered: boolean,
   ) {
     this.#fingerprint = fingerprintOf(protocol, options)
-    const values = [...explored(protocol), protocol.delays]
-    this.#values = digestOf(values)
-    this.#valuesWithNode = () => digestOf(values, new Map())
-  }
-
-  /** Assumption of the report about the loaded file; `undefined` if there is none. */
-  get assumption(): string | undefined {
-    if (this.#values !== undefined) return undefined
-    return `values outside of the protocol that its functions use are the same as when "${path.basename(this.file)}" was begun: an earlier version did not store them`
+    this.#digest = digestOf([...explored(protocol), protocol.delays])
   }
 
   /**
@@ -95,19 +86,18 @@ export class CheckpointFile {
       if (start.toString('latin1', 0, magic.length) !== magic) throw this.fault('is not a checkpoint of this tool')
       const json = Buffer.alloc(start.readUInt32LE(magic.length))
       await handle.read(json, 0, json.length, start.length)
-      const { version, fingerprint, values, scalars, lengths, seconds } = JSON.parse(json.toString()) as Header
+      const { version, fingerprint, digest, scalars, lengths, seconds } = JSON.parse(json.toString()) as Header
       if (version > versions.current)
         throw this.fault('was made by a newer version of this program, which can continue it')
       if (!(version >= versions.oldest)) throw this.fault('was made by an earlier version')
       if (fingerprint.replace(ordered, '') !== this.#fingerprint)
         throw this.fault('is of another protocol, or of a check with other limits')
-      if (values !== undefined && values !== this.#values && values !== this.#valuesWithNode())
+      if (digest !== undefined && digest !== this.#digest)
         throw this.fault('is of another protocol: values that its functions use, or its delays, have changed')
       if (fingerprint.endsWith(ordered) !== this.isOrdered) {
         if (this.isOrdered) return undefined
         throw new OrderMatters()
       }
-      if (values === undefined) this.#values = undefined
       const arrays: Int32Array[] = []
       let position = start.length + json.length
       for (const length of lengths) {
@@ -179,9 +169,8 @@ export class CheckpointFile {
     signal: AbortSignal | undefined,
   ): Promise<boolean> {
     const lengths = arrays.map(({ length }) => length)
-    const values = this.#values && { values: this.#values }
     const fingerprint = this.#fingerprint + (this.isOrdered ? ordered : '')
-    const header: Header = { version: versions.current, fingerprint, ...values, seconds, scalars, lengths }
+    const header: Header = { version: versions.current, fingerprint, digest: this.#digest, seconds, scalars, lengths }
     const json = Buffer.from(JSON.stringify(header))
     const size = Buffer.alloc(4)
     size.writeUInt32LE(json.length)

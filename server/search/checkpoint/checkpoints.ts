@@ -1,6 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { pure } from '../../semantics/index.js'
-import type { CheckReport } from '../../wire/report.js'
 import type { CheckOptions, Ended } from '../options.js'
 import { OtherSteps, type Search } from '../search.js'
 import { CheckpointFile } from './checkpointFile.js'
@@ -24,13 +23,20 @@ interface SavedTo {
 export class Checkpoints {
   /** Wall time of the search at the last checkpoint, in seconds. */
   #last: number
+  /** Wall time of the search when this check began to add to it, in seconds. */
+  #resumedAt: number
+  /** Are all states of the search judged? Otherwise the file stays as it is. */
+  #isJudged: boolean
 
   private constructor(
     readonly saved: SavedTo | undefined,
     /** Wall time of the search before this process continued it, in seconds. */
     readonly seconds: number,
+    /** Does the search continue from the file? Then {@link judgeAgain} has to come first. */
+    readonly isResumed = false,
   ) {
-    this.#last = seconds
+    this.#resumedAt = this.#last = seconds
+    this.#isJudged = !isResumed
   }
 
   /**
@@ -64,11 +70,31 @@ export class Checkpoints {
     try {
       if (saved) pure(() => search.restore(saved))
     } catch (error) {
-      if (error instanceof OtherSteps)
-        throw file.fault('was made by an earlier version, in which this protocol had other steps')
-      throw error
+      if (!(error instanceof OtherSteps)) throw error
+      throw file.fault('is of another protocol, or of an earlier version in which this protocol had other steps')
     }
-    return new Checkpoints({ search, file, every, signal }, saved?.seconds ?? 0)
+    return new Checkpoints({ search, file, every, signal }, saved?.seconds ?? 0, saved !== undefined)
+  }
+
+  /**
+   * Judges the states of the file again, because no digest shows that the predicates are the same. Pauses often.
+   *
+   * @throws ProtocolError if `within` admits other states than those of the file
+   */
+  *judgeAgain(): Generator<void, void> {
+    if (!this.saved) return
+    try {
+      yield* this.saved.search.judgeAgain()
+    } catch (error) {
+      if (!(error instanceof OtherSteps)) throw error
+      throw this.saved.file.fault('is of another protocol: its `within` admits other states')
+    }
+  }
+
+  /** Notes that the search goes on, so that the time of reading and judging the file is not part of its limit. */
+  resumeAt(seconds: number): void {
+    this.#isJudged = true
+    this.#resumedAt = this.#last = seconds
   }
 
   /** Does the check have a checkpoint? */
@@ -81,13 +107,7 @@ export class Checkpoints {
    * In seconds.
    */
   until(seconds: number | undefined): number | undefined {
-    return seconds === undefined ? undefined : seconds + this.seconds
-  }
-
-  /** Adds the assumption about the checkpoint's file to a report, if there is one. */
-  withAssumption(report: CheckReport): CheckReport {
-    const assumption = this.saved?.file.assumption
-    return assumption === undefined ? report : { ...report, assumptions: [...report.assumptions, assumption] }
+    return seconds === undefined ? undefined : seconds + this.#resumedAt
   }
 
   /** Writes a checkpoint if the last one is old enough. @param seconds wall time of the search */
@@ -113,6 +133,6 @@ export class Checkpoints {
    * this call.
    */
   writeInterrupted(seconds: number): void {
-    this.saved?.file.storeLater(this.saved.search.save(), seconds)
+    if (this.#isJudged) this.saved?.file.storeLater(this.saved.search.save(), seconds)
   }
 }

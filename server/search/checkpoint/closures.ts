@@ -14,19 +14,15 @@ interface Reader {
   bytes(bytes: Uint8Array): void
 }
 
-/**
- * Digest of values. Equal values have the same digest in every process. Variables of this program are left out.
- *
- * @param named values that count by their names. Default: those of Node's modules, whose variables change as they run
- */
-export function digestOf(values: readonly unknown[], named: Names = namesInNode()): string {
+/** Digest of values. Equal values have the same digest in every process. Variables of this program are left out. */
+export function digestOf(values: readonly unknown[]): string {
   const hash = createHash('sha256')
   const reader: Reader = {
     // The length keeps two texts in a row apart from two others.
     text: (kind, text) => hash.update(`${kind} ${text.length} ${text}\n`),
     bytes: (bytes) => hash.update(bytes),
   }
-  read(values, reader, named)
+  read(values, reader)
   return hash.digest('hex')
 }
 
@@ -50,19 +46,19 @@ export function numbersIn(values: readonly unknown[]): number[] {
     },
     bytes: () => {},
   }
-  read(values, reader, namesInNode())
+  read(values, reader)
   return [...found].filter(Number.isFinite)
 }
 
-const literals = /(?<![\w$.])(?:0x[\da-f_]+|\d[\d_]*(?:\.\d+)?(?:e\d+)?)(?![\w$])/giu
+const literals = /(?:(?<![\w$.])|(?<=\.\.\.))(?:0x[\da-f_]+|(?:\d[\d_]*(?:\.\d+)?|\.\d+)(?:e-?\d+)?)(?![\w$])/giu
 
 type Names = ReadonlyMap<unknown, string>
 
-function read(values: readonly unknown[], reader: Reader, named: Names): void {
+function read(values: readonly unknown[], reader: Reader): void {
   const session = new Session()
   session.connect()
   try {
-    new Walk(reader, new Scopes(session), named).visit(values)
+    new Walk(reader, new Scopes(session), namesInNode()).visit(values)
   } finally {
     session.disconnect()
   }
@@ -70,8 +66,15 @@ function read(values: readonly unknown[], reader: Reader, named: Names): void {
 
 type AnyFunction = (...args: never) => unknown
 
-/** Matches a name in source text, and the name of a member that follows it, as in `module.member`. */
-const names = /(?<![\w$.])([\p{ID_Start}$_][\p{ID_Continue}$]*)(?:\)?\??\.([\p{ID_Start}$_][\p{ID_Continue}$]*))?/gu
+/**
+ * Matches a name in source text, and the name of a member that follows it, as in `module.member`. A name after a dot is
+ * no variable, unless the dot is part of a spread.
+ */
+const names =
+  /(?:(?<![\w$.])|(?<=\.\.\.))([\p{ID_Start}$_][\p{ID_Continue}$]*)(?:\)?\??\.([\p{ID_Start}$_][\p{ID_Continue}$]*))?/gu
+
+/** Matches `process.env.NAME` and `process.env['NAME']`. */
+const environment = /\bprocess\s*\.\s*env\s*(?:\.\s*|\[\s*['"`])([\w$]+)/g
 
 /** Names of XState's functions. The name is enough, because these functions are the same everywhere. */
 const ofLibrary = new Map<unknown, string>(Object.entries(xstate).map(([name, value]) => [value, `xstate.${name}`]))
@@ -85,6 +88,7 @@ class Walk {
   constructor(
     readonly reader: Reader,
     readonly scopes: Scopes,
+    /** Values that count by their names: those of Node's modules, whose variables change as they run. */
     readonly named: Names,
   ) {}
 
@@ -107,6 +111,11 @@ class Walk {
     this.reader.text('function', String(value))
     this.#entries(value, (key) => !ignoredMembers.has(key))
     for (const inner of this.scopes.inside(value)) this.visit(inner)
+    if (String(value).startsWith('class')) {
+      for (const field of this.scopes.privateFields(value)) this.visit(field)
+      this.visit(Object.getPrototypeOf(value))
+    }
+    for (const [, name] of String(value).matchAll(environment)) this.visit(process.env[name])
   }
 
   #object(value: object): void {
@@ -122,10 +131,17 @@ class Walk {
       this.reader.bytes(new Uint8Array(value.buffer, value.byteOffset, value.byteLength))
     } else {
       this.#entries(value, () => true)
-      const made = Object.getPrototypeOf(value)?.constructor
-      // The class of the object determines its methods.
-      if (made !== Object && made !== Array && typeof made === 'function') this.visit(made)
+      const prototype = Object.getPrototypeOf(value)
+      if (prototype !== null && prototype !== Object.prototype && prototype !== Array.prototype)
+        this.#inherited(value, prototype)
     }
+  }
+
+  /** Visits what an object has besides its keys: its private fields, and its class or the object that it inherits from. */
+  #inherited(value: object, prototype: object): void {
+    for (const field of this.scopes.privateFields(value)) this.visit(field)
+    if (Object.hasOwn(prototype, 'constructor')) this.visit(prototype.constructor)
+    else this.visit(prototype)
   }
 
   #entries(value: object, isIncluded: (key: string) => boolean): void {
@@ -155,6 +171,11 @@ interface Scope {
   readonly object: Readonly<Record<string, unknown>>
 }
 
+/** Part of the inspector's answer about an object that Node's type declarations lack. */
+interface WithPrivateFields {
+  readonly privateProperties?: readonly { readonly name: string; readonly value?: Runtime.RemoteObject }[]
+}
+
 class Scopes {
   constructor(readonly session: Session) {}
 
@@ -166,7 +187,7 @@ class Scopes {
     const internal = this.#internal(value)
     const bound = ['[[TargetFunction]]', '[[BoundThis]]', '[[BoundArgs]]'].flatMap((name) => {
       const found = internal.get(name)
-      return found?.objectId ? [this.#object(found.objectId)] : found ? [found.value] : []
+      return found ? [this.#local(found)] : []
     })
     const list = internal.get('[[Scopes]]')
     if (!list?.objectId) return bound
@@ -184,13 +205,23 @@ class Scopes {
     return [...bound, ...[...used].flat()]
   }
 
+  /** Values of an object's private fields, each after its name. */
+  privateFields(value: object): unknown[] {
+    const { privateProperties = [] } = this.#properties(this.#remote(value).objectId!) as WithPrivateFields
+    return privateProperties.flatMap(({ name, value }) => (value ? [name, this.#local(value)] : []))
+  }
+
+  #local({ objectId, unserializableValue, value }: Runtime.RemoteObject): unknown {
+    return objectId ? this.#object(objectId) : (unserializableValue ?? value)
+  }
+
   #internal(value: AnyFunction): ReadonlyMap<string, Runtime.RemoteObject | undefined> {
     const { objectId } = this.#remote(value)
     const { internalProperties = [] } = this.#properties(objectId!)
     return new Map(internalProperties.map(({ name, value }) => [name, value]))
   }
 
-  #remote(value: AnyFunction): Runtime.RemoteObject {
+  #remote(value: object): Runtime.RemoteObject {
     return this.#with(value, () =>
       this.#post<Runtime.EvaluateReturnType>('Runtime.evaluate', {
         expression: `globalThis[Symbol.for(${JSON.stringify(Symbol.keyFor(hook))})]`,

@@ -72,6 +72,12 @@ export class Components {
     return number
   }
 
+  /** Has a value a number in this very component? */
+  has(component: number, modelNumber: number): boolean {
+    const known = this.#known(component, modelNumber)
+    return known >= 0 && known < this.#counts[component] && this.meaning(component, known) === modelNumber
+  }
+
   /** The core's number of a value; -1 if it has none. */
   #known(component: number, modelNumber: number): number {
     if (component >= this.width && modelNumber === emptyMailbox) return this.#ofEmpty[component - this.width]

@@ -47,6 +47,8 @@ interface CoreExports extends ClusterExports {
   isRoundOver(): number
   work(isFirst: number): void
   forgetSteps(): void
+  forgetJudgements(): void
+  judgeStored(from: number, to: number): number
   moveLast(table: number, to: number): void
   view(): number
   run(from: number, to: number): number

@@ -3,12 +3,12 @@
  * answers the core.
  */
 
-import type { Finding } from '../../properties/index.js'
+import { type Finding, propertiesOf, propertyOf } from '../../properties/index.js'
 import { type CodedAction, now, type StateVectors, slice, vectorsAfter } from '../../semantics/index.js'
 import type { SavedSearch } from '../checkpoint/savedSearch.js'
 import { RunChooser } from '../contentRuns/runChooser.js'
 import { Survey } from '../contentRuns/survey.js'
-import type { Position } from '../search.js'
+import { OtherSteps, type Position } from '../search.js'
 import { field, Trap } from './coreMemory.js'
 import { CoreStates } from './coreStates.js'
 import { closeGaps } from './gaps.js'
@@ -20,6 +20,9 @@ const none = -1
 
 /** Number of states before the limit on states from which on only one thread works. */
 const marginOfStates = 1 << 20
+
+/** Number of stored states that are judged again between two pauses. */
+const judgedAtOnce = 1024
 
 export class CoreSearch extends CoreStates {
   /**
@@ -76,17 +79,66 @@ export class CoreSearch extends CoreStates {
     return { scalars: { ...this.position, counts, room }, arrays: [journal, this.components.save(), memory.image()] }
   }
 
-  override restore({ scalars, arrays: [journal, components, image], version }: SavedSearch): void {
+  override restore({ scalars, arrays, version }: SavedSearch): void {
     const { counts, room, ...position } = scalars as Position & { counts: number[]; room: number[][] }
-    const memory = this.memory
-    memory.putBack(image)
-    if (version === 6) memory.core.migrateVersion6()
-    this.components.restore(components)
-    this.moves.restore(journal, room)
-    const { core } = memory
+    this.restoreTables(arrays, room, version)
+    this.#setCounts(counts)
+    // States at the limit on the depth were probed without recorded moves, so they are probed again.
+    const isProbed = position.level >= (this.limits.depth ?? Number.POSITIVE_INFINITY)
+    const cursor = isProbed ? (position.levelEnds.at(-2) ?? 0) : position.cursor
+    // The moves alone decide `noDeadlock`. All other findings depend on predicates.
+    const deadlocks = position.findings.filter(({ property, state }) => {
+      const { decidedBy, judges } = propertyOf(this.model.protocol, property)!
+      return decidedBy === 'deadlock' && !judges && state < cursor
+    })
+    this.position = { ...position, cursor, cutByDepth: 0, findings: [...this.findings, ...deadlocks] }
+    this.afterFinding()
+    this.updateFlags()
+  }
+
+  override *judgeAgain(): Generator<void, void> {
+    const { core } = this.memory
+    const needsSuccessors =
+      this.judge.judgesSteps ||
+      propertiesOf(this.model.protocol).some(([, { decidedBy, judges }]) => decidedBy === 'deadlock' && judges) ||
+      !(yield* this.areStillOutside())
+    core.forgetJudgements()
+    this.judge.forget()
+    const { size } = this.states
+    for (let from = 0; from < size && !this.stopped; from += judgedAtOnce) {
+      if (!core.judgeStored(from, Math.min(from + judgedAtOnce, size))) throw new OtherSteps()
+      yield
+    }
+    if (needsSuccessors) yield* this.#expandAgain()
+  }
+
+  /** Expands the states before the cursor once more, level by level. @throws OtherSteps if that finds a new state */
+  *#expandAgain(): Generator<void, void> {
+    const { cursor } = this
+    const { size } = this.states
+    const counts = [0, 1, 2].map((column) => this.#sum(column))
+    let next = 0
+    for (const levelEnd of this.levelEnds) {
+      const end = Math.min(levelEnd, cursor)
+      while (next < end && !this.stopped) {
+        this.cursor = next
+        do this.advance(Math.min(next + judgedAtOnce, end), end)
+        while (!this.isWhole && !this.stopped)
+        if (this.states.size > size || this.cutByStates) throw new OtherSteps()
+        next = this.cursor
+        this.cursor = cursor
+        this.#setCounts(counts)
+        yield
+      }
+    }
+  }
+
+  /** Makes these the counts of all threads together. Other threads must be started anew before they count again. */
+  #setCounts(counts: readonly number[]): void {
+    const { core } = this.memory
     ;[core.generated.value, core.outside.value, core.cutByInFlight.value] = counts
+    this.#counts.length = 1
     this.#count()
-    this.position = position
   }
 
   /** Chooser of runs, for a search that postpones no actions. It takes memory of the core, so the search must have ended. */

@@ -8,15 +8,19 @@
  */
 
 import {
+  areEqual,
   type CodedAction,
   type Model,
   now,
+  OrderMatters,
   type Successors,
   TupleTree,
   type VectorPair,
+  vectorsOf,
 } from '../../semantics/index.js'
 import type { Limits } from '../limits.js'
-import { type Counts, Search } from '../search.js'
+import { isOutOfMemory } from '../outOfMemory.js'
+import { type Counts, OtherSteps, Search } from '../search.js'
 import { Components } from './components.js'
 import { type CoreImports, CoreMemory, field, Trap } from './coreMemory.js'
 import { HarmlessExcerpts } from './harmlessExcerpts.js'
@@ -31,6 +35,9 @@ const none = -1
 
 /** Largest number of components in a state; as in assembly/thread.ts. */
 const mostComponents = 1024
+
+/** Fields that say how a model's states and moves are laid out in the memory. */
+const layoutFields = [field.components, field.configuration, field.messageBytes, field.mailboxMoves, field.judgesStuck]
 
 /** What the core needs to keep only one of all states that differ in the names of nodes; see assembly/symmetry. */
 export interface Orbits extends StepListener, Pick<CoreImports, 'describe' | 'rename'> {
@@ -164,6 +171,58 @@ export abstract class CoreStates extends Search {
   /** A reserve of 1/32 is necessary, because a search can only stop between two rounds. */
   override get isFull(): boolean {
     return this.coreBytes > (CoreMemory.mostBytes * 31) / 32
+  }
+
+  /**
+   * Replaces the initial states by the tables of a saved search. These have numbers only. If the model has the same initial
+   * states and the same moves in these numbers, the stored states are its own, whatever the numbers meant before.
+   *
+   * @throws OtherSteps if it has other ones
+   */
+  protected restoreTables(
+    [journal, components, image]: readonly Int32Array[],
+    room: readonly (readonly number[])[],
+    version: number | undefined,
+  ): void {
+    const { memory, states } = this
+    const layout = layoutFields.map((offset) => memory.get(offset))
+    const initial = Array.from({ length: states.size }, (_, state) => vectorsOf(this, state))
+    memory.putBack(image)
+    if (version === 6) memory.core.migrateVersion6()
+    if (layoutFields.some((offset, index) => memory.get(offset) !== layout[index])) throw new OtherSteps()
+    this.components.restore(components)
+    const isSame = initial.every(({ locals, network }, state) => {
+      if (state >= states.size || !this.isInitial(state)) return false
+      this.load(state)
+      return areEqual(locals, this.successors.configuration) && areEqual(network, this.successors.network)
+    })
+    if (!isSame || (states.size > initial.length && this.isInitial(initial.length))) throw new OtherSteps()
+    try {
+      this.moves.restore(journal, room)
+    } catch (error) {
+      // The journal of another model has numbers that mean nothing here, so any error is possible.
+      throw error instanceof OrderMatters || isOutOfMemory(error) ? error : new OtherSteps()
+    }
+  }
+
+  /**
+   * Are all successors that restored tables have left out outside `within` here, too? `false` if that depends on their
+   * messages, which are not stored. Pauses often.
+   */
+  protected *areStillOutside(): Generator<void, boolean> {
+    if (!this.model.protocol.within) return true
+    const { configuration, network } = this.successors
+    this.judge.forget()
+    this.load(0)
+    for (let number = 0; number < this.configurations.size; number++) {
+      const flags = this.memory.core.marks(number)
+      if (flags & flag.depends) return false
+      if (!(flags & flag.judged) || flags & flag.inside) continue
+      this.configurations.read(number, configuration)
+      if (this.judge.insideWith(number, configuration, network) !== false) return false
+      yield
+    }
+    return true
   }
 
   /**

@@ -163,8 +163,27 @@ export class MoveLists {
         this.#fill(entry, node, position)
       }
     }
+    this.#compareMailboxes()
     this.#journal = [...journal]
     this.#isRestoring = false
+  }
+
+  /** @throws OtherSteps if the recorded receivers of envelopes, or the contents of mailboxes, are not those of the model */
+  #compareMailboxes(): void {
+    const { memory, components, model } = this
+    for (const [envelope, { to }] of model.envelopes.all.slice(0, this.#receivers.room[0]).entries())
+      if (this.#receivers.get(envelope) !== to) throw new OtherSteps()
+    for (const [node, contents] of this.#contents.entries()) {
+      const component = components.width + node
+      for (let number = 0; number < components.valuesOf(component); number++) {
+        const at = contents.get(number)
+        if (at === 0) continue
+        const words = this.#wordsOf(components.meaning(component, number))
+        const differs = (word: number, position: number) =>
+          memory.at(at + 4 + 4 * this.#messageWords * position) !== word
+        if (memory.at(at) !== words.length || words.some(differs)) throw new OtherSteps()
+      }
+    }
   }
 
   /** Compares the new value of a component with the recorded one, if there is one. @throws OtherSteps if they differ */
@@ -284,7 +303,9 @@ export class MoveLists {
     const left = isDelivery ? mailboxes.afterDelivery(mailbox, position) : mailboxes.without(mailbox, position)
     const number = this.#mailbox(node, left)
     if (!this.#hasRoom) return
-    this.memory.put(this.#placeOf(node, mailbox, position) + 4 * word, number + 1)
+    const place = this.#placeOf(node, mailbox, position) + 4 * word
+    if (this.#isRestoring && ![0, number + 1].includes(this.memory.at(place))) throw new OtherSteps()
+    this.memory.put(place, number + 1)
   }
 
   /** Address of the words of the message at a position of a mailbox. */
@@ -294,22 +315,28 @@ export class MoveLists {
 
   /** Writes the contents of a mailbox; see assembly/moves.ts. @returns the address */
   #written(mailbox: number): number {
-    const { memory, model } = this
-    const { mailboxes } = model
-    const count = mailboxes.count(mailbox)
-    const words = this.#messageWords
-    const contents = memory.allocateWords(1 + words * count)
-    memory.put(contents, count)
-    for (let position = 0; position < count; position++) {
+    const { memory } = this
+    const words = this.#wordsOf(mailbox)
+    const contents = memory.allocateWords(1 + this.#messageWords * words.length)
+    memory.put(contents, words.length)
+    for (let position = 0; position < words.length; position++)
+      memory.put(contents + 4 + 4 * this.#messageWords * position, words[position])
+    return contents
+  }
+
+  /** First word of each message in a mailbox. */
+  #wordsOf(mailbox: number): number[] {
+    const { mailboxes } = this.model
+    const words: number[] = []
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
       const bits = mailboxes.deliverable(mailbox, position)
         ? 0
         : mailboxes.losable(mailbox, position)
           ? isBehind
           : isRepeated
-      const word = (mailboxes.at(mailbox, position) << envelopeShift) | bits
-      memory.put(contents + 4 + 4 * words * position, word)
+      words.push((mailboxes.at(mailbox, position) << envelopeShift) | bits)
     }
-    return contents
+    return words
   }
 
   /**
@@ -384,8 +411,9 @@ export class MoveLists {
     return number
   }
 
-  /** See {@link Components.number}. */
+  /** See {@link Components.number}. @throws OtherSteps if a journal leads to a value that its search has not met */
   #numberOf(component: number, modelNumber: number): number {
+    if (this.#isRestoring && !this.components.has(component, modelNumber)) throw new OtherSteps()
     return this.components.number(component, modelNumber)
   }
 

@@ -245,13 +245,13 @@ export function readState(number: u32, into: u32): void {
 }
 
 /** Is it known that a new state decides no property, without the number of its configuration? */
-function isPlainlySound(key: u32): bool {
+export function isPlainlySound(key: u32): bool {
   return (!get(field_judgesNodes) || isHarmless(key)) && areObserversSound(key)
 }
 
 /** Is it known that no state with a configuration decides a property? */
 @inline
-function decidesNothing(configuration: u32): bool {
+export function decidesNothing(configuration: u32): bool {
   return (flagsOf(configuration) & flag_decidesNothing) !== 0
 }
 

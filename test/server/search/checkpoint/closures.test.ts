@@ -5,7 +5,7 @@ import path from 'node:path'
 import { test } from 'node:test'
 import { promisify } from 'node:util'
 import { and, assign, not, setup, stateIn } from 'xstate'
-import { digestOf } from '../../../../server/search/checkpoint/closures.js'
+import { digestOf, numbersIn } from '../../../../server/search/checkpoint/closures.js'
 
 const closures = new URL('../../../../server/search/checkpoint/closures.js', import.meta.url).href
 
@@ -20,6 +20,16 @@ class Limit {
   constructor(readonly most: number) {}
   allows(value: number) {
     return value < this.most
+  }
+}
+
+class Secret {
+  readonly #most: number
+  constructor(most: number) {
+    this.#most = most
+  }
+  allows(value: number) {
+    return value < this.#most
   }
 }
 
@@ -41,6 +51,18 @@ const makers: { readonly [name: string]: (value: number) => unknown } = {
   'an object of a class': (value) => {
     const limit = new Limit(value)
     return () => limit.allows(3)
+  },
+  'a variable behind a spread': (value) => {
+    const limits = [value]
+    return () => Math.max(...limits)
+  },
+  'a private field': (value) => {
+    const secret = new Secret(value)
+    return () => secret.allows(3)
+  },
+  'a field of a prototype': (value) => {
+    const limits = Object.create({ most: value })
+    return () => limits.most
   },
   'what a function is bound to': (value) => Math.max.bind(undefined, value),
   'a parameter that stands before one with the same name': (value) =>
@@ -74,6 +96,20 @@ for (const [name, maker] of Object.entries(makers)) {
     assert.deepEqual(digests.slice(2), digests.slice(0, 2))
   })
 }
+
+test('a variable of the environment makes a difference', (t) => {
+  t.after(() => delete process.env.CLOSURES_LIMIT)
+  const digests = ['1', '2'].map((limit) => {
+    process.env.CLOSURES_LIMIT = limit
+    return digestOf([() => Number(process.env.CLOSURES_LIMIT)])
+  })
+  assert.notEqual(digests[0], digests[1])
+})
+
+test('numbers are found behind a spread, and in private fields', () => {
+  const [limits, secret] = [[17], new Secret(19)]
+  assert.deepEqual(numbersIn([() => secret.allows(Math.max(...limits, 1e-7))]).sort(), [17, 19, 1e-7])
+})
 
 test('what refers to itself has an end, and unused variables make no difference', () => {
   const make = (unused: number) => {
