@@ -14,18 +14,20 @@ type Levels<Name extends string> = FairnessLevel | { readonly [K in Name]?: Fair
  * the `pending` states of monitors. Such a property holds if it holds on every fair path. A fair path is infinite, or
  * it stays in one state for ever because no fair action is possible there.
  *
- * - Each message and each timer is fair by itself: a message that is sent again and again does not stand for another
- *   message that waits. Equal messages on one link count as one. Timers without an id count as one if they belong to
- *   the same node and have the same receiver and the same event. Inputs are fair by node and type of event, restarts by
- *   node. A delivery counts even if it changes nothing.
+ * - Each message and each timer is fair by itself: one that is sent or set again and again does not stand for another
+ *   that waits. Inputs are fair by node and type of event, restarts by node. A delivery counts even if it changes
+ *   nothing.
+ * - A timer that is cancelled owes nothing, and a timer that is set again is another timer. So a timeout that is reset
+ *   for ever need not fire, and for timers `strong` is the same as `weak`.
+ * - A message that is lost owes nothing under weak fairness, even if an equal one is in flight. Under strong fairness,
+ *   of equal messages on one link that can be delivered again and again, one arrives again and again.
  * - Faults are never fair: crashes, partitions, losses, duplicates and the messages of byzantine nodes may happen, they
- *   need not, and they may go on for ever if their budget has no end. A duplicate is not a delivery: the message that
- *   stays in the network must still be delivered. A message that is lost each time it is sent may never arrive under
- *   weak fairness, because each loss interrupts it; under strong fairness it arrives.
+ *   need not, and they may go on for ever if their budget has no end. Each message that is sent is owed once, however
+ *   often it may arrive.
+ * - The middle of a step (`midStep`) interrupts nothing: what is possible after the step counts as possible during it.
  * - Restarts, heals and inputs need not happen either, unless the protocol gives them a level here.
  * - In timed models, time always goes on where it can, and the network stabilises at some moment. The protocol cannot
- *   change this. A message that is due is fair separately from an equal message that is not due yet. Otherwise time
- *   could stand still for ever before the due message, while equal messages come and go.
+ *   change this. So a message or timer that is due happens even at the level `none`, because time waits for it.
  */
 export interface Fairness<Type extends string = string> {
   /** Fairness of deliveries, by type of message. Default: `weak`. */

@@ -32,7 +32,7 @@ export function fairRunsText(protocol: Protocol, fairness: Fairness): string {
 }
 
 /** Kinds of actions that the protocol has, by their fairness: `deliveries`, `inputs of press`, `other inputs`. */
-function kindsByLevel({ faults, inputs }: Protocol, fairness: Fairness): Record<FairnessLevel, string[]> {
+function kindsByLevel({ faults, inputs, timing }: Protocol, fairness: Fairness): Record<FairnessLevel, string[]> {
   const byLevel: Record<FairnessLevel, string[]> = { weak: [], strong: [], none: [] }
   const exists: Record<keyof Fairness, boolean> = {
     deliveries: true,
@@ -41,13 +41,18 @@ function kindsByLevel({ faults, inputs }: Protocol, fairness: Fairness): Record<
     restarts: !!faults.crash?.max && faults.crash.restart !== false,
     heals: !!faults.partition?.max,
   }
+  /** A timer that is set again is another one, so none is possible again and again. And time waits for what is due. */
+  const inEffect = (kind: keyof Fairness, level: FairnessLevel): FairnessLevel => {
+    const isForced = timing.kind !== 'asynchronous' && (kind === 'timers' || kind === 'deliveries')
+    return (level === 'strong' && kind === 'timers') || (level === 'none' && isForced) ? 'weak' : level
+  }
   for (const [kind, usual] of Object.entries(defaultFairness) as [keyof Fairness, FairnessLevel][]) {
     if (!exists[kind]) continue
     const declared = fairness[kind] ?? usual
-    if (typeof declared === 'string') byLevel[declared].push(kind)
+    if (typeof declared === 'string') byLevel[inEffect(kind, declared)].push(kind)
     else {
       const named = Object.entries(declared)
-      for (const [name, level] of named) byLevel[level ?? usual].push(`${kind} of ${name}`)
+      for (const [name, level] of named) byLevel[inEffect(kind, level ?? usual)].push(`${kind} of ${name}`)
       byLevel[usual].push(named.length ? `other ${kind}` : kind)
     }
   }

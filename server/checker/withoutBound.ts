@@ -1,11 +1,11 @@
 /**
  * Decides properties about paths that are unknown because `within` cut the search. If the network may lose any message,
  * the protocol is checked again with a network that is a set: equal messages are one, and a message stays until it is
- * lost. The set can repeat every run of the original network, whatever the number of copies: each delivery is a
- * delivery in the set and, if it took the last copy, the message is then lost. So a property that holds with the set
- * holds in the protocol without a bound. A violation with the set decides nothing, because the set has more runs.
+ * lost. The set can repeat every fair run of the original network, whatever the number of copies, as long as nothing
+ * looks at the messages in flight. So a property that holds with the set holds in the protocol without a bound. A
+ * violation with the set decides nothing, because the set has more runs.
  */
-import type { Property, Protocol } from '../../protocols/model/index.js'
+import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import type { CheckOptions } from '../search/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
@@ -28,15 +28,17 @@ export async function withoutBound(
   )
   if (open.length === 0 || !statistics.complete || statistics.outside === 0 || !isLossy(protocol)) return report
   const counts = new Set<string>()
-  const properties = open.map((name) => [name, watched(protocol.properties[name], () => counts.add(name))])
-  const asSet = {
-    ...protocol.with({ network: { duplication: 'unbounded' } }),
-    properties: Object.fromEntries(properties),
-  }
+  const asSet = watchedAsSet(protocol, open, (names) => {
+    for (const name of names) counts.add(name)
+  })
   const { signal, memory, threads, progress, seconds } = options
   const states = Math.max(least, statistics.distinct)
-  const unbounded = await search(asSet, { signal, memory, threads, progress, seconds, states, complete: true })
-  if (!unbounded.statistics.complete || unbounded.statistics.outside > 0) return report
+  const limits = { signal, memory, threads, progress, seconds, states, complete: true }
+  const unbounded = await search(asSet, limits).catch((error) => {
+    // A machine may fail on a duplicate that the protocol does not have.
+    if (!(error instanceof ProtocolError)) throw error
+  })
+  if (!unbounded?.statistics.complete || unbounded.statistics.outside > 0) return report
   const known = open.filter((name) => unbounded.properties[name].verdict === 'holds' && !counts.has(name))
   if (known.length === 0) return report
   const judged = { ...report.properties }
@@ -76,19 +78,40 @@ const isLossy = ({ network, timing, faults, capacity }: Protocol): boolean =>
   !capacity &&
   !faults.byzantine
 
-/** The property, with a call of `onRead` whenever it reads the messages in flight, because it might count them. */
-function watched(property: Property<never>, onRead: () => void): Property<never> {
-  const watch = (predicate: (state: object) => unknown) => (state: object & { readonly messages?: unknown }) =>
-    predicate(
-      Object.create(state, {
-        messages: {
-          get() {
-            onRead()
-            return state.messages
-          },
-        },
-      }),
-    )
-  const parts = Object.entries(property).map(([key, part]) => [key, typeof part === 'function' ? watch(part) : part])
-  return Object.fromEntries(parts) as Property<never>
+/**
+ * The protocol with a network that is a set, and with some of its properties.
+ *
+ * @param onRead gets the properties that are affected when a function reads the messages in flight, because it might
+ *   count them. `within` is not watched: a verdict needs it to cut nothing.
+ */
+function watchedAsSet(
+  protocol: Protocol,
+  names: readonly string[],
+  onRead: (names: readonly string[]) => void,
+): Protocol {
+  const { inputs, initially } = protocol
+  const forAll = <F>(condition: F) => watched(condition, () => onRead(names))
+  const propertyOf = (name: string) =>
+    mapped<unknown>({ ...protocol.properties[name] }, (part) => watched(part, () => onRead([name]))) as never
+  return {
+    ...protocol.with({ network: { duplication: 'unbounded' } }),
+    properties: Object.fromEntries(names.map((name) => [name, propertyOf(name)])),
+    inputs: mapped(inputs, (all) => all.map((input) => (input.when ? { ...input, when: forAll(input.when) } : input))),
+    ...(initially && { initially: forAll(initially) }),
+  }
+}
+
+const mapped = <T>(record: Readonly<Record<string, T>>, map: (value: T) => T): Record<string, T> =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value)]))
+
+/** A function of the state that calls `onRead` whenever it reads the messages in flight. Other values stay as they are. */
+function watched<T>(part: T, onRead: () => void): T {
+  if (typeof part !== 'function') return part
+  const noticing: ProxyHandler<object> = {
+    get(state, key) {
+      if (key === 'messages') onRead()
+      return Reflect.get(state, key)
+    },
+  }
+  return ((state: object) => part(new Proxy(state, noticing))) as T
 }

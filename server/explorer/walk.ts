@@ -81,7 +81,7 @@ export class Walk {
     readonly property: string = walked,
   ) {
     refuseUnknownOrder(protocol)
-    const model = pure(() => new Model(protocol))
+    const model = pure(() => new Model(protocol, undefined, undefined, true))
     this.#properties = new PropertyValues(model)
     this.#states = pure(() => new StateSpace(model))
     this.#starts = pure(() => initialStatesOf(this.#states))

@@ -60,12 +60,14 @@ export class Model {
    *   empty tables.
    * @param forgotten orders of collections that do not make states different. `undefined` if every order is part of the
    *   state. Default: those of `earlier`
+   * @param seeksDeadlocks may deadlocks be asked for, even if no property does?
    * @throws ProtocolError if the declaration and the machines do not fit together
    */
   constructor(
     readonly protocol: Protocol,
     earlier?: Model,
     forgotten: ForgottenOrders | undefined = earlier?.values.forgotten,
+    seeksDeadlocks = false,
   ) {
     this.values = new CanonicalValues(forgotten)
     this.coverage = earlier?.coverage ?? new Coverage()
@@ -91,7 +93,8 @@ export class Model {
     this.observations = observations
     this.observers = new Observers(observers, ids.length + 1, observations)
     const discipline = disciplineOf(protocol)
-    const marksArrivals = discipline === 'set' && (this.clock !== undefined || asksWhatMustHappen(protocol, observers))
+    const marksArrivals =
+      discipline === 'set' && (this.clock !== undefined || seeksDeadlocks || asksWhatMustHappen(protocol, observers))
     this.mailboxes = new Mailboxes(discipline, this.envelopes, marksArrivals)
     this.localStates = new LocalStates(
       protocol,

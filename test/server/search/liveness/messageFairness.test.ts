@@ -1,7 +1,7 @@
 /** Each message and each timer is fair by itself: the delivery of one is not a delivery of another. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assign, raise, setup } from 'xstate'
+import { assign, createMachine, raise, setup } from 'xstate'
 import { type Fairness, type Message, type Network, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { agree } from '../../../reference/agreement.js'
@@ -141,4 +141,33 @@ test('what counts the messages in flight is not judged in a network where equal 
   }
   const report = await check(counting as never as ReturnType<typeof link>)
   assert.equal(report.verdict, 'unknown')
+})
+
+test('nor is a protocol in which the condition of an input counts them', async () => {
+  const client = createMachine({
+    initial: 'asking',
+    states: {
+      asking: {
+        entry: send('server1', { type: 'ping' }),
+        after: { 100: { target: 'asking', reenter: true } },
+        on: { pong: 'done', overload: 'dead' },
+      },
+      done: {},
+      dead: {},
+    },
+  })
+  const server = createMachine({ on: { ping: { actions: reply({ type: 'pong' }) as never } } })
+  const verdictWithin = async (most: number) => {
+    const retries = protocol({
+      name: 'retries',
+      nodes: { client: { machine: client }, server: { machine: server } },
+      network: { loss: 'unbounded' },
+      fairness: { deliveries: 'strong' },
+      inputs: { client: [{ event: { type: 'overload' }, max: 1, when: ({ messages }) => messages.length >= 4 }] },
+      within: ({ messages }) => messages.length <= most,
+      properties: ({ eventually }) => ({ done: eventually(({ client: [node] }) => node.matches('done')) }),
+    })
+    return (await check(retries)).verdict
+  }
+  assert.deepEqual([await verdictWithin(3), await verdictWithin(5)], ['unknown', 'violated'])
 })
