@@ -32,7 +32,10 @@ export function fairRunsText(protocol: Protocol, fairness: Fairness): string {
 }
 
 /** Kinds of actions that the protocol has, by their fairness: `deliveries`, `inputs of press`, `other inputs`. */
-function kindsByLevel({ faults, inputs, timing }: Protocol, fairness: Fairness): Record<FairnessLevel, string[]> {
+function kindsByLevel(
+  { faults, inputs, network, timing }: Protocol,
+  fairness: Fairness,
+): Record<FairnessLevel, string[]> {
   const byLevel: Record<FairnessLevel, string[]> = { weak: [], strong: [], none: [] }
   const exists: Record<keyof Fairness, boolean> = {
     deliveries: true,
@@ -56,5 +59,7 @@ function kindsByLevel({ faults, inputs, timing }: Protocol, fairness: Fairness):
       byLevel[usual].push(named.length ? `other ${kind}` : kind)
     }
   }
+  // A trace shows them as in flight for ever.
+  if (network.duplication === 'unbounded') byLevel.none.push('duplicates')
   return byLevel
 }

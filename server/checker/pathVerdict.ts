@@ -11,7 +11,7 @@ import { allVisited, roundingText, stoppedAt } from './sentences.js'
 /**
  * @param unknown reason why nothing is known if no violation was found; `undefined` if all states were explored */
 export function pathVerdict(
-  { search, violations, finished }: Liveness,
+  { search, violations, timelocked, finished }: Liveness,
   name: string,
   demand: PathDemand,
   unknown: string | undefined,
@@ -46,6 +46,7 @@ export function pathVerdict(
   if (!finished) {
     return { verdict: 'unknown', text: `${allVisited(search)}, but the search for violating paths did not end.` }
   }
+  if (timelocked.includes(name)) return { verdict: 'unknown', text: timeStandsStill }
   if (search.outside > 0) return { verdict: 'unknown', text: beyondBound(search) }
   const condition = fairRuns && `, as long as ${fairRuns}`
   return { verdict: 'holds', text: `${promises[demand]}${condition}. ${allVisited(search)}.${assumed}` }
@@ -70,6 +71,9 @@ function beyondBound({ outside, model }: Search): string {
   if (settings.length === 0) return `${cut}. Make \`within\` larger.`
   return `${cut}. Make \`within\` larger, or remove it: the number of states may be finite with ${settings.join(', or with ')}.`
 }
+
+const timeStandsStill =
+  'It fails only in runs in which time stands still: steps that take no time repeat for ever, while a timer waits. Give one of these steps a delay, or make `delta` larger than 0.'
 
 const promises: Record<PathDemand, string> = {
   once: 'It becomes true in every run',

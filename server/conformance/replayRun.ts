@@ -45,7 +45,9 @@ export async function replay<R extends Machines, P extends string>(
   options: ReplayOptions<NoInfer<P>> = {},
 ): Promise<CheckReport> {
   validateReplay(steps, options as ReplayOptions)
-  const how = { hidden: [], ignoresCopies: false, states: defaultStates, reorders: false }
+  // In a set of messages every delivery leaves a copy, and traces call it `duplicate`.
+  const ignoresCopies = protocol.network.order !== 'fifo' && protocol.network.duplication === 'unbounded'
+  const how = { hidden: [], ignoresCopies, states: defaultStates, reorders: false }
   const task = { protocol: protocol as unknown as Protocol, how, expect: options.expect ?? {} }
   const whole: Task = { ...task, contentOf: () => contentOfList(steps), written: steps.length, name: taken }
   return placing(task.protocol, new Error().stack ?? '', () => judged(whole))
@@ -129,20 +131,27 @@ async function placing(protocol: Protocol, callers: string, judge: () => Promise
 
 /**
  * The model in which the run is followed. If a crash can come in the middle of a step, the messages of a step leave one
- * by one. A run that names none of these messages describes whole steps, so its model sends them all at once.
+ * by one. A run that names none of these messages describes whole steps, so its model sends them all at once, unless
+ * it is complete and can do without them: a counterexample may crash a node before its first message.
  */
-function modelFor(task: Task): Model {
+async function modelFor(task: Task): Promise<Model> {
   refuseUnknownOrder(task.protocol)
   const model = new Model(task.protocol)
   if (!task.protocol.faults.crash?.midStep) return model
-  const namesHeldMessage = task.contentOf(model).steps.some(({ step }) => 'timer' in step && isNameOfHeld(step.timer))
-  return namesHeldMessage ? model : new Model(task.protocol.with({ faults: { crash: { midStep: false } } }))
+  const { steps } = task.contentOf(model)
+  if (steps.some(({ step }) => 'timer' in step && isNameOfHeld(step.timer))) return model
+  if (task.how.hidden.length === 0 && steps.some(({ step }) => 'crash' in step)) {
+    const runs = pure(() => new Followed(model, steps, { ...task.how, hidden: hiddenStepsOf(model, [], steps) }))
+    await inSlices(runs.follow(steps.length), task.signal)
+    if (runs.count === steps.length) return model
+  }
+  return new Model(task.protocol.with({ faults: { crash: { midStep: false } } }))
 }
 
 async function judged(task: Task): Promise<CheckReport> {
   const { protocol, expect, name, file, signal } = task
   const started = now()
-  const model = modelFor(task)
+  const model = await modelFor(task)
   const { steps: entries, events } = task.contentOf(model)
   refuseFaults(entries, model, file)
   const how = { ...task.how, hidden: hiddenStepsOf(model, task.how.hidden, entries) }

@@ -135,11 +135,14 @@ function findingsOf(
   const paths = cut.states ? new Map<string, number>() : violatingPaths(protocol, explored, after)
   const again = cut.states ? [] : (violatedOnPaths(protocol, explored, after) ?? paths.keys())
   assert.deepEqual(new Set(paths.keys()), new Set(again), 'two ways to find fair paths')
+  const isTimed = protocol.timing.kind !== 'asynchronous'
+  const timelocked = isTimed && !cut.states ? violatingPaths(protocol, explored, after, true) : paths
   const finding = (name: string, property: Property<AnyView>): Finding => {
     const { kind } = property
     const length = lengths.get(name) ?? paths.get(name)
     const verdict = kind === 'reachable' ? 'holds' : 'violated'
     if (length !== undefined) return { verdict, length, ...(!lengths.has(name) && { repeats: true }) }
+    if (timelocked.has(name)) return { verdict: 'unknown' }
     if (outside > 0 && (kind === 'reachable' || isAboutPaths(property))) return { verdict: 'unknown' }
     return { verdict: !complete ? 'unknown' : kind === 'reachable' ? 'violated' : 'holds' }
   }

@@ -1,7 +1,7 @@
 /** Judges the liveness properties of a protocol after the search. */
 import type { Fairness } from '../../../protocols/model/index.js'
 import { fairnessFor, propertiesOf, type StatePredicate, type StateValue } from '../../properties/index.js'
-import type { CodedAction } from '../../semantics/index.js'
+import { ActionKind, type CodedAction } from '../../semantics/index.js'
 import type { Search } from '../search.js'
 import type { StateTest } from './fairGraph.js'
 import { FairPaths } from './fairPaths.js'
@@ -35,6 +35,11 @@ export interface FairViolation {
 /** Judges the liveness properties in the states of a search, and collects the violations. */
 export class Liveness {
   readonly violations: FairViolation[] = []
+  /**
+   * Properties that fail only in loops that take no time while a timer waits. Such a loop is not fair. But there may be
+   * no way out of it, and then the lack of a fair violation proves nothing.
+   */
+  readonly timelocked: string[] = []
   /** Are all liveness properties judged? */
   finished = false
 
@@ -58,22 +63,32 @@ export class Liveness {
       const shifts = yield* Shifts.of(this.search)
       /** By fairness, because the fair components depend on it. */
       const known = new Map<string, { graph: StateGraph; paths: FairPaths }>()
-      for (const [property, forbidden, fairness] of open) {
-        const key = JSON.stringify(fairness)
+      const { search } = this
+      function* violationOf([property, forbidden, fairness]: ForbiddenPath, owesEveryTimer: boolean) {
+        const key = JSON.stringify([fairness, owesEveryTimer])
         let found = known.get(key)
         if (!found) {
-          const graph = new StateGraph(this.search, fairness, shifts)
+          const graph = new StateGraph(search, fairness, shifts, owesEveryTimer)
           found = { graph, paths: new FairPaths(graph, stems) }
           known.set(key, found)
         }
-        const { graph, paths } = found
-        const lasso = yield* paths.lasso(forbidden)
-        if (lasso) this.violations.push({ property, ...withActions(graph, lasso) })
+        const lasso = yield* found.paths.lasso(forbidden)
+        return lasso && { property, ...withActions(found.graph, lasso) }
+      }
+      for (const path of open) {
+        const first = yield* violationOf(path, false)
+        if (!first) continue
+        const violation = search.model.clock && takesNoTime(first.loop) ? yield* violationOf(path, true) : first
+        if (violation) this.violations.push(violation)
+        else this.timelocked.push(first.property)
       }
     }
     this.finished = true
   }
 }
+
+const takesNoTime = (loop: readonly LoopStep[]): boolean =>
+  loop.length > 0 && loop.every(({ action }) => action.kind !== ActionKind.tick)
 
 const withActions = (graph: StateGraph, { stem, loop, least, isLeastLoop }: Lasso) => ({
   ...{ stem, least, isLeastLoop },

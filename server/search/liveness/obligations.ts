@@ -20,9 +20,14 @@ export class Obligations implements SuccessorSink {
   #unshift: Unshift | undefined
   #onEdge: OnEdge | undefined
 
+  /**
+   * @param owesEveryTimer does a timed state also owe timers that cannot fire yet? This excludes loops that take no time
+   *   and so keep a timer waiting.
+   */
   constructor(
     readonly successors: Successors,
     readonly labels: FairLabels,
+    readonly owesEveryTimer = true,
   ) {
     this.#configuration = successors.configuration.slice()
     this.#network = successors.network.slice()
@@ -52,6 +57,12 @@ export class Obligations implements SuccessorSink {
     this.#configuration.set(this.successors.configuration)
     this.#network.set(this.successors.network)
     this.successors.expand(this)
+    const { clock, nodes, localStates } = this.successors.model
+    if (!clock || !this.owesEveryTimer) return
+    for (const node of nodes.keys()) {
+      const { timers } = localStates.all[this.#configuration[node]]
+      for (const timer of timers) this.#owe(this.labels.ofTimer(node, timer, this.#unshift))
+    }
   }
 
   /** Receives a successor; see {@link SuccessorSink}. */

@@ -24,15 +24,17 @@ export class StateGraph implements FairGraph {
   #frame: Frame | undefined
   #count = 0
 
+  /** @param owesEveryTimer see {@link Obligations} */
   constructor(
     readonly search: Search,
     fairness: Fairness,
     readonly shifts: Shifts | undefined,
+    owesEveryTimer: boolean,
   ) {
     this.size = search.states.size
     this.#labels = new FairLabels(search.model, fairness)
     this.#order = new ContentOrder(search.model)
-    this.#obligations = new Obligations(search.successors, this.#labels)
+    this.#obligations = new Obligations(search.successors, this.#labels, owesEveryTimer)
   }
 
   get owed(): readonly number[] {

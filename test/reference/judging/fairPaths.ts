@@ -8,7 +8,7 @@ import { type GlobalState, isInitial, keyOfState } from '../globalState.js'
 import type { Successor } from '../successor.js'
 import { areAlike } from '../values.js'
 import { type AnyView, viewOf } from '../view.js'
-import { owedBy, settledBy } from './fairness.js'
+import { type Assumed, owedBy, settledBy } from './fairness.js'
 import { isPending } from './monitors.js'
 
 interface Edge {
@@ -52,6 +52,7 @@ export function violatingPaths(
   protocol: Protocol,
   states: readonly GlobalState[],
   after: (state: GlobalState) => readonly Successor[],
+  mayStopTime = false,
 ): Map<string, number> {
   const properties = Object.entries(protocol.properties) as [string, Property<AnyView>][]
   const views = states.map((state) => viewOf(protocol, state))
@@ -59,7 +60,8 @@ export function violatingPaths(
   for (const [name, property] of properties) {
     const forbidden = forbiddenBy(property, views, states, (state) => isPending(states[state]!.monitors[name]!))
     if (!forbidden) continue
-    const length = shortestStem(edgesOf(protocol, states, after, fairnessFor(protocol, name)), states, forbidden)
+    const assumed = { ...fairnessFor(protocol, name), mayStopTime }
+    const length = shortestStem(edgesOf(protocol, states, after, assumed), states, forbidden)
     if (length !== undefined) found.set(name, length)
   }
   return found
@@ -138,7 +140,7 @@ function edgesOf(
   protocol: Protocol,
   states: readonly GlobalState[],
   after: (state: GlobalState) => readonly Successor[],
-  fairness: Fairness,
+  fairness: Assumed,
 ): Edge[] {
   const numbers = new Map(states.map((state, number) => [keyOfState(protocol, state), number]))
   return states.flatMap((state, from) => {

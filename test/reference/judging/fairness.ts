@@ -5,12 +5,15 @@ import { isDown, type Timer, timerText } from '../localStep.js'
 import type { Successor } from '../successor.js'
 import { keyOf } from '../values.js'
 
+/** Fairness, and whether a loop that takes no time may keep a timer waiting. */
+export type Assumed = Fairness & { readonly mayStopTime?: boolean }
+
 type Owed = [label: string, level: FairnessLevel]
 
 /** Labels that a state owes, with their levels. @param possible all successors of the state */
 export function owedBy(
   protocol: Protocol,
-  fairness: Fairness,
+  fairness: Assumed,
   possible: readonly Successor[],
 ): Map<string, FairnessLevel> {
   const isOnMovingLink = (lost: Envelope) =>
@@ -29,7 +32,10 @@ export function owedBy(
     !isDown(before!.nodes[envelope!.to]!) &&
     isOnMovingLink(envelope!)
   const waiting = possible.filter(waitsForTurn).flatMap(({ envelope }) => ofMessage(fairness, envelope!))
-  const all = [...possible.flatMap((each) => labelsOf(fairness, each)), ...waiting.filter(isStrong)]
+  const pending = Object.entries(possible[0]?.before?.nodes ?? {}).flatMap(([node, local]) =>
+    local.up && !fairness.mayStopTime ? local.timers.flatMap((timer) => ofTimer(fairness, node, timer)) : [],
+  )
+  const all = [...pending, ...possible.flatMap((each) => labelsOf(fairness, each)), ...waiting.filter(isStrong)]
   return new Map(all.filter(([, level]) => level !== 'none'))
 }
 

@@ -175,6 +175,13 @@ test('what a step changes survives a crash before its first message', async () =
   )
 })
 
+test('a run with a crash before the first message can be replayed', async () => {
+  const subject = telling(true).with({
+    properties: ({ quiescent }) => ({ heard: quiescent(({ hearer: [node] }) => node.matches('aware')) }),
+  })
+  assert.equal((await replay(subject, [{ crash: 'speaker1' }])).properties.heard.verdict, 'violated')
+})
+
 test('a log that tells of whole steps is followed as such', async () => {
   const steps = [{ deliver: 'news', to: 'hearer1' }, { deliver: 'news', to: 'hearer3' }, { crash: 'speaker1' }]
   const { verdict } = await replay(telling(true), steps)

@@ -4,6 +4,8 @@ import { test } from 'node:test'
 import { type AnyStateMachine, cancel, createMachine, raise } from 'xstate'
 import { type Protocol, protocol, reply, send, synchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
+import { replay } from '../../../../server/conformance/replayRun.js'
+import { recordedSteps } from '../../../../server/exchange/recorded.js'
 import { agree } from '../../../reference/agreement.js'
 
 /** A protocol in which the node `a` should come to the state `done`. */
@@ -156,6 +158,19 @@ test('strong fairness does not ask for a delivery before the message is due', as
 test('what is due happens even if it is not fair, because time goes on', async () => {
   const timed = { timing: synchronous({ delta: 10, tick: 10 }), fairness: { deliveries: 'none' } }
   assert.equal(await verdictsOf(pair(waiting({ entry: timeout() }), beating, timed)), 'holds')
+})
+
+test('a loop that takes no time does not keep a timer from firing', async () => {
+  const timing = synchronous({ delta: 0, tick: 10 })
+  const answering = { on: { beat: { actions: ack } } }
+  assert.equal(await verdictsOf(pair(waiting({ ...answering, entry: timeout() }), beating, { timing })), 'unknown')
+  assert.equal(await verdictsOf(pair(waiting(answering), beating, { timing })), 'violated')
+})
+
+test('the steps of a counterexample in a set of messages can be replayed', async () => {
+  const subject = pair(waiting({ on: { beat: { actions: ack } } }), beating, { network: { duplication: 'unbounded' } })
+  const { trace } = (await check(subject)).properties.done!
+  assert.equal((await replay(subject, recordedSteps(trace!) as never)).verdict, 'holds')
 })
 
 test('the middle of a step does not interrupt fairness', async () => {
