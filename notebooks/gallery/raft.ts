@@ -3,10 +3,12 @@
  *
  * `raft.protocol.md` tells the story of this machine, and `raft-advanced.protocol.md` goes on with it. `half-connected.protocol.md`
  * builds a more careful server from its parts.
+ *
+ * The leader is simpler than that of figure 2: it sends only when a heartbeat is due, and one entry at a time.
  */
 
 import { broadcast, type Message, type NodeId, type NodeInput, protocol, reply } from 'protocol-notebook'
-import { and, assign, setup } from 'xstate'
+import { and, assign, cancel, enqueueActions, setup } from 'xstate'
 
 // MESSAGES. Each carries the term of its sender.
 
@@ -73,10 +75,8 @@ const isStored = (server: Server, index: number) =>
 
 // VOTING. A server has one vote in each term.
 
-const considered = (server: Server, request: Message<RequestVote>, isUpToDate: boolean) => {
-  const isFree = server.votedFor === null || server.votedFor === request.from
-  return request.term === server.term && isFree && isUpToDate ? { votedFor: request.from } : {}
-}
+const isFreeFor = (server: Server, request: Message<RequestVote>) =>
+  request.term === server.term && (server.votedFor === null || server.votedFor === request.from)
 
 const vote = ({ context, event }: { context: Server; event: Message<RequestVote> }): Vote => ({
   type: 'vote',
@@ -89,7 +89,7 @@ const vote = ({ context, event }: { context: Server; event: Message<RequestVote>
 const fits = ({ log }: Server, { after, afterTerm }: Append) => after <= log.length && termAt(log, after) === afterTerm
 
 function appended(server: Server, append: Append) {
-  if (append.term < server.term || !fits(server, append)) return {}
+  if (!fits(server, append)) return {}
   const { after, entries, commit } = append
   const conflict = entries.some((entry, i) => termAt(server.log, after + 1 + i) !== entry.term)
   return {
@@ -113,7 +113,7 @@ const acknowledgement = ({ context, event }: { context: Server; event: Message<A
 export const raftServer = setup({
   types: {
     context: {} as Server,
-    events: {} as Message<RequestVote | Vote | Append | Appended | PreVote> | FromClient,
+    events: {} as Message<RequestVote | Vote | Append | Appended | PreVote> | FromClient | { type: 'electionTimeout' },
     input: {} as Start,
   },
   guards: {
@@ -137,6 +137,14 @@ export const raftServer = setup({
   delays: { electionTimeout: 150, heartbeat: 50 },
   actions: {
     adoptTerm: assign(({ event }) => ('term' in event ? { term: event.term, votedFor: null } : {})),
+    store: assign(({ context, event }) => (event.type === 'append' ? appended(context, event) : {})),
+    // The election timer is no `after`, because it keeps running when a candidate becomes a follower. As in figure 2, it
+    // restarts only when a server begins an election, grants a vote, or hears the current leader. A leader has none.
+    stopTimer: cancel('electionTimeout'),
+    restartTimer: enqueueActions(({ enqueue }) => {
+      enqueue.cancel('electionTimeout')
+      enqueue.raise({ type: 'electionTimeout' }, { id: 'electionTimeout', delay: 'electionTimeout' })
+    }),
     // Others replace these, to measure something, or to build a more careful leader.
     noteElected: () => {},
     noteAnswer: () => {},
@@ -146,13 +154,16 @@ export const raftServer = setup({
 })
 
 const consider = raftServer.enqueueActions(({ context, event, enqueue, check }) => {
-  if (event.type === 'requestVote') enqueue.assign(considered(context, event, check('isUpToDate')))
+  if (event.type !== 'requestVote' || !isFreeFor(context, event) || !check('isUpToDate')) return
+  enqueue.assign({ votedFor: event.from })
+  enqueue('restartTimer')
 })
 
 /** Begins a new term, votes for itself, and asks the others. */
 export const candidate = raftServer.createStateConfig({
   entry: [
     assign(({ context }) => ({ term: context.term + 1, votedFor: context.id, votes: new Set([context.id]) })),
+    'restartTimer',
     broadcast(({ context }) => ({
       type: 'requestVote',
       term: context.term,
@@ -161,8 +172,8 @@ export const candidate = raftServer.createStateConfig({
     })),
   ],
   exit: assign({ votes: () => new Set<NodeId>() }),
-  after: { electionTimeout: { target: 'candidate', reenter: true } },
   on: {
+    electionTimeout: { target: 'candidate', reenter: true },
     vote: {
       guard: and(['sameTerm', 'granted']),
       actions: assign({ votes: ({ context, event }) => new Set(context.votes).add(event.from) }),
@@ -194,9 +205,10 @@ export const leader = raftServer.createStateConfig({
       next: Object.fromEntries(peers.map((peer) => [peer, log.length + 1])),
       stored: Object.fromEntries(peers.map((peer) => [peer, 0])),
     })),
+    'stopTimer',
     'noteElected',
   ],
-  exit: assign({ next: {}, stored: {} }),
+  exit: [assign({ next: {}, stored: {} }), 'restartTimer'],
   on: {
     propose: {
       actions: [
@@ -269,6 +281,7 @@ export const remembered = ({ input }: { input: Start }): Server => ({
 
 /** In any state, a server adopts a newer term first, and answers requests. */
 export const inAnyState = raftServer.createStateConfig({
+  entry: 'restartTimer',
   on: {
     requestVote: [
       {
@@ -282,12 +295,12 @@ export const inAnyState = raftServer.createStateConfig({
       {
         guard: 'newerTerm',
         target: '.follower',
-        actions: ['adoptTerm', assign(({ context, event }) => appended(context, event)), reply(acknowledgement)],
+        actions: ['adoptTerm', 'restartTimer', 'store', reply(acknowledgement)],
       },
       {
         guard: 'sameTerm',
         target: '.follower',
-        actions: [assign(({ context, event }) => appended(context, event)), reply(acknowledgement)],
+        actions: ['restartTimer', 'store', reply(acknowledgement)],
       },
       { actions: reply(acknowledgement) },
     ],
@@ -302,7 +315,7 @@ export const server = raftServer.createMachine({
   initial: 'follower',
   states: {
     follower: {
-      after: { electionTimeout: 'candidate' },
+      on: { electionTimeout: 'candidate' },
     },
     candidate,
     leader,
@@ -315,7 +328,7 @@ export const raft = protocol({
   nodes: { server: { machine: server, count: 3, durable: ['term', 'votedFor', 'log'] } },
   network: { loss: 'unbounded' },
   inputs: { server: [{ event: { type: 'propose', value: 'x' }, max: 1 }] },
-  within: ({ server, messages }) => server.every(({ context }) => context.term <= 2) && messages.length <= 2,
+  within: ({ server, messages }) => server.every(({ context }) => context.term <= 2) && messages.length <= 3,
   picture: ({ server }, { log, table }) => ({
     Servers: table(server, ({ context: { term, votedFor } }) => ({ term, 'voted for': votedFor })),
     Logs: log(server, ({ context }) => context.log, {

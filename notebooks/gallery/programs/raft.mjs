@@ -37,7 +37,9 @@ function adopt(newer) {
   term = newer
   votedFor = null
   save()
-  if (role !== 'follower') follow()
+  // A newer term alone does not restart the election timer. But a leader has none, and needs one.
+  if (role === 'leader') follow()
+  role = 'follower'
 }
 
 function ask() {
@@ -94,7 +96,10 @@ const handlers = {
   requestVote({ term: asked, lastIndex, lastTerm }, src) {
     const ownTerm = termAt(log.length)
     const isUpToDate = lastTerm > ownTerm || (lastTerm === ownTerm && lastIndex >= log.length)
-    if (asked === term && isUpToDate) votedFor ??= src
+    if (asked === term && isUpToDate && (votedFor ?? src) === src) {
+      votedFor = src
+      follow()
+    }
     save()
     send(src, { type: 'vote', term, granted: asked === term && votedFor === src })
   },
