@@ -53,8 +53,10 @@ export interface LeaseHolderOptions {
  * - Delays: `pause` between two questions, `renewal` until a leader asks again, `hold` until it steps down.
  * - Promise: there is at most one leader at a time.
  * - Assumption: `hold` and the slowest message together are shorter than the server's `lease`, on clocks of any speed
- *   that the protocol allows (`timing: synchronous({ delta, drift })`). If you cannot rely on that, send the token with
- *   each request to the thing that the lease protects, and let the thing refuse old tokens.
+ *   that the protocol allows (`timing: synchronous({ delta, drift })`). `hold` begins when `granted` arrives, so an
+ *   answer that waits during a partition, or until a crashed holder restarts, can make a second leader. If you cannot
+ *   rule that out, send the token with each request to the thing that the lease protects, and let the thing refuse old
+ *   tokens.
  */
 export const leaseHolder = ({ server = 'lease1' }: LeaseHolderOptions = {}) =>
   setup({
