@@ -2,7 +2,7 @@
 
 export type { Finding } from '../properties/index.js'
 export { digestOf } from './checkpoint/closures.js'
-export { Dictionary, type SharedAction } from './cluster/dictionary.js'
+export { Dictionary, OtherLessons, type SharedAction } from './cluster/dictionary.js'
 export { JoinedSearch, type Totals } from './cluster/joinedSearch.js'
 export { PartitionSearch } from './cluster/partitionSearch.js'
 export { ShardReader } from './cluster/shardReader.js'

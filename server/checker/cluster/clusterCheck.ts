@@ -17,6 +17,7 @@ import {
   JoinedSearch,
   Liveness,
   mostPartitions,
+  OtherLessons,
   PlainSearch,
   runThrough,
   type ShownRun,
@@ -28,26 +29,17 @@ import { reportOf } from '../report.js'
 import { minimiseFirstLevels } from '../runs/firstLevels.js'
 import { secondsForChoosing } from '../runs/shownRuns.js'
 import { CheckFolder, hashOf } from './checkFolder.js'
+import { adopt, type Checkpoint, difference, StaleCheckpoint } from './checkpoint.js'
 import { chosenStates } from './chosenStates.js'
 import { ClusterProgress } from './clusterProgress.js'
 import { identityOf, ordersOf } from './identity.js'
 import { type End, Levels, type PlacedFinding } from './levels.js'
 import { PartitionWorker } from './partitionWorker.js'
 import { addRun } from './shardRun.js'
-import type { Cluster, LevelResult, Orders, PartitionTask, ResultOf, Task, TaskProgress } from './tasks.js'
+import type { Cluster, LevelResult, PartitionTask, ResultOf, Task, TaskProgress } from './tasks.js'
 
 /** Time between two reports of progress and looks at the limits, in milliseconds. */
 const interval = 250
-
-interface Checkpoint {
-  readonly identity: string
-  readonly build: string
-  readonly partitions: number
-  readonly orders: Orders
-  /** Wall time of the search so far. */
-  readonly seconds: number
-  readonly results: readonly (readonly LevelResult[])[]
-}
 
 /**
  * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined`: it ignores none
@@ -67,31 +59,25 @@ export async function checkOnCluster(
   await folder.removeAbandoned()
   const saved = (await folder.getCheckpoint()) as Checkpoint | undefined
   const other = saved && difference(saved, identity, build, wanted)
-  if (other) {
-    throw new ProtocolError(`"${folder.path}" in the store ${other}. Choose another \`folder\`, or delete that one.`)
-  }
+  const refusal = (why: string) =>
+    new ProtocolError(`"${folder.path}" in the store ${why}. Choose another \`folder\`, or delete that one.`)
+  if (other) throw refusal(other)
   if (saved) adopt(saved.orders, forgotten)
   const orders = ordersOf(forgotten)
   const checkpoint = saved && isDeepStrictEqual(saved.orders, orders) ? saved : undefined
   const empty = { identity, build, orders, seconds: 0, results: [], partitions: wanted.partitions ?? 0 }
-  const model = pure(() => new Model(protocol, undefined, forgotten))
-  return new ClusterCheck(cluster, folder, checkpoint ?? empty, model, options, started).report()
-}
-
-/** Reason why a check cannot go on from a checkpoint; `undefined` if it can. */
-function difference(saved: Checkpoint, identity: string, build: string, wanted: ClusterOptions): string | undefined {
-  if (saved.build !== build) return 'was made by another version of this program'
-  if (saved.identity !== identity) return 'is of another protocol, or of a check with other limits'
-  if (saved.partitions !== (wanted.partitions ?? saved.partitions)) return 'has another number of partitions'
-  return undefined
-}
-
-/** Learns what an earlier check has found out about orders. */
-function adopt(orders: Orders, forgotten: ForgottenOrders | undefined): void {
-  if (!forgotten) return
-  if (!orders) throw new OrderMatters()
-  if (orders.collections) forgotten.learn('collections')
-  forgotten.learn(orders.keys)
+  const from = (first: Checkpoint) => {
+    const model = pure(() => new Model(protocol, undefined, forgotten))
+    return new ClusterCheck(cluster, folder, first, model, options, started).report()
+  }
+  try {
+    return await from(checkpoint ?? empty)
+  } catch (error) {
+    if (!(error instanceof StaleCheckpoint)) throw error
+    if (wanted.folder !== undefined) throw refusal('is of another protocol: its steps or its predicates have changed')
+    await folder.remove()
+    return from(empty)
+  }
 }
 
 class ClusterCheck {
@@ -118,6 +104,12 @@ class ClusterCheck {
   #reading = Promise.resolve()
   /** 0 until the workers are counted. */
   #partitions: number
+  /** See {@link Checkpoint.start}. */
+  readonly #start: string
+  /** Have all partitions confirmed the levels of the checkpoint? Until then its findings do not count. */
+  #isConfirmed: boolean
+  /** Moment from which `seconds` counts; `undefined` while the check only repeats the levels of its checkpoint. */
+  #workingSince: number | undefined
 
   constructor(
     readonly cluster: Cluster,
@@ -137,6 +129,10 @@ class ClusterCheck {
     const start = { counts: search.counts, decided, idle: neverTrueConditions(search) }
     const needed = (!complete && Object.keys(model.protocol.properties).length) || Number.POSITIVE_INFINITY
     this.#levels = new Levels(start, needed, complete)
+    this.#start = hashOf(JSON.stringify([this.#dictionary.initial, decided]))
+    this.#isConfirmed = checkpoint.results.length === 0
+    if (this.#isConfirmed) this.#workingSince = started
+    else if (checkpoint.start !== this.#start) throw new StaleCheckpoint()
     for (const results of checkpoint.results) this.#levels.add(results)
     this.#progress = new ClusterProgress(model, this.#levels)
   }
@@ -174,6 +170,7 @@ class ClusterCheck {
   async #explore(): Promise<End | undefined> {
     const levels = this.#levels
     const { signal } = this.#stop
+    await this.#confirmSteps()
     for (;;) {
       const end = await this.#end()
       if (end) {
@@ -181,13 +178,25 @@ class ClusterCheck {
         await this.#read(end.decidedIn ?? levels.count)
         return end
       }
-      if (levels.count > 0) await this.#save()
+      // Nothing follows the level after a fault, so a later check has no use for it.
+      if (levels.count > 0 && !levels.hasFault) await this.#save()
       this.#partitions ||= Math.min(mostPartitions, (await this.#unlessStopped(() => this.cluster.threads())) || 1)
       const results = await this.#unlessStopped(() => this.#nextLevel())
+      if (results?.some(({ isStale }) => isStale)) throw new StaleCheckpoint()
       if (results?.some(({ isFull }) => isFull)) this.#stop.abort('memory' satisfies Ended)
       if (!results || signal.aborted) return undefined
+      this.#isConfirmed = true
       levels.add(results)
       this.#progress.tasks.clear()
+    }
+  }
+
+  /** Takes the lessons of the checkpoint. @throws StaleCheckpoint if the machines take other steps */
+  async #confirmSteps(): Promise<void> {
+    try {
+      await this.#read(this.#levels.count, this.#stop.signal)
+    } catch (error) {
+      throw error instanceof OtherLessons ? new StaleCheckpoint() : error
     }
   }
 
@@ -232,6 +241,7 @@ class ClusterCheck {
     const { results } = this.#levels
     return this.folder.putCheckpoint({
       ...this.checkpoint,
+      start: this.#start,
       partitions: this.#partitions,
       seconds: this.#seconds,
       results,
@@ -258,10 +268,12 @@ class ClusterCheck {
 
   async #performLevel(task: PartitionTask): Promise<LevelResult> {
     const { idle, hasFault } = this.#levels
-    const progress = (now: TaskProgress) => {
-      if (task.parcels.length === this.#levels.count) this.#progress.tasks.set(task.partition, now)
+    const progress = (done: TaskProgress) => {
+      this.#workingSince ??= now()
+      if (task.parcels.length === this.#levels.count) this.#progress.tasks.set(task.partition, done)
     }
-    const result = await this.#perform({ ...task, idle, expands: !hasFault }, progress)
+    const saved = this.#isConfirmed ? {} : { saved: this.#levels.saved(task.partition) }
+    const result = await this.#perform({ ...task, idle, expands: !hasFault, ...saved }, progress)
     progress({ distinct: result.distinct, expanded: result.distinct, generated: result.generated })
     return result
   }
@@ -296,7 +308,7 @@ class ClusterCheck {
   #look(): void {
     const { options } = this
     const progress = this.#progress.measure()
-    const seconds = (now() - this.started) / 1000
+    const seconds = (now() - (this.#workingSince ?? now())) / 1000
     const [limit, searched] = [options.seconds ?? Number.POSITIVE_INFINITY, this.#searched]
     if (seconds >= (searched === undefined ? limit : secondsForChoosing(limit, searched)))
       this.#stop.abort('seconds' satisfies Ended)
@@ -314,6 +326,7 @@ class ClusterCheck {
     const { options } = this
     const levels = this.#levels
     const seconds = this.#seconds
+    if (!this.#isConfirmed) levels.findings.length = 0
     await this.#read(Math.max(0, ...levels.findings.map(({ level }) => level - 1)))
     const localSteps = this.#localSteps[(end?.decidedIn ?? 0) - 1] ?? this.#localSteps.at(-1)!
     await this.#addFindings()

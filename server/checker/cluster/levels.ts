@@ -7,7 +7,7 @@ import type { Counts, Totals } from '../../search/index.js'
 import { OrderMatters } from '../../semantics/index.js'
 import type { IdleCondition } from '../../traces/index.js'
 import { errorOf } from './partitionWorker.js'
-import type { LevelFinding, LevelResult, Parcel, Stage } from './tasks.js'
+import type { LevelFinding, LevelResult, Parcel, SavedLevel, Stage } from './tasks.js'
 
 export interface PlacedFinding extends LevelFinding {
   readonly level: number
@@ -91,6 +91,15 @@ export class Levels {
   /** Parcels that a partition has got from the expansion of a level, by sender. */
   parcels(level: number, partition: number): Parcel[] {
     return this.results[level - 1].map(({ page, shards }) => ({ page, shards: shards[partition] ?? [] }))
+  }
+
+  /** What the predicates have said in each level of a partition. */
+  saved(partition: number): SavedLevel[] {
+    return this.results.map((results, before) => {
+      const { receiving, expanding, outside } = results[partition]
+      const found = this.findings.filter(({ level }) => level <= before).map(({ property }) => property)
+      return { receiving, expanding, outside, decided: [...this.start.decided, ...found] }
+    })
   }
 
   /**

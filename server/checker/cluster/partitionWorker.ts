@@ -1,4 +1,5 @@
 /** Does the tasks of one partition. It keeps the partition's states between levels, or reads them from the shards. */
+import { isDeepStrictEqual } from 'node:util'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type CheckOptions, PartitionSearch } from '../../search/index.js'
 import { Model, NotPlainError, now, OrderMatters, pure, Slices, Successors } from '../../semantics/index.js'
@@ -14,6 +15,7 @@ import type {
   LevelResult,
   LevelTask,
   ResultOf,
+  SavedLevel,
   Shard,
   Stage,
   Store,
@@ -52,11 +54,39 @@ export class PartitionWorker {
     folder: CheckFolder,
     progress: (now: TaskProgress) => void,
   ): Promise<LevelResult> {
+    for (const [before, saved] of task.saved?.entries() ?? []) {
+      const failed = await this.#confirm(search, { ...task, parcels: task.parcels.slice(0, before) }, saved, folder)
+      if (failed) return failed
+    }
     const result = await new LevelWork(search, task, folder, this.options, progress).result()
     const stages = [result.receiving, result.expanding]
     if (search.isWhole && !result.isFull && !stages.some(({ orderMatters }) => orderMatters))
       this.#warm = { search, task, goesOn: !search.isStopped && !stages.some(({ fault }) => fault) }
     return result
+  }
+
+  /**
+   * Repeats a level of a checkpoint, because no digest shows that the predicates are the same. Its states are expanded
+   * only if a predicate judges their successors.
+   *
+   * @returns the result of the whole task if the level is not confirmed
+   */
+  async #confirm(search: PartitionSearch, task: LevelTask, saved: SavedLevel, folder: CheckFolder) {
+    const isBounded = this.protocol.within !== undefined
+    const expands = isBounded || search.judgesSuccessors
+    const repeated = { ...task, decided: saved.decided, idle: [], expands }
+    const result = await new LevelWork(search, repeated, folder, this.options).result()
+    if (result.isFull) return result
+    const said = ({ receiving, expanding, outside }: SavedLevel | LevelResult) =>
+      [receiving, ...(expands ? [expanding] : [])].map(({ findings, fault, orderMatters }) => ({
+        ...{ fault, orderMatters, outside: expands && outside },
+        findings: findings.map(({ property, position, last }) => [property, position, last]),
+      }))
+    // If the saved states are inside `within` and equally many successors are not, these are the same successors.
+    const isSame =
+      isDeepStrictEqual(said(result), said(saved)) &&
+      (!isBounded || (await new Slices().run(search.judgeStored(search.levelStart))))
+    return isSame ? undefined : ({ ...result, isStale: true } satisfies LevelResult)
   }
 
   async #choose(search: PartitionSearch, task: ChoiceTask, folder: CheckFolder): Promise<ChoiceResult> {
@@ -91,12 +121,13 @@ class LevelWork {
   #isExpanding = false
   #reportedAt = now()
 
+  /** @param progress `undefined` if the level is only repeated. Then nothing is stored either. */
   constructor(
     readonly search: PartitionSearch,
     readonly task: LevelTask,
     readonly folder: CheckFolder,
     readonly options: CheckOptions,
-    readonly progress: (now: TaskProgress) => void,
+    readonly progress?: (now: TaskProgress) => void,
   ) {}
 
   async result(): Promise<LevelResult> {
@@ -145,9 +176,10 @@ class LevelWork {
     const { search, folder, task } = this
     const outbox = search.beginExpansion()
     const shards = Array.from({ length: task.partitions }, (): Shard[] => [])
+    const put = async (bytes: Uint8Array) => (this.progress ? folder.put(search.level, bytes) : '')
     const storeFull = async () => {
       const full = outbox.full.splice(0)
-      const names = await Promise.all(full.map(({ bytes }) => folder.put(search.level, bytes)))
+      const names = await Promise.all(full.map(({ bytes }) => put(bytes)))
       for (const [at, { partition, states }] of full.entries()) shards[partition].push({ name: names[at], states })
     }
     this.#isExpanding = true
@@ -161,7 +193,7 @@ class LevelWork {
     }
     while (await this.#slices.run(untilFull())) await storeFull()
     const bytes = outbox.end()
-    const [page] = await Promise.all([bytes.length > 0 ? folder.put(search.level, bytes) : undefined, storeFull()])
+    const [page] = await Promise.all([bytes.length > 0 ? put(bytes) : undefined, storeFull()])
     return { ...search.levelCounts, page, shards }
   }
 
@@ -172,7 +204,7 @@ class LevelWork {
     this.#reportedAt = now()
     const distinct = search.states.size - search.levelStart
     const generated = this.#isExpanding ? search.levelCounts.generated : 0
-    this.progress({ distinct, expanded: distinct - search.queue, generated })
+    this.progress?.({ distinct, expanded: distinct - search.queue, generated })
   }
 }
 

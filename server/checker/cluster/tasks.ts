@@ -69,6 +69,14 @@ export interface LevelTask extends PartitionTask {
   readonly idle: readonly IdleCondition[]
   /** `false`: the states of the level are only judged, because the check ends afterwards. */
   readonly expands: boolean
+  /** Levels of a checkpoint, which the partition has to confirm first. Only the first task after it has them. */
+  readonly saved?: readonly SavedLevel[]
+}
+
+/** What the predicates have said in one level of one partition, according to a checkpoint. */
+export interface SavedLevel extends Pick<LevelResult, 'receiving' | 'expanding' | 'outside'> {
+  /** Properties that were decided before the level. */
+  readonly decided: readonly string[]
 }
 
 export interface TaskProgress {
@@ -107,6 +115,8 @@ export interface LevelResult {
   readonly expanding: Stage
   /** True if the partition's memory is full. The level is incomplete then. */
   readonly isFull: boolean
+  /** Set if the predicates contradict the saved levels of the task. The rest of the result means nothing then. */
+  readonly isStale?: true
   /** Counts of this level. */
   readonly distinct: number
   readonly generated: number

@@ -6,7 +6,7 @@
  * were new to it. Several entries may mean the same. A page is a sequence of:
  * - mailboxes: the node plus 1, the number of messages, and the messages;
  * - lessons: 0, the entries of a state, the number of new entries, and for each one an action of the state, a part of
- *   its successor, and the hash of that part.
+ *   its successor, and the hash of that part; then a checksum of all actions and successors of the state.
  *
  * A reader takes the actions of a lesson itself. So no snapshot is ever serialised, and the model's own tables decide
  * which contents are equal.
@@ -17,6 +17,7 @@ import {
   type CodedAction,
   emptyMailbox,
   type Model,
+  mixPair,
   Successors,
   type VectorPair,
 } from '../../semantics/index.js'
@@ -43,6 +44,9 @@ export interface Outcome {
   readonly parts: readonly number[]
 }
 
+/** Error of a page whose writer has taken other steps than the reader. */
+export class OtherLessons extends ProtocolError {}
+
 export class Dictionary {
   /** Component of each entry; {@link count} for a message. */
   readonly components: number[] = []
@@ -56,6 +60,8 @@ export class Dictionary {
   /** First entry of each content, by component and by the model's number. */
   readonly #entries: Map<number, number>[]
   readonly #successors: Successors
+  /** The initial states, in numbers that are the same on every machine. */
+  readonly initial: readonly unknown[]
 
   /** @param search has the initial states, and no others */
   constructor(search: Search) {
@@ -66,13 +72,17 @@ export class Dictionary {
     this.#successors = new Successors(model)
     const addNew = (component: number, meaning: number) =>
       this.entryOf(component, meaning) ?? this.add(component, meaning)
+    const initial: unknown[] = []
     for (let state = 0; state < states.size; state++) {
       search.load(state)
       for (const [component, meaning] of [...successors.configuration, ...successors.network].entries())
         addNew(component, meaning)
       for (const mailbox of successors.network)
         for (const envelope of this.envelopesIn(mailbox)) addNew(this.count, model.envelopes.all[envelope].content)
+      const messages = Array.from(successors.network, (mailbox) => this.envelopesIn(mailbox))
+      initial.push([this.entriesOf(successors), messages.flat().map((envelope) => this.sharedEnvelope(envelope))])
     }
+    this.initial = [...initial, this.components.map((component, entry) => this.hashOf(component, this.meanings[entry]))]
   }
 
   get size(): number {
@@ -155,6 +165,20 @@ export class Dictionary {
     return found
   }
 
+  /**
+   * Checksum of the outcomes of a state, whatever their order is. It shows a step that leads to another known content.
+   *
+   * @param entryOf entries as the writer of the page has numbered them
+   */
+  checksumOf(outcomes: readonly Outcome[], entryOf = this.entryOf.bind(this)): number {
+    let sum = 0
+    for (const { action, parts } of outcomes) {
+      const entries = parts.map((meaning, part) => entryOf(this.componentOfPart(part), meaning) ?? -1)
+      sum = (sum + [...this.sharedAction(action), ...entries].reduce(mixPair)) | 0
+    }
+    return sum >>> 1
+  }
+
   /** Component of a part of an {@link Outcome}. */
   componentOfPart(part: number): number {
     return part < this.model.width ? part : this.count
@@ -177,9 +201,10 @@ export class Dictionary {
     for (const page of pages) {
       const place = { first, shift: this.size - first }
       places.push(place)
+      const written = new Map<string, number>()
       for (const reader = new VarintReader(page); !reader.isAtEnd; yield) {
         const node = reader.read() - 1
-        if (node < 0) this.#readLesson(reader, place, takesAll)
+        if (node < 0) this.#readLesson(reader, place, takesAll, written)
         else this.#readMailbox(reader, place, node)
       }
     }
@@ -194,7 +219,8 @@ export class Dictionary {
     this.add(width + node, mailbox)
   }
 
-  #readLesson(reader: VarintReader, place: PagePlace, takesAll: boolean): void {
+  /** @param written the writer's entries of the contents that its lessons have added, by component and meaning */
+  #readLesson(reader: VarintReader, place: PagePlace, takesAll: boolean, written: Map<string, number>): void {
     // The state is of the level before, so its entries are on earlier pages.
     const state = Array.from({ length: this.count }, () => this.meanings[reader.read()])
     const news = reader.read()
@@ -205,8 +231,14 @@ export class Dictionary {
       const meaning = this.outcomeBy([kind, shared, time, b], outcomes).parts[part]
       const component = this.componentOfPart(part)
       if (meaning === undefined || this.hashOf(component, meaning) !== hash) throw this.#otherSteps()
-      this.add(component, meaning)
+      written.set(`${component} ${meaning}`, this.add(component, meaning) - place.shift)
     }
+    const checksum = reader.read()
+    const entryOf = (component: number, meaning: number) => {
+      const entry = this.entryOf(component, meaning)
+      return entry === undefined || entry < place.first ? entry : written.get(`${component} ${meaning}`)
+    }
+    if ((news > 0 || takesAll) && this.checksumOf(outcomes, entryOf) !== checksum) throw this.#otherSteps()
   }
 
   #envelope(entry: number, time: number): number {
@@ -217,8 +249,8 @@ export class Dictionary {
     return envelopes.timedLike(content, { ...envelopes.all[content], left: (time - 1) >> 1, arrived: time % 2 === 0 })
   }
 
-  #otherSteps(): ProtocolError {
-    return new ProtocolError(
+  #otherSteps(): OtherLessons {
+    return new OtherLessons(
       `"${this.model.protocol.name}" takes other steps on another machine. Do its functions use a variable that changes, or a package in another version?`,
     )
   }

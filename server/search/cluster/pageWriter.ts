@@ -35,7 +35,8 @@ export class PageWriter {
   teach(state: readonly number[]): void {
     const { dictionary } = this
     const news: number[][] = []
-    for (const { action, parts } of dictionary.outcomesOf(state)) {
+    const outcomes = dictionary.outcomesOf(state)
+    for (const { action, parts } of outcomes) {
       parts.forEach((meaning, part) => {
         const component = dictionary.componentOfPart(part)
         if (dictionary.entryOf(component, meaning) !== undefined) return
@@ -44,7 +45,7 @@ export class PageWriter {
       })
     }
     const entries = state.map((meaning, component) => dictionary.entryOf(component, meaning)!)
-    this.#write([0, ...entries, news.length, ...news.flat()])
+    this.#write([0, ...entries, news.length, ...news.flat(), dictionary.checksumOf(outcomes)])
   }
 
   /** Takes the page's entries out of the dictionary, which gets them back with the other pages of the level. */

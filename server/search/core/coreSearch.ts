@@ -97,19 +97,28 @@ export class CoreSearch extends CoreStates {
   }
 
   override *judgeAgain(): Generator<void, void> {
-    const { core } = this.memory
-    const needsSuccessors =
-      this.judge.judgesSteps ||
-      propertiesOf(this.model.protocol).some(([, { decidedBy, judges }]) => decidedBy === 'deadlock' && judges) ||
-      !(yield* this.areStillOutside())
-    core.forgetJudgements()
+    const needsSuccessors = this.judgesSuccessors || !(yield* this.areStillOutside())
+    this.memory.core.forgetJudgements()
     this.judge.forget()
+    if (!(yield* this.judgeStored(0))) throw new OtherSteps()
+    if (needsSuccessors) yield* this.#expandAgain()
+  }
+
+  /** Has a property a predicate that is evaluated when a state is expanded: for its steps, or because it is stuck? */
+  get judgesSuccessors(): boolean {
+    return propertiesOf(this.model.protocol).some(
+      ([, { decidedBy, judges }]) => decidedBy === 'step' || (decidedBy === 'deadlock' && judges),
+    )
+  }
+
+  /** Judges the stored states from one on. Pauses often. @returns `false` if one of them is outside `within` */
+  *judgeStored(first: number): Generator<void, boolean> {
     const { size } = this.states
-    for (let from = 0; from < size && !this.stopped; from += judgedAtOnce) {
-      if (!core.judgeStored(from, Math.min(from + judgedAtOnce, size))) throw new OtherSteps()
+    for (let from = first; from < size && !this.stopped; from += judgedAtOnce) {
+      if (!this.memory.core.judgeStored(from, Math.min(from + judgedAtOnce, size))) return false
       yield
     }
-    if (needsSuccessors) yield* this.#expandAgain()
+    return true
   }
 
   /** Expands the states before the cursor once more, level by level. @throws OtherSteps if that finds a new state */

@@ -4,79 +4,39 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { after, test } from 'node:test'
-import { assign, createMachine, emit } from 'xstate'
-import { nodesOf, type PropertyKinds, type Protocol, protocol, send } from '../../../../protocols/model/index.js'
+import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { type CheckOptions, Exploration } from '../../../../server/search/index.js'
 import { ForgottenOrders, now, pure } from '../../../../server/semantics/index.js'
+import {
+  adding,
+  type Counting,
+  changedBounds,
+  changedProperties,
+  changedSteps,
+  counters,
+  fine,
+  hide,
+  sumOf,
+  value,
+} from './hiddenChanges.js'
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-judged-'))
 after(() => fs.rmSync(folder, { recursive: true, force: true }))
 const checkpoint = path.join(folder, 'search')
 
-/** The contents of a WeakMap are in no digest. */
-const hidden = new WeakMap<object, number>()
-const value = () => hidden.get(hidden) as number
-
-interface State {
-  readonly counter: readonly { readonly context: { readonly count: number } }[]
-  readonly messages: readonly object[]
-}
-type Kinds = PropertyKinds<State>
-type Counting = { readonly context: { count: number } }
-
-const sumOf = ({ counter }: State) => counter.reduce((sum, { context }) => sum + context.count, 0)
-const fine = ({ always }: Kinds) => ({ fine: always(() => true) })
-const counted = (by: () => number) => assign({ count: ({ context }: Counting) => context.count + by() })
-const adding = {
-  guard: ({ context }: Counting) => context.count < 5,
-  actions: [counted(() => 1), emit({ type: 'added' })],
-}
-
-/** Three nodes that count to 5. `machine` and `more` replace parts of their machine and of the protocol. */
-const counters = (properties: (kinds: Kinds) => object, machine: object = {}, more: object = {}): Protocol =>
-  protocol({
-    name: 'Counters',
-    nodes: {
-      counter: {
-        machine: createMachine({ context: { count: 0 }, on: { add: adding }, ...machine } as never),
-        count: 3,
-      },
-    },
-    inputs: { counter: [{ event: { type: 'add' }, max: 'unbounded' }] },
-    properties,
-    ...more,
-  } as never) as unknown as Protocol
-
 /** Writes a checkpoint of the first levels with one hidden value, and continues it with another one. */
 async function resumed(declared: Protocol, before: number, afterwards: number, more: CheckOptions = {}) {
   const options = { ...more, checkpoint }
   fs.rmSync(checkpoint, { force: true })
-  hidden.set(hidden, before)
+  hide(before)
   const forgotten = new ForgottenOrders(nodesOf(declared).map(({ id }) => id))
   const { search, checkpoints } = await Exploration.begin(declared, options, forgotten, false, now())
   search.pauseAbove = 100
   pure(() => search.run(now, Number.POSITIVE_INFINITY))
   await checkpoints.end('seconds', 0)
-  hidden.set(hidden, afterwards)
+  hide(afterwards)
   return check(declared, options)
-}
-
-const stopping = { guard: ({ context }: Counting) => context.count < 5, actions: counted(() => 1) }
-
-/** Protocols that the hidden value 2 violates in an early level, and 99 does not. */
-const changedProperties: { readonly [kind: string]: Protocol } = {
-  'an invariant': counters(({ always }) => ({ it: always((state) => sumOf(state) !== value()) })),
-  'a step property': counters(({ step }) => ({ it: step((_, next) => sumOf(next) !== value()) })),
-  'a property of stuck states': counters(({ quiescent }) => ({ it: quiescent((state) => sumOf(state) !== value()) }), {
-    initial: 'on',
-    on: {},
-    states: { on: { on: { add: stopping }, after: { 1: 'off' } }, off: {} },
-  }),
-  'a counter that means other numbers': counters(
-    ({ always }) => ({ it: always(({ counter }) => counter.every(({ context }) => context.count !== 2)) }),
-    { on: { add: { guard: ({ context }: Counting) => context.count < 5 * value(), actions: counted(value) } } },
-  ),
 }
 
 for (const [kind, declared] of Object.entries(changedProperties)) {
@@ -104,41 +64,12 @@ test('a state that was passed decides `reachable`', async () => {
 })
 
 test('a bound that admits other states is refused, and the same one is not', async () => {
-  const bounds = [
-    ({ counter }: State) => counter[0].context.count < value(),
-    ({ counter, messages }: State) => messages.length + counter[0].context.count < value(),
-  ]
-  for (const within of bounds) {
-    const declared = counters(fine, {}, { within })
+  for (const declared of changedBounds) {
     for (const other of [3, 5]) await assert.rejects(resumed(declared, 4, other), /its `within` admits other states/)
     const { statistics } = await resumed(declared, 4, 4)
     assert.deepEqual([statistics.distinct, statistics.generated], [144, (await check(declared)).statistics.generated])
   }
 })
-
-const greeting = (to: () => string) => ({
-  on: { add: { ...stopping, actions: [counted(() => 1), send(to, { type: 'hi' })] } },
-})
-
-/** Protocols that take other steps with the hidden values 1 and 2. */
-const changedSteps: { readonly [what: string]: Protocol } = {
-  'a guard': counters(fine, {
-    on: { add: { ...adding, guard: ({ context }: Counting) => context.count < 6 / value() } },
-  }),
-  'the receiver of a message': counters(
-    fine,
-    greeting(() => `counter${value()}`),
-  ),
-  'an initial message': counters(fine, { entry: send(() => `counter${value()}`, { type: 'hi' }) }),
-  'a monitor': counters(({ monitor }) => ({
-    it: monitor(
-      createMachine({
-        initial: 'fine',
-        states: { fine: { on: { added: { guard: () => value() === 2, target: 'bad' } } }, bad: { tags: 'violation' } },
-      }),
-    ),
-  })),
-}
 
 for (const [what, declared] of Object.entries(changedSteps)) {
   test(`${what} that has changed is refused`, () =>

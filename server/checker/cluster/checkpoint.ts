@@ -1,0 +1,40 @@
+/** The checkpoint of a check on many machines: the results that it has accepted. */
+import type { ClusterOptions } from '../../search/index.js'
+import { type ForgottenOrders, OrderMatters } from '../../semantics/index.js'
+import type { LevelResult, Orders } from './tasks.js'
+
+export interface Checkpoint {
+  readonly identity: string
+  readonly build: string
+  readonly partitions: number
+  readonly orders: Orders
+  /** Hash of the initial states, and of what they decide; `undefined` before the first level. */
+  readonly start?: string
+  /** Wall time of the search so far. */
+  readonly seconds: number
+  readonly results: readonly (readonly LevelResult[])[]
+}
+
+/** Error of a checkpoint that the machines or the predicates contradict, although its digest is theirs. */
+export class StaleCheckpoint extends Error {}
+
+/** Reason why a check cannot go on from a checkpoint; `undefined` if it can. */
+export function difference(
+  saved: Checkpoint,
+  identity: string,
+  build: string,
+  wanted: ClusterOptions,
+): string | undefined {
+  if (saved.build !== build) return 'was made by another version of this program'
+  if (saved.identity !== identity) return 'is of another protocol, or of a check with other limits'
+  if (saved.partitions !== (wanted.partitions ?? saved.partitions)) return 'has another number of partitions'
+  return undefined
+}
+
+/** Learns what an earlier check has found out about orders. */
+export function adopt(orders: Orders, forgotten: ForgottenOrders | undefined): void {
+  if (!forgotten) return
+  if (!orders) throw new OrderMatters()
+  if (orders.collections) forgotten.learn('collections')
+  forgotten.learn(orders.keys)
+}
