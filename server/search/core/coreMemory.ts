@@ -47,7 +47,7 @@ interface CoreExports extends ClusterExports {
   isRoundOver(): number
   work(isFirst: number): void
   forgetSteps(): void
-  forgetJudgements(): void
+  forgetJudgements(keepsOutside: number): void
   judgeStored(from: number, to: number): number
   moveLast(table: number, to: number): void
   view(): number

@@ -1,16 +1,28 @@
 /** Has the states of a restored image judged again, because the predicates may be other ones than those that judged them. */
 import { isInside, judgeConfiguration, judgeState } from './imports'
-import { field_bounded, field_harmless, field_sound, field_stepsReadNetwork, field_stopped, get, header } from './memory'
+import { forgetSteps } from './judgedSteps'
+import { field_bounded, field_configurations, field_harmless, field_insideByCount, field_sound, field_steps, field_stepsReadNetwork, field_stopped, get, header } from './memory'
 import { spareKey } from './rows'
 import { decidesNothing, isPlainlySound, readState, show } from './settling'
-import { emptyConfigurations } from './storage/compacting'
 import { flag_depends, flagsOf, isOutside, numberOf } from './tables/configurations'
+import { extra, size } from './tables/keys'
 import { forgetAll } from './tables/memo'
+import { forgetRecent } from './tables/recent'
 
-/** Empties all caches of what predicates and observers have said. */
-export function forgetJudgements(): void {
-  emptyConfigurations()
+/**
+ * Empties all caches of what predicates and observers have said.
+ *
+ * @param keepsOutside do the configurations outside `within` stay so?
+ */
+export function forgetJudgements(keepsOutside: bool): void {
+  const table = get(field_configurations)
+  for (let number: u32 = 0; number < size(table); number++) {
+    if (!keepsOutside || !isOutside(flagsOf(number))) store<u8>(extra(table, number), 0)
+  }
+  forgetAll(get(field_insideByCount))
   forgetAll(get(field_sound))
+  if (get(field_steps)) forgetSteps()
+  forgetRecent()
   store<u32>(header + field_harmless, 0)
   store<u32>(header + field_stepsReadNetwork, 0)
 }
