@@ -108,7 +108,8 @@ export interface CheckOptions<P extends string = string> extends Limits {
   /**
    * File to which the search saves its state, every `every` seconds and when a limit or an interruption ends the
    * search. Default of `every`: 60. The next check of the same protocol with the same limits continues from the file,
-   * even if the process was killed. The file is deleted when the search is complete.
+   * even if the process was killed. It first verifies the saved steps and judges the saved states again, which does not
+   * count towards `seconds`. The file is deleted when the search is complete.
    *
    * An interrupted check returns its report before it writes the file. It does not look for counterexamples with fewer
    * faults or nodes.
@@ -116,7 +117,7 @@ export interface CheckOptions<P extends string = string> extends Limits {
   readonly checkpoint?: string | { readonly file: string; readonly every: number }
   /**
    * Reductions of the state space that preserve the verdicts. Default: as `'auto'`, but only above 5 million states, and only
-   * `partialOrder`, with `symmetry` if it can be verified for all renamings.
+   * `partialOrder`, with `symmetry` if there are at most 24 renamings.
    * - `symmetry`: the nodes of a role are interchangeable, so that only one of the states that differ in the names of
    *   these nodes is kept. `true`: all roles with several nodes; a list: the roles in it.
    * - `partialOrder`: if steps of different nodes are independent, only some of their orders are explored. For

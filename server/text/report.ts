@@ -93,9 +93,8 @@ function storageNotes(found: StorageReport | undefined): string[] {
 }
 
 function orbits(distinct: number, { symmetry }: ReductionReport): string {
-  const { roles, renamings, sampled } = symmetry!
-  const compared = sampled ? '; properties compared on a sample of them' : ''
-  return `${number(distinct)} orbits of states (symmetry of ${roles.join(', ')}: ${number(renamings)} renamings${compared})`
+  const { roles, renamings } = symmetry!
+  return `${number(distinct)} orbits of states (symmetry of ${roles.join(', ')}: ${number(renamings)} renamings)`
 }
 
 const reductionNotes = (found: ReductionReport | undefined): string[] => [

@@ -133,7 +133,7 @@ export interface ReductionReport {
     readonly roles: readonly string[]
     /** Number of ways to rename the nodes. */
     readonly renamings: number
-    /** True if the properties were compared under only some of the renamings. */
+    /** Always `false`: the properties are compared under all renamings. */
     readonly sampled: boolean
   }
   /** Partial-order reduction: if actions are independent of each other, the search does not follow all their orders. */

@@ -141,9 +141,7 @@ function reduced({ symmetry, partialOrder, full, fullAbove }: ReductionReport): 
     [
       l10n.t('symmetry'),
       symmetry && l10n.t('{0}: {1} renamings', symmetry.roles.join(', '), number(symmetry.renamings)),
-      symmetry?.sampled
-        ? l10n.t('Properties are compared on a sample of the renamings')
-        : l10n.t('Properties are compared on all renamings'),
+      l10n.t('Properties are compared on all renamings'),
     ],
     [
       l10n.t('partial order'),
