@@ -1,0 +1,55 @@
+/** Law 4: counterexamples replay, and their loops are fair. */
+import assert from 'node:assert/strict'
+import fc from 'fast-check'
+import type { Protocol, RunStep } from '../../protocols/model/index.js'
+import { replay } from '../../server/conformance/index.js'
+import { recordedSteps } from '../../server/exchange/recorded.js'
+import type { Trace } from '../../server/wire/trace/trace.js'
+import { fromJson } from '../reference/replay.js'
+import { assertFair } from './fairLoops.js'
+import { checked, isShownByRun, type Law } from './law.js'
+import { loopFinders } from './probes.js'
+import { type ProtocolSpec, protocolOf, protocolSpec } from './random/protocols.js'
+
+/** The steps of a trace with its loop twice. Times and terms may differ the second time, so it names only types. */
+function stepsOf(trace: Trace): RunStep[] {
+  const steps = recordedSteps(trace).map(({ milliseconds: _, ...step }) => fromJson(step) as Record<string, unknown>)
+  const again = steps
+    .slice(trace.loop ?? steps.length)
+    .map(({ context: _, ...step }) =>
+      Object.fromEntries(Object.entries(step).map(([key, value]) => [key, (value as { type?: string }).type ?? value])),
+    )
+  return [...steps, ...again] as unknown as RunStep[]
+}
+
+/** The protocol with the tick of a trace, which may be finer than the protocol's. */
+function withTickOf({ steps }: Trace, spec: ProtocolSpec): Protocol {
+  const [tick] = steps.flatMap(({ action }) => (action.type === 'tick' ? [action.milliseconds] : []))
+  return protocolOf(tick && spec.timing.kind !== 'asynchronous' ? { ...spec, timing: { ...spec.timing, tick } } : spec)
+}
+
+export const counterexamples: Law = {
+  protocols: fc
+    .tuple(protocolSpec, fc.constantFrom(...loopFinders))
+    .map(([spec, finder]) => ({ ...spec, properties: [...spec.properties, finder] })),
+  async verify({ spec }) {
+    const report = await checked(protocolOf(spec))
+    let compared: string | undefined
+    for (const [name, property] of Object.entries(report?.properties ?? {})) {
+      const { trace, kind } = property
+      assert.equal(trace !== undefined, isShownByRun(property), `"${name}" is ${property.verdict}`)
+      if (!trace) continue
+      const { properties } = await replay(withTickOf(trace, spec), stepsOf(trace))
+      const run = Object.values(properties).find((each) => each.kind === 'run')!
+      assert.notEqual(run.verdict, 'violated', `the trace of "${name}" is no run: ${run.text}`)
+      if (trace.loop !== undefined) {
+        assertFair(trace, spec, { ...spec.fairness, ...spec.properties[Number.parseInt(name, 10)]!.fairness })
+        compared = 'a loop'
+      } else if (kind === 'always' && run.verdict === 'holds' && !spec.starts) {
+        assert.equal(properties[name]?.verdict, 'violated', `the trace of "${name}" does not violate it`)
+      }
+      compared ??= 'a run'
+    }
+    return compared
+  },
+}

@@ -1,0 +1,83 @@
+/** What the tests of all laws share: their form, a small check, and the comparison of verdicts. */
+import assert from 'node:assert/strict'
+import type fc from 'fast-check'
+import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
+import { type CheckOptions, check } from '../../server/checker/index.js'
+import type { CheckReport, PropertyReport } from '../../server/wire/report.js'
+import type { ProtocolSpec } from './random/protocols.js'
+
+export interface Trial {
+  readonly spec: ProtocolSpec
+  /** Chooses among the law's ways to try the protocol. */
+  readonly choice: number
+}
+
+export interface Law {
+  readonly protocols: fc.Arbitrary<ProtocolSpec>
+  /**
+   * @returns what was compared, for the tally; `undefined` if the trial showed nothing, because of a refusal or a limit
+   * @throws AssertionError if the law is broken
+   */
+  verify(trial: Trial): Promise<string | undefined>
+}
+
+/** Larger spaces find no more faults in the same time. */
+export const limits = { states: 300, threads: 1 } as const
+
+/** @returns `undefined` if the protocol or an option is refused */
+export const unlessRefused = <T>(work: () => Promise<T>): Promise<T | undefined> =>
+  Promise.resolve()
+    .then(work)
+    .catch((error) => {
+      if (error instanceof ProtocolError) return undefined
+      throw error
+    })
+
+export const checked = (protocol: Protocol, options: CheckOptions = {}): Promise<CheckReport | undefined> =>
+  unlessRefused(() => check(protocol, { ...limits, ...options }))
+
+/** Does the verdict rest on one run: a counterexample, or the witness of a `reachable`? */
+export const isShownByRun = ({ kind, verdict }: PropertyReport): boolean =>
+  verdict === (kind === 'reachable' ? 'holds' : 'violated')
+
+/** Does the verdict say that there is no such run? */
+export const deniesRun = (report: PropertyReport): boolean => report.verdict !== 'unknown' && !isShownByRun(report)
+
+/**
+ * Asserts that the second check denies no run that the first one has shown.
+ *
+ * @returns the number of properties that both have decided
+ */
+export function assertNothingHidden(
+  first: CheckReport,
+  second: CheckReport,
+  change: string,
+  concerns: (name: string) => boolean = () => true,
+): number {
+  const names = Object.keys(first.properties).filter((name) => name in second.properties && concerns(name))
+  const pairs = names.map((name) => [name, first.properties[name]!, second.properties[name]!] as const)
+  for (const [name, shown, later] of pairs) {
+    const steps = shown.trace?.steps.map(({ text }, index) => `${index === shown.trace?.loop ? 'loop: ' : ''}${text}`)
+    const story = [shown.text, ...(steps ?? []), later.text].join('\n  ')
+    assert.ok(
+      !(isShownByRun(shown) && deniesRun(later)),
+      `"${name}" is ${shown.verdict}, but ${later.verdict} ${change}:\n  ${story}`,
+    )
+  }
+  return pairs.filter(([, ...both]) => both.every(({ verdict }) => verdict !== 'unknown')).length
+}
+
+/** Asserts that two checks agree wherever both decide. @returns the number of such properties */
+export function assertSameVerdicts(first: CheckReport, second: CheckReport, change: string): number {
+  assertNothingHidden(second, first, `without ${change}`)
+  return assertNothingHidden(first, second, `with ${change}`)
+}
+
+/** One of the entries of a table that apply. */
+export function pick<T>(
+  table: Record<string, T | false | undefined>,
+  choice: number,
+): readonly [string, T] | undefined {
+  const entries = Object.entries(table).filter((entry): entry is [string, T] => Boolean(entry[1]))
+  return entries[choice % entries.length]
+}

@@ -1,0 +1,54 @@
+/** The laws of verdicts, and their trial on the random protocols of a seed. */
+import fc from 'fast-check'
+import { counterexamples } from './counterexamples.js'
+import { declaredFaults } from './declaredFaults.js'
+import { fairness } from './fairness.js'
+import type { Law, Trial } from './law.js'
+import { moreBehaviour } from './moreBehaviour.js'
+import { neutralOptions } from './neutralOptions.js'
+import { remembered } from './remembered.js'
+import { runsAreRuns } from './runsAreRuns.js'
+
+/** With the number of protocols that a seed draws for each. */
+export const laws = {
+  moreBehaviour: { law: moreBehaviour, perSeed: 25 },
+  neutralOptions: { law: neutralOptions, perSeed: 20 },
+  runsAreRuns: { law: runsAreRuns, perSeed: 12 },
+  counterexamples: { law: counterexamples, perSeed: 18 },
+  fairness: { law: fairness, perSeed: 15 },
+  declaredFaults: { law: declaredFaults, perSeed: 6 },
+  remembered: { law: remembered, perSeed: 4 },
+} satisfies Record<string, { law: Law; perSeed: number }>
+
+export type LawName = keyof typeof laws
+
+const shrinkingMs = 20_000
+
+export interface Outcome {
+  readonly protocols: number
+  /** Number of protocols by what the law could compare. */
+  readonly compared: Record<string, number>
+  /** The smallest trial found that breaks the law. */
+  readonly broken?: { readonly trial: Trial; readonly error: unknown }
+}
+
+export async function tryLaw(name: LawName, seed: number, protocols = laws[name].perSeed): Promise<Outcome> {
+  const { law } = laws[name]
+  const compared: Record<string, number> = {}
+  let broken: { trial: Trial; error: unknown; since: number } | undefined
+  const trials = fc.record({ spec: law.protocols, choice: fc.noShrink(fc.nat(2 ** 20)) })
+  const property = fc.asyncProperty(trials, async (trial) => {
+    if (broken && Date.now() - broken.since > shrinkingMs) return
+    try {
+      const what = await law.verify(trial)
+      if (what && !broken) compared[what] = (compared[what] ?? 0) + 1
+    } catch (error) {
+      broken = { trial, error, since: broken?.since ?? Date.now() }
+      throw error
+    }
+  })
+  // Each law gets other protocols for a seed.
+  const own = seed * Object.keys(laws).length + Object.keys(laws).indexOf(name)
+  const { numRuns } = await fc.check(property, { seed: own, numRuns: protocols, unbiased: true })
+  return { protocols: numRuns, compared, ...(broken && { broken }) }
+}

@@ -1,0 +1,103 @@
+/** Law 1: more behaviour hides nothing. What is violated stays violated, and what was found stays found. */
+import type { Budget, Faults, Timing } from '../../protocols/model/index.js'
+import { type Law, pick } from './law.js'
+import { assertRunsKept, type Variant } from './probes.js'
+import { kinds, type PropertySpec, readsMessages } from './random/properties.js'
+import { type ProtocolSpec, protocolSpec } from './random/protocols.js'
+
+type Widenings = Record<string, Variant | false | undefined>
+
+const ofStates = ({ kind }: PropertySpec) => kinds[kind].about === 'states'
+const larger = (budget: Budget | undefined): Budget => ({ max: typeof budget === 'object' ? budget.max + 1 : 1 })
+
+/** Faults need not happen, so they take away no deadlock and no fair path. */
+export function moreFaults(spec: ProtocolSpec): Widenings {
+  const { network, faults, capacity } = spec
+  const { crash, partition, byzantine, storage } = faults
+  const withNetwork = (changes: object) => ({ spec: { ...spec, network: { ...network, ...changes } } })
+  const withFaults = (changes: Faults) => ({ spec: { ...spec, faults: { ...faults, ...changes } } })
+  const mayDuplicate = network.duplication !== 'unbounded' && !capacity
+  return {
+    'more loss': network.loss !== 'unbounded' && withNetwork({ loss: larger(network.loss) }),
+    'unbounded loss': network.loss !== 'unbounded' && withNetwork({ loss: 'unbounded' }),
+    'more duplication': mayDuplicate && withNetwork({ duplication: larger(network.duplication) }),
+    // A network that is a set keeps delivered messages, so counting messages means something else there.
+    'unbounded duplication': mayDuplicate &&
+      !countsMessages(spec) && { ...withNetwork({ duplication: 'unbounded' }), keeps: (each) => !readsMessages(each) },
+    'more crashes': withFaults({ crash: { ...crash, max: (crash?.max ?? 0) + 1 } }),
+    'more partitions': withFaults({ partition: { ...partition, max: (partition?.max ?? 0) + 1 } }),
+    'more shapes of partitions':
+      partition && withFaults({ partition: { ...partition, shape: ['halves', 'isolate', 'one-way', 'bridge'] } }),
+    'crashes of all nodes': crash?.nodes && withFaults({ crash: { ...crash, nodes: undefined } }),
+    'crashes within steps': crash && !crash.midStep && withFaults({ crash: { ...crash, midStep: true } }),
+    'more lies': byzantine?.max !== undefined && withFaults({ byzantine: { ...byzantine, max: undefined } }),
+    'explicit sync': crash && !storage && spec.roles.some(({ durable }) => durable.length > 0) && withFaults({ storage: { sync: 'explicit' } }),
+    'torn writes': storage && !storage.torn && withFaults({ storage: { ...storage, torn: true } }),
+  }
+}
+
+const countsMessages = ({ within, inputs }: ProtocolSpec): boolean =>
+  within !== undefined || inputs.some(({ when }) => when?.of === 'messages')
+
+function looserTiming(spec: ProtocolSpec): Widenings {
+  const { timing, faults, network } = spec
+  if (timing.kind === 'asynchronous') return {}
+  const withTiming = (changes: object) => ({ spec: { ...spec, timing: { ...timing, ...changes } as Timing } })
+  const hasClocks = timing.skew !== undefined
+  // Only time takes messages out of a set.
+  const isSet = network.duplication === 'unbounded' && network.order === 'unordered'
+  return {
+    'partial synchrony': timing.kind === 'synchronous' && withTiming({ kind: 'partially synchronous' }),
+    asynchrony: !hasClocks &&
+      !(isSet && countsMessages(spec)) && {
+        spec: { ...spec, timing: { kind: 'asynchronous' } },
+        keeps: (each) => !(isSet && readsMessages(each)),
+      },
+    'a finer tick': withTiming({ tick: timing.tick === 5 ? 1 : 5 }),
+    'a larger delta': withTiming({ delta: timing.delta + 10, tick: timing.tick ?? 10 }),
+    'more drift': withTiming({ drift: (timing.drift ?? 0) + 0.25 }),
+    'more skew': hasClocks && withTiming({ skew: timing.skew! + 10 }),
+    'a wrong clock': !faults.clockSkew && {
+      spec: { ...spec, faults: { ...faults, clockSkew: { drift: 0.75, nodes: ['p1'] } } },
+    },
+  }
+}
+
+function otherWidenings(spec: ProtocolSpec): Widenings {
+  const { network, within, inputs, membership, growing, fairness } = spec
+  // A message that waits at the head of a queue holds up those behind it, which an unordered network has to deliver.
+  const mayBlock = (each: PropertySpec) =>
+    network.unhandled === 'keep' || [fairness, each.fairness].some((own) => own?.deliveries !== undefined)
+  const becomesSet = network.duplication === 'unbounded'
+  return {
+    'an unordered network': network.order === 'fifo' &&
+      !(becomesSet && countsMessages(spec)) && {
+        spec: { ...spec, network: { ...network, order: 'unordered' } },
+        keeps: (each) => (ofStates(each) || !mayBlock(each)) && !(becomesSet && readsMessages(each)),
+      },
+    'a wider within': within !== undefined && { spec: { ...spec, within: within + 1 } },
+    'no within': within !== undefined && { spec: { ...spec, within: undefined } },
+    'terms further apart': growing?.apart !== undefined && {
+      spec: { ...spec, growing: { ...growing, apart: growing.apart + 1 } },
+    },
+    // Inputs and joins are progress, and inputs may be fair.
+    'more inputs': inputs.length > 0 && {
+      spec: { ...spec, inputs: inputs.map((input) => ({ ...input, max: 'unbounded' })) },
+      keeps: ofStates,
+    },
+    'more leaves': membership && {
+      spec: { ...spec, membership: { ...membership, leave: { ...membership.leave, max: 3 } } },
+    },
+  }
+}
+
+export const moreBehaviour: Law = {
+  protocols: protocolSpec,
+  async verify({ spec, choice }) {
+    const others = { ...looserTiming(spec), ...otherWidenings(spec) }
+    // There are always many faults to add, which would crowd out the rest.
+    const widening =
+      (choice % 3 > 0 && pick(others, Math.floor(choice / 3))) || pick(moreFaults(spec), Math.floor(choice / 3))!
+    return assertRunsKept({ spec, choice }, ...widening)
+  },
+}

@@ -1,0 +1,75 @@
+/**
+ * What the key `data` of a random machine holds. Machines advance it, send it, adopt it from messages and test it, so
+ * the same rules give counters, leases, terms or lists of objects.
+ */
+import fc from 'fast-check'
+import { readClock } from '../../../protocols/model/index.js'
+
+export type DataSpec =
+  | { readonly holds: 'counter' | 'term' | 'objects' }
+  /** `lasts` is in milliseconds, and need not be a multiple of any tick. */
+  | { readonly holds: 'lease'; readonly lasts: number }
+
+export const dataSpec: fc.Arbitrary<DataSpec> = fc.oneof(
+  { weight: 13, arbitrary: fc.constant({ holds: 'counter' as const }) },
+  { weight: 3, arbitrary: fc.constant({ holds: 'term' as const }) },
+  { weight: 2, arbitrary: fc.constant({ holds: 'objects' as const }) },
+  { weight: 2, arbitrary: fc.record({ holds: fc.constant('lease' as const), lasts: fc.constantFrom(10, 20, 20, 15) }) },
+)
+
+interface Data<Kept, Sent> {
+  initial(start: number): Kept
+  advanced(own: Kept): Kept
+  sent(own: Kept): Sent
+  adopted(own: Kept, sent: Sent): Kept
+  /** Guards. `sent` is missing for inputs and timers. */
+  readonly tests: readonly ((own: Kept, sent: Sent | undefined) => boolean)[]
+  /** What properties ask about a node. */
+  isMarked(node: { readonly data: Kept; readonly clock: number }, other: Kept): boolean
+}
+
+const counter: Data<number, number> = {
+  initial: (start) => start,
+  advanced: (own) => (own + 1) % 3,
+  sent: (own) => own,
+  adopted: (_, sent) => sent,
+  tests: [(own) => own === 0, (own) => own !== 2, (own, sent) => sent === own],
+  isMarked: ({ data }) => data === 2,
+}
+
+const term: Data<number, number> = {
+  initial: (start) => start + 1,
+  advanced: (own) => own + 1,
+  sent: (own) => own,
+  adopted: Math.max,
+  tests: [(own, sent = own) => sent > own, (own, sent = own) => sent >= own, (own, sent = own) => sent === own],
+  isMarked: ({ data }, other) => data > other,
+}
+
+type Item = { readonly size: number }
+
+/** Each message has a new object, which may equal one in the list of its receiver. */
+const objects: Data<readonly Item[], Item> = {
+  initial: () => [],
+  advanced: (own) => own.slice(1),
+  sent: (own) => ({ size: Math.min(own.length, 1) }),
+  adopted: (own, sent) => (own.length < 2 ? [...own, sent] : own),
+  tests: [
+    (own, sent) => !own.includes(sent as Item),
+    (own, sent) => !own.some(({ size }) => size === sent?.size),
+    (own) => own[0] !== own[1],
+  ],
+  isMarked: ({ data }) => data.length === 2,
+}
+
+const lease = (lasts: number): Data<number, number> => ({
+  initial: () => 0,
+  advanced: () => readClock() + lasts,
+  sent: (own) => own,
+  adopted: Math.max,
+  tests: [(own) => readClock() >= own, (own) => readClock() > own, (own) => readClock() < own],
+  isMarked: ({ data, clock }) => clock < data,
+})
+
+export const dataOf = (spec: DataSpec): Data<unknown, unknown> =>
+  (spec.holds === 'lease' ? lease(spec.lasts) : { counter, term, objects }[spec.holds]) as Data<unknown, unknown>

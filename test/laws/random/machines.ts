@@ -1,0 +1,325 @@
+/**
+ * Random machines for the laws, as plain data and as XState machines. They are flat and mostly have few states, so that
+ * checks are complete and liveness can hold. `test/reference/random` has the deep statecharts.
+ */
+import fc from 'fast-check'
+import { type AnyStateMachine, assign, cancel, emit, enqueueActions, raise, setup } from 'xstate'
+import {
+  adjustClock,
+  boot,
+  broadcast,
+  invoke,
+  type NodeInput,
+  randomDelay,
+  reply,
+  respond,
+  retire,
+  send,
+  sync,
+  uniform,
+} from '../../../protocols/model/index.js'
+import { sometimes } from '../../reference/random/randomMachine.js'
+import { type DataSpec, dataOf } from './data.js'
+
+export const places = ['s0', 's1', 's2'] as const
+export type Place = (typeof places)[number]
+export const messageTypes = ['a', 'b'] as const
+export const inputTypes = ['i', 'j'] as const
+const timerTypes = ['t', 'u'] as const
+
+const sending = ['send', 'reply', 'broadcast'] as const
+const others = [
+  'advance',
+  'adopt',
+  'vote',
+  'emit',
+  'sync',
+  'invoke',
+  'respond',
+  'boot',
+  'retire',
+  'adjustClock',
+] as const
+
+type Delay = 10 | 20 | 30 | 'wait' | 'backoff'
+
+export type ActionSpec =
+  | { readonly do: (typeof sending)[number]; readonly type: string; readonly to: number }
+  | { readonly do: (typeof others)[number]; readonly variant: number }
+  /** `restart` cancels the timer of this type and sets it again; `set` adds a timer without an id. */
+  | { readonly do: 'restart' | 'set' | 'cancel'; readonly type: string; readonly delay: Delay }
+
+type GuardSpec = { readonly if: 'data'; readonly test: number } | { readonly if: 'voted' | 'voted first' }
+
+export interface Rule {
+  /** `undefined`: in every state. */
+  readonly in: Place | undefined
+  /** Type of an event, or `after`. */
+  readonly on: string
+  readonly guard: GuardSpec | undefined
+  readonly target: Place | undefined
+  readonly actions: readonly ActionSpec[]
+}
+
+export interface MachineSpec {
+  readonly entry: readonly ActionSpec[]
+  readonly rules: readonly Rule[]
+  readonly after: Delay
+}
+
+/** What all machines of a protocol have in common. */
+export interface Traits {
+  readonly data: DataSpec
+  /** How often a node may do what would let the state space grow for ever; `undefined`: without end. */
+  readonly fuel: number | undefined
+  readonly records: 'operations' | 'transactions' | undefined
+  /** Do `boot` and `retire` have an effect? */
+  readonly orders: boolean
+  /** Ids of all nodes. Machines send by position in this list. */
+  readonly ids: readonly string[]
+  /** Sends go to all peers, so that the nodes of a role are interchangeable. */
+  readonly symmetric: boolean
+  /** New voters go to the front of their Set. */
+  readonly fillsBackwards?: boolean
+  /** Timers, or messages, get one of two names in turn. Nothing reads these names. */
+  readonly alternates?: 'timers' | 'messages'
+}
+
+export interface Context {
+  readonly id: string
+  readonly peers: readonly string[]
+  readonly data: unknown
+  readonly votes: ReadonlySet<string>
+  /** Types of the last timers that fired. */
+  readonly fired: string
+  readonly fuel: number
+  /** Value of the replicated register. */
+  readonly value: number
+  readonly asked: 'read' | 'write' | undefined
+  readonly hasWritten: boolean
+  readonly turn: Readonly<Record<string, boolean>>
+}
+
+interface Args {
+  readonly context: Context
+  readonly event: { readonly type: string; readonly from?: string; readonly data?: unknown; readonly value?: number }
+}
+
+const delay = fc.constantFrom<Delay>(10, 20, 20, 30, 'wait', 'backoff')
+const weighted = <T>(...choices: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> =>
+  fc.oneof(...choices.map(([weight, arbitrary]) => ({ weight, arbitrary })))
+
+const sendSpec = fc.record({
+  do: fc.constantFrom(...sending, 'send' as const),
+  type: fc.constantFrom(...messageTypes),
+  to: fc.nat(2),
+})
+const timerSpec = fc.record({
+  do: fc.constantFrom('restart' as const, 'restart' as const, 'set' as const, 'cancel' as const),
+  type: fc.constantFrom(...timerTypes),
+  delay,
+})
+const otherSpec = fc.record({
+  do: fc.constantFrom(...others, 'advance' as const, 'advance' as const, 'adopt' as const, 'emit' as const),
+  variant: fc.nat(1),
+})
+const actionSpec = weighted<ActionSpec>([4, sendSpec], [2, timerSpec], [7, otherSpec])
+
+const guardSpec = weighted<GuardSpec>(
+  [5, fc.record({ if: fc.constant('data' as const), test: fc.nat(2) })],
+  [1, fc.record({ if: fc.constantFrom('voted' as const, 'voted first' as const) })],
+)
+
+const place = fc.constantFrom<Place>('s0', 's0', 's1', 's1', 's2')
+
+const rule: fc.Arbitrary<Rule> = fc.record({
+  in: sometimes(45, place),
+  on: fc.constantFrom<string>('a', 'a', 'a', 'b', 'b', 'i', 'i', 'j', ...timerTypes, 'after', 'after'),
+  guard: sometimes(25, guardSpec),
+  target: sometimes(50, fc.constantFrom(...places)),
+  actions: fc.array(actionSpec, { maxLength: 4, size: 'max' }),
+})
+
+const watchdog = delay.map((each): ActionSpec => ({ do: 'restart', type: 't', delay: each }))
+const someActions = fc.array(weighted([2, actionSpec], [1, watchdog]), { maxLength: 2 })
+const anywhere = { in: undefined, guard: undefined, target: undefined }
+const echo = { do: 'reply', type: 'a', to: 0 } as const
+
+/** Rules that can go on for ever, which random rules seldom do: an echo, and two kinds of heartbeat. */
+const motor: fc.Arbitrary<Rule> = fc.oneof(
+  someActions.map((actions): Rule => ({ ...anywhere, on: 'a', actions: [echo, ...actions] })),
+  someActions.map((actions): Rule => ({ ...anywhere, in: 's0', on: 'after', target: 's0', actions })),
+  someActions.map(
+    (actions): Rule => ({ ...anywhere, on: 'u', actions: [{ do: 'restart', type: 'u', delay: 10 }, ...actions] }),
+  ),
+)
+
+export const machineSpec: fc.Arbitrary<MachineSpec> = fc.record({
+  entry: fc.array(weighted<ActionSpec>([5, sendSpec], [4, timerSpec], [1, otherSpec]), { minLength: 1, maxLength: 2 }),
+  rules: fc
+    .tuple(fc.array(rule, { minLength: 1, maxLength: 6, size: 'max' }), sometimes(50, motor))
+    .map(([rules, last]) => (last ? [...rules, last] : rules)),
+  after: delay,
+})
+
+/** The rules of a state for an event, in the order in which XState tries them. */
+export const rulesOf = ({ rules }: MachineSpec, state: Place | undefined, on: string): readonly Rule[] =>
+  rules.filter((each) => each.on === on && (each.in ?? (on === 'after' ? 's0' : undefined)) === state)
+
+export function machineOf(spec: MachineSpec, traits: Traits): AnyStateMachine {
+  const transitions = (state: Place | undefined, on: string) =>
+    rulesOf(spec, state, on).map(({ guard, target, actions }) => ({
+      ...(guard && { guard: guardOf(guard, traits) }),
+      ...(target && (state ? { target, reenter: true } : { target: `.${target}` })),
+      actions: [...(isTimer(on) ? [noteTimer] : []), ...actionsOf(actions, on, traits)],
+    }))
+  const handlers = (state?: Place) =>
+    Object.fromEntries(
+      [...messageTypes, ...inputTypes, ...timerTypes].flatMap((on) => {
+        // Properties can always see that this timer has fired.
+        const all = [...transitions(state, on), ...(on === 't' && !state ? [{ actions: [noteTimer] }] : [])]
+        return all.length > 0 ? [[on, all]] : []
+      }),
+    )
+  const stateOf = (state: Place) => {
+    const after = transitions(state, 'after')
+    return { on: handlers(state), ...(after.length > 0 && { after: { [spec.after]: after } }) }
+  }
+  const backoff = randomDelay(() => uniform(10, 20))
+  return setup({ delays: { wait: 20, backoff } } as never).createMachine({
+    context: ({ input }: { input: NodeInput & { start?: number } }): Context => ({
+      id: input.id,
+      peers: input.peers,
+      data: dataOf(traits.data).initial(input.start ?? 0),
+      ...{ votes: new Set(), fired: '', fuel: traits.fuel ?? 1 },
+      ...{ value: 0, asked: undefined, hasWritten: false, turn: {} },
+    }),
+    initial: 's0',
+    entry: actionsOf(spec.entry, 'start', traits),
+    on: handlers(),
+    states: Object.fromEntries(places.map((state) => [state, stateOf(state)])),
+  } as never) as unknown as AnyStateMachine
+}
+
+const isTimer = (on: string) => timerTypes.some((type) => type === on)
+const update = (change: (args: Args) => Partial<Context>) => assign(change as never)
+const noteTimer = update(({ context, event }) => ({ fired: (context.fired + event.type).slice(-2) }))
+
+function guardOf(spec: GuardSpec, { data }: Traits): (args: Args) => boolean {
+  if (spec.if === 'data') {
+    const test = dataOf(data).tests[spec.test]!
+    return ({ context, event }) => test(context.data, event.data)
+  }
+  if (spec.if === 'voted') return ({ context }) => context.votes.size > 0
+  return ({ context, event }) => [...context.votes][0] === event.from
+}
+
+/** A step may answer a message with one message for free, because the network does not grow by that. */
+function actionsOf(specs: readonly ActionSpec[], on: string, traits: Traits): unknown[] {
+  const isAnswer = messageTypes.some((type) => type === on)
+  const free = specs.findIndex((spec) => spec.do === 'reply' || (spec.do === 'send' && !traits.symmetric))
+  return specs.map((spec, index) =>
+    enqueueActions(({ enqueue, ...given }) => {
+      const args = given as unknown as Args
+      const actions = effectsOf(spec, args, traits)
+      const costs = grows(spec, traits) && !(isAnswer && index === free) && traits.fuel !== undefined
+      if (actions.length === 0 || (costs && args.context.fuel === 0)) return
+      if (costs) enqueue(update(({ context }) => ({ fuel: context.fuel - 1 })) as never)
+      for (const action of actions) enqueue(action as never)
+    }),
+  )
+}
+
+const grows = (spec: ActionSpec, { data, orders }: Traits): boolean =>
+  [...sending, 'set', ...(orders ? ['boot', 'retire'] : [])].includes(spec.do) ||
+  (spec.do === 'adjustClock' && data.holds === 'lease') ||
+  (spec.do === 'advance' && data.holds === 'term')
+
+function effectsOf(spec: ActionSpec, args: Args, traits: Traits): unknown[] {
+  const { context, event } = args
+  const data = dataOf(traits.data)
+  const strangers = traits.ids.filter((id) => id !== context.id)
+  // It also takes the place of actions for which the protocol has no use.
+  const recording = (k: number) =>
+    traits.records ? operation(k, context, traits) : [emit({ type: 'seen', k } as never)]
+  switch (spec.do) {
+    case 'send':
+    case 'reply':
+    case 'broadcast':
+      return sends(spec, args, strangers, traits)
+    case 'restart':
+    case 'set':
+    case 'cancel':
+      return timers(spec, context, traits)
+    case 'advance':
+      return [update(() => ({ data: data.advanced(context.data) }))]
+    case 'adopt':
+      if (event.data === undefined) return []
+      return [update(() => ({ data: data.adopted(context.data, event.data), value: event.value ?? context.value }))]
+    case 'vote': {
+      const voter = event.from ?? context.id
+      const votes = traits.fillsBackwards ? [voter, ...context.votes] : [...context.votes, voter]
+      return [update(() => ({ votes: new Set(votes) }))]
+    }
+    case 'emit':
+      return recording(spec.variant)
+    case 'sync':
+      return [sync()]
+    case 'invoke':
+    case 'respond':
+      return recording(spec.variant)
+    case 'boot':
+    case 'retire':
+      if (!traits.orders || strangers.length === 0) return recording(spec.variant)
+      return [(spec.do === 'boot' ? boot : retire)(strangers.at(-spec.variant)!)]
+    case 'adjustClock':
+      return traits.data.holds === 'lease' && spec.variant === 1 ? [adjustClock(10)] : recording(spec.variant)
+  }
+}
+
+const turned = ({ turn }: Context, name: string) => update(() => ({ turn: { ...turn, [name]: !turn[name] } }))
+
+function sends(
+  spec: Extract<ActionSpec, { to: number }>,
+  { context, event }: Args,
+  strangers: readonly string[],
+  traits: Traits,
+): unknown[] {
+  const alternates = traits.alternates === 'messages'
+  const message = () => ({
+    type: spec.type,
+    data: dataOf(traits.data).sent(context.data),
+    ...(traits.records && { value: context.value }),
+    ...(alternates && { turn: !context.turn[spec.type] }),
+  })
+  const after = alternates ? [turned(context, spec.type)] : []
+  if (spec.do === 'reply') return event.from === undefined ? [] : [reply(message), ...after]
+  if (strangers.length === 0) return []
+  if (spec.do === 'broadcast' || traits.symmetric) return [broadcast(message, { to: strangers }), ...after]
+  return [send(strangers[spec.to % strangers.length]!, message), ...after]
+}
+
+function timers(spec: Extract<ActionSpec, { delay: Delay }>, context: Context, traits: Traits): unknown[] {
+  const { type } = spec
+  const set = (id?: string) => raise({ type } as never, { delay: spec.delay as never, ...(id && { id }) })
+  if (spec.do === 'set') return [set()]
+  const alternates = traits.alternates === 'timers'
+  const idOf = (turn: boolean | undefined) => (alternates && turn ? `${type}2` : type)
+  const cancelled = cancel(idOf(context.turn[type]))
+  if (spec.do === 'cancel') return [cancelled]
+  return [cancelled, set(idOf(!context.turn[type])), ...(alternates ? [turned(context, type)] : [])]
+}
+
+/** Answers the open operation, or begins one. Each node writes once, and a value of its own. */
+function operation(variant: number, context: Context, { records, ids }: Traits): unknown[] {
+  const wrapped = (one: unknown) => () => (records === 'transactions' ? [one] : one) as object
+  if (context.asked) {
+    const result = context.asked === 'read' ? context.value : undefined
+    return [respond(wrapped(result)), update(() => ({ asked: undefined }))]
+  }
+  if (variant === 0 || context.hasWritten) {
+    return [invoke(wrapped({ type: 'read' })), update(() => ({ asked: 'read' }))]
+  }
+  const value = ids.indexOf(context.id) + 1
+  return [invoke(wrapped({ type: 'write', value })), update(() => ({ asked: 'write', hasWritten: true, value }))]
+}

@@ -1,0 +1,213 @@
+/** Random properties of every kind. They name nodes by position, so that they also fit a protocol with other names. */
+import fc from 'fast-check'
+import { createMachine } from 'xstate'
+import { register } from '../../../protocols/library/index.js'
+import type { Action, Fairness, Property, PropertyKinds } from '../../../protocols/model/index.js'
+import { sometimes } from '../../reference/random/randomMachine.js'
+import { type MonitorSpec, monitorOf, monitorSpec } from '../../reference/random/randomMonitor.js'
+import { fairness } from '../../reference/random/randomProperties.js'
+import type { AnyView } from '../../reference/view.js'
+import { dataOf } from './data.js'
+import { type Context, type Place, places, type Traits } from './machines.js'
+
+const questions = ['s0', 's1', 's2', 'marked', 'up', 'voted', 'fired t', 'fired ut'] as const
+type Question = (typeof questions)[number] | 'voted for itself first'
+
+/** A condition on a global state. */
+export type Claim = { readonly not: boolean } & (
+  | { readonly of: 'some' | 'all' | 'two'; readonly is: Question }
+  /** `second`: this other node does not answer the question with yes. */
+  | { readonly of: 'one'; readonly first: number; readonly second: number | undefined; readonly is: Question }
+  | { readonly of: 'messages'; readonly most: number }
+  /** {@link summaryOf} gives one of these summaries. */
+  | { readonly of: 'summary'; readonly among: readonly string[] }
+)
+
+export type Kind = keyof PropertyKinds<AnyView>
+
+export interface PropertySpec {
+  readonly kind: Kind
+  readonly claim: Claim
+  readonly other: Claim
+  /** For `step`: the type of action that is forbidden. `undefined`: the claim must not stop being true. */
+  readonly forbidden?: Action['type'] | undefined
+  readonly monitor?: MonitorSpec | undefined
+  readonly fairness?: Fairness | undefined
+}
+
+/** What decides each kind of property, and how often it is drawn. */
+export const kinds: Record<
+  Kind,
+  { about: 'states' | 'progress' | 'paths'; share: number; records?: Traits['records'] }
+> = {
+  always: { about: 'states', share: 8 },
+  reachable: { about: 'states', share: 4 },
+  step: { about: 'states', share: 3 },
+  refines: { about: 'states', share: 2 },
+  causally: { about: 'states', share: 2 },
+  noDeadlock: { about: 'progress', share: 2 },
+  quiescent: { about: 'progress', share: 5 },
+  monitor: { about: 'paths', share: 4 },
+  eventually: { about: 'paths', share: 8 },
+  leadsTo: { about: 'paths', share: 6 },
+  infinitelyOften: { about: 'paths', share: 3 },
+  stabilizes: { about: 'paths', share: 3 },
+  settles: { about: 'paths', share: 2 },
+  converges: { about: 'paths', share: 2 },
+  eventuallyConsistent: { about: 'paths', share: 1, records: 'operations' },
+  linearizable: { about: 'states', share: 2, records: 'operations' },
+  sequentiallyConsistent: { about: 'states', share: 1, records: 'operations' },
+  causallyConsistent: { about: 'states', share: 1, records: 'operations' },
+  readYourWrites: { about: 'states', share: 1, records: 'operations' },
+  monotonicReads: { about: 'states', share: 1, records: 'operations' },
+  serializable: { about: 'states', share: 1, records: 'transactions' },
+  snapshotIsolation: { about: 'states', share: 1, records: 'transactions' },
+}
+
+export const recordsOf = ({ kind }: PropertySpec): Traits['records'] => kinds[kind].records
+
+export const readsMessages = ({ claim, other }: PropertySpec): boolean => [claim.of, other.of].includes('messages')
+
+const is = fc.constantFrom<Question>(...questions, 's0', 's1', 's2', 'marked')
+const not = fc.boolean()
+
+export const claim: fc.Arbitrary<Claim> = fc.oneof(
+  {
+    weight: 12,
+    arbitrary: fc.record({ not, of: fc.constantFrom('some' as const, 'all' as const, 'two' as const), is }),
+  },
+  {
+    weight: 6,
+    arbitrary: fc.record({
+      not,
+      of: fc.constant('one' as const),
+      first: fc.nat(5),
+      second: sometimes(50, fc.nat(5)),
+      is,
+    }),
+  },
+  { weight: 1, arbitrary: fc.record({ not, of: fc.constant('messages' as const), most: fc.nat(2) }) },
+)
+
+export const propertySpec: fc.Arbitrary<PropertySpec> = fc
+  .constantFrom(...Object.entries(kinds).flatMap(([kind, { share }]) => Array<Kind>(share).fill(kind as Kind)))
+  .chain((kind) =>
+    fc.record({
+      kind: fc.constant(kind),
+      claim,
+      other: claim,
+      ...(kind === 'step' && { forbidden: sometimes(30, fc.constantFrom<Action['type']>('input', 'restart', 'lose')) }),
+      ...(kind === 'monitor' && { monitor: monitorSpec }),
+      ...(kinds[kind].about === 'paths' && { fairness: sometimes(15, fairness) }),
+    }),
+  )
+
+type Node = AnyView[string][number] & { readonly context: Context }
+
+const nodesIn = (view: AnyView, { ids }: Traits): Node[] =>
+  ids.map((id) => view[id[0]!]![Number(id.slice(1)) - 1] as Node)
+
+const placeOf = (node: Node) => places.find((place) => node.matches(place as never))
+
+function answer(question: Question, node: Node, nodes: readonly Node[], traits: Traits): boolean {
+  const { context } = node
+  switch (question) {
+    case 'marked': {
+      const data = dataOf(traits.data)
+      const own = { data: context.data, clock: traits.data.holds === 'lease' ? node.clock : 0 }
+      return node.up && nodes.some((other) => data.isMarked(own, other.context.data))
+    }
+    case 'up':
+      return node.up
+    case 'voted':
+      return context.votes.size > 0
+    case 'voted for itself first':
+      return [...context.votes][0] === context.id
+    case 'fired t':
+    case 'fired ut':
+      return context.fired.endsWith(question.slice('fired '.length))
+    default:
+      return node.matches(question as never)
+  }
+}
+
+/** Describes the nodes of a state without their times and terms, which checks may shift. */
+export function summaryOf(view: AnyView, traits: Traits): string {
+  const nodes = nodesIn(view, traits)
+  const isAbsolute = ['counter', 'objects'].includes(traits.data.holds)
+  const parts = nodes.map((node) => {
+    const { data, votes, fired, fuel, value, asked } = node.context
+    const marked = answer('marked', node, nodes, traits)
+    return node.up ? [placeOf(node), isAbsolute ? data : marked, votes.size, fired, fuel, value, asked] : []
+  })
+  return JSON.stringify(parts)
+}
+
+function isTrue(claim: Claim, view: AnyView, traits: Traits): boolean {
+  if (claim.of === 'messages') return view.messages.length <= claim.most
+  if (claim.of === 'summary') return claim.among.includes(summaryOf(view, traits))
+  const nodes = nodesIn(view, traits)
+  const answers = (index: number) => answer(claim.is, nodes[index % nodes.length]!, nodes, traits)
+  if (claim.of === 'one') return answers(claim.first) && (claim.second === undefined || !answers(claim.second))
+  const count = nodes.filter((_, index) => answers(index)).length
+  return count >= { some: 1, two: 2, all: nodes.length }[claim.of]
+}
+
+export const predicateOf =
+  (claim: Claim, traits: Traits) =>
+  (view: AnyView): boolean =>
+    isTrue(claim, view, traits) !== claim.not
+
+/** It changes its state, but never its voters. */
+const abstract = createMachine({
+  context: { votes: new Set<string>() },
+  initial: 's0',
+  on: Object.fromEntries(places.map((place) => [place, `.${place}`])),
+  states: Object.fromEntries(places.map((place) => [place, {}])),
+})
+
+export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, traits: Traits): Property<AnyView> {
+  const [p, q] = [predicateOf(spec.claim, traits), predicateOf(spec.other, traits)]
+  const options = spec.fairness && { fairness: spec.fairness }
+  const votesOf = (view: AnyView) => nodesIn(view, traits).map(({ context }) => context.votes)
+  switch (spec.kind) {
+    case 'always':
+      return make.always((view) => p(view) || q(view))
+    case 'reachable':
+    case 'quiescent':
+      return make[spec.kind](p)
+    case 'step':
+      return make.step((before, after, { type }) => (spec.forbidden ? type !== spec.forbidden : !p(before) || p(after)))
+    case 'noDeadlock':
+      return make.noDeadlock()
+    case 'refines': {
+      const events = places.slice(spec.claim.not ? 0 : 1).map((type) => ({ type }))
+      const value = (view: AnyView): Place => placeOf(nodesIn(view, traits)[0]!) ?? 's0'
+      const votes = (view: AnyView) => (spec.other.not ? votesOf(view)[0] : new Set())
+      return make.refines(abstract, {
+        events,
+        map: (view) => ({ value: value(view), context: { votes: votes(view) } }) as never,
+      })
+    }
+    case 'causally':
+      return make.causally(
+        (earlier, later) => !(earlier.k > later.k && (spec.claim.not || earlier.from !== later.from)),
+      )
+    case 'monitor':
+      return make.monitor(monitorOf(spec.monitor!), options)
+    case 'eventually':
+    case 'infinitelyOften':
+    case 'stabilizes':
+      return make[spec.kind](p, options)
+    case 'leadsTo':
+      return make.leadsTo(p, q, options)
+    case 'settles':
+      return make.settles((view) => [p(view), votesOf(view)], options)
+    case 'converges':
+      return make.converges((view) => (spec.claim.not ? votesOf(view) : nodesIn(view, traits).map(placeOf)), options)
+    case 'eventuallyConsistent':
+      return make.eventuallyConsistent(register(0), options)
+    default:
+      return make[spec.kind](register(0))
+  }
+}

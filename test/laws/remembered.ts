@@ -1,0 +1,77 @@
+/**
+ * Law 7: what is remembered belongs to this protocol. A check goes on from the checkpoint of a protocol that differs
+ * only where no digest of the code can look.
+ */
+import { type AnyStateMachine, assign, createMachine } from 'xstate'
+import { type PropertyKinds, type Protocol, protocol } from '../../protocols/model/index.js'
+import type { AnyView } from '../reference/view.js'
+import { resumed } from './checkpoints.js'
+import { assertSameVerdicts, checked, type Law } from './law.js'
+import { watched } from './probes.js'
+import { predicateOf, summaryOf } from './random/properties.js'
+import { definitionOf, type ProtocolSpec, protocolSpec, traitsOf } from './random/protocols.js'
+
+class Hidden<T> {
+  readonly #value: T
+
+  constructor(value: T) {
+    this.#value = value
+  }
+
+  read(): T {
+    return this.#value
+  }
+}
+
+const changes = ['an invariant', 'a step property', 'a liveness property', 'the bound', 'a machine'] as const
+
+interface Change {
+  readonly of: (typeof changes)[number]
+  /** Summary of the state that the change is about. */
+  readonly summary: string
+}
+
+function changedBy(change: Change | undefined, spec: ProtocolSpec): Protocol {
+  const hidden = new Hidden(change)
+  const traits = traitsOf(spec)
+  const isHit = (of: Change['of'], view: AnyView) =>
+    hidden.read()?.of === of && hidden.read()?.summary === summaryOf(view, traits)
+  const goal = predicateOf(spec.properties[0]!.claim, traits)
+  const definition = definitionOf(spec)
+  const flag: AnyStateMachine = createMachine({
+    context: { raised: false },
+    on: { raise: { actions: assign({ raised: () => hidden.read()?.of === 'a machine' }) } },
+  })
+  return protocol({
+    ...definition,
+    nodes: { ...definition.nodes, flag: { machine: flag } },
+    inputs: { ...definition.inputs, flag: [{ event: { type: 'raise' }, max: 1 }] },
+    within: (view: AnyView) => !isHit('the bound', view),
+    properties: ({ always, step, reachable, stabilizes }: PropertyKinds<AnyView>) => ({
+      invariant: always((view) => !isHit('an invariant', view) && !view.flag![0]!.context.raised),
+      step: step((before) => !isHit('a step property', before)),
+      liveness: stabilizes((view) => !isHit('a liveness property', view)),
+      goal: reachable(goal),
+    }),
+  } as never)
+}
+
+export const remembered: Law = {
+  // Checkpoints refuse the rest.
+  protocols: protocolSpec
+    .filter(({ data, properties }) => data.holds !== 'lease' && properties.length > 0)
+    .map((spec) => ({
+      ...{ ...spec, capacity: undefined, growing: undefined },
+      inputs: spec.inputs.map((input) => ({ ...input, when: undefined })),
+    })),
+  async verify({ spec, choice }) {
+    const { protocol: plain, seen } = watched({ ...spec, properties: [] })
+    if (!(await checked(plain, { states: 12 }))) return undefined
+    const change = { of: changes[choice % changes.length]!, summary: [...seen][(choice >> 4) % seen.size]! }
+    // Either of the two is the earlier protocol.
+    const [earlier, later] = choice % 3 === 0 ? [change, undefined] : [undefined, change]
+    const report = await resumed(changedBy(earlier, spec), 12, () => changedBy(later, spec))
+    const fresh = report && (await checked(changedBy(later, spec)))
+    return fresh && assertSameVerdicts(fresh, report, 'a checkpoint') > 0 ? change.of : undefined
+  },
+}
