@@ -1,14 +1,15 @@
 /**
- * `npm run fuzz -- [--minutes 60] [--seed 1] [--jobs 1]` compares the checker with the reference on random protocols,
- * seed after seed. Every 30 seconds it prints the number of protocols and their features. A disagreement is made small,
- * printed as a test that can be pasted, and ends the run with exit code 1. So does a protocol that takes minutes,
- * because the reference searches only few states of each.
+ * `npm run fuzz -- [--minutes 60] [--seed 1] [--jobs 1] [--only laws|reference]` tries random protocols, seed after
+ * seed: against the laws of verdicts, and against the reference. Every 30 seconds it prints the number of protocols and
+ * their features. A failure is shrunk, printed as a test that can be pasted, and ends the run with exit code 1. So does
+ * a protocol that takes minutes, because only few states of each are searched.
  *
  * This process counts and prints. Each job is a process of its own, so that a job that hangs is noticed.
  */
 import { fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { type LawName, laws, tryLaw } from '../laws/laws.js'
 import { tryFarViolations } from './farViolations.js'
 import { trySeed } from './fuzz.js'
 import { sourceOf } from './source.js'
@@ -26,8 +27,11 @@ const { values } = parseArgs({
     minutes: { type: 'string', default: '60' },
     seed: { type: 'string', default: '1' },
     jobs: { type: 'string', default: '1' },
+    only: { type: 'string' },
   },
 })
+if (![undefined, 'laws', 'reference'].includes(values.only))
+  throw new Error(`--only must be laws or reference, not "${values.only}".`)
 const numberOf = (name: keyof typeof values) => {
   const number = Number(values[name])
   if (!Number.isFinite(number) || number < 0) throw new Error(`--${name} must be a number, not "${values[name]}".`)
@@ -40,12 +44,30 @@ else run(numberOf('minutes') * 60_000, numberOf('seed'), Math.max(1, numberOf('j
 /** Runs a job: it tries the seeds that it receives. */
 function work(tell: (done: Done) => void) {
   process.on('message', async (seed: number) => {
-    const { tally, disagreement } = await trySeed(seed)
-    if (!disagreement) return tell({ tally, found: await tryFarViolations(seed) })
-    const { smallest, shrunk, error } = disagreement
-    const said = error instanceof Error ? (error.stack ?? error.message) : String(error)
-    tell({ tally, found: `${said}\n\nSeed ${seed}, made smaller ${shrunk} times:\n\n${sourceOf(smallest, seed)}` })
+    const tally = { ...emptyTally(), seeds: 1 }
+    let found = values.only === 'reference' ? undefined : await againstLaws(seed, tally)
+    if (values.only !== 'laws') found ??= await againstReference(seed, tally)
+    tell({ tally, found })
   })
+}
+
+async function againstLaws(seed: number, tally: Tally): Promise<string | undefined> {
+  for (const name of Object.keys(laws) as LawName[]) {
+    const { protocols, compared, broken } = await tryLaw(name, seed)
+    const counts = Object.fromEntries(Object.entries(compared).map(([what, count]) => [`${name}: ${what}`, count]))
+    add(tally, { ...emptyTally(), forLaws: protocols, counts })
+    if (broken) return `The law ${name} is broken.\n\n${broken}`
+  }
+  return undefined
+}
+
+async function againstReference(seed: number, tally: Tally): Promise<string | undefined> {
+  const { tally: more, disagreement } = await trySeed(seed)
+  add(tally, { ...more, seeds: 0 })
+  if (!disagreement) return tryFarViolations(seed)
+  const { smallest, shrunk, error } = disagreement
+  const said = error instanceof Error ? (error.stack ?? error.message) : String(error)
+  return `The checker and the reference disagree.\n\n${said}\n\nSeed ${seed}, made smaller ${shrunk} times:\n\n${sourceOf(smallest, seed)}`
 }
 
 function run(duration: number, firstSeed: number, jobs: number) {
@@ -75,7 +97,7 @@ function run(duration: number, firstSeed: number, jobs: number) {
     child.on('message', ({ tally: more, found }: Done) => {
       add(tally, more)
       if (found === undefined) return next()
-      console.log(`\nThe checker and the reference disagree.\n\n${found}`)
+      console.log(`\n${found}`)
       end(1, 'One disagreement.')
     })
     child.on('exit', (code) => end(1, `A job ended with code ${code} at seed ${since.get(index)?.seed}.`))

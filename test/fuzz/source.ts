@@ -11,7 +11,7 @@ test('found with seed ${seed}', async () => {
 `
 
 /** Source of a plain value, on one line if it fits. */
-function literal(value: unknown, indent: string): string {
+export function literal(value: unknown, indent: string): string {
   if (typeof value === 'string') return `'${value.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`
   if (typeof value !== 'object' || value === null) return String(value)
   const isArray = Array.isArray(value)

@@ -8,6 +8,9 @@ import type { FuzzCase } from './fuzzCase.js'
 /** Plain data, so that processes can send it to each other. */
 export interface Tally {
   seeds: number
+  /** Protocols that were tried against a law. */
+  forLaws: number
+  /** Protocols that were tried against the reference. */
   protocols: number
   /** Protocols that both the checker and the reference refuse. */
   refused: number
@@ -17,10 +20,11 @@ export interface Tally {
   readonly counts: Record<string, number>
 }
 
-export const emptyTally = (): Tally => ({ seeds: 0, protocols: 0, refused: 0, states: 0, counts: {} })
+export const emptyTally = (): Tally => ({ seeds: 0, forLaws: 0, protocols: 0, refused: 0, states: 0, counts: {} })
 
 export function add(into: Tally, more: Tally): void {
   into.seeds += more.seeds
+  into.forLaws += more.forLaws
   into.protocols += more.protocols
   into.refused += more.refused
   into.states += more.states
@@ -65,9 +69,9 @@ function outcomes({ properties, cut, depth }: Answer): string[] {
 }
 
 /** The tally as lines of at most `columns` characters. */
-export function textOf({ seeds, protocols, refused, states, counts }: Tally, columns = 120): string {
+export function textOf({ seeds, forLaws, protocols, refused, states, counts }: Tally, columns = 120): string {
   const average = Math.round(states / Math.max(1, protocols - refused))
-  const head = `${protocols} protocols of ${seeds} seeds, ${refused} refused, ${average} states on average`
+  const head = `${seeds} seeds: ${forLaws} protocols against the laws, ${protocols} against the reference (${refused} refused, ${average} states on average)`
   const lines = [head, ' ']
   for (const [feature, count] of Object.entries(counts).sort(([a], [b]) => (a < b ? -1 : 1))) {
     const part = ` ${feature} ${count},`

@@ -9,7 +9,8 @@ import { fromJson } from '../reference/replay.js'
 import { assertFair } from './fairLoops.js'
 import { checked, isShownByRun, type Law } from './law.js'
 import { loopFinders } from './probes.js'
-import { type ProtocolSpec, protocolOf, protocolSpec } from './random/protocols.js'
+import { protocolSpec } from './random/drawProtocols.js'
+import { type ProtocolSpec, protocolOf } from './random/protocols.js'
 
 /** The steps of a trace with its loop twice. Times and terms may differ the second time, so it names only types. */
 function stepsOf(trace: Trace): RunStep[] {

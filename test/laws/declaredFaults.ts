@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { type Action, type PropertyKinds, protocol } from '../../protocols/model/index.js'
 import type { AnyView } from '../reference/view.js'
 import { checked, type Law } from './law.js'
-import { definitionOf, type ProtocolSpec, protocolSpec } from './random/protocols.js'
+import { protocolSpec } from './random/drawProtocols.js'
+import { definitionOf, type ProtocolSpec } from './random/protocols.js'
 
 type Shows = (action: Action) => boolean
 
@@ -35,7 +36,7 @@ export const declaredFaults: Law = {
       Object.fromEntries(faults.map(([fault, shows]) => [fault, step((_before, _after, action) => !shows(action))]))
     const report = await checked(protocol({ ...definitionOf(spec), properties } as never), { complete: true })
     if (!report?.statistics.complete) return undefined
-    const named = (report as { impossibleFaults?: { fault: string }[] }).impossibleFaults ?? []
+    const named = report.impossibleFaults ?? []
     const shapes = [spec.faults.partition?.shape].flat().length
     const never = faults.map(([fault]) => fault).filter((fault) => report.properties[fault]!.verdict === 'holds')
     for (const [fault] of faults) {

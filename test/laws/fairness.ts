@@ -5,7 +5,8 @@
 import { type Law, pick, type Trial } from './law.js'
 import { moreFaults } from './moreBehaviour.js'
 import { assertRunsKept } from './probes.js'
-import { livenessSpec, type ProtocolSpec } from './random/protocols.js'
+import { livenessSpec } from './random/drawProtocols.js'
+import type { ProtocolSpec } from './random/protocols.js'
 
 /** Strong fairness is about equal messages that are sent again and again, so it does depend on their content. */
 const weakened = (spec: ProtocolSpec): ProtocolSpec => ({

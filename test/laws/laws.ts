@@ -1,5 +1,6 @@
 /** The laws of verdicts, and their trial on the random protocols of a seed. */
 import fc from 'fast-check'
+import { literal } from '../fuzz/source.js'
 import { counterexamples } from './counterexamples.js'
 import { declaredFaults } from './declaredFaults.js'
 import { fairness } from './fairness.js'
@@ -28,8 +29,8 @@ export interface Outcome {
   readonly protocols: number
   /** Number of protocols by what the law could compare. */
   readonly compared: Record<string, number>
-  /** The smallest trial found that breaks the law. */
-  readonly broken?: { readonly trial: Trial; readonly error: unknown }
+  /** How the law is broken, with the source of a test for the smallest protocol found. */
+  readonly broken?: string
 }
 
 export async function tryLaw(name: LawName, seed: number, protocols = laws[name].perSeed): Promise<Outcome> {
@@ -50,5 +51,12 @@ export async function tryLaw(name: LawName, seed: number, protocols = laws[name]
   // Each law gets other protocols for a seed.
   const own = seed * Object.keys(laws).length + Object.keys(laws).indexOf(name)
   const { numRuns } = await fc.check(property, { seed: own, numRuns: protocols, unbiased: true })
-  return { protocols: numRuns, compared, ...(broken && { broken }) }
+  return { protocols: numRuns, compared, ...(broken && { broken: reportOf(name, seed, broken) }) }
 }
+
+const reportOf = (name: LawName, seed: number, { trial, error }: { trial: Trial; error: unknown }): string =>
+  `${error instanceof Error ? error.stack : error}
+
+test('found with seed ${seed}', async () => {
+  await laws.${name}.law.verify(${literal(trial, '  ')} as never)
+})`

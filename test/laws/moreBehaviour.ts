@@ -2,8 +2,9 @@
 import type { Budget, Faults, Timing } from '../../protocols/model/index.js'
 import { type Law, pick } from './law.js'
 import { assertRunsKept, type Variant } from './probes.js'
+import { protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec, readsMessages } from './random/properties.js'
-import { type ProtocolSpec, protocolSpec } from './random/protocols.js'
+import type { ProtocolSpec } from './random/protocols.js'
 
 type Widenings = Record<string, Variant | false | undefined>
 
@@ -31,7 +32,11 @@ export function moreFaults(spec: ProtocolSpec): Widenings {
     'crashes of all nodes': crash?.nodes && withFaults({ crash: { ...crash, nodes: undefined } }),
     'crashes within steps': crash && !crash.midStep && withFaults({ crash: { ...crash, midStep: true } }),
     'more lies': byzantine?.max !== undefined && withFaults({ byzantine: { ...byzantine, max: undefined } }),
-    'explicit sync': crash && !storage && spec.roles.some(({ durable }) => durable.length > 0) && withFaults({ storage: { sync: 'explicit' } }),
+    'explicit sync':
+      crash &&
+      !storage &&
+      spec.roles.some(({ durable }) => durable.length > 0) &&
+      withFaults({ storage: { sync: 'explicit' } }),
     'torn writes': storage && !storage.torn && withFaults({ storage: { ...storage, torn: true } }),
   }
 }

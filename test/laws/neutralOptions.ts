@@ -7,8 +7,9 @@ import { NearMachines } from '../server/checker/cluster/nearMachines.js'
 import { resumed } from './checkpoints.js'
 import { assertSameVerdicts, checked, type Law, limits, pick, unlessRefused } from './law.js'
 import { assertRunsKept } from './probes.js'
+import { crowdSpec, protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec } from './random/properties.js'
-import { crowdSpec, type ProtocolSpec, propertyName, protocolOf, protocolSpec } from './random/protocols.js'
+import { type ProtocolSpec, propertyName, protocolOf } from './random/protocols.js'
 
 /** Options of `check` that only say how to search. */
 export const searchOptions: Record<string, CheckOptions> = {

@@ -8,8 +8,9 @@ import type { AnyView } from '../reference/view.js'
 import { resumed } from './checkpoints.js'
 import { assertSameVerdicts, checked, type Law } from './law.js'
 import { watched } from './probes.js'
+import { protocolSpec } from './random/drawProtocols.js'
 import { predicateOf, summaryOf } from './random/properties.js'
-import { definitionOf, type ProtocolSpec, protocolSpec, traitsOf } from './random/protocols.js'
+import { definitionOf, type ProtocolSpec, traitsOf } from './random/protocols.js'
 
 class Hidden<T> {
   readonly #value: T

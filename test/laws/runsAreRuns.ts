@@ -6,7 +6,8 @@ import { simulate } from '../../server/simulator/index.js'
 import { forActors, runOfActors } from './actors.js'
 import { checked, deniesRun, type Law, type Trial, unlessRefused } from './law.js'
 import { aimedAt, missingFrom, watched } from './probes.js'
-import { type ProtocolSpec, protocolOf, protocolSpec } from './random/protocols.js'
+import { protocolSpec } from './random/drawProtocols.js'
+import { type ProtocolSpec, protocolOf } from './random/protocols.js'
 
 /** A scenario with no more than the protocol declares. */
 function declaredWorld(spec: ProtocolSpec, seed: number): SimulationOptions {

@@ -2,20 +2,12 @@
  * What the key `data` of a random machine holds. Machines advance it, send it, adopt it from messages and test it, so
  * the same rules give counters, leases, terms or lists of objects.
  */
-import fc from 'fast-check'
 import { readClock } from '../../../protocols/model/index.js'
 
 export type DataSpec =
   | { readonly holds: 'counter' | 'term' | 'objects' }
   /** `lasts` is in milliseconds, and need not be a multiple of any tick. */
   | { readonly holds: 'lease'; readonly lasts: number }
-
-export const dataSpec: fc.Arbitrary<DataSpec> = fc.oneof(
-  { weight: 13, arbitrary: fc.constant({ holds: 'counter' as const }) },
-  { weight: 3, arbitrary: fc.constant({ holds: 'term' as const }) },
-  { weight: 2, arbitrary: fc.constant({ holds: 'objects' as const }) },
-  { weight: 2, arbitrary: fc.record({ holds: fc.constant('lease' as const), lasts: fc.constantFrom(10, 20, 20, 15) }) },
-)
 
 interface Data<Kept, Sent> {
   initial(start: number): Kept

@@ -2,13 +2,13 @@
  * Random machines for the laws, as plain data and as XState machines. They are flat and mostly have few states, so that
  * checks are complete and liveness can hold. `test/reference/random` has the deep statecharts.
  */
-import fc from 'fast-check'
 import { type AnyStateMachine, assign, cancel, emit, enqueueActions, raise, setup } from 'xstate'
 import {
   adjustClock,
   boot,
   broadcast,
   invoke,
+  measure,
   type NodeInput,
   randomDelay,
   reply,
@@ -18,17 +18,16 @@ import {
   sync,
   uniform,
 } from '../../../protocols/model/index.js'
-import { sometimes } from '../../reference/random/randomMachine.js'
 import { type DataSpec, dataOf } from './data.js'
 
 export const places = ['s0', 's1', 's2'] as const
 export type Place = (typeof places)[number]
 export const messageTypes = ['a', 'b'] as const
 export const inputTypes = ['i', 'j'] as const
-const timerTypes = ['t', 'u'] as const
+export const timerTypes = ['t', 'u'] as const
 
-const sending = ['send', 'reply', 'broadcast'] as const
-const others = [
+export const sending = ['send', 'reply', 'broadcast'] as const
+export const others = [
   'advance',
   'adopt',
   'vote',
@@ -41,7 +40,7 @@ const others = [
   'adjustClock',
 ] as const
 
-type Delay = 10 | 20 | 30 | 'wait' | 'backoff'
+export type Delay = 10 | 20 | 30 | 'wait' | 'backoff'
 
 export type ActionSpec =
   | { readonly do: (typeof sending)[number]; readonly type: string; readonly to: number }
@@ -49,7 +48,7 @@ export type ActionSpec =
   /** `restart` cancels the timer of this type and sets it again; `set` adds a timer without an id. */
   | { readonly do: 'restart' | 'set' | 'cancel'; readonly type: string; readonly delay: Delay }
 
-type GuardSpec = { readonly if: 'data'; readonly test: number } | { readonly if: 'voted' | 'voted first' }
+export type GuardSpec = { readonly if: 'data'; readonly test: number } | { readonly if: 'voted' | 'voted first' }
 
 export interface Rule {
   /** `undefined`: in every state. */
@@ -104,63 +103,6 @@ interface Args {
   readonly context: Context
   readonly event: { readonly type: string; readonly from?: string; readonly data?: unknown; readonly value?: number }
 }
-
-const delay = fc.constantFrom<Delay>(10, 20, 20, 30, 'wait', 'backoff')
-const weighted = <T>(...choices: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> =>
-  fc.oneof(...choices.map(([weight, arbitrary]) => ({ weight, arbitrary })))
-
-const sendSpec = fc.record({
-  do: fc.constantFrom(...sending, 'send' as const),
-  type: fc.constantFrom(...messageTypes),
-  to: fc.nat(2),
-})
-const timerSpec = fc.record({
-  do: fc.constantFrom('restart' as const, 'restart' as const, 'set' as const, 'cancel' as const),
-  type: fc.constantFrom(...timerTypes),
-  delay,
-})
-const otherSpec = fc.record({
-  do: fc.constantFrom(...others, 'advance' as const, 'advance' as const, 'adopt' as const, 'emit' as const),
-  variant: fc.nat(1),
-})
-const actionSpec = weighted<ActionSpec>([4, sendSpec], [2, timerSpec], [7, otherSpec])
-
-const guardSpec = weighted<GuardSpec>(
-  [5, fc.record({ if: fc.constant('data' as const), test: fc.nat(2) })],
-  [1, fc.record({ if: fc.constantFrom('voted' as const, 'voted first' as const) })],
-)
-
-const place = fc.constantFrom<Place>('s0', 's0', 's1', 's1', 's2')
-
-const rule: fc.Arbitrary<Rule> = fc.record({
-  in: sometimes(45, place),
-  on: fc.constantFrom<string>('a', 'a', 'a', 'b', 'b', 'i', 'i', 'j', ...timerTypes, 'after', 'after'),
-  guard: sometimes(25, guardSpec),
-  target: sometimes(50, fc.constantFrom(...places)),
-  actions: fc.array(actionSpec, { maxLength: 4, size: 'max' }),
-})
-
-const watchdog = delay.map((each): ActionSpec => ({ do: 'restart', type: 't', delay: each }))
-const someActions = fc.array(weighted([2, actionSpec], [1, watchdog]), { maxLength: 2 })
-const anywhere = { in: undefined, guard: undefined, target: undefined }
-const echo = { do: 'reply', type: 'a', to: 0 } as const
-
-/** Rules that can go on for ever, which random rules seldom do: an echo, and two kinds of heartbeat. */
-const motor: fc.Arbitrary<Rule> = fc.oneof(
-  someActions.map((actions): Rule => ({ ...anywhere, on: 'a', actions: [echo, ...actions] })),
-  someActions.map((actions): Rule => ({ ...anywhere, in: 's0', on: 'after', target: 's0', actions })),
-  someActions.map(
-    (actions): Rule => ({ ...anywhere, on: 'u', actions: [{ do: 'restart', type: 'u', delay: 10 }, ...actions] }),
-  ),
-)
-
-export const machineSpec: fc.Arbitrary<MachineSpec> = fc.record({
-  entry: fc.array(weighted<ActionSpec>([5, sendSpec], [4, timerSpec], [1, otherSpec]), { minLength: 1, maxLength: 2 }),
-  rules: fc
-    .tuple(fc.array(rule, { minLength: 1, maxLength: 6, size: 'max' }), sometimes(50, motor))
-    .map(([rules, last]) => (last ? [...rules, last] : rules)),
-  after: delay,
-})
 
 /** The rules of a state for an event, in the order in which XState tries them. */
 export const rulesOf = ({ rules }: MachineSpec, state: Place | undefined, on: string): readonly Rule[] =>
@@ -264,7 +206,7 @@ function effectsOf(spec: ActionSpec, args: Args, traits: Traits): unknown[] {
     case 'emit':
       return recording(spec.variant)
     case 'sync':
-      return [sync()]
+      return spec.variant === 0 ? [sync()] : [sync(), measure('counter', 'syncs')]
     case 'invoke':
     case 'respond':
       return recording(spec.variant)

@@ -1,17 +1,14 @@
 /** Random properties of every kind. They name nodes by position, so that they also fit a protocol with other names. */
-import fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { register } from '../../../protocols/library/index.js'
 import type { Action, Fairness, Property, PropertyKinds } from '../../../protocols/model/index.js'
-import { sometimes } from '../../reference/random/randomMachine.js'
-import { type MonitorSpec, monitorOf, monitorSpec } from '../../reference/random/randomMonitor.js'
-import { fairness } from '../../reference/random/randomProperties.js'
+import { type MonitorSpec, monitorOf } from '../../reference/random/randomMonitor.js'
 import type { AnyView } from '../../reference/view.js'
 import { dataOf } from './data.js'
 import { type Context, type Place, places, type Traits } from './machines.js'
 
-const questions = ['s0', 's1', 's2', 'marked', 'up', 'voted', 'fired t', 'fired ut'] as const
-type Question = (typeof questions)[number] | 'voted for itself first'
+export const questions = ['s0', 's1', 's2', 'marked', 'up', 'voted', 'fired t', 'fired ut'] as const
+export type Question = (typeof questions)[number] | 'voted for itself first'
 
 /** A condition on a global state. */
 export type Claim = { readonly not: boolean } & (
@@ -67,40 +64,6 @@ export const kinds: Record<
 export const recordsOf = ({ kind }: PropertySpec): Traits['records'] => kinds[kind].records
 
 export const readsMessages = ({ claim, other }: PropertySpec): boolean => [claim.of, other.of].includes('messages')
-
-const is = fc.constantFrom<Question>(...questions, 's0', 's1', 's2', 'marked')
-const not = fc.boolean()
-
-export const claim: fc.Arbitrary<Claim> = fc.oneof(
-  {
-    weight: 12,
-    arbitrary: fc.record({ not, of: fc.constantFrom('some' as const, 'all' as const, 'two' as const), is }),
-  },
-  {
-    weight: 6,
-    arbitrary: fc.record({
-      not,
-      of: fc.constant('one' as const),
-      first: fc.nat(5),
-      second: sometimes(50, fc.nat(5)),
-      is,
-    }),
-  },
-  { weight: 1, arbitrary: fc.record({ not, of: fc.constant('messages' as const), most: fc.nat(2) }) },
-)
-
-export const propertySpec: fc.Arbitrary<PropertySpec> = fc
-  .constantFrom(...Object.entries(kinds).flatMap(([kind, { share }]) => Array<Kind>(share).fill(kind as Kind)))
-  .chain((kind) =>
-    fc.record({
-      kind: fc.constant(kind),
-      claim,
-      other: claim,
-      ...(kind === 'step' && { forbidden: sometimes(30, fc.constantFrom<Action['type']>('input', 'restart', 'lose')) }),
-      ...(kind === 'monitor' && { monitor: monitorSpec }),
-      ...(kinds[kind].about === 'paths' && { fairness: sometimes(15, fairness) }),
-    }),
-  )
 
 type Node = AnyView[string][number] & { readonly context: Context }
 

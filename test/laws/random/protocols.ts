@@ -1,11 +1,11 @@
 /** Random protocols with every option of the library, as plain data that shrinks and prints well. */
-import fc from 'fast-check'
 import {
   type Capacity,
   type Definition,
   type Delay,
   type Fairness,
   type Faults,
+  type FigureKinds,
   type Growing,
   type Machines,
   type Membership,
@@ -16,23 +16,11 @@ import {
   type Protocol,
   protocol,
   type Timing,
-  uniform,
 } from '../../../protocols/model/index.js'
-import { sometimes } from '../../reference/random/randomMachine.js'
-import { fairness } from '../../reference/random/randomProperties.js'
 import type { AnyView } from '../../reference/view.js'
-import { type DataSpec, dataOf, dataSpec } from './data.js'
-import { inputTypes, type MachineSpec, machineOf, machineSpec, places, type Traits } from './machines.js'
-import {
-  type Claim,
-  claim,
-  kinds,
-  type PropertySpec,
-  predicateOf,
-  propertyOf,
-  propertySpec,
-  recordsOf,
-} from './properties.js'
+import { dataOf } from './data.js'
+import { type MachineSpec, machineOf, type Traits } from './machines.js'
+import { type Claim, type PropertySpec, predicateOf, propertyOf } from './properties.js'
 
 interface RoleSpec {
   readonly machine: MachineSpec
@@ -68,167 +56,8 @@ export interface ProtocolSpec extends Omit<Traits, 'ids'> {
   readonly renamed?: boolean
 }
 
-const word = <const T extends readonly unknown[]>(...words: T) => fc.constantFrom<T[number]>(...words)
-const targets = sometimes(35, fc.subarray(['p', 'q', 'p1', 'p2'], { minLength: 1, maxLength: 2 }))
-const budget = word({ max: 1 }, { max: 1 }, { max: 2 }, 'unbounded', 'unbounded')
-const ends = sometimes(80, word('p', 'q', 'p1', 'p2'))
-const shape = word('halves', 'isolate', 'one-way', 'bridge')
-const moves = sometimes(70, fc.record({ max: word(1, 1, 2), nodes: targets }))
-
-const network = fc.record({
-  order: word('unordered', 'unordered', 'fifo'),
-  loss: sometimes(20, budget),
-  duplication: sometimes(20, budget),
-  unhandled: word('consume', 'consume', 'consume', 'keep'),
-  links: sometimes(6, fc.array(fc.record({ from: ends, to: ends, both: fc.boolean() }), { maxLength: 2 })),
-})
-
-const faults = fc.record({
-  crash: sometimes(
-    25,
-    fc.record({ max: word(1, 1, 2), restart: word(true, true, false), nodes: targets, midStep: fc.boolean() }),
-  ),
-  partition: sometimes(
-    15,
-    fc.record({ max: word(1, 1, 2), nodes: targets, shape: fc.oneof(shape, fc.uniqueArray(shape, { minLength: 1 })) }),
-  ),
-  storage: sometimes(
-    10,
-    fc.record({ sync: word('explicit', 'explicit', 'automatic'), torn: fc.boolean(), nodes: targets }),
-  ),
-  byzantine: sometimes(
-    7,
-    fc.record({
-      nodes: word(['p2'], ['q']),
-      messages: word([{ type: 'a' }], [{ type: 'b' }], [{ type: 'a' }, { type: 'b' }]),
-      max: word(undefined, 1, 2),
-    }),
-  ),
-  clockSkew: sometimes(7, fc.record({ drift: word(0.25, 0.5), nodes: targets })),
-})
-
-const bounds = {
-  delta: word(10, 10, 10, 20),
-  drift: sometimes(20, word(0.25, 0.5)),
-  tick: sometimes(15, word(10, 5)),
-  skew: word(0, 0, 10),
-  horizon: word(20, 30),
-}
-
-const timing = fc.oneof(
-  { weight: 12, arbitrary: fc.constant({ kind: 'asynchronous' }) },
-  { weight: 5, arbitrary: fc.record({ kind: word('synchronous'), ...bounds }) },
-  { weight: 2, arbitrary: fc.record({ kind: word('partially synchronous'), ...bounds, gst: word(undefined, 0, 30) }) },
-)
-
-const drawn = fc.record({
-  roles: fc.tuple(
-    fc.record({
-      machine: machineSpec,
-      count: word(1, 2, 2, 2, 2, 3),
-      durable: fc.subarray(['data', 'votes', 'value', 'fuel']),
-    }),
-    sometimes(30, fc.record({ machine: machineSpec, count: word(1), durable: fc.subarray(['data']) })),
-  ),
-  data: dataSpec,
-  fuel: word(1, 1, 1, 2, 2, undefined),
-  orders: fc.boolean(),
-  symmetric: word(false, false, true),
-  network,
-  timing,
-  wait: word(undefined, 10, uniform(10, 30), uniform(0, 20)),
-  faults,
-  membership: sometimes(
-    10,
-    fc.record({ absent: fc.subarray(['p2', 'q']), join: moves, leave: moves, storage: word('kept', 'new') }),
-  ),
-  capacity: sometimes(
-    8,
-    fc.record({
-      concurrency: word(1, 1, 2),
-      queue: word(0, 0, 1),
-      shed: word('newest', 'oldest'),
-      refuse: word(undefined, 'b'),
-      beside: word(undefined, undefined, ['a']),
-    }),
-  ),
-  inputs: fc.array(
-    fc.record({
-      role: fc.nat(1),
-      type: word(...inputTypes),
-      max: word(1, 1, 2, 'unbounded'),
-      when: sometimes(15, claim),
-    }),
-    { maxLength: 2 },
-  ),
-  starts: sometimes(8, word('freely', 'alike')),
-  fairness: fc.oneof(fc.constant({}), fairness),
-  within: sometimes(15, word(2, 2, 3)),
-  growing: sometimes(70, fc.record({ keys: word(['data']), apart: word(undefined, 1, 2) })),
-  properties: fc.array(propertySpec, { minLength: 1, maxLength: 5, size: 'max' }),
-})
-
-export const protocolSpec: fc.Arbitrary<ProtocolSpec> = drawn.map(({ roles, ...rest }) =>
-  accepted({ ...rest, roles: roles.filter(Boolean), records: undefined } as ProtocolSpec),
-)
-
-const idsOf = ({ roles }: ProtocolSpec): string[] =>
+export const idsOf = ({ roles }: ProtocolSpec): string[] =>
   roles.flatMap(({ count }, role) => Array.from({ length: count }, (_, index) => `${'pq'[role]}${index + 1}`))
-
-/** Drops what the library refuses: names of nodes that do not exist, and options that exclude each other. */
-function accepted(spec: ProtocolSpec): ProtocolSpec {
-  const { network, faults, membership, capacity, data } = spec
-  const exists = (name = 'p') => idsOf(spec).some((id) => id.startsWith(name))
-  const aimed = <T extends { readonly nodes?: readonly string[] }>(part: T | undefined) =>
-    part && { ...part, nodes: part.nodes?.some(exists) ? part.nodes.filter(exists) : undefined }
-  const byzantine = faults.byzantine?.nodes.every(exists) ? faults.byzantine : undefined
-  const stores = faults.storage && spec.roles.some(({ durable }) => durable.length > 0)
-  const timing = timingFor(data, spec.timing)
-  const isLossless = !capacity && (network.order !== 'fifo' || !(network.loss || network.duplication))
-  const tracksCauses = timing.kind === 'asynchronous' && !byzantine && isLossless
-  const records = spec.properties.map(recordsOf).find(Boolean)
-  return {
-    ...spec,
-    // A term that a crash forgets does not only grow.
-    roles: spec.roles.map((role) =>
-      data.holds === 'term' ? { ...role, durable: [...new Set([...role.durable, 'data'])] } : role,
-    ),
-    records,
-    timing,
-    orders: spec.orders && membership !== undefined,
-    growing: data.holds === 'term' ? spec.growing : undefined,
-    network: {
-      ...network,
-      duplication: capacity ? undefined : network.duplication,
-      links: network.links?.filter(({ from, to }) => exists(from) && exists(to)),
-    },
-    faults: {
-      crash: aimed(faults.crash) ?? (stores ? { max: 1 } : undefined),
-      partition: aimed(faults.partition),
-      storage: stores ? aimed(faults.storage) : undefined,
-      clockSkew: aimed(faults.clockSkew),
-      byzantine,
-    } as Faults,
-    membership: (membership && {
-      ...membership,
-      absent: byzantine ? [] : membership.absent?.filter(exists),
-      join: aimed(membership.join),
-      leave: aimed(membership.leave),
-    }) as Membership | undefined,
-    capacity: capacity && network.order === 'fifo' ? { ...capacity, concurrency: 1, beside: undefined } : capacity,
-    properties: spec.properties.filter(
-      (each) => (recordsOf(each) ?? records) === records && (tracksCauses || each.kind !== 'causally'),
-    ),
-  }
-}
-
-/** Only leases read clocks, and they need a timed model. The default tick does not know the delays of `raise`. */
-function timingFor({ holds }: DataSpec, timing: Timing): Timing {
-  if (timing.kind === 'asynchronous')
-    return holds === 'lease' ? { kind: 'synchronous', delta: 10, skew: 0, horizon: 20 } : timing
-  const tick = timing.tick ?? (timing.delta > 10 ? 10 : undefined)
-  return holds === 'lease' ? { ...timing, tick } : { ...timing, tick, skew: undefined, horizon: undefined }
-}
 
 /** Name of a role or a node in the protocol. */
 const nameIn = ({ renamed }: ProtocolSpec, name: string): string =>
@@ -276,6 +105,8 @@ export function definitionOf(spec: ProtocolSpec): Definition<Machines, string> {
     fairness: spec.fairness,
     within: within === undefined ? undefined : ({ messages }: AnyView) => messages.length <= within,
     growing: spec.growing,
+    picture:
+      spec.starts && ((view: AnyView, { boxes }: FigureKinds) => boxes(view[p]!, ({ context }) => [context.fired])),
     properties: (make: PropertyKinds<AnyView>) =>
       Object.fromEntries(
         spec.properties.map((each, index) => [propertyName(each, index), propertyOf(each, make, traits)]),
@@ -284,36 +115,3 @@ export function definitionOf(spec: ProtocolSpec): Definition<Machines, string> {
 }
 
 export const protocolOf = (spec: ProtocolSpec): Protocol => protocol(definitionOf(spec))
-
-/** Protocols whose properties ask what must happen. Their timers and messages often repeat for ever. */
-export const livenessSpec: fc.Arbitrary<ProtocolSpec> = protocolSpec
-  .map((spec) => ({ ...spec, properties: spec.properties.filter(({ kind }) => kinds[kind].about !== 'states') }))
-  .filter(({ properties }) => properties.length > 0)
-
-/** Five or six interchangeable nodes that do little, because symmetry has more renamings of them than it can try in turn. */
-export const crowdSpec: fc.Arbitrary<ProtocolSpec> = fc
-  .record({
-    count: word(5, 6),
-    targets: fc.tuple(word(...places), word(...places)),
-    max: word(1, 2, 3),
-    properties: fc.array(fc.record({ kind: word('always', 'reachable', 'step', 'quiescent'), claim, other: claim }), {
-      minLength: 1,
-      maxLength: 3,
-    }),
-  })
-  .map(({ count, targets, max, properties }) => {
-    const rules = targets.map((target, index) => ({
-      in: places[index],
-      on: 'i',
-      guard: undefined,
-      target,
-      actions: [],
-    }))
-    return {
-      roles: [{ count, durable: [], machine: { entry: [], rules, after: 10 } }],
-      inputs: [{ role: 0, type: 'i', max, when: undefined }],
-      ...{ data: { holds: 'counter' }, fuel: 1, records: undefined, orders: false, symmetric: true, properties },
-      ...{ network: {}, timing: { kind: 'asynchronous' }, faults: {}, fairness: {}, wait: undefined },
-      ...{ membership: undefined, capacity: undefined, starts: undefined, within: undefined, growing: undefined },
-    }
-  })

@@ -1,0 +1,99 @@
+/** The generator of the laws draws everything that the library offers. The types of the library say what that is. */
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import { test } from 'node:test'
+import { fileURLToPath } from 'node:url'
+import fc from 'fast-check'
+import ts from 'typescript'
+import { checkFields } from '../../server/search/index.js'
+import { limits } from './law.js'
+import { searchOptions } from './neutralOptions.js'
+import { protocolSpec } from './random/drawProtocols.js'
+import { definitionOf, protocolOf } from './random/protocols.js'
+
+const pathOf = (relative: string) => fileURLToPath(new URL(relative, import.meta.url))
+const entry = pathOf('../../protocols/model/index.d.ts')
+const program = ts.createProgram([entry], { module: ts.ModuleKind.NodeNext, strict: true, types: [] })
+const checker = program.getTypeChecker()
+const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(entry)!)!)
+const typeNamed = (name: string) => checker.getDeclaredTypeOfSymbol(exported.find((each) => each.name === name)!)
+
+const specs = fc.sample(protocolSpec, { seed: 1, numRuns: 3000, unbiased: true })
+
+/** Options that a type allows and that none of the values has, such as `faults.crash.midStep is true`. */
+function neverDrawn(type: ts.Type, given: readonly unknown[], path: string): string[] {
+  const values = given.filter((value) => value !== undefined)
+  if (type.flags & ts.TypeFlags.Undefined) return []
+  if (values.length === 0) return [path]
+  if (type.isUnion()) return type.types.flatMap((each) => neverDrawn(each, values, path))
+  if (type.isStringLiteral() || type.flags & ts.TypeFlags.BooleanLiteral) {
+    const word = JSON.parse(checker.typeToString(type))
+    return values.includes(word) ? [] : [`${path} is ${word}`]
+  }
+  if (checker.isArrayLikeType(type)) {
+    return neverDrawn(type.getNumberIndexType()!, values.filter(Array.isArray).flat(), `${path}[]`)
+  }
+  if (!(type.flags & ts.TypeFlags.Object) || type.getCallSignatures().length > 0) return []
+  const objects = values.filter((value) => typeof value === 'object') as Record<string, unknown>[]
+  return type
+    .getProperties()
+    .filter(({ declarations }) => !declarations?.[0]?.getSourceFile().fileName.includes('node_modules'))
+    .flatMap((key) =>
+      neverDrawn(
+        checker.getTypeOfSymbol(key),
+        objects.map((each) => each[key.name]),
+        `${path}.${key.name}`,
+      ),
+    )
+}
+
+test('every option of a protocol is drawn, with each of its words', () => {
+  const all = specs.map(definitionOf)
+  const inAll = (part: 'nodes' | 'capacity' | 'inputs') => all.flatMap((each) => Object.values(each[part] ?? {}).flat())
+  assert.deepEqual(
+    [
+      ...neverDrawn(typeNamed('Definition'), all, 'protocol'),
+      // Their keys are names that the author chooses.
+      ...neverDrawn(typeNamed('Role'), inAll('nodes'), 'role'),
+      ...neverDrawn(typeNamed('Capacity'), inAll('capacity'), 'capacity'),
+      ...neverDrawn(typeNamed('Input'), inAll('inputs'), 'input'),
+    ],
+    [],
+  )
+})
+
+test('every kind of property is drawn', () => {
+  const drawn = new Set<string>(specs.flatMap(({ properties }) => properties.map(({ kind }) => kind)))
+  const offered = typeNamed('PropertyKinds')
+    .getProperties()
+    .map(({ name }) => name)
+  assert.ok(offered.includes('always'))
+  assert.deepEqual(
+    offered.filter((kind) => !drawn.has(kind)),
+    [],
+  )
+})
+
+test('random machines use every action of the library', () => {
+  const isAction = (symbol: ts.Symbol) =>
+    checker.getTypeOfSymbol(symbol).getCallSignatures()[0]?.getReturnType().aliasSymbol?.name === 'KitAction'
+  const actions = exported.filter(isAction).map(({ name }) => name)
+  const source = fs.readFileSync(pathOf('./random/machines.js'), 'utf8')
+  const imported = /import \{([^}]*)\} from '[./]*protocols\/model/.exec(source)![1]!.split(/[\s,]+/)
+  assert.ok(actions.includes('send'))
+  assert.deepEqual(
+    actions.filter((name) => !imported.includes(name)),
+    [],
+  )
+})
+
+test('every option of a check is tried', () => {
+  const tried = [limits, ...Object.values(searchOptions)].flatMap((options) => Object.keys(options))
+  const triedApart = ['checkpoint', 'cluster', 'only']
+  const notOfSearch = ['expect', 'progress', 'signal']
+  const offered = Object.keys(checkFields(protocolOf(specs[0]!)))
+  assert.deepEqual(
+    offered.filter((name) => ![...tried, ...triedApart, ...notOfSearch].includes(name)),
+    [],
+  )
+})

@@ -1,0 +1,81 @@
+/** Draws machines and their kind of data. */
+import fc from 'fast-check'
+import { sometimes } from '../../reference/random/randomMachine.js'
+import type { DataSpec } from './data.js'
+import {
+  type ActionSpec,
+  type Delay,
+  type GuardSpec,
+  type MachineSpec,
+  messageTypes,
+  others,
+  type Place,
+  places,
+  type Rule,
+  sending,
+  timerTypes,
+} from './machines.js'
+
+export const dataSpec: fc.Arbitrary<DataSpec> = fc.oneof(
+  { weight: 13, arbitrary: fc.constant({ holds: 'counter' as const }) },
+  { weight: 3, arbitrary: fc.constant({ holds: 'term' as const }) },
+  { weight: 2, arbitrary: fc.constant({ holds: 'objects' as const }) },
+  { weight: 2, arbitrary: fc.record({ holds: fc.constant('lease' as const), lasts: fc.constantFrom(10, 20, 20, 15) }) },
+)
+
+const delay = fc.constantFrom<Delay>(10, 20, 20, 30, 'wait', 'backoff')
+const weighted = <T>(...choices: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> =>
+  fc.oneof(...choices.map(([weight, arbitrary]) => ({ weight, arbitrary })))
+
+const sendSpec = fc.record({
+  do: fc.constantFrom(...sending, 'send' as const),
+  type: fc.constantFrom(...messageTypes),
+  to: fc.nat(2),
+})
+const timerSpec = fc.record({
+  do: fc.constantFrom('restart' as const, 'restart' as const, 'set' as const, 'cancel' as const),
+  type: fc.constantFrom(...timerTypes),
+  delay,
+})
+const otherSpec = fc.record({
+  do: fc.constantFrom(...others, 'advance' as const, 'advance' as const, 'adopt' as const, 'emit' as const),
+  variant: fc.nat(1),
+})
+const actionSpec = weighted<ActionSpec>([4, sendSpec], [2, timerSpec], [7, otherSpec])
+
+const guardSpec = weighted<GuardSpec>(
+  [5, fc.record({ if: fc.constant('data' as const), test: fc.nat(2) })],
+  [1, fc.record({ if: fc.constantFrom('voted' as const, 'voted first' as const) })],
+)
+
+const place = fc.constantFrom<Place>('s0', 's0', 's1', 's1', 's2')
+
+const rule: fc.Arbitrary<Rule> = fc.record({
+  in: sometimes(45, place),
+  on: fc.constantFrom<string>('a', 'a', 'a', 'b', 'b', 'i', 'i', 'j', ...timerTypes, 'after', 'after'),
+  guard: sometimes(25, guardSpec),
+  target: sometimes(50, fc.constantFrom(...places)),
+  actions: fc.array(actionSpec, { maxLength: 4, size: 'max' }),
+})
+
+const watchdog = delay.map((each): ActionSpec => ({ do: 'restart', type: 't', delay: each }))
+const someActions = fc.array(weighted([2, actionSpec], [1, watchdog]), { maxLength: 2 })
+const anywhere = { in: undefined, guard: undefined, target: undefined }
+const echo = { do: 'reply', type: 'a', to: 0 } as const
+
+/** Rules that can go on for ever, which random rules seldom do: an echo, and two kinds of heartbeat. */
+const motor: fc.Arbitrary<Rule> = fc.oneof(
+  someActions.map((actions): Rule => ({ ...anywhere, on: 'a', actions: [echo, ...actions] })),
+  someActions.map((actions): Rule => ({ ...anywhere, in: 's0', on: 'after', target: 's0', actions })),
+  someActions.map(
+    (actions): Rule => ({ ...anywhere, on: 'u', actions: [{ do: 'restart', type: 'u', delay: 10 }, ...actions] }),
+  ),
+)
+
+export const machineSpec: fc.Arbitrary<MachineSpec> = fc.record({
+  entry: fc.array(weighted<ActionSpec>([5, sendSpec], [4, timerSpec], [1, otherSpec]), { minLength: 1, maxLength: 2 }),
+  rules: fc
+    .tuple(fc.array(rule, { minLength: 1, maxLength: 6, size: 'max' }), sometimes(50, motor))
+    .map(([rules, last]) => (last ? [...rules, last] : rules)),
+  after: delay,
+})
