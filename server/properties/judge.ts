@@ -52,6 +52,7 @@ export class Judge {
   /** By configuration: 1 if no observer of an undecided property reports a violation there. */
   #sound = new Uint8Array(1024)
   readonly #within: StatePredicate | undefined
+  /** Pairs of a configuration and an action plus 1. So zeros are empty, and small checks never touch most of it. */
   readonly #memory: Int32Array
   #undecided: number
 
@@ -97,7 +98,7 @@ export class Judge {
       stuck: this.#stuck,
       observed: this.#observed,
     }
-    this.#memory = new Int32Array(this.judgesSteps ? 2 * remembered : 0).fill(-1)
+    this.#memory = new Int32Array(this.judgesSteps ? 2 * remembered : 0)
     this.#within = within && new StatePredicate('within', this.#views, within as (state: never) => boolean)
     this.#undecided = Object.keys(properties).length
   }
@@ -202,7 +203,7 @@ export class Judge {
    */
   knowsStep(configuration: number, action: number): boolean {
     const place = placeOf(configuration, action)
-    return this.#memory[place] === configuration && this.#memory[place + 1] === action
+    return this.#memory[place] === configuration && this.#memory[place + 1] === action + 1
   }
 
   /**
@@ -236,7 +237,7 @@ export class Judge {
     if (!this.#views.networkRead) {
       const place = placeOf(before.configuration, action)
       this.#memory[place] = before.configuration
-      this.#memory[place + 1] = action
+      this.#memory[place + 1] = action + 1
     }
     return none
   }
@@ -263,7 +264,7 @@ export class Judge {
     for (const refinement of this.#allRefinements) refinement.forget()
     this.#within?.forget()
     this.#sound.fill(0)
-    this.#memory.fill(-1)
+    this.#memory.fill(0)
   }
 
   #noteSound(configuration: number): void {
