@@ -60,7 +60,7 @@ function searches(spec: ProtocolSpec, plain: CheckReport, choice: number): Recor
   const { distinct, complete } = plain.statistics
   return {
     ...Object.fromEntries(optioned),
-    threads: distinct > 200 && (() => inThreads(spec)),
+    threads: complete && distinct > 100 && (() => inThreads(spec)),
     'a checkpoint': distinct > 5 && (() => resumed(protocolOf(spec), distinct >> 1, () => protocolOf(spec))),
     'a cluster': complete && distinct > 30 && safety.length > 0 && (() => onCluster(spec, safety)),
     only: names.length > 1 && (() => checked(protocolOf(spec), { only: [names[choice % names.length]!] })),

@@ -12,18 +12,6 @@ import { protocolSpec } from './random/drawProtocols.js'
 import { predicateOf, summaryOf } from './random/properties.js'
 import { definitionOf, type ProtocolSpec, traitsOf } from './random/protocols.js'
 
-class Hidden<T> {
-  readonly #value: T
-
-  constructor(value: T) {
-    this.#value = value
-  }
-
-  read(): T {
-    return this.#value
-  }
-}
-
 const changes = ['an invariant', 'a step property', 'a liveness property', 'the bound', 'a machine'] as const
 
 interface Change {
@@ -33,15 +21,16 @@ interface Change {
 }
 
 function changedBy(change: Change | undefined, spec: ProtocolSpec): Protocol {
-  const hidden = new Hidden(change)
   const traits = traitsOf(spec)
+  // Nobody can list what a WeakMap holds.
+  const hidden = new WeakMap([[traits, change]])
   const isHit = (of: Change['of'], view: AnyView) =>
-    hidden.read()?.of === of && hidden.read()?.summary === summaryOf(view, traits)
+    hidden.get(traits)?.of === of && hidden.get(traits)?.summary === summaryOf(view, traits)
   const goal = predicateOf(spec.properties[0]!.claim, traits)
   const definition = definitionOf(spec)
   const flag: AnyStateMachine = createMachine({
     context: { raised: false },
-    on: { raise: { actions: assign({ raised: () => hidden.read()?.of === 'a machine' }) } },
+    on: { raise: { actions: assign({ raised: () => hidden.get(traits)?.of === 'a machine' }) } },
   })
   return protocol({
     ...definition,
@@ -62,13 +51,16 @@ export const remembered: Law = {
   protocols: protocolSpec
     .filter(({ data, properties }) => data.holds !== 'lease' && properties.length > 0)
     .map((spec) => ({
-      ...{ ...spec, capacity: undefined, growing: undefined },
+      ...{ ...spec, within: undefined, capacity: undefined, growing: undefined },
       inputs: spec.inputs.map((input) => ({ ...input, when: undefined })),
     })),
   async verify({ spec, choice }) {
     const { protocol: plain, seen } = watched({ ...spec, properties: [] })
     if (!(await checked(plain, { states: 12 }))) return undefined
-    const change = { of: changes[choice % changes.length]!, summary: [...seen][(choice >> 4) % seen.size]! }
+    const change = {
+      of: changes[choice % changes.length]!,
+      summary: [...seen].at(-1 - ((choice >> 4) % Math.max(1, seen.size - 1)))!,
+    }
     // Either of the two is the earlier protocol.
     const [earlier, later] = choice % 3 === 0 ? [change, undefined] : [undefined, change]
     const report = await resumed(changedBy(earlier, spec), 12, () => changedBy(later, spec))

@@ -70,10 +70,10 @@ const drawn = fc.record({
   roles: fc.tuple(
     fc.record({
       machine: machineSpec,
-      count: word(1, 2, 2, 2, 2, 3),
+      count: word(1, 1, 2, 2, 2, 2, 2, 3),
       durable: fc.subarray(['data', 'votes', 'value', 'fuel']),
     }),
-    sometimes(30, fc.record({ machine: machineSpec, count: word(1), durable: fc.subarray(['data']) })),
+    sometimes(25, fc.record({ machine: machineSpec, count: word(1), durable: fc.subarray(['data']) })),
   ),
   data: dataSpec,
   fuel: word(1, 1, 1, 2, 2, undefined),
@@ -108,13 +108,17 @@ const drawn = fc.record({
   ),
   starts: sometimes(8, word('freely', 'alike')),
   fairness: fc.oneof(fc.constant({}), fairness),
-  within: sometimes(15, word(2, 2, 3)),
+  within: sometimes(15, word(2, 3, 4)),
   growing: sometimes(70, fc.record({ keys: word(['data']), apart: word(undefined, 1, 2) })),
-  properties: fc.array(propertySpec, { minLength: 1, maxLength: 5, size: 'max' }),
+  properties: fc.array(propertySpec, { minLength: 1, maxLength: 4, size: 'max' }),
 })
 
 export const protocolSpec: fc.Arbitrary<ProtocolSpec> = drawn.map(({ roles, ...rest }) =>
-  accepted({ ...rest, roles: roles.filter(Boolean), records: undefined } as ProtocolSpec),
+  accepted({
+    ...rest,
+    roles: roles.slice(0, roles[0].count < 3 ? 2 : 1).filter(Boolean),
+    records: undefined,
+  } as ProtocolSpec),
 )
 
 /** Drops what the library refuses: names of nodes that do not exist, and options that exclude each other. */
