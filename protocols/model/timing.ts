@@ -12,10 +12,12 @@
  *   takes one tick off the time that it has left, down to 0. That time does not change while the receiver is down or
  *   the link is cut; only `boot` and `retire` reach a node that is down. Equal messages with different times left are
  *   different messages.
- * - **A timer** with a delay of d may fire after `floor(d * (1 - drift))` ticks and must fire at the latest after
- *   `ceil(d * (1 + drift))` ticks, where d is in ticks, too. A range from a to b (see {@link uniform}) means
- *   `a * (1 - drift)` to `b * (1 + drift)`. Each tick takes one off both numbers; the earlier number stops at 0. A
- *   crash removes the timers of the node.
+ * - **A clock** with a `drift` runs at a rate between `1 - drift` and `1 + drift`, which may change at any moment.
+ * - **A timer** with a delay of d may fire after `floor(d / (1 + drift))` ticks and must fire at the latest after
+ *   `ceil(d / (1 - drift))` ticks, where d is in ticks, too. A range from a to b (see {@link uniform}) means
+ *   `a / (1 + drift)` to `b / (1 - drift)`. Each tick takes one off both numbers; the earlier number stops at 0. With a
+ *   `skew`, both numbers start without drift and count down as the clock of the node goes on, so the timer is exact on
+ *   that clock. A crash removes the timers of the node.
  * - **Time waits for everything that is due.** `tick` is not possible while a timer must fire (its later number is 0),
  *   or while a message with 0 left can be delivered. A message can be delivered if its receiver is up, its link is not
  *   cut, it is the first of its queue in a fifo network, and, with `unhandled: 'keep'`, its delivery has an effect.
@@ -30,8 +32,11 @@
  *   is possible once, at any moment. It sets the earlier number of every pending timer to 0; after it the rules above
  *   apply. So a message that was sent before is due at the latest `delta` after stabilisation.
  * - **Clocks** (`readClock`) start with any times that are at most `skew` apart, in whole ticks. With each tick a clock
- *   moves on by one tick; with a drift of d by `1 - d`, 1 or `1 + d` ticks, as long as no two clocks get further apart
- *   than `skew`. A clock moves on while its node is down.
+ *   moves on by one tick, also while its node is down. With a drift it moves on at its slowest, at its fastest, or by
+ *   a time between them (in whole milliseconds, about a tenth of a tick apart), as long as no two clocks get further
+ *   apart than `skew`. Such a tick ends early when a timer or a message is due; its length and the other clocks are then
+ *   rounded outward, by less than `drift` ticks. It may also end when a clock is a whole number of ticks
+ *   away from a time that its node remembers.
  * - **A machine that turns its clock** (`adjustClock`) adds to what the clock shows, and changes nothing else: not how the
  *   clock moves on, no timer, and not how far clocks may drift apart by themselves. A crash does not undo it.
  * - All other actions (inputs, crashes, restarts, partitions, losses, ...) may happen between any two ticks. Without
@@ -49,9 +54,10 @@ interface Bounds {
   /** Longest time that a message takes, in whole milliseconds, 0 or more. */
   readonly delta: number
   /**
-   * Largest error of a node's clock: 0.01 means up to 1% fast or slow. Each timer drifts by itself. The moments at
-   * which a timer may fire are rounded outward to whole ticks, so a small drift needs a small tick. Default: 0, every
-   * timer fires exactly when it is due.
+   * Largest error of a node's clock: 0.01 means up to 1% fast or slow, so that a timer takes between `delay / 1.01` and
+   * `delay / 0.99`. Less than 1. Without `skew`, each timer drifts by itself, and the moments at which it may fire are
+   * rounded outward to whole ticks, so a small drift needs a small tick. With `skew`, a timer is exact on the clock that
+   * its machine reads. Default: 0, every timer fires exactly when it is due.
    */
   readonly drift?: number
   /**

@@ -172,7 +172,7 @@ function judge(
           verdict: 'holds',
           text:
             trace.steps.length > 0
-              ? `A state that satisfies it is reached in ${steps}.${shortest}`
+              ? `A state that satisfies it is reached in ${steps}.${shortest}${roundingText(search, 'this run')}`
               : 'The initial state satisfies it.',
           trace,
         }

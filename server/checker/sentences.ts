@@ -19,14 +19,22 @@ export const noneSatisfies = (search: Search): string =>
 export const stoppedAt = (successors: number): string =>
   `\`within\` stopped the search at ${plural(successors, 'place')}`
 
-/** Sentence about rounded delays, for a violation that the rounding may cause. Empty if all moments are whole ticks. */
-export function roundingText({ model: { clock }, stepFacts: { rounding } }: Search): string {
+/**
+ * Sentence about rounded times, for a run that the rounding may cause. Empty if nothing was rounded.
+ *
+ * @param finding what the run shows
+ */
+export function roundingText({ model: { clock }, stepFacts: { rounding } }: Search, finding = 'the violation'): string {
+  const advice = `With a smaller \`tick\` ${finding} may disappear.`
+  if (clock?.ways.isRounded) {
+    return ` Times are rounded to ${number(clock.ways.resolution / 1000)} ms where a timer or a message is due between two ticks. ${advice}`
+  }
   if (!clock || !rounding) return ''
   const { delay, exact, rounded } = rounding
   const [set, truly, taken] = [delay, exact, rounded].map(([from, to]) =>
     from === to ? number(from) : `${number(from)} to ${number(to)}`,
   )
-  return ` Times are rounded to ticks of ${clock.tick} ms: a timer of ${set} ms fires after ${taken} ms instead of ${truly}. With a smaller \`tick\` the violation may disappear.`
+  return ` Times are rounded to ticks of ${clock.tick} ms: a timer of ${set} ms fires after ${taken} ms instead of ${truly}. ${advice}`
 }
 
 /** @param s plural ending of the noun */

@@ -51,7 +51,7 @@ export function mapOf(
         }
         add(each.to, known.depth + 1)
       }
-      edges.push({ from: state, to: each.to, text: textOf(each, states), fault })
+      edges.push({ from: state, to: each.to, text: textOf(each), fault })
     }
     if (more > 0) found.set(state, { ...known, more })
   }
@@ -66,7 +66,7 @@ function nodesIn({ model }: StateSpace, { locals }: StateVectors): MapState['nod
 }
 
 /** Short text of an action. */
-function textOf({ action }: Enabled, { model }: StateSpace): string {
+function textOf({ action }: Enabled): string {
   switch (action.type) {
     case 'deliver':
     case 'duplicate':
@@ -88,7 +88,7 @@ function textOf({ action }: Enabled, { model }: StateSpace): string {
     case 'byzantine':
       return `${action.node} lies to ${action.to}`
     case 'tick':
-      return `${model.clock?.tick ?? 0} ms`
+      return `${action.milliseconds} ms`
     default:
       return action.type
   }

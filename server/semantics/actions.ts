@@ -47,7 +47,7 @@ export function actionOf(model: Model, { kind, a, b }: CodedAction, before?: num
     case ActionKind.partition:
       return { type: 'partition', blocked: blockedLinks(model, a) }
     case ActionKind.tick:
-      return { type: 'tick', milliseconds: model.clock?.tick ?? 0 }
+      return { type: 'tick', milliseconds: (model.clock?.ways.all[a].length ?? 0) / 1000 }
     case ActionKind.stabilise:
       return { type: 'stabilise' }
     case ActionKind.byzantine: {

@@ -24,7 +24,7 @@ export class Successors extends NodeActions {
     super(model)
     this.#passing = model.clock && new Passing(model, this.moves)
     const skew = model.clock?.timing.skew
-    this.#clocks = skew === undefined ? undefined : new TickingClocks(model, skew)
+    this.#clocks = skew === undefined ? undefined : new TickingClocks(model, this.#passing!, skew)
   }
 
   /**
@@ -132,15 +132,16 @@ export class Successors extends NodeActions {
   #ticks(sink: SuccessorSink, clocks: TickingClocks, timed: boolean): boolean {
     const { configuration, network } = this
     let more = true
-    for (let way = 0; more && way < clocks.ways; way++) {
-      const changed = timed ? this.#passing!.tick(configuration, network) : false
-      if (changed === undefined) way = clocks.ways
-      else if (clocks.move(way, configuration)) {
+    for (const way of clocks.waysFrom(this, timed)) {
+      const changed = timed ? this.#passing!.tick(configuration, network, way) : false
+      if (changed !== undefined) {
+        clocks.move(way, configuration)
         const isOther = changed || this.#differsBesidesDate()
         if (isOther) this.progress = true
-        if (isOther || this.model.datesMatter) more = this.#passed(sink, ActionKind.tick, way)
+        if (isOther || this.model.datesMatter) more = this.#passed(sink, ActionKind.tick, way.number)
       }
       this.#restore()
+      if (changed === undefined || !more) break
     }
     return more
   }

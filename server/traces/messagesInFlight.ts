@@ -95,12 +95,14 @@ export class MessagesInFlight {
     return `${from} ${to} ${left} ${arrived} ${this.model.values.of(erased).name}`
   }
 
-  /** Lets one tick pass. @param standsStill whether an envelope does not age */
-  tick(standsStill: (envelope: number) => boolean): void {
-    const { envelopes } = this.model
+  /** Lets one tick pass. @param way operand of the action @param standsStill whether an envelope does not age */
+  tick(way: number, standsStill: (envelope: number) => boolean): void {
+    const { envelopes, clock } = this.model
+    const { ways } = clock!
+    const less = (left: number) => ways.less(left, ways.all[way].length)
     for (const mailbox of this.#mailboxes) {
       const after = mailbox.map(({ envelope, id }) => ({
-        envelope: standsStill(envelope) ? envelope : envelopes.ticked(envelope),
+        envelope: standsStill(envelope) ? envelope : envelopes.ticked(envelope, less),
         id,
       }))
       mailbox.splice(0, mailbox.length, ...this.#distinct(after.filter(({ envelope }) => envelope !== nowhere)))

@@ -283,7 +283,7 @@ export class Replay implements Replayed {
       if (arrived !== after) throw this.#repeatError()
     }
     if (step) repeat(model, was, coded, step)
-    if (coded.kind === ActionKind.tick) this.#passTick(before)
+    if (coded.kind === ActionKind.tick) this.#passTick(before, coded.a)
     const action = this.#action(coded, step, was)
     this.#steps++
     this.states.push(vectorsAfter)
@@ -323,9 +323,9 @@ export class Replay implements Replayed {
     for (const event of step.observed) this.observed.push({ step: this.#steps, node, event })
   }
 
-  #passTick(before: number): void {
+  #passTick(before: number, way: number): void {
     this.search.load(before)
-    this.messages.tick((envelope) => this.search.successors.standsStill(envelope))
+    this.messages.tick(way, (envelope) => this.search.successors.standsStill(envelope))
   }
 
   /** Changes of the machine that judges the trace's property. */

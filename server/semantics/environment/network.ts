@@ -86,10 +86,14 @@ export class Envelopes {
     return this.delta === undefined || left !== undefined ? envelope : this.#variant(content, this.delta, false)
   }
 
-  /** Number of a timed envelope after a tick; {@link nowhere} if it expires. */
-  ticked(envelope: number): number {
+  /**
+   * Number of a timed envelope after a tick; {@link nowhere} if it expires.
+   *
+   * @param less takes the tick off the time that is left
+   */
+  ticked(envelope: number, less: (left: number) => number): number {
     const { content, left = 0, arrived } = this.all[envelope]
-    if (left > 0) return this.#variant(content, left - 1, arrived)
+    if (left > 0) return this.#variant(content, less(left), arrived)
     return arrived ? nowhere : envelope
   }
 

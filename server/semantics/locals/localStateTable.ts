@@ -87,7 +87,8 @@ export class LocalStateTable {
   readonly #down = new Map<string, LocalShape>()
   /** By key. There are few of them, because most local states differ only in the context. */
   readonly #shapes = new Map<string, LocalShape>()
-  readonly #afterTick: (number | undefined)[] = []
+  /** By how far the clock goes on, and by local state. */
+  readonly #afterTick = new Map<number, number[]>()
   readonly #released: (number | undefined)[] = []
   /** The same local state at other times of the clock. */
   readonly #atTime: Map<number, number>[] = []
@@ -242,14 +243,26 @@ export class LocalStateTable {
     return this.up(node, snapshot as AnyMachineSnapshot, timers, survivors, shape.input)
   }
 
-  /** Number of the local state after a tick; -1 if a timer must fire before time passes. */
-  tick(local: number): number {
-    this.#afterTick[local] ??= this.#timed(local, (left) => ({
-      ...left,
-      earliest: Math.max(0, left.earliest - 1),
-      latest: left.latest - 1,
-    }))
-    return this.#afterTick[local]
+  /**
+   * Number of the local state after a tick; -1 if a timer must fire before time passes.
+   *
+   * @param by how far the node's clock goes on, in microseconds
+   */
+  tick(local: number, by: number): number {
+    let known = this.#afterTick.get(by)
+    if (!known) {
+      known = []
+      this.#afterTick.set(by, known)
+    }
+    if (known[local] === undefined) {
+      const { ways } = this.timerLists.clock!
+      known[local] = this.#timed(local, (left) => ({
+        ...left,
+        earliest: Math.max(0, ways.less(left.earliest, by)),
+        latest: ways.less(left.latest, by),
+      }))
+    }
+    return known[local]
   }
 
   /**

@@ -9,8 +9,9 @@ import {
 import { defaultTick, tolerance } from './defaultTick.js'
 import { driftOf, type Range, realTimes } from './drift.js'
 import { computedRange } from './randomDelays.js'
+import { Ways } from './ways.js'
 
-/** Time that a pending timer has left, in ticks. */
+/** Time that a pending timer has left, in ticks. If machines read clocks, it is time on the clock of its node. */
 export interface Left {
   /** Ticks until the timer may fire. */
   readonly earliest: number
@@ -52,6 +53,7 @@ export class Clock {
   readonly tick: number
   /** Ticks within which a message arrives. */
   readonly delta: number
+  readonly ways: Ways
   readonly #delays: readonly Delay[]
   /** Largest rounding of a timer so far; `undefined` if all moments are whole ticks. */
   rounded: Rounding | undefined
@@ -62,6 +64,7 @@ export class Clock {
   ) {
     this.tick = timing.tick ?? defaultTick(protocol, timing)
     this.delta = timing.delta / this.tick
+    this.ways = new Ways(protocol, 1000 * this.tick)
     this.#delays = Object.values(protocol.delays)
   }
 
@@ -86,7 +89,8 @@ export class Clock {
     const declared = computedRange(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange] : delay)
     const { min, max } = typeof declared === 'number' ? { min: declared, max: declared } : declared
     for (const end of [min, max]) this.#check(node, timer, end)
-    const exact = realTimes([min, max], driftOf(this.protocol, node))
+    // A clock that can be read drifts tick by tick, and its timers with it.
+    const exact = realTimes([min, max], this.timing.skew === undefined ? driftOf(this.protocol, node) : 0)
     const earliest = Math.floor(exact[0] / this.tick + tolerance)
     const latest = Math.ceil(exact[1] / this.tick - tolerance)
     this.#round({ delay: [min, max], exact, rounded: [earliest * this.tick, latest * this.tick] })

@@ -5,10 +5,11 @@ import { emptyMailbox } from '../environment/network.js'
 import { slot } from '../environment/surroundings.js'
 import { PairMemo } from '../interning/pairMemo.js'
 import type { Model } from '../model.js'
+import type { Way } from './ways.js'
 
 export class Passing {
-  /** Mailboxes after a tick, by mailbox, and by the partition in force and what matters of the receiver. */
-  readonly #mailboxes = new PairMemo()
+  /** Mailboxes after a tick: by its length, by mailbox, and by the partition in force and what matters of the receiver. */
+  readonly #mailboxes = new Map<number, PairMemo>()
 
   constructor(
     readonly model: Model,
@@ -20,10 +21,10 @@ export class Passing {
    *
    * @returns does the tick change anything? `undefined` if time has to wait; then the vectors may be partly changed
    */
-  tick(configuration: Int32Array, network: Int32Array): boolean | undefined {
+  tick(configuration: Int32Array, network: Int32Array, way?: Way): boolean | undefined {
     let changed = false
     for (let node = 0; node < this.model.nodes.length; node++) {
-      const after = this.tickOf(node, configuration, network)
+      const after = this.tickOf(node, configuration, network, way)
       if (!after) return undefined
       changed ||= after.local !== configuration[node] || after.mailbox !== network[node]
       configuration[node] = after.local
@@ -37,16 +38,31 @@ export class Passing {
     node: number,
     configuration: Int32Array,
     network: Int32Array,
+    way: Way = this.model.clock!.ways.all[0],
   ): { readonly local: number; readonly mailbox: number } | undefined {
     const { localStates, surroundings, nodes, protocol } = this.model
     const inForce = surroundings.at(configuration[nodes.length], slot.partition)
     const local = configuration[node]
     const mailbox = network[node]
-    const after = localStates.table.tick(local)
+    const after = localStates.table.tick(local, way.clocks[node])
     if (after < 0) return undefined
     if (mailbox === emptyMailbox) return { local: after, mailbox }
     if (this.#waits(local, mailbox, inForce, protocol.network.unhandled === 'keep')) return undefined
-    return { local: after, mailbox: this.#ticked(mailbox, inForce, local) }
+    return { local: after, mailbox: this.#ticked(mailbox, inForce, local, way.length) }
+  }
+
+  /** Ticks until the next message is due, but at most one. */
+  longestTick(configuration: Int32Array, network: Int32Array): number {
+    const { mailboxes, envelopes } = this.model
+    let longest = 1
+    for (const mailbox of network) {
+      for (let position = 0; position < mailboxes.count(mailbox); position++) {
+        const envelope = mailboxes.at(mailbox, position)
+        const { left } = envelopes.all[envelope]
+        if (left && left < longest && !this.standsStill(envelope, configuration)) longest = left
+      }
+    }
+    return longest
   }
 
   /**
@@ -78,17 +94,23 @@ export class Passing {
       .some(({ due, step, from }) => due && step && !(keep && step.silent) && !this.#blocks(inForce, from, node))
   }
 
-  #ticked(mailbox: number, inForce: number, local: number): number {
+  #ticked(mailbox: number, inForce: number, local: number, length: number): number {
     const { localStates, partitions } = this.model
     const receiver = this.#keepsDuplicates ? local : Number(localStates.all[local].isReachable)
     const conditions = receiver * (partitions.length + 1) + inForce
-    let after = this.#mailboxes.get(mailbox, conditions)
+    let known = this.#mailboxes.get(length)
+    if (!known) {
+      known = new PairMemo()
+      this.#mailboxes.set(length, known)
+    }
+    let after = known.get(mailbox, conditions)
     if (after < 0) {
-      const { envelopes, mailboxes } = this.model
+      const { envelopes, mailboxes, clock } = this.model
+      const less = (left: number) => clock!.ways.less(left, length)
       after = mailboxes.map(mailbox, (envelope) =>
-        this.#standsStill(envelope, inForce, local) ? envelope : envelopes.ticked(envelope),
+        this.#standsStill(envelope, inForce, local) ? envelope : envelopes.ticked(envelope, less),
       )
-      this.#mailboxes.add(mailbox, conditions, after)
+      known.add(mailbox, conditions, after)
     }
     return after
   }

@@ -1,58 +1,81 @@
 /** Movement of the nodes' clocks with a tick. The rules are at `Timing` in the kit. */
+import type { VectorPair } from '../displacement/movedParts.js'
 import type { Model } from '../model.js'
-import { driftOf } from './drift.js'
+import type { Passing } from './passing.js'
+import type { Stops, Way, Ways } from './ways.js'
 
 export class TickingClocks {
-  /** By node: the times by which its clock may go on with a tick, in microseconds. The first is the exact one. */
-  readonly #paces: readonly (readonly number[])[]
-  readonly #most: number
-  /** Number of ways in which the clocks may go on. Each way is a number: the choices of the nodes are its digits. */
-  readonly ways: number
+  readonly #ways: Ways
+  /** Largest difference between two clocks, in microseconds. */
+  readonly #skew: number
 
-  /** @param skew largest difference between two clocks, in milliseconds */
+  /** @param skew in milliseconds */
   constructor(
     readonly model: Model,
+    readonly passing: Passing,
     skew: number,
   ) {
-    const { protocol, nodes, clock } = model
-    const tick = 1000 * clock!.tick
-    this.#paces = nodes.map((node) => {
-      const off = Math.round(tick * driftOf(protocol, node))
-      // The machine of a byzantine node does not run, so nobody reads its clock.
-      if (node.byzantine) return [0]
-      return off === 0 ? [tick] : [tick, tick - off, tick + off]
-    })
-    this.#most = 1000 * skew
-    this.ways = this.#paces.reduce((product, { length }) => product * length, 1)
+    this.#ways = model.clock!.ways
+    this.#skew = 1000 * skew
   }
 
   /**
-   * Moves the clocks of a state on.
+   * Ways in which a tick may go from a state, so that no two clocks get too far apart.
    *
-   * @returns `false` if two clocks would get too far apart
+   * @param timed do timers and messages count down?
    */
-  move(way: number, configuration: Int32Array): boolean {
-    const { table } = this.model.localStates
-    const before = this.#spread(configuration)
-    let rest = way
-    for (const [node, paces] of this.#paces.entries()) {
-      const local = configuration[node]
-      configuration[node] = table.at(local, table.all[local].timerList.clock + paces[rest % paces.length])
-      rest = Math.floor(rest / paces.length)
-    }
-    return way === 0 || this.#spread(configuration) <= Math.max(this.#most, before)
+  waysFrom(state: VectorPair, timed: boolean): readonly Way[] {
+    const ways = this.#ways
+    const { clock, nodes, times } = this.model
+    const { configuration, network } = state
+    if (!clock!.drifts) return ways.all
+    const now = times!.now(state)
+    const stops = nodes.map((_, node) => this.#stopsOf(configuration[node], timed, now))
+    if (stops.some(({ due }) => due === 0)) return []
+    const longest = timed ? ways.timeOf(this.passing.longestTick(configuration, network)) : ways.tick
+    const most = Math.max(this.#skew, this.#spread(configuration))
+    return ways.from(longest, stops).filter((way) => this.#spread(configuration, way) <= most)
   }
 
-  /** Largest difference between two clocks if no machine had turned them, in microseconds. */
-  #spread(configuration: Int32Array): number {
+  /** Moves the clocks of a state on. */
+  move({ clocks }: Way, configuration: Int32Array): void {
+    const { table } = this.model.localStates
+    for (const [node, by] of clocks.entries()) {
+      const local = configuration[node]
+      configuration[node] = table.at(local, table.all[local].timerList.clock + by)
+    }
+  }
+
+  /** @param now time on the slowest clock, in milliseconds */
+  #stopsOf(local: number, timed: boolean, now: number): Stops {
+    const ways = this.#ways
+    const { localStates, times, nodes } = this.model
+    const { timerList, node } = localStates.all[local]
+    const lefts = timed ? timerList.timers.map(({ left }) => left!) : []
+    const due = Math.min(...lefts.map(({ latest }) => ways.timeOf(latest)))
+    const timers = lefts.flatMap(({ earliest, latest }) => [earliest, latest].map((left) => ways.timeOf(left)))
+    const [, ...remembered] = nodes[node].byzantine ? [] : times!.parts.ofLocal(local)
+    const marks = remembered
+      .filter((time) => now - time < times!.horizon)
+      .map((time) => (((Math.round(1000 * time) - timerList.clock) % ways.tick) + ways.tick) % ways.tick)
+    return { due, timers: ahead(timers), marks: ahead(marks) }
+  }
+
+  /** Largest difference between two clocks if no machine had turned them, in microseconds; after a way, if given. */
+  #spread(configuration: Int32Array, way?: Way): number {
     const { all, nodes } = this.model.localStates
     let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
-    for (const [node, { byzantine }] of nodes.entries()) {
-      if (byzantine) continue
+    for (let node = 0; node < nodes.length; node++) {
+      if (nodes[node].byzantine) continue
       const { clock, turned } = all[configuration[node]].timerList
-      least = Math.min(least, clock - turned)
-      most = Math.max(most, clock - turned)
+      const time = clock - turned + (way?.clocks[node] ?? 0)
+      least = Math.min(least, time)
+      most = Math.max(most, time)
     }
     return most - least
   }
 }
+
+/** The distances that are more than 0, each once, the shortest first. */
+const ahead = (distances: readonly number[]): number[] =>
+  [...new Set(distances)].filter((distance) => distance > 0).sort((a, b) => a - b)

@@ -51,20 +51,22 @@ export class Workloads {
     for (const [role, inputs] of Object.entries(protocol.inputs)) {
       const nodes = run.memory.model.nodes.flatMap((node, number) => (node.role === role ? [number] : []))
       for (const { event, max, when } of inputs) {
+        const isAllowed =
+          when && (() => evaluate(`the condition of input ${event.type}`, () => truthOf(when(run.view as never))))
         // Unbounded inputs come once per second on average.
         const count = max === 'unbounded' ? Math.ceil(toMillis(duration) / second) : max
         for (let i = 0; i < count; i++) {
           const time = Math.floor(random.unit() * duration)
           const first = random.below(nodes.length)
           const give = () => {
-            if (when && !evaluate(`the condition of input ${event.type}`, () => truthOf(when(run.view as never)))) {
+            if (isAllowed && !isAllowed()) {
               // The input waits for its condition.
               const next = run.now + Math.ceil(duration / lookedAt)
               if (next < duration) run.later(next, give)
               return
             }
             // If a node refuses the input, the next node of the role gets it.
-            nodes.some((_, k) => run.give(nodes[(first + k) % nodes.length], event))
+            nodes.some((_, k) => run.give(nodes[(first + k) % nodes.length], event, isAllowed))
           }
           run.later(time, give)
         }

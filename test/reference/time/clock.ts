@@ -52,7 +52,8 @@ export function driftOf(protocol: Protocol, id: string): number {
 export function clockOf(protocol: Protocol, id: string): ((delay: number) => Due) | undefined {
   const bounds = boundsOf(protocol)
   if (!bounds) return undefined
-  const drift = driftOf(protocol, id)
+  // A timer counts down on the clock of its node, if that can be read.
+  const drift = bounds.skew === undefined ? driftOf(protocol, id) : 0
   const tick = tickOf(protocol)
   return (delay) => {
     const named: Delay = Object.values(protocol.delays).find((_, index) => standIn(index) === delay) ?? delay

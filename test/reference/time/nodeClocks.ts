@@ -39,28 +39,26 @@ export function initialClocks(protocol: Protocol): readonly (Clocks | undefined)
 }
 
 /**
- * Returns the clocks after a tick, for each way in which they may drift; `[undefined]` if the protocol has no clocks.
+ * Returns the clocks after they have gone on; `undefined` if they would get too far apart.
+ *
+ * @param by microseconds
  */
-export function afterTick(protocol: Protocol, clocks: Clocks | undefined): readonly (Clocks | undefined)[] {
-  const { timing } = protocol
-  if (!clocks || timing.kind === 'asynchronous') return [undefined]
-  const tick = tickOf(protocol)
-  const { drift = 0, skew = 0 } = timing
-  const paces = drift === 0 ? [tick] : [tick, tick * (1 - drift), tick * (1 + drift)]
-  const all = Object.entries(clocks).reduce<Clocks[]>(
-    (found, [node, time]) => found.flatMap((others) => paces.map((pace) => ({ ...others, [node]: time + pace }))),
-    [{}],
-  )
-  const most = Math.max(skew, spread(clocks))
-  return all.filter(
-    (after) => spread(after) <= most || Object.keys(after).every((node) => after[node] === clocks[node]! + tick),
-  )
+export function movedOn(protocol: Protocol, clocks: Clocks, by: Clocks): Clocks | undefined {
+  const { skew } = protocol.timing as { skew: number }
+  const moved = Object.entries(clocks).map(([node, time]) => [node, Math.round(1000 * time + by[node]!) / 1000])
+  const after: Clocks = Object.fromEntries(moved)
+  return spread(after) <= Math.max(skew, spread(clocks)) + 1e-6 ? after : undefined
 }
 
 const spread = (clocks: Clocks): number => Math.max(...Object.values(clocks)) - Math.min(...Object.values(clocks))
 
+const anyTime = /\b(9999\d{8}|1000\d{9})\b/g
+
+/** Returns the times in a key, in milliseconds since the start. */
+export const timesIn = (key: string): number[] => (key.match(anyTime) ?? []).map((time) => Number(time) - start)
+
 /** Returns the key of a state with all times counted from the slowest clock. */
 export function withoutDate(key: string, clocks: Clocks): string {
   const now = start + Math.min(...Object.values(clocks))
-  return key.replace(/\b(9999\d{8}|1000\d{9})\b/g, (time) => `t${Number(time) - now}`)
+  return key.replace(anyTime, (time) => `t${Number(time) - now}`)
 }

@@ -4,7 +4,8 @@ import { distinct, type Envelope, type GlobalState, idsOf, isSet, keyOfState } f
 import { isDown, type Local } from '../localStep.js'
 import type { Successor } from '../successor.js'
 import { tickOf } from './clock.js'
-import { afterTick, withoutDate } from './nodeClocks.js'
+import { type Passage, passages } from './drift.js'
+import { movedOn, withoutDate } from './nodeClocks.js'
 
 /** Do the bounds of time hold in this state? */
 export const isTimed = (protocol: Protocol, state: GlobalState) =>
@@ -20,40 +21,49 @@ const standsStill = ({ nodes, blocked }: GlobalState, { from, to, event }: Envel
  * @param due the messages whose delivery is possible
  */
 export function ticks(protocol: Protocol, state: GlobalState, due: readonly Envelope[]): Successor[] {
-  const later = isTimed(protocol, state) ? counted(protocol, state, due) : state
-  if (!later || (!state.clocks && later === state)) return []
-  return afterTick(protocol, state.clocks).flatMap((clocks) => {
+  const timed = isTimed(protocol, state)
+  if (!timed && !state.clocks) return []
+  const counting = timed ? state.network.filter((envelope) => !standsStill(state, envelope)) : undefined
+  return passages(protocol, state, counting).flatMap((passage): Successor[] => {
+    const later = timed ? counted(protocol, state, due, passage) : state
+    const clocks = state.clocks && movedOn(protocol, state.clocks, passage.by)
+    if (!later || (state.clocks && !clocks)) return []
     const after = { ...later, clocks }
     const isIdle = changeNothing(protocol, state, after)
     if (isIdle && !state.clocks) return []
-    return [{ action: { type: 'tick', milliseconds: tickOf(protocol) }, state: after, isIdle }]
+    return [{ action: { type: 'tick', milliseconds: passage.real / 1000 }, state: after, isIdle }]
   })
 }
 
 /** The state after a tick, apart from its clocks; `undefined` if something is due first. */
-function counted(protocol: Protocol, state: GlobalState, due: readonly Envelope[]): GlobalState | undefined {
+function counted(
+  protocol: Protocol,
+  state: GlobalState,
+  due: readonly Envelope[],
+  { real, by }: Passage,
+): GlobalState | undefined {
   const { nodes, network } = state
+  const tick = 1000 * tickOf(protocol)
+  const less = (ticks: number, micros: number) => Math.max(0, Math.round(ticks * tick - micros) / tick)
   if (Object.values(nodes).some((local) => local.up && local.timers.some(({ due }) => due!.latest === 0)))
     return undefined
   if (due.some(({ left, arrived }) => left === 0 && !arrived)) return undefined
   const later = network
     .filter((envelope) => !(envelope.arrived && envelope.left === 0 && due.includes(envelope)))
-    .map((envelope) =>
-      standsStill(state, envelope) ? envelope : { ...envelope, left: Math.max(0, envelope.left! - 1) },
-    )
-  const ofNode = (local: Local): Local =>
+    .map((envelope) => (standsStill(state, envelope) ? envelope : { ...envelope, left: less(envelope.left!, real) }))
+  const ofNode = (local: Local, passed: number): Local =>
     local.up
       ? {
           ...local,
           timers: local.timers.map(({ due, ...timer }) => ({
             ...timer,
-            due: { ...due!, earliest: Math.max(0, due!.earliest - 1), latest: due!.latest - 1 },
+            due: { ...due!, earliest: less(due!.earliest, passed), latest: less(due!.latest, passed) },
           })),
         }
       : local
   return {
     ...state,
-    nodes: Object.fromEntries(idsOf(protocol).map((id) => [id, ofNode(nodes[id]!)])),
+    nodes: Object.fromEntries(idsOf(protocol).map((id) => [id, ofNode(nodes[id]!, by[id]!)])),
     network: isSet(protocol) ? distinct(later) : later,
   }
 }

@@ -75,6 +75,14 @@ test('a run that is to end at its first violation says how far it came, and judg
   assert.match(simulationText(report), /^A candle: 1 property violated, 3 properties not judged in 3 of 10 s /)
 })
 
+test('such a run goes on after a violation that is expected', async () => {
+  const { 'more than half': half, 'it goes out': goesOut } = candle.properties
+  const two = { ...candle, properties: { 'more than half': half, 'it goes out': goesOut } } as typeof candle
+  const report = await simulate(two, { duration: seconds(10), stop: true, expect: { 'more than half': 'violated' } })
+  assert.deepEqual(judgementsOf(report as never), { 'more than half': 'violated', 'it goes out': 'not violated' })
+  assert.deepEqual([codeOfSimulation(report), report.run.time], [0, 5000])
+})
+
 test('what has no deadline is judged if it came about, else it has a question mark and is not as expected', async () => {
   const { 'it goes out': goesOut, 'it is lit again': again } = candle.properties
   const calm = { ...candle, properties: { 'it goes out': goesOut, 'it is lit again': again } } as typeof candle

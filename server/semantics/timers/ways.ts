@@ -1,0 +1,155 @@
+/**
+ * Ways in which a tick may go if machines read clocks that drift. Timers run on those clocks, so a timer may be due in
+ * the middle of a tick. The tick then ends early, and so it does when a message is due. The rules are at `Timing` in
+ * the kit. All times here are microseconds.
+ */
+import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
+import { mayHit } from '../environment/targets.js'
+import { tolerance } from './defaultTick.js'
+import { clockTimes, driftOf, type Range, realTimes } from './drift.js'
+
+export interface Way {
+  /** Operand of the action `tick`. 0: a whole tick on every clock. */
+  readonly number: number
+  /** Real time that passes. */
+  readonly length: number
+  /** By node: how far its clock goes on. */
+  readonly clocks: readonly number[]
+}
+
+/** Moments that lie ahead on the clock of a node, as their distances. */
+export interface Stops {
+  /** A timer must fire then; Infinity if none is pending. */
+  readonly due: number
+  /** A timer may fire then. */
+  readonly timers: readonly number[]
+  /** A time that the node remembers is a whole number of ticks away then, so that a comparison may change. */
+  readonly marks: readonly number[]
+}
+
+/** Number of parts of a tick at which clocks are tried between their slowest and their fastest pace. */
+const parts = 10
+
+export class Ways {
+  readonly all: Way[] = []
+  /** Times in a tick that ends early are rounded to multiples of it. */
+  readonly resolution: number
+  /** Has that rounding added a way that no clock can go? */
+  isRounded = false
+  /** By node; `undefined` for a byzantine node, whose clock nobody reads. */
+  readonly #drifts: readonly (number | undefined)[]
+  /** Distance between the paces that are tried: whole milliseconds. */
+  readonly #spacing: number
+  readonly #byKey = new Map<string, Way>()
+  readonly #lists = new Map<string, readonly Way[]>()
+
+  constructor(
+    protocol: Protocol,
+    readonly tick: number,
+  ) {
+    const liars = protocol.faults.byzantine?.nodes ?? []
+    this.#drifts = nodesOf(protocol).map((node) => (mayHit(liars, node) ? undefined : driftOf(protocol, node)))
+    let spacing = 1000 * Math.max(1, Math.floor(tick / 1000 / parts))
+    while (spacing > 1000 && tick % spacing !== 0) spacing -= 1000
+    this.#spacing = spacing
+    const errors = this.#drifts.map((drift = 0) => Math.ceil(tick * drift - tolerance))
+    this.resolution = errors.reduce(greatestCommonDivisor, spacing)
+    const exact = this.#drifts.map((drift) => (drift === undefined ? 0 : tick))
+    this.#way(tick, exact)
+  }
+
+  /** Time that is left after some has passed. @param left in ticks @returns in ticks, perhaps with a fraction */
+  less(left: number, by: number): number {
+    return (this.timeOf(left) - by) / this.tick
+  }
+
+  timeOf(ticks: number): number {
+    return Math.round(ticks * this.tick)
+  }
+
+  /** @param longest real time after which the tick ends in any case @param stops by node */
+  from(longest: number, stops: readonly Stops[]): readonly Way[] {
+    // No clock goes twice as fast as real time.
+    const isNear = (distance: number) => distance < 2 * longest + this.resolution
+    const near = stops.map(({ due, timers, marks }) => ({
+      due: isNear(due) ? due : Number.POSITIVE_INFINITY,
+      timers: timers.filter((distance) => distance <= due && isNear(distance)),
+      marks: marks.filter((distance) => distance < due && distance % this.resolution === 0),
+    }))
+    const key = JSON.stringify([longest, near])
+    let ways = this.#lists.get(key)
+    if (!ways) {
+      ways = [...new Set(this.#find(longest, near))]
+      this.#lists.set(key, ways)
+    }
+    return ways
+  }
+
+  *#find(longest: number, stops: readonly Stops[]): Iterable<Way> {
+    const whole = stops.map(({ due }, node) => this.#paces(node, longest, longest, due, 'outward'))
+    for (const clocks of combinations(whole)) yield this.#way(longest, clocks)
+    for (const [node, { timers, marks }] of stops.entries()) {
+      for (const distance of timers) yield* this.#upTo(node, distance, longest, stops, 'outward')
+      // Time need not stop at a mark, so rounding inward loses no run that whole ticks have.
+      for (const distance of marks) yield* this.#upTo(node, distance, longest, stops, 'inward')
+    }
+  }
+
+  /** Ways that end when the clock of a node has gone on by a distance. */
+  *#upTo(node: number, distance: number, longest: number, stops: readonly Stops[], rounding: Rounding): Iterable<Way> {
+    const [soonest, latest] = realTimes([distance, distance], this.#drifts[node] ?? 0)
+    for (const real of this.#tried([soonest, Math.min(latest, longest)], distance)) {
+      const choices = stops.map(({ due }, other) =>
+        other === node ? [distance] : this.#paces(other, real, distance, due, rounding),
+      )
+      // The less time has passed, the later a message may arrive.
+      const [length] = this.#rounded([real, real], rounding)
+      for (const clocks of combinations(choices)) yield this.#way(length, clocks)
+    }
+  }
+
+  /** How far the clock of a node may go on in a real time. @param usual what is tried first */
+  #paces(node: number, real: number, usual: number, due: number, rounding: Rounding): number[] {
+    const drift = this.#drifts[node]
+    if (drift === undefined) return [0]
+    const [least, most] = this.#rounded(clockTimes(real, drift), rounding)
+    return this.#tried([least, Math.min(most, due)], usual)
+  }
+
+  #rounded([least, most]: Range, rounding: Rounding): Range {
+    const { resolution } = this
+    const down = (time: number) => Math.floor(time / resolution + tolerance) * resolution
+    const up = (time: number) => Math.ceil(time / resolution - tolerance) * resolution
+    if (rounding === 'inward') return [up(least), down(most)]
+    this.isRounded ||= up(least) !== down(least) || up(most) !== down(most)
+    return [down(least), up(most)]
+  }
+
+  /** The times of a range that are tried: the usual one first, both ends, and evenly spaced ones between them. */
+  #tried([least, most]: Range, usual: number): number[] {
+    const times = new Set([usual, least, most])
+    const spacing = this.#spacing
+    for (let time = Math.ceil(least / spacing) * spacing; time < most; time += spacing) times.add(time)
+    return [...times].filter((time) => least <= time && time <= most)
+  }
+
+  #way(length: number, clocks: readonly number[]): Way {
+    const key = `${length} ${clocks}`
+    let way = this.#byKey.get(key)
+    if (!way) {
+      way = { number: this.all.length, length, clocks }
+      this.all.push(way)
+      this.#byKey.set(key, way)
+    }
+    return way
+  }
+}
+
+const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : greatestCommonDivisor(b, a % b))
+
+/** `outward` loses no run of real time, and `inward` adds none. */
+type Rounding = 'outward' | 'inward'
+
+/** All lists with one of the choices in each place. The first place changes fastest. */
+const combinations = (choices: readonly (readonly number[])[]): number[][] =>
+  choices.reduce<number[][]>((lists, own) => own.flatMap((choice) => lists.map((list) => [...list, choice])), [[]])
