@@ -8,7 +8,7 @@ import fs, { type FileHandle } from 'node:fs/promises'
 import path from 'node:path'
 import type { AnyStateMachine } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { OrderMatters, stateNodes } from '../../semantics/index.js'
+import { type Model, OrderMatters, stateNodes } from '../../semantics/index.js'
 import type { CheckOptions } from '../options.js'
 import { digestOf } from './closures.js'
 import type { SavedSearch } from './savedSearch.js'
@@ -54,12 +54,12 @@ export class CheckpointFile {
    */
   constructor(
     readonly file: string,
-    protocol: Protocol,
+    model: Model,
     options: CheckOptions,
     readonly isOrdered: boolean,
   ) {
-    this.#fingerprint = fingerprintOf(protocol, options)
-    this.#digest = digestOf([...explored(protocol), protocol.delays])
+    this.#fingerprint = fingerprintOf(model, options)
+    this.#digest = digestOf([...explored(model.protocol), model.protocol.delays])
   }
 
   /**
@@ -200,9 +200,14 @@ export class CheckpointFile {
  * Digest of the protocol and the limits of a check, with functions as source text. One check may continue another one
  * only if both have the same.
  */
-function fingerprintOf(protocol: Protocol, { depth, states, inFlight, complete, only }: CheckOptions): string {
+function fingerprintOf(
+  { protocol, mailboxes }: Model,
+  { depth, states, inFlight, complete, only }: CheckOptions,
+): string {
   const limits = { depth, states, inFlight, complete, only }
-  const text = JSON.stringify([...explored(protocol), limits], written())
+  // The states of an earlier release lack the marks, and a search that continues them would miss deadlocks.
+  const marks = mailboxes.marksArrivals && protocol.timing.kind === 'asynchronous' ? ['marks arrivals'] : []
+  const text = JSON.stringify([...explored(protocol), limits, ...marks], written())
   return createHash('sha256').update(text).digest('hex')
 }
 

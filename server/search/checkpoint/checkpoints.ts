@@ -65,7 +65,7 @@ export class Checkpoints {
       )
     }
     const { file: path, every } = typeof wanted === 'string' ? { file: wanted, every: defaultEvery } : wanted
-    const file = new CheckpointFile(path, search.model.protocol, options, search.model.values.forgotten === undefined)
+    const file = new CheckpointFile(path, search.model, options, search.model.values.forgotten === undefined)
     const saved = await file.load()
     try {
       if (saved) pure(() => search.restore(saved))
