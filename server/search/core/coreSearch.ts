@@ -98,7 +98,8 @@ export class CoreSearch extends CoreStates {
 
   override *judgeAgain(): Generator<void, void> {
     const needsSuccessors = this.judgesSuccessors || !(yield* this.areStillOutside())
-    this.memory.core.forgetJudgements(Number(!needsSuccessors))
+    const keepsOutside = this.model.protocol.within !== undefined && !needsSuccessors
+    this.memory.core.forgetJudgements(Number(keepsOutside))
     this.judge.forget()
     if (!(yield* this.judgeStored(0))) throw new OtherSteps()
     if (needsSuccessors) yield* this.#expandAgain()
