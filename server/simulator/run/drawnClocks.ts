@@ -24,19 +24,22 @@ export interface DrawnClocks {
   readonly areRead: boolean
 }
 
-/** @param inTicks whether default offsets are whole ticks, as in a check */
+/**
+ * @param attempt number of earlier draws that `initially` has rejected. After the first, default offsets are whole ticks,
+ *   as in a check, and lie closer and closer together, because the condition usually asks for clocks that agree
+ */
 export function drawnClocks(
   setting: Setting,
   nodes: readonly NodeOfRole[],
   random: Random,
-  inTicks: boolean,
+  attempt: number,
 ): DrawnClocks {
   const { protocol, skew } = setting
   const options = nodes.map((node) => setting.nodeOptions(node).clock ?? {})
-  const tick = inTicks ? clockOf(protocol)?.tick : undefined
+  const tick = attempt > 0 ? clockOf(protocol)?.tick : undefined
   const anyOffset = (): number => {
     if (!skew) return 0
-    return tick ? tick * random.below(1 + skew / tick) : skew * random.unit()
+    return tick ? tick * random.below(1 + ((skew / tick) >> ((attempt - 1) % 32))) : skew * random.unit()
   }
   const drawn = options.map(({ offset }) => toMicros(offset === undefined ? anyOffset() : samplerOf(offset)(random)))
   // In a check, the slowest clock starts at 0.

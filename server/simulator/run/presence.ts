@@ -16,7 +16,6 @@ interface PeopledWorld extends World {
   readonly judging: Judging
   readonly faults: { moved(node: number): void }
   isAbsent(node: number): boolean
-  finishSending(node: number): void
   /** Applies a step to its node and the network, and judges the result. */
   apply(node: number, step: Step, kind: number, a: number, b: number): void
   /** Removes the timers of a node, and puts the node into a state in which it is down. */
@@ -62,7 +61,6 @@ export class Presence {
   /** A node leaves, also one that has crashed. This is no crash. */
   leave(node: number): void {
     const { run } = this
-    run.finishSending(node)
     run.log.note(ActionKind.leave, run.now, node, 0)
     run.log.recorded?.push({ at: run.now, type: 'leave', node })
     run.takeDown(node, run.memory.model.localStates.left(run.state[node]))

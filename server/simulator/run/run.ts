@@ -147,7 +147,9 @@ export class Run {
           if (flights.version[queue.a] === queue.b) this.traffic.served(queue.a)
           break
         case EntryKind.timer:
-          if (this.#timers.version[queue.a] === queue.b) this.#ring(queue.a)
+          if (this.#timers.version[queue.a] === queue.b) {
+            this.fire(this.#timers.node[queue.a], this.#timers.placeOf(queue.a))
+          }
           break
         default: {
           const call = this.#calls.get(queue.a)
@@ -210,7 +212,6 @@ export class Run {
 
   /** Gives an input to a node's machine. @param input number in the memory @returns whether the machine takes it */
   given(node: number, input: number): boolean {
-    this.finishSending(node)
     const step = this.memory.onInput(this.state[node], input)
     if (!step) return this.#refused()
     this.meter?.count(Counter.inputs)
@@ -235,12 +236,6 @@ export class Run {
     this.log.note(ActionKind.timer, this.now, node, timer)
     this.log.recorded?.push({ at: this.now, type: 'timer', node, timer: localStates.all[local].timers[timer].name })
     this.apply(node, localStates.onTimer(local, timer), ActionKind.timer, node, timer)
-  }
-
-  /** Lets the messages of a node's last step leave, because with `midStep` it does nothing else before. */
-  finishSending(node: number): void {
-    const { all } = this.memory.model.localStates
-    while (all[this.state[node]].isSending) this.fire(node, all[this.state[node]].timerList.nextHeld)
   }
 
   /** Time at which the machine of a node reads the next millisecond, in microseconds. */
@@ -332,14 +327,6 @@ export class Run {
     new Timeline(this).start()
     new Workloads(this).start()
     judging.judgeConditions()
-  }
-
-  /** Fires a timer that is due. @param record see {@link Timers} */
-  #ring(record: number): void {
-    const node = this.#timers.node[record]
-    const { isSending, timers } = this.memory.model.localStates.all[this.state[node]]
-    if (isSending && timers[this.#timers.placeOf(record)].held === undefined) this.finishSending(node)
-    this.fire(node, this.#timers.placeOf(record))
   }
 
   #stabilise(): void {

@@ -23,12 +23,12 @@ export function drawnStart(run: World): Start {
   const { model } = run.memory
   const { starts } = model
   const ofClocks = run.random('clocks')
-  const drawClocks = (inTicks: boolean): DrawnClocks => {
-    const drawn = drawnClocks(setting, model.nodes, ofClocks, inTicks)
+  const drawClocks = (attempt: number): DrawnClocks => {
+    const drawn = drawnClocks(setting, model.nodes, ofClocks, attempt)
     new Clocks(drawn).showIn(run)
     return drawn
   }
-  let clocks = drawClocks(false)
+  let clocks = drawClocks(0)
   const startWith = (inputs: readonly number[]): Start => ({ steps: starts.steps(inputs), inputs, clocks })
   const mayRejectClocks = Boolean(setting.skew && model.protocol.initially)
   if (!starts.areSeveral && !mayRejectClocks) return startWith(starts.inputs(0))
@@ -37,7 +37,7 @@ export function drawnStart(run: World): Start {
   for (let draw = 0; draw < mostDraws; draw++) {
     const inputs = starts.choices.map((count) => numbers.below(count))
     if (successors.mayStartWith(inputs)) return startWith(inputs)
-    if (mayRejectClocks) clocks = drawClocks(true)
+    if (mayRejectClocks) clocks = drawClocks(draw + 1)
   }
   const { starts: all } = successors
   return startWith(starts.inputs(all[numbers.below(all.length)]))

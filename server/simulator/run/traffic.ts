@@ -35,7 +35,6 @@ interface ConnectedWorld extends World {
   readonly presence: { obey(node: number, deliver: () => void): void }
   /** Gives an input to a node's machine. */
   given(node: number, input: number): boolean
-  finishSending(node: number): void
   /** Time at which the machine of a node reads the next millisecond. */
   nextReading(node: number): number
 }
@@ -339,7 +338,6 @@ export class Traffic {
       this.#park(slot)
       return
     }
-    run.finishSending(to)
     const step = this.#stepOn(slot)
     if (step.silent && this.#keeps) {
       this.#handled.delete(slot)

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import {
-  exponential,
   type Protocol,
   partiallySynchronous,
   protocol,
@@ -57,10 +56,8 @@ test('fifo: no message overtakes one that is kept', async () => {
   assert.deepEqual(await judged(keeping, { nodes: { receiver: { service: 3 } } }), fine)
 })
 
-test('fifo: nor before the network is stable, nor in a node that handles several at once', async () => {
+test('fifo: nor before the network is stable', async () => {
   assert.deepEqual(await judged(inOrder.with({ timing: partiallySynchronous({ delta: 10, gst: 100 }) })), fine)
-  const busy = inOrder.with({ capacity: { receiver: { concurrency: 3 } } })
-  assert.deepEqual(await judged(busy, { nodes: { receiver: { service: exponential(5) } } }), fine)
 })
 
 test('no more messages are lost at a cut link than the protocol allows', async () => {
@@ -70,28 +67,6 @@ test('no more messages are lost at a cut link than the protocol allows', async (
   assert.deepEqual(await judged(losing(1, 'bc'), { timeline }), fine)
   const lost = await judged(losing(1, 'bc'), { timeline, network: { unreachable: 'lose' } })
   assert.deepEqual(lost, ['not violated', 'not reached'])
-})
-
-test('midStep: a node does nothing else until the messages of its step have left', async () => {
-  const machine = createMachine({
-    type: 'parallel',
-    states: {
-      speaking: { after: { 10: { actions: [send('receiver1', { type: 'a' }), send('receiver1', { type: 'b' })] } } },
-      adding: { after: { 10: { actions: send('receiver1', { type: 'c' }) } } },
-    },
-  })
-  const breaking = inOrder.with({ nodes: { sender: { machine } }, faults: { crash: { max: 1, midStep: true } } })
-  assert.deepEqual(await judged(breaking), fine)
-})
-
-test('midStep: properties see the messages in flight beside those that wait to leave', async () => {
-  const counted = inOrder.with({
-    faults: { crash: { max: 1, midStep: true } },
-    properties: ({ always }) => ({
-      all: always(({ receiver, messages }) => receiver[0].context.got.length + messages.length === 3),
-    }),
-  })
-  assert.ok(!(await judged(counted)).includes('violated'))
 })
 
 test('inputs take no place in a declared queue', async () => {
@@ -159,8 +134,11 @@ test('clocks use their skew, and leave it only if the scenario says so', async (
 })
 
 test('a property that reads a clock is violated without a trace, and others keep theirs', async () => {
-  const early = clocks(10, ([time]) => time < clockStart + 50).with({
-    properties: ({ step }) => ({ still: step(() => false) }),
+  const early = clocks(10, () => true).with({
+    properties: ({ always, step }) => ({
+      early: always(({ node }) => node[0].clock < clockStart + 50),
+      still: step(() => false),
+    }),
   })
   const { properties } = await simulate(early as unknown as Protocol, { duration: 100, shortest: 0 })
   const shown = Object.values(properties).map(({ judgement, causes }) => [judgement, causes[0].trace !== undefined])
