@@ -15,6 +15,8 @@ type Cause = string | number
 
 /** The part of the maker of steps that a follower needs. */
 interface Maker {
+  /** Notes the questions by which a step was taken. */
+  asked(questions: Questions): void
   /** Messages and observations, as the tables know them. @throws if these are not plain */
   outputs(node: number, end: End): Pick<Effects, 'sent' | 'observed' | 'observations'>
   /** The shared object for these effects. */
@@ -135,7 +137,9 @@ export class Follower {
     try {
       for (let i = 0; i < examples.length; i++) {
         const end = stepper.ask(contextAlong, examples[i].questions, context, event)
-        if (end) return this.#like(examples[i].step, before, end)
+        if (!end) continue
+        this.maker.asked(examples[i].questions)
+        return this.#like(examples[i].step, before, end)
       }
     } catch {
       // If it is a fault of the machine, XState runs into it, too, and reports it.

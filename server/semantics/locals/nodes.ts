@@ -16,6 +16,7 @@ import { refuseInvoke } from '../machine/invoked.js'
 import { LocalStepper } from '../machine/localStep.js'
 import { prepareMachine } from '../machine/preparedMachine.js'
 import { namedDelays } from '../timers/clock.js'
+import { type Constants, constantsOf } from '../values/identity/constants.js'
 import type { CanonicalValues } from '../values/values.js'
 
 /** One node of the protocol. */
@@ -23,6 +24,8 @@ export interface Node {
   readonly id: NodeId
   readonly role: string
   readonly stepper: LocalStepper
+  /** Objects with which the code of the machine can compare. */
+  readonly constants: Constants
   /** Inputs with which the machine may start. Nearly always there is only one. */
   readonly inputs: readonly unknown[]
   readonly durable: readonly string[]
@@ -76,6 +79,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       id,
       role,
       stepper: new LocalStepper(machines[role], own, ids),
+      constants: constantsOf(protocol.nodes[role].machine),
       inputs: choicesOf(input ? input(id, peers, byRole) : own),
       durable,
       storage:

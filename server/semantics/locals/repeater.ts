@@ -6,7 +6,7 @@ import type { EventObject } from 'xstate'
 import type { Envelopes } from '../environment/network.js'
 import type { CachedCourse, Repeated } from '../machine/courses/cachedCourse.js'
 import { countingCourse } from '../machine/courses/countingCourse.js'
-import { contextAlong, type End } from '../machine/courses/course.js'
+import { contextAlong, type End, type Questions } from '../machine/courses/course.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import { NondeterminismError } from '../machine/machineError.js'
 import type { LocalStateTable } from './localStateTable.js'
@@ -17,6 +17,8 @@ type Cause = string | number
 
 /** The part of the maker of steps that a repeater needs. */
 interface Maker {
+  /** Notes the questions by which a step was taken. */
+  asked(questions: Questions | undefined): void
   /** Describes a step in an error. */
   where(node: number, before: number, occasion: string): string
   /** The same effects with other messages and observations. @throws if these are not plain */
@@ -45,6 +47,7 @@ export class Repeater {
       if (!end) continue
       const step = this.#step(before, all[i], end)
       if (step && this.runs.counts()) this.#compare(before, event, cause, all[i], step)
+      if (step) this.maker.asked(all[i].cached.questions)
       return step
     }
     return undefined
@@ -69,6 +72,7 @@ export class Repeater {
         this.table.values.difference(after, countedContext(cached, context, event) ?? context) !== 'none'
       )
         throw this.#nondeterminism(before, cause)
+      this.maker.asked(cached.questions)
       return new Step(this.table.passing(step.next, node, after), step.effects)
     }
     return undefined

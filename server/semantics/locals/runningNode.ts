@@ -25,6 +25,8 @@ import { withoutClocks } from '../timers/nodeClock.js'
 import { computedRange } from '../timers/randomDelays.js'
 import { timerName } from '../timers/timerName.js'
 import { afterFiring, type Pending, pendingBefore, type Timer } from '../timers/timers.js'
+import { constantsOf } from '../values/identity/constants.js'
+import { Identities } from '../values/identity/identities.js'
 import { pure } from '../values/purity.js'
 import { CanonicalValues } from '../values/values.js'
 
@@ -63,6 +65,10 @@ interface SetAlarm extends Alarm {
 /** Number of parts of values after which their table is replaced, because it keeps all values that it has seen. */
 const mostParts = 1_000_000
 
+/** The machine can read these numbers. They are no part of the message, so a copy of the message does not have them. */
+const withNumbers = (event: Arrival, id: unknown, repliesTo: unknown): Arrival =>
+  Object.freeze(Object.defineProperties({ ...event }, { msg_id: { value: id }, in_reply_to: { value: repliesTo } }))
+
 export class RunningNode {
   readonly #stepper: LocalStepper
   readonly #delays: readonly Delay[]
@@ -71,6 +77,7 @@ export class RunningNode {
   readonly #syncs: boolean
   readonly #ids: NodeId[]
   #values = new CanonicalValues()
+  #identities: Identities
   #snapshot: AnyMachineSnapshot | undefined
   #alarms: readonly SetAlarm[] = []
   /** Messages that wait until the machine handles them. */
@@ -96,6 +103,7 @@ export class RunningNode {
     this.#stepper = new LocalStepper(prepareMachine(machine, namedDelays(protocol)), own, this.#ids)
     this.#delays = Object.values(protocol.delays)
     this.#durable = durable
+    this.#identities = new Identities(constantsOf(machine), this.#values)
     this.#syncs = storage?.sync === 'explicit' && mayHit(storage.nodes, { id: own.id, role })
   }
 
@@ -134,10 +142,8 @@ export class RunningNode {
     const { from } = content
     // Clients are no nodes of the protocol, but the machine can answer them.
     if (from !== undefined && !this.#ids.includes(from)) this.#ids.push(from)
-    const event = { ...(this.#values.of(content, `message "${content.type}"`).value as Arrival) }
-    // The machine can read these numbers. They are no part of the message, so a copy of the message does not have them.
-    Object.defineProperties(event, { msg_id: { value: msg_id }, in_reply_to: { value: in_reply_to } })
-    this.#waiting.push(Object.freeze(event))
+    const event = this.#values.of(content, `message "${content.type}"`).value as Arrival
+    this.#waiting.push(withNumbers(event, msg_id, in_reply_to))
     return this.#deliver()
   }
 
@@ -153,7 +159,7 @@ export class RunningNode {
       return [{ disk: undefined, sent: [{ to, event }], event: undefined }]
     }
     const { snapshot } = this
-    const step = () => this.#stepper.step(snapshot as AnyMachineSnapshot, event, left)
+    const step = () => this.#step(snapshot as AnyMachineSnapshot, event, left)
     return [this.#run(`when timer "${alarm.name}" fires`, undefined, step), ...this.#deliver()]
   }
 
@@ -184,11 +190,32 @@ export class RunningNode {
     const occasion = `on ${event.from === undefined ? 'input' : 'message'} "${event.type}"`
     let isSilent = false
     const reaction = this.#run(occasion, event, () => {
-      const step = this.#stepper.step(snapshot, event, pendingBefore(before.map(({ timer }) => timer)))
+      const step = this.#step(snapshot, event, pendingBefore(before.map(({ timer }) => timer)))
       isSilent = waits && this.#isSilent(snapshot, step)
       return step
     })
     return isSilent ? undefined : reaction
+  }
+
+  /** @throws IdentityError if the step tells equal objects apart, as in a check */
+  #step(snapshot: AnyMachineSnapshot, event: EventObject, timers: readonly Pending[]): LocalStep {
+    const step = this.#stepper.step(snapshot, event, timers)
+    if (!this.#identities.areInDoubt(snapshot.context, event)) return step
+    const resultOf = ({ snapshot, sent, observed, timersSet }: LocalStep) =>
+      snapshotKey(snapshot, this.#values).key + this.#values.of([sent, observed, timersSet]).name
+    const result = resultOf(step)
+    const { msg_id, in_reply_to } = event as { msg_id?: unknown; in_reply_to?: unknown }
+    this.#identities.verify(snapshot.context, event, (context, other, restore) => {
+      const copy = other === event ? event : withNumbers(other as Arrival, msg_id, in_reply_to)
+      const again = this.#stepper.step({ ...snapshot, context } as AnyMachineSnapshot, copy, timers)
+      return (
+        resultOf({
+          ...again,
+          snapshot: { ...again.snapshot, context: restore(again.snapshot.context) } as AnyMachineSnapshot,
+        }) === result
+      )
+    })
+    return step
   }
 
   /** Has the step changed, sent and emitted nothing, and set no timer? */
@@ -256,6 +283,7 @@ export class RunningNode {
 
   #renew(): void {
     this.#values = new CanonicalValues()
+    this.#identities = new Identities(this.#identities.constants, this.#values)
     const { context } = this.#snapshot as AnyMachineSnapshot
     this.#snapshot = { ...this.#snapshot, context: this.#values.of(context).value } as AnyMachineSnapshot
     if (this.#disk) this.#disk = { ...this.#disk, durable: this.#values.of(this.#disk.durable).value as object }

@@ -9,7 +9,7 @@ import { clockStart, isTime } from '../../wire/text/times.js'
 import type { Coverage } from '../coverage.js'
 import { heldBack } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
-import type { End } from '../machine/courses/course.js'
+import type { End, Questions } from '../machine/courses/course.js'
 import { type CourseCache, RetracedStep, stepLike } from '../machine/courses/courseCache.js'
 import { ignores } from '../machine/descriptors.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
@@ -21,6 +21,7 @@ import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers
 import type { Canonical } from '../values/canonical.js'
 import { type CanonicalValues, NotPlainError } from '../values/values.js'
 import { Follower } from './follower.js'
+import { IdentityChecks, occasionOf, type Source } from './identityChecks.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Node } from './nodes.js'
 import { Repeater } from './repeater.js'
@@ -54,6 +55,7 @@ export class StepMaker {
   readonly #ignoring: Effects
   readonly #repeater: Repeater
   readonly #follower: Follower
+  readonly #identities: IdentityChecks
 
   constructor(
     readonly table: LocalStateTable,
@@ -68,11 +70,19 @@ export class StepMaker {
     this.coverage = table.coverage
     this.#effects = new AllEffects(table.values)
     this.#ignoring = this.#effects.of({ ...nothingElse, handled: false, silent: true })
+    this.#identities = new IdentityChecks(table, envelopes, runs, {
+      record: (before, step) => this.#record(this.all[before].node, before, step),
+      setClock: (before) => this.#setClock(this.all[before].node, this.#clockOf(before)),
+      where: (node, before, occasion) => this.where(node, before, occasion),
+    })
+    const asked = (questions: Questions | undefined) => this.#identities.asked(questions)
     this.#repeater = new Repeater(table, envelopes, runs, {
+      asked,
       where: (node, before, occasion) => this.where(node, before, occasion),
       effects: (node, like, end) => this.#effects.of({ ...like, ...this.#outputs(node, end) }),
     })
     this.#follower = new Follower(table, runs, {
+      asked,
       outputs: (node, end) => this.#outputs(node, end),
       effects: (effects) => this.#effects.of(effects),
     })
@@ -86,9 +96,7 @@ export class StepMaker {
   /** Step of a node on a message. If the node is down, the message must be an order. */
   deliver(local: number, envelope: number): Step {
     const { event, order } = this.envelopes.all[envelope]
-    const step = order
-      ? this.#obey(local, order)
-      : (this.#again(local, event, event.type) ?? this.#compute(local, event, `on message "${event.type}"`))
+    const step = order ? this.#obey(local, order) : this.#react(local, event, 'message')
     return this.observations?.followsMessages ? this.#receiving(local, step, envelope) : step
   }
 
@@ -129,15 +137,14 @@ export class StepMaker {
 
   /** Step of a node that is up on an event from outside. */
   give(local: number, event: EventObject): Step {
-    return this.#again(local, event, event.type) ?? this.#compute(local, event, `on input "${event.type}"`)
+    return this.#react(local, event, 'input')
   }
 
   /** Step when a pending timer fires. @param place index of the timer */
   fire(local: number, place: number): Step {
     const { node, timers } = this.all[local]
-    const { name, event, to } = timers[place]
-    if (to === undefined)
-      return this.#again(local, event, place) ?? this.#compute(local, event, `when timer "${name}" fires`, place)
+    const { event, to } = timers[place]
+    if (to === undefined) return this.#react(local, event, place)
     const left = afterFiring(timers, place)
     const { list, pending } = this.arranged(node, left, this.#clockOf(local))
     const receiver = this.nodes.findIndex(({ id }) => id === to)
@@ -161,9 +168,9 @@ export class StepMaker {
     const { stepper, inputs, byzantine } = this.nodes[node]
     const { input, clock, durable } = start
     this.#setClock(node, clock)
-    const step = this.#taken(node, undefined, 'at its start', () =>
-      this.#record(node, undefined, stepper.start(inputs[input], durable), start),
-    )
+    const run = (found: object | undefined) => this.#record(node, undefined, stepper.start(inputs[input], found), start)
+    const step = this.#taken(node, undefined, 'at its start', () => run(durable))
+    if (durable) this.#identities.ofRestart(node, durable, step, run)
     if (!byzantine) return step
     // The machine of a byzantine node does not run. The node only shows its initial state.
     const { handled, silent } = step
@@ -202,6 +209,16 @@ export class StepMaker {
   /** Durable keys of a node that is down or absent. */
   survived(local: number): object {
     return this.all[local].survivors![0].value as object
+  }
+
+  /** Step of a machine on an event. */
+  #react(local: number, event: EventObject, source: Source): Step {
+    const fired = typeof source === 'number' ? source : undefined
+    const step =
+      this.#again(local, event, fired ?? event.type) ??
+      this.#compute(local, event, occasionOf(this.all[local], event, source), fired)
+    this.#identities.ofStep(local, event, source, step)
+    return step
   }
 
   /** See {@link Repeater.again}. Only simulations repeat steps: a check remembers each of them. */

@@ -7,6 +7,8 @@ import { MachineError, NondeterminismError } from '../machine/machineError.js'
 import { prepareMachine } from '../machine/preparedMachine.js'
 import { snapshotKey } from '../machine/snapshotKey.js'
 import type { AnyTransition } from '../machine/stateNode.js'
+import { constantsOf } from '../values/identity/constants.js'
+import { Identities } from '../values/identity/identities.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
 
@@ -31,6 +33,7 @@ export class PureMachine {
   /** The prepared machine. Its state nodes are the ones in the transitions of steps. */
   readonly machine: AnyStateMachine
   readonly #stepper: LocalStepper
+  #identities: Identities
 
   /**
    * @param name name of the machine in error messages: `monitor "at most once"`
@@ -45,6 +48,7 @@ export class PureMachine {
     ids: readonly string[],
   ) {
     refuseInvoke(name, machine)
+    this.#identities = new Identities(constantsOf(machine), values)
     this.machine = prepareMachine(machine)
     this.#stepper = new LocalStepper(this.machine, { id: name, peers: [], nodes: {} }, ids)
     this.#stepper.time = 'this machine is no node, so it has no clock: put the time into the event that it observes.'
@@ -56,18 +60,29 @@ export class PureMachine {
   }
 
   /** @throws ProtocolError as {@link start} does */
-  step(from: AnyMachineSnapshot, event: EventObject, occasion: string): Moved {
+  step(from: AnyMachineSnapshot, given: EventObject, occasion: string): Moved {
     const where = `in state ${JSON.stringify(from.value)} ${occasion}`
-    return this.#twice(where, () => this.#stepper.step(from, event, []))
+    const { values } = this
+    const [context, event] = [values.of(from.context).value as object, values.of(given, 'event').value as EventObject]
+    const run = (context: object, event: object) =>
+      this.#stepper.step({ ...from, context } as AnyMachineSnapshot, event as EventObject, [])
+    if (this.#identities.values !== values) this.#identities = new Identities(this.#identities.constants, values)
+    const verify = (key: string) => {
+      if (!this.#identities.areInDoubt(context, event)) return
+      this.#identities.verify(context, event, (context, event) => this.place(run(context, event).snapshot).key === key)
+    }
+    return this.#twice(where, () => run(context, event), verify)
   }
 
-  #twice(where: string, run: () => LocalStep): Moved {
+  /** @param verify gets the key of the snapshot after the step */
+  #twice(where: string, run: () => LocalStep, verify?: (key: string) => void): Moved {
     const occasion = `${this.name} ${where}`
     try {
       const step = inAnyOrder(run, (one, other) => this.place(one.snapshot).key === this.place(other.snapshot).key)
       this.#refuseEffects(step)
       const placed = this.place(step.snapshot)
       if (this.place(run().snapshot).key !== placed.key) throw new NondeterminismError(occasion)
+      verify?.(placed.key)
       return { ...placed, transitions: step.transitions }
     } catch (error) {
       if (error instanceof ProtocolError || error instanceof OrderMatters) throw error

@@ -1,0 +1,118 @@
+/** Refuses steps of nodes that tell equal objects apart. See identities.ts for the method. */
+import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import type { Envelopes } from '../environment/network.js'
+import { contextAlong, type End, type Questions } from '../machine/courses/course.js'
+import { isSame } from '../machine/courses/expectedStep.js'
+import { ignores } from '../machine/descriptors.js'
+import type { DoubleRuns } from '../machine/doubleRuns.js'
+import type { LocalStep } from '../machine/localStep.js'
+import { MachineError } from '../machine/machineError.js'
+import { afterFiring, pendingBefore } from '../timers/timers.js'
+import { IdentityError } from '../values/identity/culprit.js'
+import { Identities, type Rerun } from '../values/identity/identities.js'
+import type { LocalState, LocalStateTable } from './localStateTable.js'
+import type { Step } from './steps.js'
+
+/** Where an event comes from. A number is the index of a timer. */
+export type Source = 'message' | 'input' | number
+
+/** Says in an error on what a step was taken. */
+export const occasionOf = ({ timers }: LocalState, { type }: EventObject, source: Source): string =>
+  typeof source === 'number' ? `when timer "${timers[source].name}" fires` : `on ${source} "${type}"`
+
+/** The part of the maker of steps that these checks need. */
+interface Maker {
+  /** Enters a step into the tables. */
+  record(before: number, step: LocalStep): Step
+  setClock(before: number): void
+  /** Describes a step in an error. */
+  where(node: number, before: number | undefined, occasion: string): string
+}
+
+const noEvent = Object.freeze({})
+
+export class IdentityChecks {
+  readonly #byNode: Identities[] = []
+  #questions: Questions | undefined
+
+  constructor(
+    readonly table: LocalStateTable,
+    readonly envelopes: Envelopes,
+    readonly runs: DoubleRuns,
+    readonly maker: Maker,
+  ) {}
+
+  /** Notes the questions by which the current step was taken. To ask them again is quicker than a step of XState. */
+  asked(questions: Questions | undefined): void {
+    this.#questions = questions
+  }
+
+  /** @throws MachineError if the step depends on identities */
+  ofStep(before: number, event: EventObject, source: Source, step: Step): void {
+    const questions = this.#questions
+    this.#questions = undefined
+    const local = this.table.all[before]
+    const { node, chart, context } = local
+    const hasRun = questions || typeof source === 'number' || (chart?.status === 'active' && !ignores(chart, event))
+    if (!hasRun || !this.#of(node).areInDoubt(context, event)) return
+    const { stepper } = this.table.nodes[node]
+    const where = () => this.maker.where(node, before, occasionOf(local, event, source))
+    this.maker.setClock(before)
+    this.#verify(node, context, event, where, (context, event, restore) => {
+      const end = questions && stepper.ask(contextAlong, questions, context, event as EventObject)
+      if (end && this.#endsAs(step, end, restore)) return true
+      const pending = typeof source === 'number' ? afterFiring(local.timers, source) : pendingBefore(local.timers)
+      const other = stepper.step({ ...chart, context } as AnyMachineSnapshot, event as EventObject, pending)
+      const snapshot = { ...other.snapshot, context: restore(other.snapshot.context) } as AnyMachineSnapshot
+      return this.#areAlike(step, this.maker.record(before, { ...other, snapshot }))
+    })
+  }
+
+  /**
+   * @param run starts the node with some durable keys
+   * @throws MachineError if the start depends on identities
+   */
+  ofRestart(node: number, durable: object, step: Step, run: (durable: object) => Step): void {
+    if (!this.#of(node).areInDoubt(durable, noEvent)) return
+    const where = () => this.maker.where(node, undefined, 'at its start')
+    this.#verify(node, durable, noEvent, where, (other) => this.#areAlike(step, run(other)))
+  }
+
+  #of(node: number): Identities {
+    this.#byNode[node] ??= new Identities(this.table.nodes[node].constants, this.table.values)
+    return this.#byNode[node]
+  }
+
+  #verify(node: number, context: object, event: object, where: () => string, rerun: Rerun): void {
+    try {
+      this.#of(node).verify(context, event, rerun)
+    } catch (error) {
+      throw error instanceof IdentityError ? new MachineError(where(), error) : error
+    }
+  }
+
+  /** Has a course the result of a step that took it? `true` is certain. */
+  #endsAs({ next, effects: { sent, observed } }: Step, end: End, restore: (context: object) => object): boolean {
+    const { all, ids } = this.envelopes
+    const { values } = this.table
+    return (
+      sent.length === end.sent.length &&
+      observed.length === end.observed.length &&
+      end.sent.every(({ to, event }, i) => ids[all[sent[i]].to] === to && isSame(event, all[sent[i]].sent)) &&
+      end.observed.every((event, i) => isSame(event, observed[i])) &&
+      values.areSame(restore(end.context), this.table.all[next].context)
+    )
+  }
+
+  #areAlike(one: Step, other: Step): boolean {
+    return (
+      this.table.areSame(one.next, other.next) &&
+      one.handled === other.handled &&
+      one.silent === other.silent &&
+      one.timers.taken.join() === other.timers.taken.join() &&
+      this.runs.arriving(one.sent).join() === this.runs.arriving(other.sent).join() &&
+      one.observed.length === other.observed.length &&
+      one.observed.every((event, i) => event === other.observed[i])
+    )
+  }
+}

@@ -1,0 +1,90 @@
+/** Objects outside of a machine that its guards and actions can name, and so compare with a part of a state. */
+import type { AnyStateMachine } from 'xstate'
+import type { Canonical } from '../canonical.js'
+import { type AnyFunction, names, type Scopes, withScopes } from '../scopes.js'
+import { CanonicalValues, isPlainObject, NotPlainError } from '../values.js'
+import { isObject, partsOf } from './parts.js'
+
+/** Limits on the walk, which may lead into a large package. The nearest functions and objects come first. */
+const most = { functions: 1000, objects: 100_000 }
+
+const none: readonly never[] = []
+
+export class Constants {
+  /** By the first hash of their values. They are looked for when a state has an object for the first time. */
+  #byHash: Map<number, { readonly object: object; readonly canonical: Canonical }[]> | undefined
+
+  constructor(readonly machine: AnyStateMachine) {}
+
+  /** @param object a representative in `values` */
+  equalTo(object: object, values: CanonicalValues): readonly object[] {
+    this.#byHash ??= this.#find()
+    if (this.#byHash.size === 0) return none
+    const given = values.of(object)
+    const alike = this.#byHash.get(given.a)
+    if (!alike) return none
+    const text = values.forgotten ? 'sortedKey' : 'key'
+    return alike.filter(({ canonical }) => canonical[text] === given[text]).map(({ object }) => object)
+  }
+
+  #find(): Map<number, { object: object; canonical: Canonical }[]> {
+    const byHash = new Map<number, { object: object; canonical: Canonical }[]>()
+    const values = new CanonicalValues()
+    for (const object of withScopes((scopes) => namedIn(this.machine, scopes))) {
+      try {
+        const canonical = values.of(object)
+        byHash.set(canonical.a, [...(byHash.get(canonical.a) ?? []), { object, canonical }])
+      } catch (error) {
+        if (!(error instanceof NotPlainError)) throw error
+      }
+    }
+    return byHash
+  }
+}
+
+const known = new WeakMap<AnyStateMachine, Constants>()
+
+/** @param machine as its author made it */
+export function constantsOf(machine: AnyStateMachine): Constants {
+  const constants = known.get(machine) ?? new Constants(machine)
+  known.set(machine, constants)
+  return constants
+}
+
+/** Objects that the functions of a machine close over or get as parameters, and all objects inside of these. */
+function namedIn({ config, implementations }: AnyStateMachine, scopes: Scopes): Set<object> {
+  const named = new Set<object>()
+  // The first context is only made, and compared with nothing.
+  const declared = new Set<object>([{ ...config, context: undefined }, { ...implementations }])
+  const functions = new Set<AnyFunction>()
+  const meet = (value: unknown, among: Set<object>): void => {
+    if (typeof value === 'function') {
+      if (functions.size < most.functions) functions.add(value as AnyFunction)
+    } else if (isData(value) && !among.has(value) && named.size < most.objects) {
+      among.add(value)
+      for (const part of partsOf(value)) meet(part, among)
+      if ('params' in value) meet(value.params, named)
+    }
+  }
+  for (const part of [...declared].flatMap(partsOf)) meet(part, declared)
+  for (const each of functions) {
+    // What XState's creators return holds the functions of the author as members.
+    if ('resolve' in each || 'check' in each) {
+      for (const [key, member] of Object.entries(each)) if (!ofXState.has(key)) meet(member, declared)
+    } else if (mayNameVariables(each)) for (const value of scopes.inside(each)) meet(value, named)
+  }
+  return named
+}
+
+const ofXState = new Set(['resolve', 'retryResolve', 'execute', 'check'])
+
+const isData = (value: unknown): value is object =>
+  isObject(value) && (Array.isArray(value) || value instanceof Set || value instanceof Map || isPlainObject(value))
+
+const usual = new Set('context event params true false null undefined return const if else new Set Map Math'.split(' '))
+
+/** Asking the inspector takes time, and many functions only read their arguments. */
+function mayNameVariables(value: AnyFunction): boolean {
+  const withoutKeys = String(value).replace(/([{,]\s*)[\w$]+\s*:/g, '$1')
+  return [...withoutKeys.matchAll(names)].some(([, name]) => !usual.has(name))
+}

@@ -1,0 +1,62 @@
+/** Arrays, objects, Sets and Maps alike, as lists of parts. Reading them does not count as seeing their order. */
+import { itemsOf } from '../longLists.js'
+import { entriesIn, itemsIn, keysIn } from '../orders.js'
+
+export const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
+
+const none: readonly unknown[] = []
+
+/** Parts of a value; none of a primitive one. Keys and values of a Map alternate. */
+export function partsOf(value: unknown): readonly unknown[] {
+  if (!isObject(value)) return none
+  if (Array.isArray(value)) return itemsOf(value)
+  if (value instanceof Set) return [...itemsIn(value)]
+  if (value instanceof Map) return [...entriesIn(value)].flat()
+  const parts: unknown[] = keysIn(value)
+  for (let i = 0; i < parts.length; i++) parts[i] = value[parts[i] as never]
+  return parts
+}
+
+/** A new value like the given one, with other {@link partsOf parts}. */
+export function withParts(like: object, parts: unknown[]): object {
+  if (Array.isArray(like)) return parts
+  if (like instanceof Set) return new Set(parts)
+  if (like instanceof Map) {
+    const map = new Map()
+    for (let i = 0; i < parts.length; i += 2) map.set(parts[i], parts[i + 1])
+    return map
+  }
+  const keys = keysIn(like)
+  if (keys.includes('__proto__')) return Object.freeze(Object.fromEntries(keys.map((key, i) => [key, parts[i]])))
+  const made: Record<string, unknown> = {}
+  for (let i = 0; i < keys.length; i++) made[keys[i]] = parts[i]
+  return Object.freeze(made)
+}
+
+/**
+ * Copy of a value in which no object occurs twice.
+ *
+ * @param earlier another value, and `copy` its copy. What is unchanged since then is not copied again.
+ */
+export function unshared(value: unknown, earlier?: unknown, copy?: unknown): unknown {
+  if (!isObject(value)) return value
+  if (value === earlier) return copy
+  const [parts, olds, copies] = [partsOf(value), partsOf(earlier), partsOf(copy)]
+  const made: unknown[] = []
+  for (let i = 0; i < parts.length; i++) made.push(unshared(parts[i], olds[i], copies[i]))
+  return withParts(value, made)
+}
+
+/**
+ * A value that was made from a copy, with the original parts wherever it has kept those of the copy. Canonical values
+ * recognise these at once, however large they are.
+ */
+export function restored(value: unknown, copy: unknown, original: unknown): unknown {
+  if (value === copy) return original
+  // Equal items of a Set and keys of a Map must stay apart.
+  if (!isObject(value) || !isObject(copy) || value instanceof Set || value instanceof Map) return value
+  const [parts, copies, originals] = [partsOf(value), partsOf(copy), partsOf(original)]
+  const made: unknown[] = []
+  for (let i = 0; i < parts.length; i++) made.push(restored(parts[i], copies[i], originals[i]))
+  return withParts(value, made)
+}
