@@ -1,11 +1,10 @@
 /**
  * Contents of functions, including the values that they close over. The source text is not enough: of two functions
- * with the same text one may count by 1 and the other by 2. Only the engine knows these values, so they are read as a
- * debugger does, through an inspector session.
+ * with the same text one may count by 1 and the other by 2.
  */
 import { createHash } from 'node:crypto'
-import { type Runtime, Session } from 'node:inspector'
 import * as xstate from 'xstate'
+import { type AnyFunction, type Scopes, withScopes } from '../../semantics/index.js'
 import { namesInNode } from './nodeModules.js'
 
 /** Receives the contents of values in order: for each primitive value, function, list, ... a text. */
@@ -25,12 +24,6 @@ export function digestOf(values: readonly unknown[]): string {
   read(values, reader)
   return hash.digest('hex')
 }
-
-/** Variable by which the outermost scope of this program is recognised once all its files are one. */
-const scopeOfThisProgram = Symbol()
-
-/** Is this another scope than the outermost one of this program, whose variables change while it runs? */
-const isOfAuthor = (scope: Scope): boolean => scope.object.scopeOfThisProgram !== scopeOfThisProgram
 
 /**
  * Numbers in the code of an author: those that functions close over, and those in their source text. Variables of this
@@ -55,23 +48,8 @@ const literals = /(?:(?<![\w$.])|(?<=\.\.\.))(?:0x[\da-f_]+|(?:\d[\d_]*(?:\.\d+)
 type Names = ReadonlyMap<unknown, string>
 
 function read(values: readonly unknown[], reader: Reader): void {
-  const session = new Session()
-  session.connect()
-  try {
-    new Walk(reader, new Scopes(session), namesInNode()).visit(values)
-  } finally {
-    session.disconnect()
-  }
+  withScopes((scopes) => new Walk(reader, scopes, namesInNode()).visit(values))
 }
-
-type AnyFunction = (...args: never) => unknown
-
-/**
- * Matches a name in source text, and the name of a member that follows it, as in `module.member`. A name after a dot is
- * no variable, unless the dot is part of a spread.
- */
-const names =
-  /(?:(?<![\w$.])|(?<=\.\.\.))([\p{ID_Start}$_][\p{ID_Continue}$]*)(?:\)?\??\.([\p{ID_Start}$_][\p{ID_Continue}$]*))?/gu
 
 /** Matches `process.env.NAME` and `process.env['NAME']`. */
 const environment = /\bprocess\s*\.\s*env\s*(?:\.\s*|\[\s*['"`])([\w$]+)/g
@@ -161,116 +139,3 @@ interface Machine {
 }
 
 const isMachine = (value: object): value is Machine => 'implementations' in value && 'root' in value
-
-/** Global property through which objects pass between this code and the inspector session. */
-const hook = Symbol.for('protocol-notebook.closures')
-
-/** Scope of a function, as the inspector describes it, with those variables that some function uses. */
-interface Scope {
-  readonly description: string
-  readonly object: Readonly<Record<string, unknown>>
-}
-
-/** Part of the inspector's answer about an object that Node's type declarations lack. */
-interface WithPrivateFields {
-  readonly privateProperties?: readonly { readonly name: string; readonly value?: Runtime.RemoteObject }[]
-}
-
-class Scopes {
-  constructor(readonly session: Session) {}
-
-  /**
-   * Values that a function uses from its scopes, each after its name. For a bound function, its target, its `this` and
-   * its bound arguments come first.
-   */
-  inside(value: AnyFunction): unknown[] {
-    const internal = this.#internal(value)
-    const bound = ['[[TargetFunction]]', '[[BoundThis]]', '[[BoundArgs]]'].flatMap((name) => {
-      const found = internal.get(name)
-      return found ? [this.#local(found)] : []
-    })
-    const list = internal.get('[[Scopes]]')
-    if (!list?.objectId) return bound
-    const scopes = Object.values<Scope>(this.#object(list.objectId) as { [index: string]: Scope }).filter(
-      (scope) => scope.description !== 'Global' && isOfAuthor(scope),
-    )
-    const used = new Map<string, unknown>()
-    for (const [, name, member] of String(value).matchAll(names)) {
-      const scope = scopes.find(({ object }) => Object.hasOwn(object, name))
-      if (!scope) continue
-      const found = scope.object[name]
-      if (member !== undefined && isModule(name, found)) used.set(`${name}.${member}`, found[member])
-      else if (found !== value) used.set(name, found)
-    }
-    return [...bound, ...[...used].flat()]
-  }
-
-  /** Values of an object's private fields, each after its name. */
-  privateFields(value: object): unknown[] {
-    const { privateProperties = [] } = this.#properties(this.#remote(value).objectId!) as WithPrivateFields
-    return privateProperties.flatMap(({ name, value }) => (value ? [name, this.#local(value)] : []))
-  }
-
-  #local({ objectId, unserializableValue, value }: Runtime.RemoteObject): unknown {
-    return objectId ? this.#object(objectId) : (unserializableValue ?? value)
-  }
-
-  #internal(value: AnyFunction): ReadonlyMap<string, Runtime.RemoteObject | undefined> {
-    const { objectId } = this.#remote(value)
-    const { internalProperties = [] } = this.#properties(objectId!)
-    return new Map(internalProperties.map(({ name, value }) => [name, value]))
-  }
-
-  #remote(value: object): Runtime.RemoteObject {
-    return this.#with(value, () =>
-      this.#post<Runtime.EvaluateReturnType>('Runtime.evaluate', {
-        expression: `globalThis[Symbol.for(${JSON.stringify(Symbol.keyFor(hook))})]`,
-      }),
-    ).result
-  }
-
-  #properties(objectId: string): Runtime.GetPropertiesReturnType {
-    return this.#post('Runtime.getProperties', { objectId, ownProperties: true })
-  }
-
-  /** Object with this id in the inspector session. */
-  #object(objectId: string): object {
-    let found: object = {}
-    const take = (value: object) => {
-      found = value
-    }
-    this.#with(take, () =>
-      this.#post('Runtime.callFunctionOn', {
-        objectId,
-        functionDeclaration: `function () { globalThis[Symbol.for(${JSON.stringify(Symbol.keyFor(hook))})](this) }`,
-      }),
-    )
-    return found
-  }
-
-  #with<R>(value: unknown, ask: () => R): R {
-    const all = globalThis as unknown as Record<symbol, unknown>
-    all[hook] = value
-    try {
-      return ask()
-    } finally {
-      delete all[hook]
-    }
-  }
-
-  /** Sends a command and returns its result. A session that is connected to its own thread answers at once. */
-  #post<R>(method: string, parameters: object): R {
-    let answer: R | undefined
-    this.session.post(method, parameters, (error: Error | null, result?: object) => {
-      if (error) throw error
-      answer = result as R
-    })
-    return answer as R
-  }
-}
-
-/** Is the value a module? Of a module, only the members that the function names are visited. */
-const isModule = (name: string, value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' &&
-  value !== null &&
-  (name === 'exports' || '__esModule' in value || Object.prototype.toString.call(value) === '[object Module]')

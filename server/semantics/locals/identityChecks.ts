@@ -10,6 +10,8 @@ import { MachineError } from '../machine/machineError.js'
 import { afterFiring, pendingBefore } from '../timers/timers.js'
 import { IdentityError } from '../values/identity/culprit.js'
 import { Identities, type Rerun } from '../values/identity/identities.js'
+import { LastingObjects } from '../values/identity/lasting.js'
+import { isObject, partsOf } from '../values/identity/parts.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Step } from './steps.js'
 
@@ -29,18 +31,26 @@ interface Maker {
   where(node: number, before: number | undefined, occasion: string): string
 }
 
+/** Number of steps with lasting objects that take about as long as the inspector does. */
+const mostWithLasting = 2000
+
 const noEvent = Object.freeze({})
 
 export class IdentityChecks {
   readonly #byNode: Identities[] = []
   #questions: Questions | undefined
+  #withLasting = 0
 
   constructor(
     readonly table: LocalStateTable,
     readonly envelopes: Envelopes,
     readonly runs: DoubleRuns,
     readonly maker: Maker,
-  ) {}
+  ) {
+    const own = table.nodes.map(({ stepper }) => stepper.node)
+    const { nodes } = own[0]
+    table.values.lasting = new LastingObjects([nodes, ...Object.values(nodes), ...own.map(({ peers }) => peers)])
+  }
 
   /** Notes the questions by which the current step was taken. To ask them again is quicker than a step of XState. */
   asked(questions: Questions | undefined): void {
@@ -54,7 +64,9 @@ export class IdentityChecks {
     const local = this.table.all[before]
     const { node, chart, context } = local
     const hasRun = questions || typeof source === 'number' || (chart?.status === 'active' && !ignores(chart, event))
+    if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
     if (!hasRun || !this.#of(node).areInDoubt(context, event)) return
+    if (this.#of(node).hasConstants) this.#withLasting++
     const { stepper } = this.table.nodes[node]
     const where = () => this.maker.where(node, before, occasionOf(local, event, source))
     this.maker.setClock(before)
@@ -76,6 +88,14 @@ export class IdentityChecks {
     if (!this.#of(node).areInDoubt(durable, noEvent)) return
     const where = () => this.maker.where(node, undefined, 'at its start')
     this.#verify(node, durable, noEvent, where, (other) => this.#areAlike(step, run(other)))
+  }
+
+  /** Do lasting objects no longer show all constants, or cost too much? Most of them are never compared. */
+  #needsInspector(event: EventObject, source: Source): boolean {
+    const { runs, table } = this
+    if (runs.computed > runs.twice || this.#withLasting > mostWithLasting) return true
+    // No machine has made these events, so their objects have come out of no run.
+    return partsOf(event).some(isObject) && (source === 'input' || table.nodes.some(({ byzantine }) => byzantine))
   }
 
   #of(node: number): Identities {

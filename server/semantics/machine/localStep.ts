@@ -12,6 +12,7 @@ import { clockStart } from '../../wire/text/times.js'
 import { transitionText } from '../coverage.js'
 import { clockTurned, showClock } from '../timers/nodeClock.js'
 import { afterTheEnd, cancelTimer, type Pending, setTimer, type Timer } from '../timers/timers.js'
+import { nextRun } from '../values/identity/lasting.js'
 import { ImpureError } from '../values/purity.js'
 import { checkDelay } from './delays.js'
 import type { AnyTransition } from './stateNode.js'
@@ -230,6 +231,7 @@ export class LocalStepper {
     if (this.#observed.length > 0) this.#observed = []
     this.#snapshot = undefined
     this.#event = event
+    nextRun()
     showClock(this.time)
     const context = work(this.#scope, questions, before, event)
     if (!context) return undefined
@@ -270,6 +272,7 @@ export class LocalStepper {
   }
 
   #reset(timers: readonly Pending[]) {
+    nextRun()
     showClock(this.time)
     this.#snapshot = undefined
     this.#event = undefined

@@ -98,6 +98,15 @@ test('a comparison with a constant is refused, also in a function that a guard c
   await assertRefused(declared({ context: { owner: nobody }, on: { pay: { guard, actions: assign({ owner: id }) } } }))
 })
 
+test('a constant is also recognised in an input', async () => {
+  const option = { name: 'first' }
+  const server = {
+    on: { choose: { guard: ({ event }: Any) => event.option === option, actions: emit({ type: 'first' }) } },
+  }
+  const inputs = { server: [{ event: { type: 'choose', option }, max: 1 }] }
+  await assert.rejects(check(declared(server, { inputs })), byIdentity)
+})
+
 test('a comparison that comes late is refused, when few steps run twice', async () => {
   const last = 20_107
   const count = assign({

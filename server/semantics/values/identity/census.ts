@@ -1,7 +1,7 @@
 import { isObject, partsOf } from './parts.js'
 
 /**
- * Counts how often each object occurs in the context and the event of a step. Only what differs from the last step is
+ * Counts how often each object occurs inside of the context and the event of a step. Only what differs from the last step is
  * visited, so a long log costs little.
  */
 export class Census {
@@ -17,7 +17,7 @@ export class Census {
 
   take(context: object, event: object): void {
     if (context !== this.#context) this.#moveParts(this.#context, context)
-    this.#move(this.#event, event)
+    if (event !== this.#event) this.#moveParts(this.#event, event)
     this.#context = context
     this.#event = event
   }

@@ -1,5 +1,6 @@
 /** Objects outside of a machine that its guards and actions can name, and so compare with a part of a state. */
 import type { AnyStateMachine } from 'xstate'
+import * as xstate from 'xstate'
 import type { Canonical } from '../canonical.js'
 import { type AnyFunction, names, type Scopes, withScopes } from '../scopes.js'
 import { CanonicalValues, isPlainObject, NotPlainError } from '../values.js'
@@ -59,7 +60,7 @@ function namedIn({ config, implementations }: AnyStateMachine, scopes: Scopes): 
   const functions = new Set<AnyFunction>()
   const meet = (value: unknown, among: Set<object>): void => {
     if (typeof value === 'function') {
-      if (functions.size < most.functions) functions.add(value as AnyFunction)
+      if (functions.size < most.functions && !library.has(value)) functions.add(value as AnyFunction)
     } else if (isData(value) && !among.has(value) && named.size < most.objects) {
       among.add(value)
       for (const part of partsOf(value)) meet(part, among)
@@ -76,6 +77,7 @@ function namedIn({ config, implementations }: AnyStateMachine, scopes: Scopes): 
   return named
 }
 
+const library = new Set<unknown>(Object.values(xstate))
 const ofXState = new Set(['resolve', 'retryResolve', 'execute', 'check'])
 
 const isData = (value: unknown): value is object =>

@@ -22,39 +22,64 @@ export type Rerun = (context: object, event: object, restore: (context: object) 
 
 /** Watches the steps of one node, or of the machine of one property. */
 export class Identities {
-  readonly #census: Census
+  #census = this.#newCensus()
+  /** `lasting.count` when the census began; -1 without `lasting`. */
+  #found = -1
   /** The latest context that was copied, and its copy. */
   #copied: readonly [context?: object, copy?: object] = []
 
+  /** @param constants only asked if `values` does not look for lasting objects */
   constructor(
     readonly constants: Constants,
     readonly values: CanonicalValues,
-  ) {
-    this.#census = new Census((object) => constants.equalTo(object, values).length > 0)
-  }
+  ) {}
 
   /** May a step depend on identities? Then it needs {@link verify}. The parts of both arguments must be canonical. */
   areInDoubt(context: object, event: object): boolean {
-    this.#census.take(context, event)
-    return this.#census.repeated + this.#census.special > 0
+    const found = this.values.lasting?.count ?? -1
+    if (found !== this.#found) this.#census = this.#newCensus()
+    this.#found = found
+    const census = this.#census
+    census.take(context, event)
+    return census.repeated + census.special + census.countOf(event) > 0
+  }
+
+  /** Does an object of the latest step equal a constant? */
+  get hasConstants(): boolean {
+    return this.#census.special > 0
+  }
+
+  #newCensus(): Census {
+    return new Census((object) => this.#constantsLike(object).length > 0)
+  }
+
+  #constantsLike(object: object): readonly object[] {
+    return this.values.lasting?.equalTo(object) ?? this.constants.equalTo(object, this.values)
   }
 
   /** @throws IdentityError if the step depends on identities */
   verify(context: object, event: object, rerun: Rerun): void {
+    const { values } = this
     const census = this.#census
     const isSame = (context: object, event: object, restore = (after: object) => after) => {
+      // Copies serve several runs, but are no constants.
+      const { lasting } = values
+      values.lasting = undefined
       try {
         return rerun(context, event, restore)
       } catch (error) {
         if (error instanceof OrderMatters) throw error
         return false
+      } finally {
+        values.lasting = lasting
       }
     }
-    if (census.repeated > 0) {
+    if (census.repeated + census.countOf(event) > 0) {
       const copy = unshared(context, ...this.#copied) as object
       this.#copied = [context, copy]
       if (!isSame(copy, unshared(event) as object, (after) => restored(after, copy, context) as object)) {
-        const otherFor = (object: object) => (census.countOf(object) > 1 ? (unshared(object) as object) : undefined)
+        const otherFor = (object: object) =>
+          object === event || census.countOf(object) > 1 ? (unshared(object) as object) : undefined
         throw identityError(context, event, otherFor, isSame)
       }
     }
@@ -62,13 +87,12 @@ export class Identities {
     for (let turn = 0, isLast = census.special === 0; !isLast; turn++) {
       isLast = true
       const constantFor = (object: object) => {
-        const equal = this.constants.equalTo(object, this.values)
+        const equal = this.#constantsLike(object)
         if (turn + 1 < equal.length) isLast = false
         return equal.at(Math.min(turn, equal.length - 1))
       }
       const within = (value: object) => replaced(value, constantFor)
-      if (!isSame(within(context), constantFor(event) ?? within(event)))
-        throw identityError(context, event, constantFor, isSame)
+      if (!isSame(within(context), within(event))) throw identityError(context, event, constantFor, isSame)
     }
   }
 }
