@@ -8,8 +8,7 @@ import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { MachineError } from '../machine/machineError.js'
 import { afterFiring, pendingBefore } from '../timers/timers.js'
-import { IdentityError } from '../values/identity/culprit.js'
-import { Identities, type Rerun } from '../values/identity/identities.js'
+import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
 import { LastingObjects } from '../values/identity/lasting.js'
 import { isObject, partsOf } from '../values/identity/parts.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
@@ -34,10 +33,8 @@ interface Maker {
 /** Number of steps with lasting objects that take about as long as the inspector does. */
 const mostWithLasting = 2000
 
-const noEvent = Object.freeze({})
-
 export class IdentityChecks {
-  readonly #byNode: Identities[] = []
+  readonly #byNode: readonly Identities[]
   #questions: Questions | undefined
   #withLasting = 0
 
@@ -47,6 +44,7 @@ export class IdentityChecks {
     readonly runs: DoubleRuns,
     readonly maker: Maker,
   ) {
+    this.#byNode = table.nodes.map(({ constants, aliases }) => new Identities(constants, aliases, table.values))
     const own = table.nodes.map(({ stepper }) => stepper.node)
     const { nodes } = own[0]
     table.values.lasting = new LastingObjects([nodes, ...Object.values(nodes), ...own.map(({ peers }) => peers)])
@@ -65,29 +63,35 @@ export class IdentityChecks {
     const { node, chart, context } = local
     const hasRun = questions || typeof source === 'number' || (chart?.status === 'active' && !ignores(chart, event))
     if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
-    if (!hasRun || !this.#of(node).areInDoubt(context, event)) return
-    if (this.#of(node).hasConstants) this.#withLasting++
+    const identities = this.#byNode[node]
+    if (!hasRun || !identities.note(context, event, this.table.all[step.next].context)) return
+    if (identities.hasConstants) this.#withLasting++
     const { stepper } = this.table.nodes[node]
-    const where = () => this.maker.where(node, before, occasionOf(local, event, source))
+    const placed = (error: Error) =>
+      new MachineError(this.maker.where(node, before, occasionOf(local, event, source)), error)
     this.maker.setClock(before)
-    this.#verify(node, context, event, where, (context, event, restore) => {
+    const rerun: Rerun = (context, event, restore) => {
       const end = questions && stepper.ask(contextAlong, questions, context, event as EventObject)
       if (end && this.#endsAs(step, end, restore)) return true
       const pending = typeof source === 'number' ? afterFiring(local.timers, source) : pendingBefore(local.timers)
       const other = stepper.step({ ...chart, context } as AnyMachineSnapshot, event as EventObject, pending)
       const snapshot = { ...other.snapshot, context: restore(other.snapshot.context) } as AnyMachineSnapshot
       return this.#areAlike(step, this.maker.record(before, { ...other, snapshot }))
-    })
+    }
+    identities.verify(context, event, rerun, placed)
   }
 
   /**
+   * @param durable keys that have survived a crash; `undefined` at the first start
    * @param run starts the node with some durable keys
    * @throws MachineError if the start depends on identities
    */
-  ofRestart(node: number, durable: object, step: Step, run: (durable: object) => Step): void {
-    if (!this.#of(node).areInDoubt(durable, noEvent)) return
-    const where = () => this.maker.where(node, undefined, 'at its start')
-    this.#verify(node, durable, noEvent, where, (other) => this.#areAlike(step, run(other)))
+  ofStart(node: number, durable: object | undefined, step: Step, run: (durable: object) => Step): void {
+    const identities = this.#byNode[node]
+    const found = durable ?? nothing
+    if (!identities.note(found, nothing, this.table.all[step.next].context)) return
+    const placed = (error: Error) => new MachineError(this.maker.where(node, undefined, 'at its start'), error)
+    identities.verify(found, nothing, (other) => this.#areAlike(step, run(other)), placed)
   }
 
   /** Do lasting objects no longer show all constants, or cost too much? Most of them are never compared. */
@@ -96,19 +100,6 @@ export class IdentityChecks {
     if (runs.computed > runs.twice || this.#withLasting > mostWithLasting) return true
     // No machine has made these events, so their objects have come out of no run.
     return partsOf(event).some(isObject) && (source === 'input' || table.nodes.some(({ byzantine }) => byzantine))
-  }
-
-  #of(node: number): Identities {
-    this.#byNode[node] ??= new Identities(this.table.nodes[node].constants, this.table.values)
-    return this.#byNode[node]
-  }
-
-  #verify(node: number, context: object, event: object, where: () => string, rerun: Rerun): void {
-    try {
-      this.#of(node).verify(context, event, rerun)
-    } catch (error) {
-      throw error instanceof IdentityError ? new MachineError(where(), error) : error
-    }
   }
 
   /** Has a course the result of a step that took it? `true` is certain. */

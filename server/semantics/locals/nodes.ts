@@ -16,6 +16,7 @@ import { refuseInvoke } from '../machine/invoked.js'
 import { LocalStepper } from '../machine/localStep.js'
 import { prepareMachine } from '../machine/preparedMachine.js'
 import { namedDelays } from '../timers/clock.js'
+import { Aliases } from '../values/identity/aliases.js'
 import { type Constants, constantsOf } from '../values/identity/constants.js'
 import type { CanonicalValues } from '../values/values.js'
 
@@ -26,6 +27,8 @@ export interface Node {
   readonly stepper: LocalStepper
   /** Objects with which the code of the machine can compare. */
   readonly constants: Constants
+  /** One for all nodes of the role. */
+  readonly aliases: Aliases
   /** Inputs with which the machine may start. Nearly always there is only one. */
   readonly inputs: readonly unknown[]
   readonly durable: readonly string[]
@@ -70,6 +73,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
     ]),
   )
   coverage.machines(machines)
+  const aliases = Object.fromEntries(Object.keys(machines).map((role) => [role, new Aliases()]))
   return all.map((node) => {
     const { id, role } = node
     const peers = byRole[role].filter((peer) => peer !== id)
@@ -80,6 +84,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       role,
       stepper: new LocalStepper(machines[role], own, ids),
       constants: constantsOf(protocol.nodes[role].machine),
+      aliases: aliases[role],
       inputs: choicesOf(input ? input(id, peers, byRole) : own),
       durable,
       storage:

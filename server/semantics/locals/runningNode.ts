@@ -25,8 +25,9 @@ import { withoutClocks } from '../timers/nodeClock.js'
 import { computedRange } from '../timers/randomDelays.js'
 import { timerName } from '../timers/timerName.js'
 import { afterFiring, type Pending, pendingBefore, type Timer } from '../timers/timers.js'
+import { Aliases } from '../values/identity/aliases.js'
 import { constantsOf } from '../values/identity/constants.js'
-import { Identities } from '../values/identity/identities.js'
+import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
 import { pure } from '../values/purity.js'
 import { CanonicalValues } from '../values/values.js'
 
@@ -103,7 +104,7 @@ export class RunningNode {
     this.#stepper = new LocalStepper(prepareMachine(machine, namedDelays(protocol)), own, this.#ids)
     this.#delays = Object.values(protocol.delays)
     this.#durable = durable
-    this.#identities = new Identities(constantsOf(machine), this.#values)
+    this.#identities = new Identities(constantsOf(machine), new Aliases(), this.#values)
     this.#syncs = storage?.sync === 'explicit' && mayHit(storage.nodes, { id: own.id, role })
   }
 
@@ -129,7 +130,9 @@ export class RunningNode {
     this.#disk = disk && { ...disk, durable: this.#values.of(disk.durable).value as object }
     return this.#run('at its start', undefined, () => {
       const inputs = choicesOf(input ? input(id, peers, nodes) : this.own)
-      return this.#stepper.start(inputs[choice], disk?.durable)
+      const step = this.#stepper.start(inputs[choice], disk?.durable)
+      this.#identities.note(nothing, nothing, this.#values.of(step.snapshot.context, 'context').value as object)
+      return step
     })
   }
 
@@ -199,13 +202,16 @@ export class RunningNode {
 
   /** @throws IdentityError if the step tells equal objects apart, as in a check */
   #step(snapshot: AnyMachineSnapshot, event: EventObject, timers: readonly Pending[]): LocalStep {
-    const step = this.#stepper.step(snapshot, event, timers)
-    if (!this.#identities.areInDoubt(snapshot.context, event)) return step
+    this.#values.newObjects?.clear()
+    const whole = this.#stepper.step(snapshot, event, timers)
+    const after = this.#values.of(whole.snapshot.context, 'context').value as object
+    const step = { ...whole, snapshot: { ...whole.snapshot, context: after } as AnyMachineSnapshot }
+    if (!this.#identities.note(snapshot.context, event, after)) return step
     const resultOf = ({ snapshot, sent, observed, timersSet }: LocalStep) =>
       snapshotKey(snapshot, this.#values).key + this.#values.of([sent, observed, timersSet]).name
     const result = resultOf(step)
     const { msg_id, in_reply_to } = event as { msg_id?: unknown; in_reply_to?: unknown }
-    this.#identities.verify(snapshot.context, event, (context, other, restore) => {
+    const rerun: Rerun = (context, other, restore) => {
       const copy = other === event ? event : withNumbers(other as Arrival, msg_id, in_reply_to)
       const again = this.#stepper.step({ ...snapshot, context } as AnyMachineSnapshot, copy, timers)
       return (
@@ -214,7 +220,8 @@ export class RunningNode {
           snapshot: { ...again.snapshot, context: restore(again.snapshot.context) } as AnyMachineSnapshot,
         }) === result
       )
-    })
+    }
+    this.#identities.verify(snapshot.context, event, rerun, (error) => error)
     return step
   }
 
@@ -283,7 +290,7 @@ export class RunningNode {
 
   #renew(): void {
     this.#values = new CanonicalValues()
-    this.#identities = new Identities(this.#identities.constants, this.#values)
+    this.#identities = this.#identities.movedTo(this.#values)
     const { context } = this.#snapshot as AnyMachineSnapshot
     this.#snapshot = { ...this.#snapshot, context: this.#values.of(context).value } as AnyMachineSnapshot
     if (this.#disk) this.#disk = { ...this.#disk, durable: this.#values.of(this.#disk.durable).value as object }

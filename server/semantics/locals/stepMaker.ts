@@ -170,7 +170,7 @@ export class StepMaker {
     this.#setClock(node, clock)
     const run = (found: object | undefined) => this.#record(node, undefined, stepper.start(inputs[input], found), start)
     const step = this.#taken(node, undefined, 'at its start', () => run(durable))
-    if (durable) this.#identities.ofRestart(node, durable, step, run)
+    this.#identities.ofStart(node, durable, step, run)
     if (!byzantine) return step
     // The machine of a byzantine node does not run. The node only shows its initial state.
     const { handled, silent } = step

@@ -7,8 +7,9 @@ import { MachineError, NondeterminismError } from '../machine/machineError.js'
 import { prepareMachine } from '../machine/preparedMachine.js'
 import { snapshotKey } from '../machine/snapshotKey.js'
 import type { AnyTransition } from '../machine/stateNode.js'
+import { Aliases } from '../values/identity/aliases.js'
 import { constantsOf } from '../values/identity/constants.js'
-import { Identities } from '../values/identity/identities.js'
+import { Identities, nothing } from '../values/identity/identities.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
 
@@ -48,7 +49,7 @@ export class PureMachine {
     ids: readonly string[],
   ) {
     refuseInvoke(name, machine)
-    this.#identities = new Identities(constantsOf(machine), values)
+    this.#identities = new Identities(constantsOf(machine), new Aliases(), values)
     this.machine = prepareMachine(machine)
     this.#stepper = new LocalStepper(this.machine, { id: name, peers: [], nodes: {} }, ids)
     this.#stepper.time = 'this machine is no node, so it has no clock: put the time into the event that it observes.'
@@ -56,33 +57,35 @@ export class PureMachine {
 
   /** @throws ProtocolError if the machine fails, or does more than change its state */
   start(input: unknown): Moved {
-    return this.#twice('at its start', () => this.#stepper.start(input))
+    const after = this.#twice('at its start', () => this.#stepper.start(input))
+    this.#identities.note(nothing, nothing, after.snapshot.context)
+    return after
   }
 
-  /** @throws ProtocolError as {@link start} does */
+  /** @throws ProtocolError as {@link start} does, or if the machine tells equal objects apart */
   step(from: AnyMachineSnapshot, given: EventObject, occasion: string): Moved {
     const where = `in state ${JSON.stringify(from.value)} ${occasion}`
     const { values } = this
-    const [context, event] = [values.of(from.context).value as object, values.of(given, 'event').value as EventObject]
+    const [context, event] = [from.context, given].map((each) => values.of(each).value as object)
     const run = (context: object, event: object) =>
       this.#stepper.step({ ...from, context } as AnyMachineSnapshot, event as EventObject, [])
-    if (this.#identities.values !== values) this.#identities = new Identities(this.#identities.constants, values)
-    const verify = (key: string) => {
-      if (!this.#identities.areInDoubt(context, event)) return
-      this.#identities.verify(context, event, (context, event) => this.place(run(context, event).snapshot).key === key)
+    this.#identities = this.#identities.movedTo(values)
+    values.newObjects?.clear()
+    const after = this.#twice(where, () => run(context, event))
+    if (this.#identities.note(context, event, after.snapshot.context)) {
+      const isSame = (context: object, event: object) => this.place(run(context, event).snapshot).key === after.key
+      this.#identities.verify(context, event, isSame, (error) => new MachineError(`${this.name} ${where}`, error))
     }
-    return this.#twice(where, () => run(context, event), verify)
+    return after
   }
 
-  /** @param verify gets the key of the snapshot after the step */
-  #twice(where: string, run: () => LocalStep, verify?: (key: string) => void): Moved {
+  #twice(where: string, run: () => LocalStep): Moved {
     const occasion = `${this.name} ${where}`
     try {
       const step = inAnyOrder(run, (one, other) => this.place(one.snapshot).key === this.place(other.snapshot).key)
       this.#refuseEffects(step)
       const placed = this.place(step.snapshot)
       if (this.place(run().snapshot).key !== placed.key) throw new NondeterminismError(occasion)
-      verify?.(placed.key)
       return { ...placed, transitions: step.transitions }
     } catch (error) {
       if (error instanceof ProtocolError || error instanceof OrderMatters) throw error

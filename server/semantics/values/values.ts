@@ -21,6 +21,7 @@ import {
   negativeZero,
   Primitive,
 } from './canonical.js'
+import type { NewObjects } from './identity/aliases.js'
 import type { LastingObjects } from './identity/lasting.js'
 import { frozenList, itemsOf } from './longLists.js'
 import { entriesIn, type ForgottenOrders, itemsIn, keysIn, OrderMatters, watched } from './orders.js'
@@ -51,8 +52,9 @@ const overhead = 12
 export class CanonicalValues {
   /** Number of parts of all composite values in this table. Each part takes about 16 bytes. */
   size = 0
-  /** If it is set, it learns of each new object inside of a value. */
+  /** While these are set, they learn of each object inside of a value that is no representative. */
   lasting: LastingObjects | undefined
+  newObjects: NewObjects | undefined
   /** The composite values, by the first of their hashes. */
   readonly #found = new Map<number, Composite>()
   /** Composite values by their representatives. */
@@ -181,7 +183,10 @@ export class CanonicalValues {
     const depth = this.#above.push(value) - 1
     if (depth >= mostLevels) throw new NotPlain(tooDeep)
     const canonical = this.#represented(value, depth)
-    if (depth > 0) this.lasting?.note(value, canonical)
+    if (depth > 0) {
+      this.lasting?.note(value, canonical)
+      this.newObjects?.note(value, canonical)
+    }
     // `pop` is faster in V8 than setting `length`.
     this.#above.pop()
     if (this.#places.length > depth) this.#places.pop()

@@ -151,3 +151,32 @@ test('identity within one step is no fault, nor are equal objects that are compa
     assert.equal((await simulate(model, { duration: 1000, threads: 1 })).properties.fine.count, 0)
   }
 })
+
+test('an object that a context holds twice may be compared, until an equal one takes its place', async () => {
+  const queue = (chosen: (job: object) => object) => ({
+    context: () => ({ jobs: [{ number: 1 }, { number: 2 }, { number: 3 }], current: null, a: [], b: [] }),
+    entry: assign({ current: ({ context }: Any) => context.jobs[0] }),
+    on: {
+      pay: {
+        actions: [
+          assign({ jobs: ({ context }: Any) => context.jobs.filter((job: object) => job !== context.current) }),
+          assign({ current: ({ context }: Any) => chosen(context.jobs[0]) }),
+        ],
+      },
+    },
+  })
+  const properties = ({ reachable }: Any) => ({
+    worked: reachable(({ server }: Any) => server[0].context.jobs.length === 1),
+  })
+  const same = declared(
+    queue((job) => job),
+    { properties },
+  )
+  assert.equal((await check(same)).verdict, 'holds')
+  assert.equal((await simulate(same, { duration: 1000, threads: 1 })).properties.worked.count, 1)
+  const node = new RunningNode(same, 'server', { id: 'server1', peers: [], nodes: { server: ['server1'] } }, undefined)
+  node.start(undefined)
+  for (const event of [{ type: 'pay' }, { type: 'pay' }]) node.receive(event)
+  assert.deepEqual(node.snapshot?.context.jobs, [{ number: 3 }])
+  await assertRefused(declared(queue((job) => ({ ...job }))))
+})

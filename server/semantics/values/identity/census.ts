@@ -5,8 +5,8 @@ import { isObject, partsOf } from './parts.js'
  * visited, so a long log costs little.
  */
 export class Census {
-  /** Number of objects that occur more than once. */
-  repeated = 0
+  /** Objects that occur more than once. */
+  readonly repeated = new Set<object>()
   /** Number of objects for which `isSpecial` is true. */
   special = 0
   readonly #counts = new Map<object, number>()
@@ -46,7 +46,7 @@ export class Census {
   #add(object: object): void {
     const count = this.countOf(object)
     this.#counts.set(object, count + 1)
-    if (count === 1) this.repeated++
+    if (count === 1) this.repeated.add(object)
     if (count === 0 && this.isSpecial(object)) this.special++
   }
 
@@ -54,7 +54,7 @@ export class Census {
     const count = this.countOf(object)
     if (count > 1) this.#counts.set(object, count - 1)
     else this.#counts.delete(object)
-    if (count === 2) this.repeated--
+    if (count === 2) this.repeated.delete(object)
     if (count === 1 && this.isSpecial(object)) this.special--
   }
 }

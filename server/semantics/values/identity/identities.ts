@@ -4,14 +4,15 @@
  *
  * This can only matter if an object occurs twice in the context and the event of a step, or equals a constant. Each such
  * step runs again with the other extreme: with copies that share nothing, and with the constants themselves. If the
- * result differs, the machine is refused.
+ * result differs, the machine is refused, unless the objects are known to be one: see aliases.ts.
  */
 import { OrderMatters } from '../orders.js'
 import type { CanonicalValues } from '../values.js'
+import { type Aliases, NewObjects } from './aliases.js'
 import { Census } from './census.js'
 import type { Constants } from './constants.js'
-import { identityError } from './culprit.js'
-import { isObject, partsOf, restored, unshared, withParts } from './parts.js'
+import { type IdentityError, identityError } from './culprit.js'
+import { occurrences, replaced, restored, unshared } from './parts.js'
 
 /**
  * Runs a step again. Has it the same result as before?
@@ -20,9 +21,17 @@ import { isObject, partsOf, restored, unshared, withParts } from './parts.js'
  */
 export type Rerun = (context: object, event: object, restore: (context: object) => object) => boolean
 
+/** In place of the event of a start, and of the context before the first one. */
+export const nothing = Object.freeze({})
+
+/** Number of steps in which aliases are watched if no step relies on them. */
+const mostWatched = 1000
+
 /** Watches the steps of one node, or of the machine of one property. */
 export class Identities {
   #census = this.#newCensus()
+  /** Of the context after a step. */
+  readonly #results = new Census(() => false)
   /** `lasting.count` when the census began; -1 without `lasting`. */
   #found = -1
   /** The latest context that was copied, and its copy. */
@@ -31,17 +40,33 @@ export class Identities {
   /** @param constants only asked if `values` does not look for lasting objects */
   constructor(
     readonly constants: Constants,
+    readonly aliases: Aliases,
     readonly values: CanonicalValues,
-  ) {}
+  ) {
+    if (!aliases.isComplete) return
+    values.newObjects ??= new NewObjects()
+    values.newObjects.isNeeded ||= aliases.isReliedOn
+  }
 
-  /** May a step depend on identities? Then it needs {@link verify}. The parts of both arguments must be canonical. */
-  areInDoubt(context: object, event: object): boolean {
+  /** The same for another table of values. */
+  movedTo(values: CanonicalValues): Identities {
+    return values === this.values ? this : new Identities(this.constants, this.aliases, values)
+  }
+
+  /**
+   * Notes a step, right after its result has become canonical. The parts of all arguments must be canonical.
+   *
+   * @returns whether the step may depend on identities. Then it needs {@link verify}.
+   * @throws the error of an earlier step that has relied on aliases, if this step shows that it must not
+   */
+  note(context: object, event: object, after: object): boolean {
     const found = this.values.lasting?.count ?? -1
     if (found !== this.#found) this.#census = this.#newCensus()
     this.#found = found
     const census = this.#census
     census.take(context, event)
-    return census.repeated + census.special + census.countOf(event) > 0
+    if (this.aliases.isComplete) this.#watch(event, after)
+    return census.repeated.size + census.special + census.countOf(event) > 0
   }
 
   /** Does an object of the latest step equal a constant? */
@@ -49,38 +74,27 @@ export class Identities {
     return this.#census.special > 0
   }
 
-  #newCensus(): Census {
-    return new Census((object) => this.#constantsLike(object).length > 0)
-  }
-
-  #constantsLike(object: object): readonly object[] {
-    return this.values.lasting?.equalTo(object) ?? this.constants.equalTo(object, this.values)
-  }
-
-  /** @throws IdentityError if the step depends on identities */
-  verify(context: object, event: object, rerun: Rerun): void {
-    const { values } = this
+  /**
+   * @param placed makes of an error one that says in which step it happened
+   * @throws if the step depends on identities
+   */
+  verify(context: object, event: object, rerun: Rerun, placed: (error: IdentityError) => Error): void {
     const census = this.#census
-    const isSame = (context: object, event: object, restore = (after: object) => after) => {
-      // Copies serve several runs, but are no constants.
-      const { lasting } = values
-      values.lasting = undefined
-      try {
-        return rerun(context, event, restore)
-      } catch (error) {
-        if (error instanceof OrderMatters) throw error
-        return false
-      } finally {
-        values.lasting = lasting
-      }
-    }
-    if (census.repeated + census.countOf(event) > 0) {
-      const copy = unshared(context, ...this.#copied) as object
+    const isSame = (context: object, event: object, restore = (after: object) => after) =>
+      this.#unwatched(() => rerun(context, event, restore))
+    const fault = (otherFor: (object: object) => object | undefined) =>
+      placed(identityError(context, event, otherFor, isSame))
+    if (census.repeated.size + census.countOf(event) > 0) {
+      const copy = unshared(context, ...this.#copied)
       this.#copied = [context, copy]
-      if (!isSame(copy, unshared(event) as object, (after) => restored(after, copy, context) as object)) {
-        const otherFor = (object: object) =>
-          object === event || census.countOf(object) > 1 ? (unshared(object) as object) : undefined
-        throw identityError(context, event, otherFor, isSame)
+      if (!isSame(copy, unshared(event), (after) => restored(after, copy, context) as object)) {
+        const copyOf = (object: object) =>
+          object === event || census.repeated.has(object) ? unshared(object) : undefined
+        const ones = [...census.repeated].filter((object) => this.aliases.isOne(object))
+        const apart = (object: object): object => (ones.includes(object) ? object : replaced(object, apart, true))
+        if (ones.length === 0 || !isSame(apart(context), unshared(event))) throw fault(copyOf)
+        this.aliases.relyOn(ones, () => fault(copyOf))
+        ;(this.values.newObjects as NewObjects).isNeeded = true
       }
     }
     // Several constants may be equal. Each of them has its turn.
@@ -91,15 +105,51 @@ export class Identities {
         if (turn + 1 < equal.length) isLast = false
         return equal.at(Math.min(turn, equal.length - 1))
       }
-      const within = (value: object) => replaced(value, constantFor)
-      if (!isSame(within(context), within(event))) throw identityError(context, event, constantFor, isSame)
+      const within = (value: object): object => replaced(value, (part) => constantFor(part) ?? within(part))
+      if (!isSame(within(context), within(event))) throw fault(constantFor)
     }
   }
-}
 
-/** A value in which other objects stand in the place of some of its parts. */
-function replaced(value: object, otherFor: (object: object) => object | undefined): object {
-  const parts = partsOf(value)
-  const others = parts.map((part) => (isObject(part) ? (otherFor(part) ?? replaced(part, otherFor)) : part))
-  return others.every((other, i) => Object.is(other, parts[i])) ? value : withParts(value, others)
+  /** Finds the objects that a context holds twice after a step, and that may have come from different ones. */
+  #watch(event: object, after: object): void {
+    const { values, aliases } = this
+    const made = values.newObjects
+    if (!made || (!made.isNeeded && made.steps++ > mostWatched)) {
+      aliases.isComplete = false
+      if (made) values.newObjects = undefined
+      return
+    }
+    this.#results.take(after, nothing)
+    for (const object of this.#results.repeated) {
+      const inEvent = occurrences(object, event)
+      const wasThere = this.#census.countOf(object) > (object === event ? 0 : inEvent)
+      if (made.countOf(object) + inEvent + Number(wasThere) > 1) aliases.mix(object)
+    }
+    made.clear()
+  }
+
+  /** Runs a step with copies. They serve several runs, but are no constants. @returns false if the step fails */
+  #unwatched(isSame: () => boolean): boolean {
+    const { values } = this
+    const { lasting, newObjects } = values
+    values.lasting = undefined
+    values.newObjects = undefined
+    try {
+      return isSame()
+    } catch (error) {
+      if (error instanceof OrderMatters) throw error
+      return false
+    } finally {
+      values.lasting = lasting
+      values.newObjects = newObjects
+    }
+  }
+
+  #newCensus(): Census {
+    return new Census((object) => this.#constantsLike(object).length > 0)
+  }
+
+  #constantsLike(object: object): readonly object[] {
+    return this.values.lasting?.equalTo(object) ?? this.constants.equalTo(object, this.values)
+  }
 }

@@ -7,6 +7,8 @@ export function nextRun(): void {
   run++
 }
 
+export const currentRun = (): number => run
+
 const none: readonly never[] = []
 
 /**

@@ -18,7 +18,7 @@ export function partsOf(value: unknown): readonly unknown[] {
 }
 
 /** A new value like the given one, with other {@link partsOf parts}. */
-export function withParts(like: object, parts: unknown[]): object {
+function withParts(like: object, parts: unknown[]): object {
   if (Array.isArray(like)) return parts
   if (like instanceof Set) return new Set(parts)
   if (like instanceof Map) {
@@ -38,13 +38,13 @@ export function withParts(like: object, parts: unknown[]): object {
  *
  * @param earlier another value, and `copy` its copy. What is unchanged since then is not copied again.
  */
-export function unshared(value: unknown, earlier?: unknown, copy?: unknown): unknown {
+export function unshared<T>(value: T, earlier?: unknown, copy?: unknown): T {
   if (!isObject(value)) return value
-  if (value === earlier) return copy
+  if (value === earlier) return copy as T
   const [parts, olds, copies] = [partsOf(value), partsOf(earlier), partsOf(copy)]
   const made: unknown[] = []
   for (let i = 0; i < parts.length; i++) made.push(unshared(parts[i], olds[i], copies[i]))
-  return withParts(value, made)
+  return withParts(value, made) as T
 }
 
 /**
@@ -60,3 +60,18 @@ export function restored(value: unknown, copy: unknown, original: unknown): unkn
   for (let i = 0; i < parts.length; i++) made.push(restored(parts[i], copies[i], originals[i]))
   return withParts(value, made)
 }
+
+/**
+ * A value with other objects in the place of its parts.
+ *
+ * @param isNew true if it must be a new object even if no part changes
+ */
+export function replaced(value: object, otherFor: (part: object) => object, isNew = false): object {
+  const parts = partsOf(value)
+  const others = parts.map((part) => (isObject(part) ? otherFor(part) : part))
+  return isNew || others.some((other, i) => !Object.is(other, parts[i])) ? withParts(value, others) : value
+}
+
+/** How often an object occurs in a value. */
+export const occurrences = (object: object, value: unknown): number =>
+  value === object ? 1 : partsOf(value).reduce<number>((sum, part) => sum + occurrences(object, part), 0)

@@ -1,0 +1,73 @@
+/**
+ * A context often holds one object twice: `current` is an item of `queue`. Then `===` is right in a model, too. So the
+ * steps of a machine are watched for whether equal objects in its contexts have always come from one object.
+ */
+import type { Canonical } from '../canonical.js'
+import { keysIn } from '../orders.js'
+import { currentRun } from './lasting.js'
+
+/** What is known of all contexts of one machine. */
+export class Aliases {
+  /** False once a step was not watched. Then nothing is known. */
+  isComplete = true
+  /** Kinds of objects of which a context has held two that are equal, and may not be the same. */
+  readonly #mixed = new Set<string>()
+  /** Kinds on which a step has relied, each with the error that says where. */
+  readonly #relied = new Map<string, Error>()
+
+  get isReliedOn(): boolean {
+    return this.#relied.size > 0
+  }
+
+  /** Is an object one and the same, wherever it occurs in a context? */
+  isOne(object: object): boolean {
+    return this.isComplete && !this.#mixed.has(kindOf(object))
+  }
+
+  /** Notes that a step is right only as long as {@link isOne} is true for the objects. */
+  relyOn(objects: readonly object[], fault: () => Error): void {
+    const kinds = objects.map(kindOf).filter((kind) => !this.#relied.has(kind))
+    if (kinds.length === 0) return
+    const error = fault()
+    for (const kind of kinds) this.#relied.set(kind, error)
+  }
+
+  /** Notes that a context holds an object and an equal one. @throws if a step has relied on the opposite */
+  mix(object: object): void {
+    const kind = kindOf(object)
+    this.#mixed.add(kind)
+    if (this.#relied.has(kind)) throw this.#relied.get(kind)
+  }
+}
+
+/** Objects are grouped by their keys, because with symmetry one value stands for many. */
+function kindOf(object: object): string {
+  if (Array.isArray(object)) return '[]'
+  return object instanceof Set ? 'Set' : object instanceof Map ? 'Map' : `{${keysIn(object).sort()}}`
+}
+
+/** Counts the equal objects that one step has made. */
+export class NewObjects {
+  /** Number of steps so far. */
+  steps = 0
+  /** True if a step has relied on aliases, so that all steps must be watched. */
+  isNeeded = false
+  /** By representative: the objects of the latest run, and their largest number in any run of the step. */
+  readonly #made = new Map<unknown, { run: number; objects: Set<object>; most: number }>()
+
+  note(object: object, { value }: Canonical): void {
+    const run = currentRun()
+    const known = this.#made.get(value)
+    const objects = (known?.run === run ? known.objects : new Set<object>()).add(object)
+    this.#made.set(value, { run, objects, most: Math.max(known?.most ?? 0, objects.size) })
+  }
+
+  countOf(representative: object): number {
+    return this.#made.get(representative)?.most ?? 0
+  }
+
+  /** Begins the next step. */
+  clear(): void {
+    this.#made.clear()
+  }
+}
