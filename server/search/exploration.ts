@@ -144,8 +144,13 @@ export class Exploration implements ReplaceableSearch {
     const { search, checkpoints, options } = this
     if (!checkpoints.isResumed) return undefined
     if (search.states.size > worthThreads.states) search.startThreads(options.threads ?? processors)
-    const ended = await this.complete(checkpoints.judgeAgain(), () => undefined).finally(() => search.stopThreads())
-    if (!ended) checkpoints.resumeAt(this.seconds)
+    const ended = await this.complete(checkpoints.judgeAgain(), () => undefined).catch((error) => {
+      search.stopThreads()
+      throw error
+    })
+    // If the search goes on, it keeps the threads: one memory cannot have others after them.
+    if (ended) search.stopThreads()
+    else checkpoints.resumeAt(this.seconds)
     return ended
   }
 

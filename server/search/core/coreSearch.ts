@@ -45,15 +45,17 @@ export class CoreSearch extends CoreStates {
   #fewestForThreads = 0
   /** Counts of each thread: successors, those outside `within`, and those with too many messages in flight. */
   readonly #counts: (readonly number[])[] = [[0, 0, 0]]
+  /** What is added to these counts: those of a checkpoint, less the successors that were generated again. */
+  #carried: readonly number[] = [0, 0, 0]
 
   /**
-   * Starts other threads. The search uses them as soon as all have started.
+   * Starts other threads, unless they are running. The search uses them as soon as all have started.
    *
    * @param count number of threads, including the first one
    * @param worth smallest number of remaining states in a level for which the other threads are used
    */
   override startThreads(count: number, worth = 2048): void {
-    if (count > 1) this.#rounds = new Rounds(this.memory, Math.min(count, mostThreads))
+    if (count > 1) this.#rounds ??= new Rounds(this.memory, Math.min(count, mostThreads))
     this.#fewestForThreads = worth
   }
 
@@ -143,11 +145,10 @@ export class CoreSearch extends CoreStates {
     }
   }
 
-  /** Makes these the counts of all threads together. Other threads must be started anew before they count again. */
+  /** Makes these the counts of all threads together. */
   #setCounts(counts: readonly number[]): void {
-    const { core } = this.memory
-    ;[core.generated.value, core.outside.value, core.cutByInFlight.value] = counts
-    this.#counts.length = 1
+    this.#count()
+    this.#carried = counts.map((count, column) => this.#carried[column] + count - this.#sum(column))
     this.#count()
   }
 
@@ -380,6 +381,6 @@ export class CoreSearch extends CoreStates {
   }
 
   #sum(column: number): number {
-    return this.#counts.reduce((sum, counts) => sum + counts[column], 0)
+    return this.#counts.reduce((sum, counts) => sum + counts[column], this.#carried[column])
   }
 }
