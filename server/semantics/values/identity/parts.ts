@@ -52,9 +52,10 @@ export function unshared<T>(value: T, earlier?: unknown, copy?: unknown): T {
  * recognise these at once, however large they are.
  */
 export function restored(value: unknown, copy: unknown, original: unknown): unknown {
+  if (!isObject(value)) return value
   if (value === copy) return original
   // Equal items of a Set and keys of a Map must stay apart.
-  if (!isObject(value) || !isObject(copy) || value instanceof Set || value instanceof Map) return value
+  if (!isObject(copy) || value instanceof Set || value instanceof Map) return value
   const [parts, copies, originals] = [partsOf(value), partsOf(copy), partsOf(original)]
   const made: unknown[] = []
   for (let i = 0; i < parts.length; i++) made.push(restored(parts[i], copies[i], originals[i]))
