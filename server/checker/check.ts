@@ -16,7 +16,7 @@ import {
   verified,
   withReductions,
 } from '../search/index.js'
-import { ForgottenOrders, now, OrderMatters, placed, refuseUnknownOrder } from '../semantics/index.js'
+import { clockOf, ForgottenOrders, now, OrderMatters, placed, refuseUnknownOrder } from '../semantics/index.js'
 import type { CheckReport } from '../wire/report.js'
 import { listed } from '../wire/text/amounts.js'
 import { checkOnCluster } from './cluster/clusterCheck.js'
@@ -25,9 +25,12 @@ import type { Cluster } from './cluster/tasks.js'
 import { growingWithPlace, largeWithPlaces } from './growthPlaces.js'
 import { type HunterPool, huntTogether } from './hunting/together.js'
 import { only } from './only.js'
-import { reportOf } from './report.js'
+import { reportOf, withVerdicts } from './report.js'
 import { shownRuns } from './runs/shownRuns.js'
+import { probedText } from './sentences.js'
 import { withSymmetry } from './symmetryGain.js'
+import { exhaustive, Premises } from './ticks/premises.js'
+import { type Decide, TickRefinement } from './ticks/refinement.js'
 import { withoutBound } from './withoutBound.js'
 
 export type { CheckOptions }
@@ -75,7 +78,7 @@ async function noMachines(): Promise<undefined> {
 
 /** Does the same as {@link check}, with helpers. */
 export async function checkWith<R extends Machines, P extends string>(
-  { hunters, machines = noMachines }: Helpers,
+  helpers: Helpers,
   protocol: Protocol<R, P>,
   options: CheckOptions<NoInfer<P>>,
 ): Promise<CheckReport<P>> {
@@ -88,37 +91,67 @@ export async function checkWith<R extends Machines, P extends string>(
   const asked = only(protocol as unknown as Protocol, options.only)
   try {
     refuseUnknownOrder(asked)
-    if (options.cluster) {
-      refuseOnCluster(asked, options)
-      const cluster = await machines()
-      return (await searched(asked, { ...options, reductions: undefined }, { cluster }).finally(() =>
-        cluster?.close(),
-      )) as CheckReport<P>
-    }
-    const { reductions } = options
-    const run = async (wanted: CheckOptions, pause?: Pause) => {
-      const report = await (wanted.order === 'hunt' && hunters
-        ? huntTogether(hunters, wanted, (own) => searched(asked, own))
-        : searched(asked, wanted, { pause }))
-      return wanted.reductions ? report : await withoutBound(asked, report, wanted, searched)
-    }
-    const report = await (reductions === 'verify'
-      ? verified(asked, (wanted) => searched(asked, { ...options, reductions: wanted, complete: true }))
-      : reductions === 'none'
-        ? run({ ...options, reductions: undefined })
-        : reductions === 'auto' || reductions === undefined
-          ? chosen(asked, options, run)
-          : withReductions(reductions, options, run))
-    return report as CheckReport<P>
+    const decide: Decide = (variant, wanted, premises) => decided(helpers, variant, wanted, premises)
+    const premises = new Premises()
+    const first = await decide(asked, options, premises)
+    const report = premises.isRelative ? withProbedPremise(asked, first) : first
+    const tick = clockOf(asked)?.tick
+    return (
+      tick ? await new TickRefinement(asked, options, decide, report, tick, premises).refined() : report
+    ) as CheckReport<P>
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
   }
+}
+
+/** Checks a protocol with its own tick, in the way that the options ask for. */
+async function decided(
+  { hunters, machines = noMachines }: Helpers,
+  protocol: Protocol,
+  options: CheckOptions,
+  premises: Premises,
+): Promise<CheckReport> {
+  if (options.cluster) {
+    refuseOnCluster(protocol, options)
+    const cluster = await machines()
+    return searched(protocol, { ...options, reductions: undefined }, premises, { cluster }).finally(() =>
+      cluster?.close(),
+    )
+  }
+  const { reductions } = options
+  const run = async (wanted: CheckOptions, pause?: Pause) => {
+    const report = await (wanted.order === 'hunt' && hunters
+      ? huntTogether(hunters, wanted, (own) => searched(protocol, own, premises))
+      : searched(protocol, wanted, premises, { pause }))
+    return wanted.reductions
+      ? report
+      : await withoutBound(protocol, report, wanted, (other, own) => searched(other, own, premises))
+  }
+  if (reductions === 'verify') {
+    return verified(protocol, (wanted) =>
+      searched(protocol, { ...options, reductions: wanted, complete: true }, premises),
+    )
+  }
+  if (reductions === 'none') return run({ ...options, reductions: undefined })
+  return reductions === 'auto' || reductions === undefined
+    ? chosen(protocol, options, run)
+    : withReductions(reductions, options, run)
+}
+
+/** The report, in which each verdict that rests on probing dates or growing numbers says so. */
+function withProbedPremise(protocol: Protocol, report: CheckReport): CheckReport {
+  const premised = exhaustive(report).map((name) => {
+    const { verdict, text } = report.properties[name]
+    return [name, { verdict, text: `${text} ${probedText(protocol)}` }]
+  })
+  return withVerdicts(report, Object.fromEntries(premised))
 }
 
 /** Ignores the order of Sets, Maps and keys. If an order turns out to matter, begins again and keeps it. */
 async function searched(
   protocol: Protocol,
   options: CheckOptions,
+  premises: Premises,
   { cluster, pause }: { cluster?: Cluster; pause?: Pause } = {},
 ): Promise<CheckReport> {
   validateStorage(options)
@@ -127,8 +160,8 @@ async function searched(
   let datesMatter = false
   for (;;) {
     try {
-      if (!cluster) return await searchedWith(forgotten, datesMatter, protocol, options, started, pause)
-      const report = await checkOnCluster(cluster, protocol, options, forgotten, started)
+      if (!cluster) return await searchedWith(forgotten, datesMatter, protocol, options, premises, started, pause)
+      const report = await checkOnCluster(cluster, protocol, options, forgotten, started, premises)
       return forgotten ? report : { ...report, assumptions: [...report.assumptions, ordersMatterNote] }
     } catch (error) {
       if (error instanceof DatesMatter) {
@@ -147,6 +180,7 @@ async function searchedWith(
   datesMatter: boolean,
   protocol: Protocol,
   options: CheckOptions,
+  premises: Premises,
   started: number,
   pause: Pause | undefined,
 ): Promise<CheckReport> {
@@ -168,6 +202,7 @@ async function searchedWith(
     const early = { search: ended, paths: cut, growing, large }
     const report = reportOf(search, liveness, runs, options, early, seconds)
     if (isInterrupted) checkpoints.writeInterrupted(seconds)
+    await premises.learn(exploration, report)
     const notes = [
       ...(forgotten ? [] : [ordersMatterNote]),
       ...(datesMatter ? [datesMatterNote] : []),

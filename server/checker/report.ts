@@ -140,6 +140,21 @@ const neverTaken = (roles: readonly ExercisedRole[]): string[] =>
     transitions.filter(({ steps }) => steps === 0).map(({ words }) => `${role}: ${words}`),
   )
 
+/** The report of a complete search, with other verdicts on some of its properties. */
+export function withVerdicts(
+  report: CheckReport,
+  changed: Readonly<Record<string, Pick<PropertyReport, 'verdict' | 'text' | 'trace'>>>,
+): CheckReport {
+  const properties: Record<string, PropertyReport> = { ...report.properties }
+  for (const [name, judged] of Object.entries(changed)) {
+    const asExpected = judged.verdict === (properties[name].expected ?? 'holds')
+    properties[name] = { ...properties[name], ...judged, asExpected }
+  }
+  const all = Object.values(properties)
+  const verdicts = all.map(({ verdict }) => verdict)
+  return { ...report, properties, verdict: overall(verdicts, true), asExpected: all.every((each) => each.asExpected) }
+}
+
 /** Verdict of the whole check, from those of its properties. */
 export function overall(verdicts: readonly Verdict[], complete: boolean): Verdict {
   if (verdicts.includes('violated')) return 'violated'

@@ -1,9 +1,10 @@
 /** Sentences about a complete search, and about the end of a counterexample or a witness. */
+import type { Protocol } from '../../protocols/model/index.js'
 import { propertyOf, type ReplayableStates, whyViolated } from '../properties/index.js'
 import type { Finding, Search } from '../search/index.js'
 import { vectorsAfter, vectorsOf } from '../semantics/index.js'
 import type { MinimalRun } from '../traces/index.js'
-import { number, plural } from '../wire/text/amounts.js'
+import { listed, number, plural } from '../wire/text/amounts.js'
 
 export const allVisited = (search: Search): string =>
   search.states.size === 1
@@ -36,6 +37,12 @@ export function roundingText({ model: { clock }, stepFacts: { rounding } }: Sear
   )
   return ` Times are rounded to ticks of ${clock.tick} ms: a timer of ${set} ms fires after ${taken} ms instead of ${truly}. ${advice}`
 }
+
+/** What a search assumes if states that differ only in the date, or in the size of growing numbers, are one. */
+export const probedText = ({ growing }: Protocol): string =>
+  growing
+    ? `This assumes that the numbers in ${listed(growing.keys)} only grow and are only compared with one another, which was probed, not proved.`
+    : 'This assumes that machines and properties only add, subtract and compare times, which was probed, not proved.'
 
 /** @param s plural ending of the noun */
 const visitedBy = ({ reductions }: Search, s: '' | 's'): string =>

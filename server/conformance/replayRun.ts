@@ -10,7 +10,7 @@ import {
   type RunStep,
   type RunStepKind,
 } from '../../protocols/model/index.js'
-import { isNameOfHeld, Model, now, placed, pure, refuseUnknownOrder } from '../semantics/index.js'
+import { isNameOfHeld, Model, now, placed, pure, refuseUnknownOrder, withTick } from '../semantics/index.js'
 import type { SystemLog } from '../wire/log.js'
 import type { CheckReport, PropertyReport, Verdict } from '../wire/report.js'
 import { explains, taken, type Written } from './claims.js'
@@ -94,7 +94,7 @@ export async function conforms<R extends Machines, P extends string>(
   const count = 'type' in log ? log.entries.length : log.length
   const states = options.states ?? Math.max(defaultStates, 20 * count)
   const task: Task = {
-    protocol: given,
+    protocol: 'type' in log ? withTick(given, tickIn(log)) : given,
     how: { hidden, ignoresCopies: true, states, reorders },
     expect,
     written: count,
@@ -106,6 +106,12 @@ export async function conforms<R extends Machines, P extends string>(
 }
 
 const defaultStates = 200_000
+
+/** Length of the ticks in an exported trace. A check may have found it with a finer tick than that of the protocol. */
+function tickIn({ entries }: SystemLog): number | undefined {
+  const milliseconds = entries.find(({ step }) => step?.tick)?.fields.milliseconds
+  return Number.isInteger(milliseconds) ? (milliseconds as number) : undefined
+}
 
 /** A run or log to follow, with its options. */
 interface Task extends Written {

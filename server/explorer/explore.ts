@@ -29,7 +29,7 @@ export async function walkOf(protocol: Protocol, options: ExploreOptions = {}): 
   const { from = [], reach, signal } = options
   const callers = new Error().stack ?? ''
   try {
-    const walk = new Walk(protocol, 'property' in from ? from.property : undefined)
+    const walk = 'steps' in from ? new Walk(protocol, from.property, from.tick) : new Walk(protocol)
     if ('steps' in from) {
       const taken = walk.follow(from)
       if (taken < from.steps.length) {

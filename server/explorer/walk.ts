@@ -10,6 +10,7 @@ import {
   refuseUnknownOrder,
   type StateVectors,
   vectorsOf,
+  withTick,
 } from '../semantics/index.js'
 import { machinesOf, Replay, type Replayed } from '../traces/index.js'
 import {
@@ -74,14 +75,16 @@ export class Walk {
    * Begins at the initial state; if there are several, at the first one.
    *
    * @param property property whose monitor or abstract machine the walk shows beside the nodes
+   * @param tick `Trace.tick` of a trace that the walk is to follow
    * @throws ProtocolError when the protocol or a machine is at fault
    */
   constructor(
     readonly protocol: Protocol,
     readonly property: string = walked,
+    tick?: number,
   ) {
     refuseUnknownOrder(protocol)
-    const model = pure(() => new Model(protocol, undefined, undefined, true))
+    const model = pure(() => new Model(withTick(protocol, tick), undefined, undefined, true))
     this.#properties = new PropertyValues(model)
     this.#states = pure(() => new StateSpace(model))
     this.#starts = pure(() => initialStatesOf(this.#states))

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Protocol } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
 import { CoreSearch } from '../../server/search/core/coreSearch.js'
 import type { Limits } from '../../server/search/limits.js'
 import type { Reductions } from '../../server/search/options.js'
@@ -13,6 +12,7 @@ import { Model, pure, Successors } from '../../server/semantics/index.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import type { Expected } from '../reference/agreement.js'
 import { replay } from '../reference/replay.js'
+import { checkInOwnTicks } from '../reference/time/ownTicks.js'
 import { searchedReduced } from '../server/search/reductions/reducedSearches.js'
 import { searchedCompactly } from '../server/search/storage/compactSearches.js'
 
@@ -78,7 +78,7 @@ export async function agreeOn(engine: Engine, protocol: Protocol, expected: Expe
  * any case.
  */
 async function depthFirst(protocol: Protocol, { answer, limits }: Expected) {
-  const report = await check(protocol, { ...limits, complete: true, order: 'depth-first' })
+  const report = await checkInOwnTicks(protocol, { ...limits, complete: true, order: 'depth-first' })
   const { distinct, generated, outside } = report.statistics
   const whole = limits.depth === undefined
   if (whole) {
@@ -104,7 +104,7 @@ async function depthFirst(protocol: Protocol, { answer, limits }: Expected) {
 async function reduced(reductions: Reductions, protocol: Protocol, { answer, limits }: Expected) {
   let report: CheckReport
   try {
-    report = await check(protocol, { ...limits, complete: true, reductions })
+    report = await checkInOwnTicks(protocol, { ...limits, complete: true, reductions })
   } catch (error) {
     if (error instanceof ReductionRefused) return
     throw error
@@ -135,7 +135,7 @@ async function reducedInThreads(reductions: Reductions, protocol: Protocol, expe
 /** Traces of random walks must be runs, and walks must not report more than their traces show. */
 async function walks(order: 'random' | 'priority' | 'hunt', protocol: Protocol, { answer, limits }: Expected) {
   const { inFlight } = limits
-  const report = await check(protocol, { inFlight, order, depth: 12, states: 60, seconds: 0.05 })
+  const report = await checkInOwnTicks(protocol, { inFlight, order, depth: 12, states: 60, seconds: 0.05 })
   const complete = Object.values(answer.cut).every((cut) => cut === 0)
   for (const [name, { kind, verdict, trace }] of Object.entries(report.properties)) {
     const decided = kind === 'reachable' ? 'holds' : 'violated'

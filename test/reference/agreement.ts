@@ -1,11 +1,11 @@
 /** Compares the checker with the reference on one protocol: sizes, verdicts, lengths and traces. */
 import assert from 'node:assert/strict'
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import type { Trace } from '../../server/wire/trace/trace.js'
 import { replay } from './replay.js'
 import { type Answer, type Limits, search, searchLevels } from './search.js'
+import { checkInOwnTicks } from './time/ownTicks.js'
 import { withoutOrders } from './values.js'
 
 /** Answer of the reference, for the levels that it searched. */
@@ -31,10 +31,10 @@ export async function agree(protocol: Protocol, inFlight: number, states: number
     ;({ answer: ordered, limits } = searchLevels(protocol, { inFlight }, states))
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error
-    await assert.rejects(check(protocol, { inFlight, complete: true }), ProtocolError)
+    await assert.rejects(checkInOwnTicks(protocol, { inFlight, complete: true }), ProtocolError)
     return undefined
   }
-  const report = await check(protocol, { ...limits, complete: true })
+  const report = await checkInOwnTicks(protocol, { ...limits, complete: true })
   const seen = report.assumptions.some((text) => text.includes('the order of Sets'))
     ? ordered
     : withoutOrders(() => search(protocol, limits))
@@ -91,7 +91,7 @@ const lengthOf = (trace: Trace | undefined) => trace?.loop ?? trace?.steps.lengt
 
 /** A check that stops as soon as every property is decided gives the same verdicts and lengths. */
 async function stopsEarly(protocol: Protocol, limits: Limits, answer: Answer) {
-  const { properties } = await check(protocol, limits)
+  const { properties } = await checkInOwnTicks(protocol, limits)
   for (const [name, { verdict, length }] of Object.entries(answer.properties)) {
     const found = properties[name]!
     assert.deepEqual({ name, verdict: found.verdict, length: lengthOf(found.trace) }, { name, verdict, length })

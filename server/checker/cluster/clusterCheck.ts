@@ -28,6 +28,7 @@ import type { CheckReport, LimitReport } from '../../wire/report.js'
 import { reportOf } from '../report.js'
 import { minimiseFirstLevels } from '../runs/firstLevels.js'
 import { secondsForChoosing } from '../runs/shownRuns.js'
+import type { Premises } from '../ticks/premises.js'
 import { CheckFolder, hashOf } from './checkFolder.js'
 import { adopt, type Checkpoint, difference, StaleCheckpoint } from './checkpoint.js'
 import { chosenStates } from './chosenStates.js'
@@ -52,6 +53,7 @@ export async function checkOnCluster(
   options: CheckOptions,
   forgotten: ForgottenOrders | undefined,
   started: number,
+  premises: Premises,
 ): Promise<CheckReport> {
   const wanted: ClusterOptions = typeof options.cluster === 'object' ? options.cluster : {}
   const [identity, { build }] = [identityOf(protocol, options), cluster]
@@ -66,9 +68,11 @@ export async function checkOnCluster(
   const orders = ordersOf(forgotten)
   const checkpoint = saved && isDeepStrictEqual(saved.orders, orders) ? saved : undefined
   const empty = { identity, build, orders, seconds: 0, results: [], partitions: wanted.partitions ?? 0 }
-  const from = (first: Checkpoint) => {
+  const from = async (first: Checkpoint) => {
     const model = pure(() => new Model(protocol, undefined, forgotten))
-    return new ClusterCheck(cluster, folder, first, model, options, started).report()
+    const report = await new ClusterCheck(cluster, folder, first, model, options, started).report()
+    premises.learnTies(model)
+    return report
   }
   try {
     return await from(checkpoint ?? empty)

@@ -31,8 +31,8 @@ export class DatesMatter extends Error {}
  */
 const some = { steps: 16, functions: 2 }
 const few = { steps: 2, functions: 1 }
-/** Number of tries after which nothing is tried with all numbers any more. */
-const mostTries = { steps: 40_000, functions: 10_000 }
+/** Number of tries after which nothing is tried with all numbers any more. Tests lower it. */
+export const mostTries = { steps: 40_000, functions: 10_000 }
 /** After {@link mostTries}, one transition in so many is tried. */
 const sampled = 8
 

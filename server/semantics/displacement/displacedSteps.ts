@@ -30,6 +30,12 @@ export class DisplacedSteps {
 
   /** Runs a step. @param by displacement of all numbers before the step. Default: they stay */
   run(local: number, cause: Cause, by: Displacement = unmoved): Result {
+    const step = this.take(local, cause, by)
+    return step && resultOf(step)
+  }
+
+  /** As {@link run}, but returns the step itself. */
+  take(local: number, cause: Cause, by: Displacement = unmoved): LocalStep | undefined {
     const { localStates, nodes } = this.model
     const before = localStates.all[local]
     const { context, shape, survivors, timerList } = before
@@ -38,7 +44,7 @@ export class DisplacedSteps {
     node.stepper.time = moved(localStates.table.timeAt(timerList))
     try {
       if (cause === 'restart') {
-        return resultOf(node.stepper.start(node.inputs[shape.input], moved(survivors?.[0].value) as object | undefined))
+        return node.stepper.start(node.inputs[shape.input], moved(survivors?.[0].value) as object | undefined)
       }
       const timers = timerList.timers.map((timer): Timer => {
         const event = moved(timer.event)
@@ -49,7 +55,7 @@ export class DisplacedSteps {
           ? [timers[cause].event, afterFiring(timers, cause)]
           : [moved(cause), pendingBefore(timers)]
       const there = new LocalState(before.node, shape, moved(context), timerList, undefined)
-      return resultOf(this.#courses.step(node, there, event, pending))
+      return this.#courses.step(node, there, event, pending)
     } catch {
       return undefined
     }

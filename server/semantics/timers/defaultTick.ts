@@ -1,4 +1,4 @@
-/** The tick of a timed model whose author has not chosen one. */
+/** The tick of a timed model whose author has not chosen one, and finer ticks. */
 import type { Asynchronous, Machines, Protocol, Timing } from '../../../protocols/model/index.js'
 import { stateNodes } from '../coverage.js'
 
@@ -10,17 +10,37 @@ const finest = 10
 
 /**
  * Default length of a tick: the greatest common divisor of delta, the skew and all known delays. If clocks drift, the
- * moments at which timers then fire are included, provided that they are whole milliseconds and make the tick at most
- * {@link finest} times finer.
+ * error of each delay is included, so that rounding adds little, provided that these errors are whole milliseconds and
+ * make the tick at most {@link finest} times finer.
  */
-export function defaultTick(protocol: Protocol, { delta, drift = 0, skew = 0 }: Exclude<Timing, Asynchronous>): number {
+export function defaultTick(protocol: Protocol, timing: Exclude<Timing, Asynchronous>): number {
+  const { drift = 0 } = timing
   const delays = knownDelays(protocol)
-  const coarse = [delta, skew, ...delays].reduce(greatestCommonDivisor, 0) || 1
+  const coarse = coarsestTick(protocol, timing) || 1
   const drifts = [drift, protocol.faults.clockSkew?.drift ?? 0]
   const moments = delays.flatMap((delay) => drifts.flatMap((wrong) => [delay * (1 - wrong), delay * (1 + wrong)]))
   if (moments.some((moment) => Math.abs(moment - Math.round(moment)) > tolerance)) return coarse
   const fine = moments.map(Math.round).reduce(greatestCommonDivisor, coarse)
   return coarse > finest * fine ? coarse : fine
+}
+
+/** Greatest common divisor of delta, the skew and all known delays; 0 if all of them are. */
+export const coarsestTick = (protocol: Protocol, { delta, skew = 0 }: Exclude<Timing, Asynchronous>): number =>
+  [delta, skew, ...knownDelays(protocol)].reduce(greatestCommonDivisor, 0)
+
+/**
+ * The protocol with a finer tick, under the same name. It stays as it is if it has no ticks, or if the tick does not
+ * divide its own.
+ */
+export function withTick(protocol: Protocol, tick: number | undefined): Protocol {
+  const { timing } = protocol
+  if (!tick || timing.kind === 'asynchronous' || (timing.tick ?? defaultTick(protocol, timing)) % tick !== 0)
+    return protocol
+  return {
+    ...protocol,
+    timing: { ...timing, tick },
+    with: (changes) => withTick(protocol.with(changes), tick) as never,
+  }
 }
 
 /** Delays of timers that are known before machines run, in whole milliseconds. */
@@ -42,4 +62,4 @@ function knownDelays(protocol: Protocol): number[] {
     .filter((delay) => Number.isInteger(delay) && (delay as number) > 0) as number[]
 }
 
-const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : greatestCommonDivisor(b, a % b))
+export const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : greatestCommonDivisor(b, a % b))

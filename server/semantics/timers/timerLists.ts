@@ -9,6 +9,7 @@ import type { Node } from '../locals/nodes.js'
 import type { Canonical } from '../values/canonical.js'
 import type { CanonicalValues } from '../values/values.js'
 import type { Clock, Left } from './clock.js'
+import { hasLooseTies, type LooseLeft, loosened, Ties, withLooseTurns } from './ties.js'
 import { timerName } from './timerName.js'
 import type { NamedTimer, Pending, Timer } from './timers.js'
 
@@ -60,6 +61,8 @@ interface Known {
 }
 
 export class TimerLists {
+  readonly ties = new Ties()
+  readonly #areTiesLoose: boolean
   readonly #all: Known[] = []
   readonly #byKey = new Map<string, Known>()
   readonly #numbers = new SequenceTable()
@@ -74,7 +77,9 @@ export class TimerLists {
     readonly values: CanonicalValues,
     /** `undefined` in an asynchronous model. */
     readonly clock: Clock | undefined,
-  ) {}
+  ) {
+    this.#areTiesLoose = clock !== undefined && hasLooseTies(clock.timing)
+  }
 
   get bytes(): number {
     return this.#numbers.bytes + 8 * this.#listed + 100 * this.#lists.length + 400 * this.#all.length
@@ -88,7 +93,12 @@ export class TimerLists {
   arranged(node: Node, pending: readonly Pending[], face: ClockFace): Arranged {
     if (pending.length === 0) return isAtStart(face) ? nothingPending : { list: this.#list([], face), pending }
     const timers = pending.map(({ timer }) => this.#known(node, timer))
-    if (this.clock) this.#takeTurns(timers)
+    if (this.clock) {
+      for (let place = 0; place < pending.length; place++) {
+        if (!pending[place].timer.left) this.ties.note(node.role, timers[place].timer, pending)
+      }
+      this.#takeTurns(timers)
+    }
     const inOrder = pending.slice()
     sort(timers, inOrder)
     return { list: this.#list(timers, face), pending: inOrder }
@@ -162,11 +172,12 @@ export class TimerLists {
         name: timer.name ?? timerName(timer, node.stepper.machine),
       })
     const left = timer.left ?? this.clock?.left(node, always.timer.name, timer.delay)
-    return left ? this.#timed(always, left) : always
+    return left ? this.#timed(always, this.#areTiesLoose && !timer.left ? loosened(left) : left) : always
   }
 
   #timed(content: Known, left: Left): Known {
-    const key = `${content.timer.number} ${left.earliest} ${left.latest} ${left.turn}`
+    const { earliest, latest, turn, order, span, phase } = left as Partial<LooseLeft>
+    const key = `${content.timer.number} ${earliest} ${latest} ${turn}${span === undefined ? '' : ` ${order} ${span} ${phase}`}`
     return this.#byKey.get(key) ?? this.#add(key, content.event, content, { ...content.timer, left })
   }
 
@@ -182,6 +193,12 @@ export class TimerLists {
 
   /** Numbers the timers that are due at the same moment. New timers come last, in the order in which they were set. */
   #takeTurns(timers: Known[]): void {
+    if (this.#areTiesLoose) {
+      withLooseTurns(timers.map(({ timer }) => timer.left as Left)).forEach((left, place) => {
+        timers[place] = this.#timed(timers[place].content as Known, left)
+      })
+      return
+    }
     const turnOf = (place: number) => timers[place].timer.left?.turn ?? -1
     const taken = new Map<number, number>()
     const inTurn = [...timers.keys()].filter((place) => turnOf(place) >= 0).sort((a, b) => turnOf(a) - turnOf(b))
@@ -228,5 +245,6 @@ function placeOf(known: Known): string {
   return known.place
 }
 
-const inTime = (a: Left, b: Left): number =>
-  a.latest - b.latest || a.earliest - b.earliest || (a.turn ?? 0) - (b.turn ?? 0)
+const inTime = (a: Left, b: Left): number => a.latest - b.latest || a.earliest - b.earliest || orderOf(a) - orderOf(b)
+
+const orderOf = (left: Partial<LooseLeft>): number => left.order ?? left.turn ?? 0

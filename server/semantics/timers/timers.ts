@@ -2,6 +2,7 @@
 import type { EventObject } from 'xstate'
 import type { NodeId } from '../../../protocols/model/index.js'
 import type { Left } from './clock.js'
+import { inPresentPhase, phaseOf } from './ties.js'
 
 /** A pending timer. When it fires its event goes to the node itself, or as a message to `to`. */
 export interface Timer {
@@ -122,6 +123,7 @@ export function areAlike(one: Timer, other: Timer): boolean {
   return (
     left.earliest === otherLeft.earliest &&
     left.latest === otherLeft.latest &&
+    phaseOf(one) === phaseOf(other) &&
     one.event === other.event &&
     one.id === other.id &&
     one.to === other.to &&
@@ -138,7 +140,9 @@ export function afterFiring(timers: readonly Timer[], place: number): Pending[] 
   const pending = pendingBefore(timers)
   pending.splice(place, 1)
   forget(pending, timers[place].id)
-  return pending
+  const phase = phaseOf(timers[place])
+  if (phase === undefined) return pending
+  return pending.map((each) => (phaseOf(each.timer) === phase ? { ...each, timer: inPresentPhase(each.timer) } : each))
 }
 
 /** Adds a timer. @param order -1 for the first new timer of a step, -2 for the second, ... */

@@ -192,6 +192,8 @@ export interface Trace {
    * with a loop, both numbers count the stem only. `undefined` if this is not known.
    */
   readonly least?: { readonly faults: number; readonly nodes: number }
+  /** Tick of the run in milliseconds, if the check has found it with a finer tick than that of the protocol. */
+  readonly tick?: number
   /** Nodes in the order of their declaration. Each is a lane of the diagram. */
   readonly nodes: readonly { readonly id: NodeId; readonly role: string }[]
   /** Nodes that were real programs. `undefined` if there were none. See `isRepeatable`. */

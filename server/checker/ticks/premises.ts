@@ -1,0 +1,62 @@
+/** What the searches of a check have found out about the premises of their verdicts. */
+import { type Exploration, Grain, readsOnTicksOnly } from '../../search/index.js'
+import { coarsestTick, type Model } from '../../semantics/index.js'
+import type { CheckReport, PropertyReport } from '../../wire/report.js'
+
+/** Names of the properties whose verdict says that some run does not exist. One more run could overturn it. */
+export const exhaustive = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
+  Object.entries<PropertyReport>(properties).flatMap(([name, { verdict, trace }]) =>
+    verdict !== 'unknown' && !trace ? [name] : [],
+  )
+
+export class Premises {
+  /** Did a search take states for one that differ in their date, or in the size of growing numbers? */
+  isRelative = false
+  /** May a timer overtake another one between two ticks? */
+  hasTies = false
+  /** See {@link Grain.isStrict}. */
+  isStrict = false
+  /** See {@link Grain.outlines}. Empty if machines read no clocks. */
+  outlines: ReadonlySet<string> = new Set()
+
+  /** @param grain see {@link Grain}; at first what is known of it. `undefined` if no clock is read between two ticks. */
+  constructor(public grain?: number) {}
+
+  /** Learns from the steps that a model has computed. */
+  learnTies(model: Model): void {
+    this.hasTies ||= model.localStates.table.timerLists.ties.found && hasStepsBetweenTicks(model)
+  }
+
+  /** Learns from a search that has ended. */
+  async learn(exploration: Exploration, report: Pick<CheckReport, 'properties'>): Promise<void> {
+    const { search } = exploration
+    const { model } = search
+    const open = exhaustive(report)
+    if (open.length === 0) return
+    this.isRelative ||= !search.areAllWaysRuns
+    this.learnTies(model)
+    if (!model.times || (this.grain === undefined && readsOnTicksOnly(search, open))) return
+    const { tick, timing } = model.clock!
+    const declared = coarsestTick(model.protocol, timing)
+    const grain = new Grain(search, open, this.grain ?? (declared > 0 && declared % tick === 0 ? declared : tick))
+    const cut = tick > 1 && (await exploration.complete(grain.probe(), () => undefined))
+    this.grain = cut ? 1 : grain.ms
+    this.isStrict = grain.isStrict
+    this.outlines = tick > 1 ? grain.outlines() : new Set()
+  }
+}
+
+/** If only exact timers and instant messages cause steps, all of them fall on whole ticks in real time, too. */
+function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates }: Model): boolean {
+  const { crash, partition, byzantine } = protocol.faults
+  return Boolean(
+    protocol.timing.kind !== 'synchronous' ||
+      localStates.table.timerLists.ties.hasInexact ||
+      (clock!.delta > 0 && envelopes.all.length > 0) ||
+      inputs.length > 0 ||
+      (crash?.max && crash.restart !== false) ||
+      partition?.max ||
+      byzantine ||
+      protocol.membership,
+  )
+}

@@ -1,0 +1,189 @@
+/**
+ * Whole ticks stand for real time if all bounds are whole ticks and include their ends (Henzinger, Manna, Pnueli, "What
+ * good are digital clocks?", ICALP 1992). Where that is not so, a verdict that no run exists needs more searches:
+ *
+ * - Timers that tie are a strict bound. A search with loose ties (see ties.ts of the semantics) has all runs of real
+ *   time, so it confirms the verdict. If it does not, finer ticks look for a real run.
+ * - Machines and properties that read clocks have constants and strict comparisons of their own. A run that needs n
+ *   strict comparisons is found with an nth of the grain as the tick. So the tick is refined to half of the grain, and
+ *   further while the machines get into new states, or while the search is small. Clocks show whole milliseconds, so a
+ *   tick of 1 ms hides nothing from them.
+ */
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { type CheckOptions, secondsLeft } from '../../search/index.js'
+import { withLooseTies, withTick } from '../../semantics/index.js'
+import type { CheckReport, LimitReport, PropertyReport } from '../../wire/report.js'
+import { only } from '../only.js'
+import { withVerdicts } from '../report.js'
+import { exhaustive, Premises } from './premises.js'
+import { betweenTicksText, finerTickText, foundWithTickText, looseTiesText } from './sentences.js'
+
+/** Checks a protocol with its own tick, and notes what the verdicts rest on. */
+export type Decide = (protocol: Protocol, options: CheckOptions, premises: Premises) => Promise<CheckReport>
+
+/** Unless the author limits the states, a search that a verdict needs may have so many, or so many times the first. */
+const mostStates = { needed: 200_000, factor: 64 }
+/**
+ * Numbers of states up to which a search with a finer tick is made although no verdict needs it: always, and down to a
+ * quarter of the grain if machines act on strict comparisons, because each such step may lengthen a chain of them.
+ */
+const fewStates = { always: 5000, strict: 50_000 }
+/** Before two searches show it, the number of states is taken to grow with this power of the number of ticks. */
+const usualPower = 3
+
+/** A search that has visited all states. */
+interface Level {
+  readonly tick: number
+  readonly states: number
+  readonly premises: Premises
+}
+
+export class TickRefinement {
+  /** Properties that no run has decided so far. */
+  #open: readonly string[]
+  /** The verdicts that have changed. */
+  readonly #verdicts: Record<string, Pick<PropertyReport, 'verdict' | 'text' | 'trace'>> = {}
+  /** Complete searches, the finest first. */
+  readonly #levels: Level[]
+  /** Ticks of the searches that have decided properties. */
+  readonly #decisive = new Set<number>()
+  readonly #secondsLeft: ReturnType<typeof secondsLeft>
+  #seconds: number
+
+  /** @param report report of the search with the protocol's own `tick` */
+  constructor(
+    readonly protocol: Protocol,
+    readonly options: CheckOptions,
+    readonly decide: Decide,
+    readonly report: CheckReport,
+    readonly tick: number,
+    readonly premises: Premises,
+  ) {
+    const { distinct, seconds } = report.statistics
+    this.#open = exhaustive(report)
+    this.#levels = [{ tick, states: distinct, premises }]
+    this.#seconds = seconds
+    this.#secondsLeft = secondsLeft({
+      seconds: options.seconds && options.seconds - Math.min(seconds, options.seconds),
+    })
+  }
+
+  /** The report, with verdicts that are true of real time. Its counts stay those of the first search. */
+  async refined(): Promise<CheckReport> {
+    const { report, premises } = this
+    if (this.#open.length === 0 || (!premises.hasTies && premises.grain === undefined)) return report
+    const tied = premises.hasTies ? await this.#unconfirmed() : []
+    const cut = await this.#refine(tied)
+    const [{ tick, states }] = this.#levels
+    const isSettled = this.#isSettled
+    let limits: readonly LimitReport[] = []
+    for (const name of this.#open) {
+      const { verdict, text, kind } = report.properties[name]
+      const isGoal = kind === 'reachable'
+      if (isSettled && !tied.includes(name)) {
+        const added = [
+          premises.hasTies && looseTiesText,
+          premises.grain && finerTickText(tick, tick < this.tick ? states : undefined),
+        ]
+        this.#verdicts[name] = { verdict, text: [text, ...added].filter(Boolean).join(' ') }
+      } else {
+        const doubt = { isGoal, tick, next: this.#nextTick(), isOfTies: isSettled, fault: cut?.fault }
+        this.#verdicts[name] = { verdict: 'unknown', text: betweenTicksText(doubt) }
+        limits = cut?.limits ?? []
+      }
+    }
+    const notes = [...this.#decisive].map((finer) => `also searched in ticks of ${finer} ms`)
+    return {
+      ...withVerdicts(report, this.#verdicts),
+      assumptions: [...report.assumptions, ...notes],
+      statistics: { ...report.statistics, seconds: this.#seconds },
+      limits: [...report.limits, ...limits],
+    }
+  }
+
+  /** The open properties whose verdict a search with loose ties does not confirm. */
+  async #unconfirmed(): Promise<readonly string[]> {
+    const loose = await this.#search(withLooseTies(this.protocol), this.#open, this.#mostStates, new Premises(1))
+    const confirmed = loose instanceof ProtocolError ? [] : exhaustive(loose)
+    return this.#open.filter((name) => !confirmed.includes(name))
+  }
+
+  /**
+   * Searches with finer and finer ticks.
+   *
+   * @param tied properties that only a run can decide
+   * @returns what has ended the last search early
+   */
+  async #refine(tied: readonly string[]): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
+    for (let tick = this.#nextTick(); tick && this.#open.length > 0; tick = this.#nextTick()) {
+      const [last] = this.#levels
+      const { grain, isStrict } = last.premises
+      const few = grain && isStrict && 4 * last.tick > grain ? fewStates.strict : fewStates.always
+      const wanted = grain ? this.#open : this.#open.filter((name) => tied.includes(name))
+      const isNeeded = !this.#isSettled || wanted.some((name) => tied.includes(name))
+      if (!isNeeded && (!grain || this.#expectedStates(tick) > few)) break
+      const premises = new Premises(grain)
+      const states = isNeeded ? this.#mostStates : Math.min(this.#mostStates, 2 * few)
+      const finer = await this.#search(withTick(this.protocol, tick), wanted, states, premises)
+      if (finer instanceof ProtocolError) return { fault: finer.message }
+      const found = wanted.filter((name) => finer.properties[name].trace)
+      for (const name of found) {
+        const { verdict, text, trace } = finer.properties[name]
+        this.#verdicts[name] = { verdict, text: `${text} ${foundWithTickText(tick)}`, trace: { ...trace!, tick } }
+        this.#decisive.add(tick)
+      }
+      this.#open = this.#open.filter((name) => !found.includes(name))
+      if (exhaustive(finer).length + found.length < wanted.length) return { limits: finer.limits }
+      if (found.length < wanted.length) this.#levels.unshift({ tick, states: finer.statistics.distinct, premises })
+    }
+    return undefined
+  }
+
+  /** @returns the error of a machine or a property, if one fails */
+  async #search(protocol: Protocol, names: readonly string[], states: number, premises: Premises) {
+    const { signal, memory, threads, progress, inFlight, reductions } = this.options
+    const options = { signal, memory, threads, progress, inFlight, states, ...this.#secondsLeft() }
+    try {
+      const kept = reductions === 'verify' ? undefined : reductions
+      const report = await this.decide(only(protocol, names), { ...options, reductions: kept }, premises)
+      this.#seconds += report.statistics.seconds
+      return report
+    } catch (error) {
+      if (error instanceof ProtocolError) return error
+      throw error
+    }
+  }
+
+  get #mostStates(): number {
+    return this.options.states ?? Math.max(mostStates.needed, mostStates.factor * this.report.statistics.distinct)
+  }
+
+  /** Was the finest search fine enough for the clocks that machines read? */
+  get #isSettled(): boolean {
+    const [{ tick, premises }, coarser] = this.#levels
+    if (premises.grain === undefined || tick === 1) return true
+    const isNothingNew = !coarser || [...premises.outlines].every((outline) => coarser.premises.outlines.has(outline))
+    return isInGrain(tick, premises.grain) && isNothingNew
+  }
+
+  /** About half of the finest tick so far, but none that skips the first to suit the grain. `undefined` after 1 ms. */
+  #nextTick(): number | undefined {
+    const [{ tick, premises }] = this.#levels
+    const { grain } = premises
+    const suits = (next: number) => grain !== undefined && !isInGrain(tick, grain) && isInGrain(next, grain)
+    for (let next = tick - 1; next >= 1; next--) {
+      if (this.tick % next === 0 && (2 * next <= tick || suits(next))) return next
+    }
+    return undefined
+  }
+
+  /** The number of states grows with a power of the number of ticks. The last two searches show which. */
+  #expectedStates(tick: number): number {
+    const [last, before] = this.#levels
+    const power = before ? Math.log(last.states / before.states) / Math.log(before.tick / last.tick) : usualPower
+    return last.states * (last.tick / tick) ** power
+  }
+}
+
+/** Does a grain consist of at least two whole ticks? */
+const isInGrain = (tick: number, grain: number): boolean => tick < grain && grain % tick === 0

@@ -1,0 +1,305 @@
+/**
+ * The grain of a protocol whose machines read clocks: the greatest common divisor of all its constants of time. Those in
+ * the author's code are found by probing the states of a finished search in which all times are whole grains:
+ *
+ * - a step that then makes a time, a delay or a turn of its clock that is no whole grain has added a constant;
+ * - a step, a property or a monitor that changes its behaviour while one time moves on by less than a grain has compared
+ *   with a constant.
+ */
+import type { Action } from '../../../protocols/model/index.js'
+import {
+  actionOf,
+  type Cause,
+  computedRange,
+  DisplacedSteps,
+  type Displacement,
+  displacedView,
+  firstRange,
+  greatestCommonDivisor,
+  type Model,
+  MovableNumbers,
+  MovedParts,
+  pure,
+  statesText,
+  type VectorPair,
+  Views,
+} from '../../semantics/index.js'
+import { isTime } from '../../wire/text/times.js'
+import { numbersIn } from '../checkpoint/closures.js'
+import type { Search } from '../search.js'
+import { Occasions } from './occasions.js'
+import { statesOnGrain } from './statesOnGrain.js'
+import { Piece } from './thresholds.js'
+
+/** Number of times that the author's code is run for steps, and for properties, in one pass over the states. */
+const mostTries = 100_000
+/** Number of evenly spaced moments within a grain that are tried, and of moments that numbers in the code suggest. */
+const mostMoments = 12
+/** States are visited in strides of this prime, so that the tries reach all depths. */
+const stride = 1_000_003
+
+/** Numbers that depend on time: times themselves, or the durations that machines keep under one key. */
+interface Quantity {
+  readonly parts: MovedParts
+  readonly steps: DisplacedSteps
+  /** By how much it changes in 1 ms. */
+  readonly rate: number
+}
+
+export class Grain {
+  /** Does a machine take a transition on a strict comparison of times, such as `readClock() > until`? */
+  isStrict = false
+  readonly #model: Model
+  readonly #views: Views
+  /** By key; times have the empty one. */
+  readonly #quantities = new Map<string, Quantity>()
+  readonly #moments = new Map<number, readonly number[]>()
+  #numbersInCode: readonly number[] | undefined
+  #tries = 0
+
+  /**
+   * @param properties names of the properties that are probed
+   * @param ms a multiple of the grain, in milliseconds. After {@link probe}, the grain.
+   */
+  constructor(
+    readonly search: Search,
+    readonly properties: readonly string[],
+    public ms: number,
+  ) {
+    this.#model = search.model
+    this.#views = new Views(search.model)
+    this.#addQuantity('', search.model.times!.parts, 1)
+  }
+
+  /** Probes the states until it learns nothing new. Pauses often. */
+  *probe(): Generator<void, void> {
+    // Every grain of 2 ms or less needs the finest tick.
+    for (let known = ''; known !== this.#knowledge && this.ms > 2; ) {
+      known = this.#knowledge
+      const starts = pure(() => this.#probeStarts())
+      const states = yield* statesOnGrain(this.search, starts, this.ms)
+      const occasions = new Occasions(this.#model, this.properties)
+      const settled = new Set<string>()
+      const probes = [
+        (state: VectorPair) => occasions.newSteps(state, (local, cause) => this.#probeStep(occasions, local, cause)),
+        (state: VectorPair) => this.#probeFunctions(occasions, state, settled),
+        (state: VectorPair) => this.#probeTransitions(occasions, state),
+      ]
+      for (const probe of probes) {
+        this.#tries = 0
+        for (let i = 0; i < states.length && this.#tries < mostTries && this.ms > 2; i++) {
+          pure(() => probe(this.#stateAt(states[(i * stride) % states.length])))
+          yield
+        }
+      }
+    }
+  }
+
+  /** What the machines were in, without their times and durations. If a finer tick adds to it, time matters finely. */
+  outlines(): Set<string> {
+    const { localStates, values, nodes } = this.#model
+    const erased = (value: unknown) =>
+      [...this.#quantities.values()].reduce((rest, { parts }) => parts.numbers.moved(rest, (number) => -number), value)
+    const { configuration } = this.search.successors
+    const locals = new Set<number>()
+    for (let state = 0; state < this.search.states.size; state++) {
+      this.search.load(state)
+      for (let node = 0; node < nodes.length; node++) locals.add(configuration[node])
+    }
+    const outlineOf = (local: number) => {
+      const { node, chart, context } = localStates.all[local]
+      return `${node} ${chart && statesText(chart._nodes)} ${values.of(erased(context)).key}`
+    }
+    return new Set(pure(() => [...locals].map(outlineOf)))
+  }
+
+  get #knowledge(): string {
+    return `${this.ms} ${this.#quantities.size}`
+  }
+
+  #addQuantity(key: string, parts: MovedParts, rate: number): void {
+    this.#quantities.set(key, { parts, rate, steps: new DisplacedSteps(this.#model, parts.numbers) })
+  }
+
+  #stateAt(number: number): VectorPair {
+    this.search.load(number)
+    const { configuration, network } = this.search.successors
+    const state = { configuration: configuration.slice(), network: network.slice() }
+    return this.#model.datesMatter ? state : this.#model.times!.normal(state)
+  }
+
+  #areWhole(times: readonly number[]): boolean {
+    return times.every((time) => time % this.ms === 0)
+  }
+
+  #isWhole(state: VectorPair): boolean {
+    return this.#areWhole(this.#model.times!.parts.ofState(state))
+  }
+
+  #divide(constants: readonly number[]): void {
+    for (const constant of constants) {
+      this.ms = Number.isInteger(constant) ? greatestCommonDivisor(this.ms, Math.abs(constant)) : 1
+    }
+  }
+
+  /** Probes the first steps of the nodes. @returns the initial states in which the clocks are whole grains apart */
+  #probeStarts(): number[] {
+    const { times, localStates, nodes, clock } = this.#model
+    const { states } = this.search
+    const starts: number[] = []
+    for (let number = 0; number < states.size && states.predecessor(number) < 0; number++) {
+      const state = this.#stateAt(number)
+      const lists = nodes.map((_, node) => localStates.all[state.configuration[node]].timerList)
+      if (number > 0 && !this.#areWhole(lists.map((list) => list.clock / 1000))) continue
+      const exact = lists.flatMap(({ timers }) => timers).filter(({ left }) => left!.turn !== undefined)
+      this.#divide([...times!.parts.ofState(state), ...exact.map(({ left }) => left!.latest * clock!.tick)])
+      starts.push(number)
+    }
+    return starts
+  }
+
+  #probeStep(occasions: Occasions, local: number, cause: Cause): void {
+    const event = occasions.eventOf(local, cause)
+    const seen = ({ parts }: Quantity) => [...parts.ofLocal(local), ...parts.numbers.in(event)]
+    const times = this.#quantities.get('')!
+    if (!this.#areWhole(seen(times))) return
+    const step = times.steps.take(local, cause)
+    if (step) {
+      const made = times.parts.numbers.in(times.steps.run(local, cause))
+      this.#divide([...made, step.turned / 1000, ...step.timersSet.flatMap(({ delay }) => endsOf(delay))])
+    }
+    for (const { piece, steps, by } of this.#move(seen, ({ steps }, by) => steps.run(local, cause, by))) {
+      this.isStrict ||= !(piece.has(0) && piece.has(this.ms)) && steps.take(local, cause, by(1))?.handled === true
+    }
+  }
+
+  /** @param settled configurations in which no function has read the network */
+  #probeFunctions(occasions: Occasions, state: VectorPair, settled: Set<string>): void {
+    const configuration = state.configuration.join()
+    if (occasions.functions.length === 0 || settled.has(configuration)) return
+    if (!this.#isWhole(state)) return
+    this.#views.forget()
+    const view = this.#views.of(state.configuration, state.network)
+    this.#move(
+      ({ parts }) => parts.ofState(state),
+      ({ parts }, by) => {
+        const moved = displacedView(view, parts.numbers, by) as never
+        return occasions.functions.map(([name, of]) => occasions.outcomeOf(name, () => of(moved)))
+      },
+    )
+    if (!this.#views.networkRead) settled.add(configuration)
+  }
+
+  /** Probes what `step` properties and observers make of the steps out of a state. */
+  #probeTransitions(occasions: Occasions, before: VectorPair): void {
+    const model = this.#model
+    if (occasions.transitions.length + model.observers.all.length === 0) return
+    if (!this.#isWhole(before)) return
+    const { successors } = this.search
+    const found: { after: VectorPair; action: Action; observations: number }[] = []
+    successors.configuration.set(before.configuration)
+    successors.network.set(before.network)
+    successors.expand({
+      successor: (kind, a, b, step) => {
+        const after = { configuration: successors.configuration.slice(), network: successors.network.slice() }
+        const action = actionOf(model, { kind, a, b }, before.configuration[a])
+        found.push({ after, action, observations: step?.observations ?? 0 })
+        return true
+      },
+    })
+    for (const { after, action, observations } of found) {
+      if (observations) this.#probeObservers(before, observations)
+      if (occasions.transitions.length === 0 || !this.#isWhole(after)) continue
+      const views = [before, after].map(({ configuration, network }) => this.#views.of(configuration, network))
+      this.#move(
+        ({ parts }) => [...parts.ofState(before), ...parts.ofState(after)],
+        ({ parts: { numbers } }, by) => {
+          const [from, to] = views.map((view) => displacedView(view, numbers, by) as never)
+          const moved = numbers.moved(action, by)
+          return occasions.transitions.map(([name, of]) => occasions.outcomeOf(name, () => of(from, to, moved)))
+        },
+      )
+    }
+  }
+
+  #probeObservers({ configuration }: VectorPair, observations: number): void {
+    const { observers, times } = this.#model
+    for (const [index, observer] of observers.all.entries()) {
+      const state = configuration[observers.first + index]
+      if (!this.properties.includes(observer.property)) continue
+      this.#divide(times!.parts.ofObserver(index, observers.after(index, state, observations)))
+      this.#move(
+        ({ parts }) => [...parts.ofObserver(index, state), ...parts.ofObserved(observations)],
+        ({ parts }, by) => {
+          const after = observers.after(index, parts.observer(index, state, by), parts.observed(observations, by))
+          return [observer.content(after), observer.violation(after) === undefined]
+        },
+      )
+    }
+  }
+
+  /**
+   * Moves each number that some code sees through one grain. A threshold on the way divides the grain.
+   *
+   * @param seen numbers of a quantity that the code sees
+   * @param run result of the code with moved numbers
+   * @returns the moves without a threshold
+   */
+  #move(seen: (of: Quantity) => readonly number[], run: (of: Quantity, by: Displacement) => unknown) {
+    const whole = []
+    for (const quantity of [...this.#quantities.values()]) {
+      for (const number of new Set(seen(quantity))) {
+        if (this.ms <= 2) return []
+        const by = (later: number) => (other: number) => (other === number ? later * quantity.rate : 0)
+        const piece = new Piece((later) => {
+          this.#tries++
+          return run(quantity, by(later))
+        })
+        const end = piece.endAmong(this.#momentsInGrain())
+        // Clocks show whole milliseconds, so `<= 24` and `< 25` are the same. The coarser reading counts.
+        if (end) this.ms = Math.max(greatestCommonDivisor(this.ms, end), greatestCommonDivisor(this.ms, end + 1))
+        else {
+          this.#noteDurations(piece)
+          whole.push({ piece, steps: quantity.steps, by })
+        }
+      }
+    }
+    return whole
+  }
+
+  /** A number that changes with a time, but is none, is a duration. Later steps and properties may compare it. */
+  #noteDurations(piece: Piece): void {
+    for (const { key, value, slope } of piece.changing()) {
+      if (isTime(value) || this.#quantities.has(key)) continue
+      const numbers = new MovableNumbers((number) => !isTime(number), 0, new Set([key]))
+      this.#addQuantity(key, new MovedParts(this.#model, numbers, false), Math.abs(slope))
+    }
+  }
+
+  /** Moments strictly inside a grain at which code is tried, from 3 ms on. */
+  #momentsInGrain(): readonly number[] {
+    const { ms } = this
+    let moments = this.#moments.get(ms)
+    if (!moments) {
+      const even = Array.from({ length: mostMoments }, (_, index) => Math.ceil(((index + 1) * (ms - 1)) / mostMoments))
+      const all = new Set([...even, ...(ms > mostMoments ? this.#suggested() : [])])
+      moments = [...all].filter((moment) => moment > 2 && moment < ms).sort((a, b) => a - b)
+      this.#moments.set(ms, moments)
+    }
+    return moments
+  }
+
+  /** Moments at and after the numbers in the code, where a narrow rule may apply. */
+  #suggested(): number[] {
+    const { nodes, properties, within, inputs } = this.#model.protocol
+    this.#numbersInCode ??= numbersIn([nodes, properties, within, inputs]).filter(Number.isInteger)
+    const rests = new Set(this.#numbersInCode.map((number) => Math.abs(number) % this.ms).filter((rest) => rest > 2))
+    return [...rests].slice(0, mostMoments).flatMap((rest) => [rest, rest + 1])
+  }
+}
+
+/** Milliseconds in a delay from XState. The delays that a protocol declares are known without probing. */
+function endsOf(delay: number): number[] {
+  const range = computedRange(delay)
+  return range ? [range.min, range.max] : delay < firstRange ? [delay] : []
+}

@@ -1,0 +1,23 @@
+/** The reference searches with one tick. A check goes on with finer ones, and may then change its verdicts. */
+import type { Protocol } from '../../../protocols/model/index.js'
+import { type CheckOptions, check } from '../../../server/checker/check.js'
+import { withVerdicts } from '../../../server/checker/report.js'
+import type { CheckReport } from '../../../server/wire/report.js'
+import { replay } from '../replay.js'
+
+/** The report of a check as it was before finer ticks were tried. The reference replays the runs that these found. */
+export async function checkInOwnTicks(protocol: Protocol, options: CheckOptions): Promise<CheckReport> {
+  const report = await check(protocol, options)
+  const changed = Object.entries(report.properties).filter(
+    ([, { trace, text }]) => trace?.tick || text.includes('there may be one between two ticks'),
+  )
+  if (changed.length === 0) return report
+  for (const [, { trace }] of changed) {
+    if (trace) replay({ ...protocol, timing: { ...protocol.timing, tick: trace.tick } } as Protocol, trace)
+  }
+  const before = changed.map(([name, { kind }]) => [
+    name,
+    { verdict: kind === 'reachable' ? 'violated' : 'holds', text: '', trace: undefined },
+  ])
+  return { ...withVerdicts(report, Object.fromEntries(before)), limits: [] }
+}
