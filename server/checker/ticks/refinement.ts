@@ -22,7 +22,7 @@ import { betweenTicksText, finerTickText, foundWithTickText, looseTiesText } fro
 export type Decide = (protocol: Protocol, options: CheckOptions, premises: Premises) => Promise<CheckReport>
 
 /** Unless the author limits the states, a search that a verdict needs may have so many, or so many times the first. */
-const mostStates = { needed: 200_000, factor: 64 }
+const mostStates = { needed: 100_000, factor: 64 }
 /**
  * Numbers of states up to which a search with a finer tick is made although no verdict needs it: always, and down to a
  * quarter of the grain if machines act on strict comparisons, because each such step may lengthen a chain of them.

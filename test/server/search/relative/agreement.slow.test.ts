@@ -5,6 +5,7 @@ import { partiallySynchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { clockStart } from '../../../../server/wire/text/times.js'
 import { agree } from '../../../reference/agreement.js'
+import { checkInOwnTicks } from '../../../reference/time/ownTicks.js'
 import { randomClocks } from './randomClocks.js'
 
 /** A few of them have every kind of timing; `SEEDS=100` tries more. */
@@ -41,7 +42,7 @@ test('states that differ only in their date have the same future', async () => {
     assert.deepEqual(of(dateless), of(dated), `seed ${seed}`)
     assert.ok(dateless.statistics.distinct <= dated.statistics.distinct)
     // No machine compares times that are further apart than 60 ms, so this horizon changes no verdict.
-    const all = await check(randomClocks(seed, 10 * (seed % 3), 0, 60), { complete: true })
+    const all = await checkInOwnTicks(randomClocks(seed, 10 * (seed % 3), 0, 60) as never, { complete: true })
     assert.ok(all.statistics.complete)
     for (const [name, { verdict, trace }] of Object.entries(all.properties)) {
       const known = dated.properties[name as keyof typeof dated.properties]

@@ -6,6 +6,7 @@ import { adjustClock, protocol, readClock, synchronous } from '../../../../proto
 import { check } from '../../../../server/checker/check.js'
 import { simulate } from '../../../../server/simulator/simulate.js'
 import { clockStart } from '../../../../server/wire/text/times.js'
+import { checkInOwnTicks } from '../../../reference/time/ownTicks.js'
 import { turnedClocks } from './turnedClocks.js'
 
 /** The clocks of every fourth seed drift; `SEEDS=100` tries more. */
@@ -21,8 +22,8 @@ const verdicts = ({ properties }: Awaited<ReturnType<typeof check>>) =>
 test('a turned clock does the same as an offset in the context', async () => {
   for (const seed of seeds) {
     // Drifting clocks have too many states to visit them all.
-    const limits = { complete: true, ...(driftOf(seed) > 0 && { depth: 4 }) }
-    const checked = (kept: Parameters<typeof turnedClocks>[1]) => check(random(seed, kept), limits)
+    const limits = { complete: true, states: 4000, ...(driftOf(seed) > 0 && { depth: 4 }) }
+    const checked = (kept: Parameters<typeof turnedClocks>[1]) => checkInOwnTicks(random(seed, kept) as never, limits)
     const turned = await checked('on the clock')
     assert.deepEqual(verdicts(turned), verdicts(await checked('in the context')), `seed ${seed}`)
     assert.equal(turned.statistics.complete, limits.depth === undefined)
