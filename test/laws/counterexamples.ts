@@ -6,11 +6,11 @@ import { replay } from '../../server/conformance/index.js'
 import { recordedSteps } from '../../server/exchange/recorded.js'
 import type { Trace } from '../../server/wire/trace/trace.js'
 import { fromJson } from '../reference/replay.js'
-import { assertFair } from './fairLoops.js'
-import { checked, isShownByRun, type Law } from './law.js'
-import { loopFinders } from './probes.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
+import { assertFair } from './support/fairLoops.js'
+import { checked, isShownByRun, type Law } from './support/law.js'
+import { loopFinders } from './support/probes.js'
 
 /** The steps of a trace with its loop twice. Times and terms may differ the second time, so it names only types. */
 function stepsOf(trace: Trace): RunStep[] {

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { type Action, type PropertyKinds, protocol } from '../../protocols/model/index.js'
 import type { AnyView } from '../reference/view.js'
-import { checked, type Law } from './law.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { definitionOf, type ProtocolSpec } from './random/protocols.js'
+import { checked, type Law } from './support/law.js'
 
 type Shows = (action: Action) => boolean
 

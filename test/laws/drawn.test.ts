@@ -6,10 +6,10 @@ import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import ts from 'typescript'
 import { checkFields } from '../../server/search/index.js'
-import { limits } from './law.js'
 import { searchOptions } from './neutralOptions.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { definitionOf, protocolOf } from './random/protocols.js'
+import { limits } from './support/law.js'
 
 const pathOf = (relative: string) => fileURLToPath(new URL(relative, import.meta.url))
 const entry = pathOf('../../protocols/model/index.d.ts')

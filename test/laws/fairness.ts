@@ -2,11 +2,12 @@
  * Law 5: fairness belongs to one timer or one message. So telling timers or messages apart shows no new violation, and
  * faults, which are never owed, hide none.
  */
-import { type Law, pick, type Trial } from './law.js'
+
 import { moreFaults } from './moreBehaviour.js'
-import { assertRunsKept } from './probes.js'
 import { livenessSpec } from './random/drawProtocols.js'
 import type { ProtocolSpec } from './random/protocols.js'
+import { type Law, pick, type Trial } from './support/law.js'
+import { assertRunsKept } from './support/probes.js'
 
 /** Strong fairness is about equal messages that are sent again and again, so it does depend on their content. */
 const weakened = (spec: ProtocolSpec): ProtocolSpec => ({

@@ -4,11 +4,11 @@ import { literal } from '../fuzz/source.js'
 import { counterexamples } from './counterexamples.js'
 import { declaredFaults } from './declaredFaults.js'
 import { fairness } from './fairness.js'
-import type { Law, Trial } from './law.js'
 import { moreBehaviour } from './moreBehaviour.js'
 import { neutralOptions } from './neutralOptions.js'
 import { remembered } from './remembered.js'
 import { runsAreRuns } from './runsAreRuns.js'
+import type { Law, Trial } from './support/law.js'
 
 /** With the number of protocols that a seed draws for each. */
 export const laws = {

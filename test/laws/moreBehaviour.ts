@@ -1,10 +1,10 @@
 /** Law 1: more behaviour hides nothing. What is violated stays violated, and what was found stays found. */
 import type { Budget, Faults, Timing } from '../../protocols/model/index.js'
-import { type Law, pick } from './law.js'
-import { assertRunsKept, type Variant } from './probes.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec, readsMessages } from './random/properties.js'
 import type { ProtocolSpec } from './random/protocols.js'
+import { type Law, pick } from './support/law.js'
+import { assertRunsKept, type Variant } from './support/probes.js'
 
 type Widenings = Record<string, Variant | false | undefined>
 

@@ -4,12 +4,12 @@ import type { CheckOptions } from '../../server/checker/index.js'
 import { worthThreads } from '../../server/search/options.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import { NearMachines } from '../server/checker/cluster/nearMachines.js'
-import { resumed } from './checkpoints.js'
-import { assertSameVerdicts, checked, type Law, limits, pick, unlessRefused } from './law.js'
-import { assertRunsKept } from './probes.js'
 import { crowdSpec, protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec } from './random/properties.js'
 import { type ProtocolSpec, propertyName, protocolOf } from './random/protocols.js'
+import { resumed } from './support/checkpoints.js'
+import { assertSameVerdicts, checked, type Law, limits, pick, unlessRefused } from './support/law.js'
+import { assertRunsKept } from './support/probes.js'
 
 /** Options of `check` that only say how to search. */
 export const searchOptions: Record<string, CheckOptions> = {

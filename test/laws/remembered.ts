@@ -5,12 +5,12 @@
 import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol } from '../../protocols/model/index.js'
 import type { AnyView } from '../reference/view.js'
-import { resumed } from './checkpoints.js'
-import { assertSameVerdicts, checked, type Law } from './law.js'
-import { watched } from './probes.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { predicateOf, summaryOf } from './random/properties.js'
 import { definitionOf, type ProtocolSpec, traitsOf } from './random/protocols.js'
+import { resumed } from './support/checkpoints.js'
+import { assertSameVerdicts, checked, type Law } from './support/law.js'
+import { watched } from './support/probes.js'
 
 const changes = ['an invariant', 'a step property', 'a liveness property', 'the bound', 'a machine'] as const
 

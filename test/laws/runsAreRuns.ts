@@ -3,11 +3,11 @@ import assert from 'node:assert/strict'
 import { nodesOf, type SimulationOptions, type TimedFault, uniform } from '../../protocols/model/index.js'
 import { Random } from '../../server/search/index.js'
 import { simulate } from '../../server/simulator/index.js'
-import { forActors, runOfActors } from './actors.js'
-import { checked, deniesRun, type Law, type Trial, unlessRefused } from './law.js'
-import { aimedAt, missingFrom, watched } from './probes.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
+import { forActors, runOfActors } from './support/actors.js'
+import { checked, deniesRun, type Law, type Trial, unlessRefused } from './support/law.js'
+import { aimedAt, missingFrom, watched } from './support/probes.js'
 
 /** A scenario with no more than the protocol declares. */
 function declaredWorld(spec: ProtocolSpec, seed: number): SimulationOptions {

@@ -1,10 +1,10 @@
 /** Runs a random protocol as plain XState actors, over a network that delivers in a random order. No engine takes part. */
 import { type AnyActor, type AnyEventObject, createActor, createMachine, fromCallback, spawnChild } from 'xstate'
-import { nodesOf } from '../../protocols/model/index.js'
-import { Random } from '../../server/search/index.js'
-import type { AnyView } from '../reference/view.js'
-import { summaryOf } from './random/properties.js'
-import { type ProtocolSpec, protocolOf, traitsOf } from './random/protocols.js'
+import { nodesOf } from '../../../protocols/model/index.js'
+import { Random } from '../../../server/search/index.js'
+import type { AnyView } from '../../reference/view.js'
+import { summaryOf } from '../random/properties.js'
+import { type ProtocolSpec, protocolOf, traitsOf } from '../random/protocols.js'
 
 /** The protocol without what plain actors do not have: time, faults, queues and conditions. */
 export const forActors = (spec: ProtocolSpec): ProtocolSpec => ({

@@ -2,14 +2,14 @@
  * Properties that are aimed at single runs. A random property rarely notices that a few runs are missing. So a law
  * watches which states, deadlocks and loops one check finds, and asks the other check about exactly these.
  */
-import { type PropertyKinds, type Protocol, protocol } from '../../protocols/model/index.js'
-import { clockStart } from '../../server/wire/text/times.js'
-import type { Trace } from '../../server/wire/trace/trace.js'
-import { fromJson } from '../reference/replay.js'
-import type { AnyView } from '../reference/view.js'
+import { type PropertyKinds, type Protocol, protocol } from '../../../protocols/model/index.js'
+import { clockStart } from '../../../server/wire/text/times.js'
+import type { Trace } from '../../../server/wire/trace/trace.js'
+import { fromJson } from '../../reference/replay.js'
+import type { AnyView } from '../../reference/view.js'
+import { type Claim, type Kind, type PropertySpec, summaryOf } from '../random/properties.js'
+import { definitionOf, type ProtocolSpec, propertyName, protocolOf, traitsOf } from '../random/protocols.js'
 import { assertNothingHidden, checked, type Trial } from './law.js'
-import { type Claim, type Kind, type PropertySpec, summaryOf } from './random/properties.js'
-import { definitionOf, type ProtocolSpec, propertyName, protocolOf, traitsOf } from './random/protocols.js'
 
 interface Watched {
   readonly protocol: Protocol

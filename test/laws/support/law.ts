@@ -1,10 +1,10 @@
 /** What the tests of all laws share: their form, a small check, and the comparison of verdicts. */
 import assert from 'node:assert/strict'
 import type fc from 'fast-check'
-import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { type CheckOptions, check } from '../../server/checker/index.js'
-import type { CheckReport, PropertyReport } from '../../server/wire/report.js'
-import type { ProtocolSpec } from './random/protocols.js'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { type CheckOptions, check } from '../../../server/checker/index.js'
+import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
+import type { ProtocolSpec } from '../random/protocols.js'
 
 export interface Trial {
   readonly spec: ProtocolSpec

@@ -2,10 +2,10 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { nodesOf, type Protocol } from '../../protocols/model/index.js'
-import { Exploration } from '../../server/search/index.js'
-import { ForgottenOrders, now, OrderMatters } from '../../server/semantics/index.js'
-import type { CheckReport } from '../../server/wire/report.js'
+import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
+import { Exploration } from '../../../server/search/index.js'
+import { ForgottenOrders, now, OrderMatters } from '../../../server/semantics/index.js'
+import type { CheckReport } from '../../../server/wire/report.js'
 import { checked, limits, unlessRefused } from './law.js'
 
 /**

@@ -3,10 +3,10 @@
  * where the trace leaves no doubt.
  */
 import assert from 'node:assert/strict'
-import type { Fairness } from '../../protocols/model/index.js'
-import type { NodeState, Trace, TraceMessage, TraceStep } from '../../server/wire/trace/trace.js'
-import { type Place, rulesOf } from './random/machines.js'
-import type { ProtocolSpec } from './random/protocols.js'
+import type { Fairness } from '../../../protocols/model/index.js'
+import type { NodeState, Trace, TraceMessage, TraceStep } from '../../../server/wire/trace/trace.js'
+import { type Place, rulesOf } from '../random/machines.js'
+import type { ProtocolSpec } from '../random/protocols.js'
 
 interface Moment {
   readonly nodes: Readonly<Record<string, NodeState>>
