@@ -6,8 +6,9 @@
  *
  * - **Time is discrete.** The action `tick` advances time by one tick. All bounds of a model (`delta`, the delays of
  *   its timers) are whole numbers of ticks and include their ends. A tick longer than their greatest common divisor
- *   would exclude behaviours. A shorter tick would only add behaviours that differ from the others in nothing but their
- *   times (Henzinger, Manna, Pnueli, "What good are digital clocks?", ICALP 1992).
+ *   would exclude behaviours. A shorter tick adds behaviours only through strict bounds (Henzinger, Manna, Pnueli, "What
+ *   good are digital clocks?", ICALP 1992): the order of timers that are due together, and the constants and comparisons
+ *   of code that reads clocks. Where these occur, a check searches again with finer ticks.
  * - **A message** has `delta` left when it is sent, and can be delivered at any moment while it is in flight. Each tick
  *   takes one tick off the time that it has left, down to 0. That time does not change while the receiver is down or
  *   the link is cut; only `boot` and `retire` reach a node that is down. Equal messages with different times left are
@@ -62,8 +63,9 @@ interface Bounds {
   readonly drift?: number
   /**
    * Unit of time, in whole milliseconds. Default: the greatest common divisor of `delta`, of `skew`, of all delays that
-   * are numbers in the machines or in `delays`, and of the moments that follow from the drift, if these make the tick
-   * at most ten times shorter. A computed delay must be a whole number of ticks.
+   * are numbers in the machines or in `delays`, and of their errors by the drift, if these make the tick at most ten
+   * times shorter. A computed delay must be a whole number of ticks. A check goes on with finer ticks where this one
+   * could hide a violation.
    */
   readonly tick?: number
   /**
