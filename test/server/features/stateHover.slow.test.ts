@@ -27,14 +27,20 @@ async function shown(notebook: string, text: string, inside: string) {
 test('hover over a target shows how the state is entered, and which messages it sends and handles', async () => {
   const { words, svg } = await shown('raft', "electionTimeout: 'candidate'", 'candidate')
   assert.match(words, /\*\*`candidate`\*\*: state of `server`/)
-  assert.match(words, /Entered: from `follower` after electionTimeout; from `candidate` after electionTimeout/)
-  assert.match(words, /Leads to: `candidate` after electionTimeout; `leader` always \[elected\]/)
+  assert.match(words, /Entered: from `follower` on electionTimeout; from `candidate` on electionTimeout/)
+  assert.match(words, /Leads to: `candidate` on electionTimeout; `leader` always \[elected\]/)
   assert.match(
     words,
-    /Handles: `vote`, `requestVote` \(like all states in `server`\), `append` \(like all states in `server`\)/,
+    /Handles: `electionTimeout`, `vote`, `requestVote` \(like all states in `server`\), `append` \(like all states in `server`\)/,
   )
-  assert.match(words, /Sends: `requestVote` \(broadcast; handled by `server`\)/)
+  assert.match(words, /Sends: `electionTimeout` \(to itself\), `requestVote` \(broadcast; handled by `server`\)/)
   for (const name of ['follower', 'candidate', 'leader', 'always [elected]']) assert.ok(svg.includes(`>${name}<`), name)
+})
+
+test('hover names the delay of a timer that enters or leaves the state', async () => {
+  const { words } = await shown('lock-service', "pause: 'asking'", 'asking')
+  assert.match(words, /Entered: from `free` after pause/)
+  assert.match(words, /Leads to: .*`free` after patience/)
 })
 
 test('the drawing lies within its frame', async () => {

@@ -13,7 +13,7 @@ import { cellsOf } from '../machines/gallery.js'
 /** Notebook, and the texts that are replaced in it. */
 type Plant = readonly [notebook: string, ...edits: readonly (readonly [from: string, to: string])[]]
 
-const candidateTimer = "after: { electionTimeout: { target: 'candidate', reenter: true } },"
+const inFollower = "on: { electionTimeout: 'candidate' },"
 const countVoter = 'assign({ votes: ({ context, event }) => new Set(context.votes).add(event.from) })'
 
 const planted: { readonly [code: string]: Plant } = {
@@ -52,7 +52,7 @@ const planted: { readonly [code: string]: Plant } = {
     'raft',
     ['isMajority(context, (id) => context.votes.has(id))', '2 * context.votes.size >= context.peers.length'],
   ],
-  PN115: ['raft', [candidateTimer, "entry: raise({ type: 'propose', value: '' }, { delay: 150 }),"]],
+  PN115: ['raft', [inFollower, `entry: raise({ type: 'propose', value: '' }, { delay: 150 }), ${inFollower}`]],
   PN116: [
     'leases-and-clocks',
     ['turn: 3 - context.turn', 'turn: context.turn + 1'],
@@ -62,7 +62,7 @@ const planted: { readonly [code: string]: Plant } = {
     ],
   ],
   PN117: ['raft', ['server.some(({ context }) => context.commit > 0)', 'true']],
-  PN118: ['raft', [candidateTimer, `invoke: { src: 'timer' }, ${candidateTimer}`]],
+  PN118: ['raft', [inFollower, `invoke: { src: 'timer' }, ${inFollower}`]],
   PN119: [
     'raft',
     ['await check(raft)', "await check(raft, { reductions: { symmetry: ['server'] } })"],
@@ -71,15 +71,15 @@ const planted: { readonly [code: string]: Plant } = {
   PN120: ['raft', ["!was.matches('leader')", "!was.matches('laeder')"]],
   PN121: ['raft', ["guard: 'elected'", "guard: 'electd'"]],
   PN122: ['raft', ["        'noteProposed',", "        'noteProposd',"]],
-  PN123: ['raft', [candidateTimer, candidateTimer.replace('electionTimeout', 'electionTimeuot')]],
-  PN124: ['raft', [candidateTimer, `invoke: { src: 'timer' }, ${candidateTimer}`]],
+  PN123: ['raft', [inFollower, "after: { electionTimeuot: 'candidate' },"]],
+  PN124: ['raft', [inFollower, `invoke: { src: 'timer' }, ${inFollower}`]],
   PN125: ['raft', ["!was.matches('leader')", "!was.hasTag('leader')"]],
   PN126: ['raft', ["remove: {\n      guard: 'mayReconfigure'", "remoev: {\n      guard: 'mayReconfigure'"]],
-  PN127: ['raft', [candidateTimer, `id: 'one', ${candidateTimer}`], ['leading: {', "leading: {\n      id: 'one',"]],
+  PN127: ['raft', [inFollower, `id: 'one', ${inFollower}`], ['leading: {', "leading: {\n      id: 'one',"]],
   PN128: ['raft', ["  initial: 'leading',\n", '']],
   PN129: ['raft', ["only: ['election safety']", "only: ['electoin safety']"]],
   PN130: ['raft', ["guard: 'elected', target: 'leader'", "guard: 'elected', target: ['leader'].at(0)"]],
-  PN131: ['raft', [candidateTimer, "after: { electionTimeout: ['follower'] },"]],
+  PN131: ['raft', [inFollower, "after: { electionTimeout: ['follower'] },"]],
 }
 
 test('for every rule a fault is planted', () => {

@@ -23,21 +23,21 @@ const index = (...texts: string[]) => indexMachines([imports, ...texts].map((tex
 test('the machine of Raft, across the constants that it is made of', () => {
   assert.equal(
     outline(machineNamed(indexMachines(cellsOf('raft')), 'server')),
-    `(root) compound initial follower
-  requestVote [newerTerm] → follower / adoptTerm enqueue(assign) reply(vote)
-  requestVote / enqueue(assign) reply(vote)
-  append [newerTerm] → follower / adoptTerm assign reply(appended)
-  append [sameTerm] → follower / assign reply(appended)
+    `(root) compound initial follower entry restartTimer
+  requestVote [newerTerm] → follower / adoptTerm enqueue(assign, restartTimer) reply(vote)
+  requestVote / enqueue(assign, restartTimer) reply(vote)
+  append [newerTerm] → follower / adoptTerm restartTimer store reply(appended)
+  append [sameTerm] → follower / restartTimer store reply(appended)
   append / reply(appended)
   vote [newerTerm] → follower / adoptTerm
   appended [newerTerm] → follower / adoptTerm
 follower atomic
-  after electionTimeout → candidate
-candidate atomic entry assign broadcast(requestVote) exit assign
-  after electionTimeout → candidate reenter
+  electionTimeout → candidate
+candidate atomic entry assign restartTimer broadcast(requestVote) exit assign
+  electionTimeout → candidate reenter
   vote [and(sameTerm, granted)] / assign
   always [elected] → leader
-leader compound initial leader.leading entry assign noteElected exit assign
+leader compound initial leader.leading entry assign stopTimer noteElected exit assign restartTimer
   propose / assign noteProposed
   remove [mayReconfigure] / assign
   appended [and(sameTerm, success)] / assign noteAnswer
@@ -66,6 +66,7 @@ test('declarations and uses of names in Raft', () => {
       'wouldVote from ',
       'propose value',
       'remove server',
+      'electionTimeout ',
     ],
   )
   const raft = found.protocols.find(({ variable }) => variable?.name === 'raft')
@@ -248,7 +249,15 @@ test('every action of the kit is known', () => {
 
 test('event types that a machine handles, by name and by wildcard', () => {
   const machine = machineNamed(indexMachines(cellsOf('raft')), 'server')
-  assert.deepEqual(handledTypes(machine), ['requestVote', 'append', 'vote', 'appended', 'propose', 'remove'])
+  assert.deepEqual(handledTypes(machine), [
+    'requestVote',
+    'append',
+    'vote',
+    'appended',
+    'electionTimeout',
+    'propose',
+    'remove',
+  ])
   assert.deepEqual(
     transitionsFor(machine, 'vote').map(({ from }) => from.key),
     ['', 'candidate'],
