@@ -5,7 +5,7 @@
  */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { mayHit } from '../environment/targets.js'
-import { tolerance } from './defaultTick.js'
+import { greatestCommonDivisor, tolerance } from './defaultTick.js'
 import { clockTimes, driftOf, type Range, realTimes } from './drift.js'
 
 export interface Way {
@@ -144,8 +144,6 @@ export class Ways {
     return way
   }
 }
-
-const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : greatestCommonDivisor(b, a % b))
 
 /** `outward` loses no run of real time, and `inward` adds none. */
 type Rounding = 'outward' | 'inward'

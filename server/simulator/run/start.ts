@@ -1,8 +1,8 @@
 /** The initial state of a run. If the protocol has several, the seed chooses one. */
 import { choicesOf, nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { type Step, Successors } from '../../semantics/index.js'
-import { Clocks } from './clocks.js'
-import { type DrawnClocks, drawnClocks } from './drawnClocks.js'
+import { Clocks } from './clocks/clocks.js'
+import { type DrawnClocks, drawnClocks } from './clocks/drawnClocks.js'
 import type { World } from './world.js'
 
 /** First step of each node, the index of the input with which it starts, and the clocks. */

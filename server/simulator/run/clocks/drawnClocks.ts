@@ -1,10 +1,10 @@
 /** The clocks of a run: as the scenario says, and otherwise within the drift and the skew that the protocol declares. */
-import type { NodeOfRole } from '../../../protocols/model/index.js'
-import type { Random } from '../../search/index.js'
-import { clockOf, clockTimes, driftOf } from '../../semantics/index.js'
-import { samplerOf } from '../chance/sampling.js'
-import type { Setting } from '../setting.js'
-import { toMicros } from './time.js'
+import type { NodeOfRole } from '../../../../protocols/model/index.js'
+import type { Random } from '../../../search/index.js'
+import { clockOf, clockTimes, driftOf } from '../../../semantics/index.js'
+import { samplerOf } from '../../chance/sampling.js'
+import type { Setting } from '../../setting.js'
+import { toMicros } from '../time.js'
 
 /** A clock that has drifted as far from the others as the skew allows, and keeps pace with them from then on. */
 interface Correction {
