@@ -33,7 +33,7 @@ export { beginSending, endSending, outbox, outboxBytes, sendRecord } from './clu
 export { entryOf, nameValue } from './cluster/names'
 export { beginShards, emptyShard, shardOf } from './cluster/shards'
 export { size } from './tables/keys'
-export { forgetJudgements, judgeStored } from './judgedAgain'
+export { forgetJudgements, judgeStored } from './storage/judgedAgain'
 export { forgetSteps } from './judgedSteps'
 export { layOut, outgrows } from './tables/layout'
 export { remember, rememberAll, remembered } from './tables/memo'

@@ -11,10 +11,10 @@ import type { ReductionReport } from '../../../wire/report.js'
 import { ReductionRefused } from '../refusal.js'
 import { Canonical } from './canonical.js'
 import { Equivariance } from './equivariance.js'
+import { SymmetricProperties } from './predicates/symmetricProperties.js'
 import { RenamedObservers } from './renamedObservers.js'
 import { Renaming } from './renaming.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
-import { SymmetricProperties } from './symmetricProperties.js'
 
 export class Symmetry {
   readonly model: Model

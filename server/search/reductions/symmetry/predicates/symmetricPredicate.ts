@@ -6,16 +6,16 @@
  * for each of them, and again with a finer projection if it reads more in one of them. The projections that are done are
  * remembered, so a search without symmetry would need at least as many evaluations.
  */
-import type { Action } from '../../../../protocols/model/index.js'
-import { blockedLinks, inAnyOrder, OrderMatters, slot, type VectorPair } from '../../../semantics/index.js'
-import { number } from '../../../wire/text/amounts.js'
-import { examination } from '../partialOrder/notedViews.js'
-import { ReductionRefused } from '../refusal.js'
-import { arrange, countArrangements } from './arrangements.js'
-import type { Canonical } from './canonical.js'
+import type { Action } from '../../../../../protocols/model/index.js'
+import { blockedLinks, inAnyOrder, OrderMatters, slot, type VectorPair } from '../../../../semantics/index.js'
+import { number } from '../../../../wire/text/amounts.js'
+import { examination } from '../../partialOrder/notedViews.js'
+import { ReductionRefused } from '../../refusal.js'
+import { arrange, countArrangements } from '../arrangements.js'
+import type { Canonical } from '../canonical.js'
+import { moved, type Permutation } from '../symmetricNodes.js'
 import { Projection, type Reads, type Subject } from './projection.js'
 import type { RecordingViews } from './recordingViews.js'
-import { moved, type Permutation } from './symmetricNodes.js'
 
 /** Largest number of evaluations for one state. They take a few seconds, in which the check cannot be interrupted. */
 const mostArrangements = 500_000

@@ -2,9 +2,9 @@
  * Projection of states onto what a predicate reads. A predicate that reads nothing else has one value in all states with
  * the same projection. If two states have the same projection, so have their renamings.
  */
-import type { Action } from '../../../../protocols/model/index.js'
-import { slot, type VectorPair, type Views } from '../../../semantics/index.js'
-import { NumberedPairs, NumberedTexts } from '../numbered.js'
+import type { Action } from '../../../../../protocols/model/index.js'
+import { slot, type VectorPair, type Views } from '../../../../semantics/index.js'
+import { NumberedPairs, NumberedTexts } from '../../numbered.js'
 import { contextIdentity, type Fact } from './recordingViews.js'
 
 /** Arguments of a predicate: one state, or for a step property two states and the action between them. */

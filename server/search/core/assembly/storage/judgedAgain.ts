@@ -1,13 +1,13 @@
 /** Has the states of a restored image judged again, because the predicates may be other ones than those that judged them. */
-import { isInside, judgeConfiguration, judgeState } from './imports'
-import { forgetSteps } from './judgedSteps'
-import { field_bounded, field_configurations, field_harmless, field_insideByCount, field_sound, field_steps, field_stepsReadNetwork, field_stopped, get, header } from './memory'
-import { spareKey } from './rows'
-import { decidesNothing, isPlainlySound, readState, show } from './settling'
-import { flag_depends, flagsOf, isOutside, numberOf } from './tables/configurations'
-import { extra, size } from './tables/keys'
-import { forgetAll } from './tables/memo'
-import { forgetRecent } from './tables/recent'
+import { isInside, judgeConfiguration, judgeState } from '../imports'
+import { forgetSteps } from '../judgedSteps'
+import { field_bounded, field_configurations, field_harmless, field_insideByCount, field_sound, field_steps, field_stepsReadNetwork, field_stopped, get, header } from '../memory'
+import { spareKey } from '../rows'
+import { decidesNothing, isPlainlySound, readState, show } from '../settling'
+import { flag_depends, flagsOf, isOutside, numberOf } from '../tables/configurations'
+import { extra, size } from '../tables/keys'
+import { forgetAll } from '../tables/memo'
+import { forgetRecent } from '../tables/recent'
 
 /**
  * Empties all caches of what predicates and observers have said.

@@ -1,6 +1,6 @@
 /** Views that record which facts of the nodes a predicate reads. */
-import { type Model, Views } from '../../../semantics/index.js'
-import { examination, type Read, type View } from '../partialOrder/notedViews.js'
+import { type Model, Views } from '../../../../semantics/index.js'
+import { examination, type Read, type View } from '../../partialOrder/notedViews.js'
 
 /** Something that can be read of each node of a role, such as one key of its context. */
 export interface Fact {

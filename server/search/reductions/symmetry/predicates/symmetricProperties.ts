@@ -3,11 +3,11 @@
  * index can have different values in a state and in its renaming. So each predicate is compared in the states that a
  * search judges and in all their renamings; see {@link SymmetricPredicate}.
  */
-import type { Action } from '../../../../protocols/model/index.js'
-import { propertiesOf } from '../../../properties/index.js'
-import { continuesStep, type VectorPair } from '../../../semantics/index.js'
-import { ReductionRefused } from '../refusal.js'
-import type { Canonical } from './canonical.js'
+import type { Action } from '../../../../../protocols/model/index.js'
+import { propertiesOf } from '../../../../properties/index.js'
+import { continuesStep, type VectorPair } from '../../../../semantics/index.js'
+import { ReductionRefused } from '../../refusal.js'
+import type { Canonical } from '../canonical.js'
 import type { Reads } from './projection.js'
 import { RecordingViews } from './recordingViews.js'
 import { SymmetricPredicate } from './symmetricPredicate.js'
