@@ -56,6 +56,8 @@ function withoutChoices(value: unknown): unknown {
 
 /** The specification without the parts that a partial-order reduction refuses. */
 export function reorderable(spec: ProtocolSpec): ProtocolSpec {
+  const isSet = spec.network.order !== 'fifo' && spec.network.duplication === 'unbounded'
+  const kinds = ['always', 'reachable', ...(isSet ? [] : ['noDeadlock', 'quiescent'])]
   return {
     ...spec,
     faults: { ...spec.faults, byzantine: undefined } as ProtocolSpec['faults'],
@@ -64,6 +66,6 @@ export function reorderable(spec: ProtocolSpec): ProtocolSpec {
     capacity: undefined,
     membership: undefined,
     inputs: spec.inputs.map((input) => ({ ...input, max: 1 })),
-    properties: spec.properties.filter(({ kind }) => ['noDeadlock', 'quiescent', 'always', 'reachable'].includes(kind)),
+    properties: spec.properties.filter(({ kind }) => kinds.includes(kind)),
   }
 }

@@ -215,7 +215,8 @@ function declared(
     faults: { ...(crash && { crash }), ...(partition && { partition: { max: 1 } }) },
     ...(within.length > 0 && { within: (view: never) => !areTrue(within, view) }),
     properties: ({ reachable, noDeadlock }: { reachable(is: unknown): unknown; noDeadlock(): unknown }) => ({
-      ends: noDeadlock(),
+      // Partial order refuses deadlocks in a set of messages.
+      ...((order === 'fifo' || duplication !== 'unbounded') && { ends: noDeadlock() }),
       ...Object.fromEntries(
         spec.facts.map((all, at) => [`facts ${at}`, reachable((view: never) => areTrue(all, view))]),
       ),
