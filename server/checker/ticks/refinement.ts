@@ -5,9 +5,9 @@
  * - Timers that tie are a strict bound. A search with loose ties (see ties.ts of the semantics) has all runs of real
  *   time, so it confirms the verdict. If it does not, finer ticks look for a real run.
  * - Machines and properties that read clocks have constants and strict comparisons of their own. A run that needs n
- *   strict comparisons is found with an nth of the grain as the tick. So the tick is refined to half of the grain, and
- *   further while the machines get into new states, or while the search is small. Clocks show whole milliseconds, so a
- *   tick of 1 ms hides nothing from them.
+ *   strict comparisons is found with an nth of the grain as the tick. So the tick is refined to a half or a quarter of
+ *   the grain, and further while the machines get into new states, or while the search is small. Clocks show whole
+ *   milliseconds, so a tick of 1 ms hides nothing from them.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type CheckOptions, secondsLeft } from '../../search/index.js'
@@ -23,11 +23,13 @@ export type Decide = (protocol: Protocol, options: CheckOptions, premises: Premi
 
 /** Unless the author limits the states, a search that a verdict needs may have so many, or so many times the first. */
 const mostStates = { needed: 100_000, factor: 64 }
+/** Number of states up to which a search with a finer tick is made although no verdict needs it. */
+const fewStates = 5000
 /**
- * Numbers of states up to which a search with a finer tick is made although no verdict needs it: always, and down to a
- * quarter of the grain if machines act on strict comparisons, because each such step may lengthen a chain of them.
+ * Least number of ticks in a grain: always, and if machines act on strict comparisons, because each such step may
+ * lengthen a chain of them.
  */
-const fewStates = { always: 5000, strict: 50_000 }
+const leastTicks = { always: 2, strict: 4 }
 /** Before two searches show it, the number of states is taken to grow with this power of the number of ticks. */
 const usualPower = 3
 
@@ -116,14 +118,12 @@ export class TickRefinement {
    */
   async #refine(tied: readonly string[]): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
     for (let tick = this.#nextTick(); tick && this.#open.length > 0; tick = this.#nextTick()) {
-      const [last] = this.#levels
-      const { grain, isStrict } = last.premises
-      const few = grain && isStrict && 4 * last.tick > grain ? fewStates.strict : fewStates.always
+      const { grain } = this.#levels[0].premises
       const wanted = grain ? this.#open : this.#open.filter((name) => tied.includes(name))
       const isNeeded = !this.#isSettled || wanted.some((name) => tied.includes(name))
-      if (!isNeeded && (!grain || this.#expectedStates(tick) > few)) break
+      if (!isNeeded && (!grain || this.#expectedStates(tick) > fewStates)) break
       const premises = new Premises(grain)
-      const states = isNeeded ? this.#mostStates : Math.min(this.#mostStates, 2 * few)
+      const states = isNeeded ? this.#mostStates : Math.min(this.#mostStates, 2 * fewStates)
       const finer = await this.#search(withTick(this.protocol, tick), wanted, states, premises)
       if (finer instanceof ProtocolError) return { fault: finer.message }
       const found = wanted.filter((name) => finer.properties[name].trace)
@@ -163,14 +163,13 @@ export class TickRefinement {
     const [{ tick, premises }, coarser] = this.#levels
     if (premises.grain === undefined || tick === 1) return true
     const isNothingNew = !coarser || [...premises.outlines].every((outline) => coarser.premises.outlines.has(outline))
-    return isInGrain(tick, premises.grain) && isNothingNew
+    return isFine(tick, premises) && isNothingNew
   }
 
   /** About half of the finest tick so far, but none that skips the first to suit the grain. `undefined` after 1 ms. */
   #nextTick(): number | undefined {
     const [{ tick, premises }] = this.#levels
-    const { grain } = premises
-    const suits = (next: number) => grain !== undefined && !isInGrain(tick, grain) && isInGrain(next, grain)
+    const suits = (next: number) => !isFine(tick, premises) && isFine(next, premises)
     for (let next = tick - 1; next >= 1; next--) {
       if (this.tick % next === 0 && (2 * next <= tick || suits(next))) return next
     }
@@ -185,5 +184,6 @@ export class TickRefinement {
   }
 }
 
-/** Does a grain consist of at least two whole ticks? */
-const isInGrain = (tick: number, grain: number): boolean => tick < grain && grain % tick === 0
+/** Does the grain consist of enough whole ticks? */
+const isFine = (tick: number, { grain, isStrict }: Premises): boolean =>
+  grain === undefined || (grain % tick === 0 && grain / tick >= leastTicks[isStrict ? 'strict' : 'always'])

@@ -47,7 +47,7 @@ interface Quantity {
 }
 
 export class Grain {
-  /** Does a machine take a transition on a strict comparison of times, such as `readClock() > until`? */
+  /** Does a machine or a monitor take a transition on a strict comparison of times, such as `readClock() > until`? */
   isStrict = false
   readonly #model: Model
   readonly #views: Views
@@ -169,7 +169,7 @@ export class Grain {
       this.#divide([...made, step.turned / 1000, ...step.timersSet.flatMap(({ delay }) => endsOf(delay))])
     }
     for (const { piece, steps, by } of this.#move(seen, ({ steps }, by) => steps.run(local, cause, by))) {
-      this.isStrict ||= !(piece.has(0) && piece.has(this.ms)) && steps.take(local, cause, by(1))?.handled === true
+      this.isStrict ||= this.#isOpen(piece) && steps.take(local, cause, by(1))?.handled === true
     }
   }
 
@@ -228,13 +228,17 @@ export class Grain {
       const state = configuration[observers.first + index]
       if (!this.properties.includes(observer.property)) continue
       this.#divide(times!.parts.ofObserver(index, observers.after(index, state, observations)))
-      this.#move(
+      const moves = this.#move(
         ({ parts }) => [...parts.ofObserver(index, state), ...parts.ofObserved(observations)],
         ({ parts }, by) => {
           const after = observers.after(index, parts.observer(index, state, by), parts.observed(observations, by))
           return [observer.content(after), observer.violation(after) === undefined]
         },
       )
+      this.isStrict ||= moves.some(({ piece, parts, by }) => {
+        const before = parts.observer(index, state, by(1))
+        return this.#isOpen(piece) && observers.after(index, before, parts.observed(observations, by(1))) !== before
+      })
     }
   }
 
@@ -260,11 +264,16 @@ export class Grain {
         if (end) this.ms = Math.max(greatestCommonDivisor(this.ms, end), greatestCommonDivisor(this.ms, end + 1))
         else {
           this.#noteDurations(piece)
-          whole.push({ piece, steps: quantity.steps, by })
+          whole.push({ ...quantity, piece, by })
         }
       }
     }
     return whole
+  }
+
+  /** Does the code do something else at an end of the grain than inside it? */
+  #isOpen(piece: Piece): boolean {
+    return !piece.has(0) || !piece.has(this.ms)
   }
 
   /** A number that changes with a time, but is none, is a duration. Later steps and properties may compare it. */

@@ -1,4 +1,4 @@
-import { clockReads, DisplacedSteps, displacedView, pure, Views } from '../../semantics/index.js'
+import { clockLooks, DisplacedSteps, displacedView, pure, Views } from '../../semantics/index.js'
 import type { Search } from '../search.js'
 import { Occasions } from './occasions.js'
 
@@ -24,10 +24,9 @@ export function readsOnTicksOnly(search: Search, properties: readonly string[]):
     pure(() => {
       occasions.newSteps(successors, (local, cause) => {
         if (typeof cause === 'number') return
-        const before = clockReads()
+        const before = clockLooks()
         const step = steps.take(local, cause)
-        // Turning a clock counts as one use of it, but tells the machine nothing.
-        isBetween ||= !step || step.timersSet.length > 0 || clockReads() - before > (step.turned ? 1 : 0)
+        isBetween ||= !step || step.timersSet.length > 0 || clockLooks() > before
       })
       // Such a view moves its contexts at once, but a clock or a message only when it is read.
       let moves = 0

@@ -4,6 +4,7 @@
 let shown: number | string | undefined
 let turned = 0
 let uses = 0
+let turns = 0
 
 /** Sets the time on the clock, in milliseconds; a text is the message of the error that it throws. */
 export function showClock(time: number | string | undefined): void {
@@ -17,6 +18,9 @@ export const clockTurned = (): number => turned
 /** Number of times that machines have read or turned their clocks. */
 export const clockReads = (): number => uses
 
+/** Number of times that machines have read their clocks without turning them. */
+export const clockLooks = (): number => uses - turns
+
 /**
  * The clock of checks and simulations, for `readClock()` and `adjustClock()`.
  *
@@ -24,6 +28,7 @@ export const clockReads = (): number => uses
  */
 export function nodeClock(by = 0): number {
   uses++
+  if (by !== 0) turns++
   if (typeof shown !== 'number') {
     throw new Error(shown ?? 'readClock() is for machines. A property reads the clock of a node: `server[0].clock`.')
   }

@@ -147,6 +147,31 @@ test('a chain of strict comparisons is followed', async () => {
   assert.match(properties.ten.text, /Ticks of 1 ms give the same verdict \(\d+ states\)\.$/)
 })
 
+test('three strict comparisons in a row are found, although half a tick shows nothing new', async () => {
+  const machine = createMachine({
+    context: () => ({ first: readClock(), last: readClock(), laps: 0 }),
+    after: { 40: { actions: assign({ first: 0, last: 0, laps: 3 }) } },
+    on: {
+      lap: {
+        guard: ({ context }) => context.laps < 2 && readClock() > context.last + 10,
+        actions: assign(({ context }) => ({ last: readClock(), laps: context.laps + 1 })),
+      },
+    },
+  })
+  const declared = protocol({
+    name: 'Laps',
+    nodes: { node: { machine } },
+    inputs: { node: [{ event: { type: 'lap' }, max: 2 }] },
+    timing: synchronous({ delta: 10, skew: 0 }),
+    properties: ({ always }) => ({
+      slow: always(({ node: [{ clock, context }] }) => context.laps !== 2 || clock >= context.first + 30),
+    }),
+  })
+  assert.equal((await check(declared)).properties.slow.trace?.tick, 2)
+  const cut = (await check(declared, { states: 35 })).properties.slow
+  assert.match(cut.text, /^No violation was found in ticks of 5 ms.* Try `tick: 2`/)
+})
+
 test('if the tick that a constant needs is too fine for the limits, the verdict is unknown', async () => {
   const declared = stopwatch(age, ({ context }) => context.noted !== 23)
   const { verdict, text } = (await check(declared, { states: 100 })).properties.right
