@@ -9,6 +9,7 @@ import { jsonlOf } from '../../../../server/exchange/jsonl.js'
 import { readLog } from '../../../../server/exchange/logs/readLog.js'
 import { walkOf } from '../../../../server/explorer/explore.js'
 import { replay } from '../../../reference/replay.js'
+import { NearMachines } from '../cluster/nearMachines.js'
 
 const later = (type: string, delay: number) => raise({ type }, { delay }) as never
 const logs = {
@@ -61,6 +62,12 @@ test('an order that needs a step between two ticks is found, with every kind of 
     assert.match(report.properties.never.text, /found with `tick: 5`/)
     assert.match(report.properties['E is first'].text, /due in the same tick makes no difference/)
   }
+})
+
+test('a check on a cluster knows of ties, too', async (t) => {
+  const machines = new NearMachines()
+  t.after(() => machines.remove())
+  assert.equal((await machines.check(five(10), { only: ['never'] })).verdict, 'violated')
 })
 
 test('the run keeps its tick in the reference, in the explorer and as a log', async () => {
