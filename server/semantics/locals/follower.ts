@@ -17,6 +17,8 @@ type Cause = string | number
 interface Maker {
   /** Notes the questions by which a step was taken. */
   asked(questions: Questions): void
+  /** Will the step run again anyway, with copies of its objects? */
+  willRerun(before: number, event: EventObject): boolean
   /** Messages and observations, as the tables know them. @throws if these are not plain */
   outputs(node: number, end: End): Pick<Effects, 'sent' | 'observed' | 'observations'>
   /** The shared object for these effects. */
@@ -73,7 +75,11 @@ export class Follower {
       return one !== undefined && other !== undefined && this.runs.doSame(one, other)
     }
     try {
-      const step = this.table.values.forgotten ? inAnyOrder(run, doSame) : run()
+      const { values } = this.table
+      const { size } = values
+      const step = values.forgotten ? inAnyOrder(run, doSame) : run()
+      // A new value may come from a constant, which only a second run without copies shows.
+      isRepeated ||= step !== undefined && values.size === size && this.maker.willRerun(before, event)
       if (step && this.runs.counts() && !isRepeated && !areEqual(step, run())) throw new NondeterminismError(where())
       if (step) this.#credit++
       return step

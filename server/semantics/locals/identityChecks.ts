@@ -6,7 +6,7 @@ import { isSame } from '../machine/courses/expectedStep.js'
 import { ignores } from '../machine/descriptors.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
-import { MachineError } from '../machine/machineError.js'
+import { MachineError, NondeterminismError } from '../machine/machineError.js'
 import { afterFiring, pendingBefore } from '../timers/timers.js'
 import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
 import { LastingObjects } from '../values/identity/lasting.js'
@@ -55,6 +55,12 @@ export class IdentityChecks {
     this.#questions = questions
   }
 
+  /** Will {@link ofStep} run a step again? */
+  willRerun(before: number, event: EventObject): boolean {
+    const { node, context } = this.table.all[before]
+    return this.#byNode[node].isInDoubt(context, event)
+  }
+
   /** @throws MachineError if the step depends on identities */
   ofStep(before: number, event: EventObject, source: Source, step: Step): void {
     const questions = this.#questions
@@ -67,8 +73,10 @@ export class IdentityChecks {
     if (!hasRun || !identities.note(context, event, this.table.all[step.next].context)) return
     if (identities.hasConstants) this.#withLasting++
     const { stepper } = this.table.nodes[node]
-    const placed = (error: Error) =>
-      new MachineError(this.maker.where(node, before, occasionOf(local, event, source)), error)
+    const placed = (error: Error) => {
+      const where = this.maker.where(node, before, occasionOf(local, event, source))
+      return rerun(context, event, (after) => after) ? new MachineError(where, error) : new NondeterminismError(where)
+    }
     this.maker.setClock(before)
     const rerun: Rerun = (context, event, restore) => {
       const end = questions && stepper.ask(contextAlong, questions, context, event as EventObject)
@@ -105,13 +113,12 @@ export class IdentityChecks {
   /** Has a course the result of a step that took it? `true` is certain. */
   #endsAs({ next, effects: { sent, observed } }: Step, end: End, restore: (context: object) => object): boolean {
     const { all, ids } = this.envelopes
-    const { values } = this.table
     return (
       sent.length === end.sent.length &&
       observed.length === end.observed.length &&
       end.sent.every(({ to, event }, i) => ids[all[sent[i]].to] === to && isSame(event, all[sent[i]].sent)) &&
       end.observed.every((event, i) => isSame(event, observed[i])) &&
-      values.areSame(restore(end.context), this.table.all[next].context)
+      isSame(restore(end.context), this.table.all[next].context)
     )
   }
 

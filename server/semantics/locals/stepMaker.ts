@@ -83,6 +83,7 @@ export class StepMaker {
     })
     this.#follower = new Follower(table, runs, {
       asked,
+      willRerun: (before, event) => this.#identities.willRerun(before, event),
       outputs: (node, end) => this.#outputs(node, end),
       effects: (effects) => this.#effects.of(effects),
     })

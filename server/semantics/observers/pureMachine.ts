@@ -81,12 +81,15 @@ export class PureMachine {
 
   #twice(where: string, run: () => LocalStep): Moved {
     const occasion = `${this.name} ${where}`
-    try {
-      const step = inAnyOrder(run, (one, other) => this.place(one.snapshot).key === this.place(other.snapshot).key)
+    const move = (): Moved => {
+      const step = run()
       this.#refuseEffects(step)
-      const placed = this.place(step.snapshot)
-      if (this.place(run().snapshot).key !== placed.key) throw new NondeterminismError(occasion)
-      return { ...placed, transitions: step.transitions }
+      return { ...this.place(step.snapshot), transitions: step.transitions }
+    }
+    try {
+      const moved = inAnyOrder(move, (one, other) => one.key === other.key)
+      if (move().key !== moved.key) throw new NondeterminismError(occasion)
+      return moved
     } catch (error) {
       if (error instanceof ProtocolError || error instanceof OrderMatters) throw error
       throw new MachineError(occasion, origin(error))

@@ -25,7 +25,8 @@ export type Rerun = (context: object, event: object, restore: (context: object) 
 export const nothing = Object.freeze({})
 
 /** Number of steps in which aliases are watched if no step relies on them. */
-const mostWatched = 1000
+const mostWatched = 500
+const mostCopies = 1000
 
 /** Watches the steps of one node, or of the machine of one property. */
 export class Identities {
@@ -36,6 +37,8 @@ export class Identities {
   #found = -1
   /** The latest context that was copied, and its copy. */
   #copied: readonly [context?: object, copy?: object] = []
+  /** Copies of recent contexts and events, because a check meets each of them in many steps. */
+  readonly #copies = new Map<object, object>()
 
   /** @param constants only asked if `values` does not look for lasting objects */
   constructor(
@@ -60,12 +63,18 @@ export class Identities {
    * @throws the error of an earlier step that has relied on aliases, if this step shows that it must not
    */
   note(context: object, event: object, after: object): boolean {
+    const isInDoubt = this.isInDoubt(context, event)
+    if (this.aliases.isComplete) this.#watch(event, after)
+    return isInDoubt
+  }
+
+  /** May a step depend on identities? */
+  isInDoubt(context: object, event: object): boolean {
     const found = this.values.lasting?.count ?? -1
     if (found !== this.#found) this.#census = this.#newCensus()
     this.#found = found
     const census = this.#census
     census.take(context, event)
-    if (this.aliases.isComplete) this.#watch(event, after)
     return census.repeated.size + census.special + census.countOf(event) > 0
   }
 
@@ -85,9 +94,9 @@ export class Identities {
     const fault = (otherFor: (object: object) => object | undefined) =>
       placed(identityError(context, event, otherFor, isSame))
     if (census.repeated.size + census.countOf(event) > 0) {
-      const copy = unshared(context, ...this.#copied)
+      const copy = this.#copyOf(context, ...this.#copied)
       this.#copied = [context, copy]
-      if (!isSame(copy, unshared(event), (after) => restored(after, copy, context) as object)) {
+      if (!isSame(copy, this.#copyOf(event), (after) => restored(after, copy, context))) {
         const copyOf = (object: object) =>
           object === event || census.repeated.has(object) ? unshared(object) : undefined
         const ones = [...census.repeated].filter((object) => this.aliases.isOne(object))
@@ -108,6 +117,16 @@ export class Identities {
       const within = (value: object): object => replaced(value, (part) => constantFor(part) ?? within(part))
       if (!isSame(within(context), within(event))) throw fault(constantFor)
     }
+  }
+
+  #copyOf(value: object, earlier?: object, earlierCopy?: object): object {
+    let copy = this.#copies.get(value)
+    if (!copy) {
+      if (this.#copies.size === mostCopies) this.#copies.clear()
+      copy = unshared(value, earlier, earlierCopy)
+      this.#copies.set(value, copy)
+    }
+    return copy
   }
 
   /** Finds the objects that a context holds twice after a step, and that may have come from different ones. */

@@ -48,18 +48,22 @@ export function unshared<T>(value: T, earlier?: unknown, copy?: unknown): T {
 }
 
 /**
- * A value that was made from a copy, with the original parts wherever it has kept those of the copy. Canonical values
- * recognise these at once, however large they are.
+ * A context that was made from a copy, with the original parts wherever it has kept those of the copy. These compare at
+ * once, however large they are.
  */
-export function restored(value: unknown, copy: unknown, original: unknown): unknown {
-  if (!isObject(value)) return value
-  if (value === copy) return original
-  // Equal items of a Set and keys of a Map must stay apart.
-  if (!isObject(copy) || value instanceof Set || value instanceof Map) return value
-  const [parts, copies, originals] = [partsOf(value), partsOf(copy), partsOf(original)]
-  const made: unknown[] = []
-  for (let i = 0; i < parts.length; i++) made.push(restored(parts[i], copies[i], originals[i]))
-  return withParts(value, made)
+export function restored(context: object, copy: object, original: object): object {
+  if (context === copy) return original
+  const made: Record<string, unknown> = { ...context }
+  for (const key in made) {
+    const [part, copied, own] = [made[key], copy[key as never] as unknown, original[key as never] as unknown]
+    if (!isObject(part)) continue
+    if (part === copied) made[key] = own
+    else if (Array.isArray(part) && Array.isArray(copied)) {
+      const items = partsOf(own)
+      made[key] = part.map((item, i) => (isObject(item) && item === copied[i] ? items[i] : item))
+    }
+  }
+  return made
 }
 
 /**
