@@ -146,7 +146,15 @@ export class Levels {
       configurations: Math.max(initial.configurations, this.#sum('configurations', last)),
     }
     const queue = isDone ? 0 : distinct - (levelEnds.at(-2) ?? 0)
-    return { counts, levelEnds, queue, bytes: this.#sum('bytes', this.count), endedInLevel: Boolean(end?.decidedIn) }
+    const spent = new Set(this.results.flat().flatMap((result) => result.spent))
+    return {
+      counts,
+      levelEnds,
+      queue,
+      spent,
+      bytes: this.#sum('bytes', this.count),
+      endedInLevel: Boolean(end?.decidedIn),
+    }
   }
 
   #isDecidedIn(level: number): boolean {

@@ -141,6 +141,7 @@ class LevelWork {
     }
     const expanding = goesOn ? await this.#stage(expand) : nothing
     const isFull = this.#isFull
+    if (!isFull && search.isWhole) await new Slices().run(search.noteSpent())
     const isReadable = !isFull && search.isWhole && task.idle.length > 0
     return {
       ...{ receiving, expanding, isFull, ...sent },
@@ -148,6 +149,7 @@ class LevelWork {
       configurations: search.configurations.size,
       bytes: search.bytes,
       idle: isReadable ? neverTrueConditions(search, search.levelStart, task.idle) : [],
+      spent: [...search.spent],
       unentered: search.model.coverage.gaps([], []).states,
     }
   }

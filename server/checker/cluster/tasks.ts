@@ -133,6 +133,8 @@ export interface LevelResult {
   readonly idle: readonly IdleCondition[]
   /** States of machines that the partition has never seen entered. Only partitions run abstract machines. */
   readonly unentered: readonly string[]
+  /** Budgets that a state of the partition has used, as slots of the surroundings. */
+  readonly spent: readonly number[]
 }
 
 /** Questions about the states of a level, after the search has ended; see `chosenStates.ts`. */

@@ -64,8 +64,8 @@ function isNeverSpent(search: Search, component: number): boolean {
   const { surroundings, nodes, protocol } = search.model
   const whole = surroundings.at(surroundings.initial, component)
   const mayBeBlocked = search.outside > 0 || protocol.network.unhandled === 'keep'
-  const hasAllStates = !(search instanceof JoinedSearch) && !search.reductions?.partialOrder
-  if (whole <= 0 || !mayBeBlocked || !hasAllStates) return false
+  if (whole <= 0 || !mayBeBlocked || search.reductions?.partialOrder) return false
+  if (search instanceof JoinedSearch) return !search.totals.spent.has(component)
   const locals = new Int32Array(search.model.width)
   for (let state = 0; state < search.states.size; state++) {
     search.configurations.read(search.states.configuration(state), locals)

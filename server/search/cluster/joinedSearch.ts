@@ -9,6 +9,8 @@ export interface Totals {
   readonly levelEnds: readonly number[]
   /** Number of states that are not expanded. */
   readonly queue: number
+  /** Budgets that some state has used, as slots of the surroundings. */
+  readonly spent: ReadonlySet<number>
   readonly bytes: number
   readonly endedInLevel: boolean
 }

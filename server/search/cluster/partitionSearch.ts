@@ -4,7 +4,7 @@
  * successors go into shards, also those of the same partition, so that the shards are enough to build the table again.
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { type Model, now, type Successors } from '../../semantics/index.js'
+import { type Model, now, type Successors, slot } from '../../semantics/index.js'
 import type { Range } from '../contentRuns/choice.js'
 import { field } from '../core/coreMemory.js'
 import { CoreSearch } from '../core/coreSearch.js'
@@ -25,6 +25,8 @@ export class PartitionSearch extends CoreSearch {
   readonly ranges: Range[] = []
   /** Errors of machines and predicates that did not stop the level. The caller takes them out. */
   readonly faults: ProtocolError[] = []
+  /** Budgets of which some state of this partition has used a part, as slots of the surroundings. */
+  readonly spent = new Set<number>()
   /** Address of the cache of judged transitions. The core gets it only for expanding, because a received state has no transition. */
   readonly #judgedSteps = this.memory.get(field.steps)
 
@@ -69,6 +71,25 @@ export class PartitionSearch extends CoreSearch {
   /** Ends the receiving of the current level. */
   endLevel(): void {
     if (!this.stopped) this.ranges.push([this.levelStart, this.states.size])
+  }
+
+  /** Adds the budgets that the states of the current level have used to {@link spent}. Pauses often. */
+  *noteSpent(): Generator<void, void> {
+    const { components, model, spent } = this
+    const component = model.nodes.length
+    const { surroundings } = model
+    const isUsed = (budget: number, value: number) =>
+      surroundings.at(value, budget) !== surroundings.at(surroundings.initial, budget)
+    // Only a budget that some known value has used needs a look at the states, and mostly one of the first shows it.
+    const known = Array.from({ length: components.valuesOf(component) }, (_, at) => components.meaning(component, at))
+    let open: number[] = Object.values(slot).filter(
+      (each) => !spent.has(each) && known.some((one) => isUsed(each, one)),
+    )
+    for (let state = this.levelStart; open.length > 0 && state < this.states.size; state++, yield) {
+      this.load(state)
+      for (const budget of open) if (isUsed(budget, this.successors.configuration[component])) spent.add(budget)
+      open = open.filter((budget) => !spent.has(budget))
+    }
   }
 
   /** Position of a state of the current level among all received ones. An initial state has its number. */
