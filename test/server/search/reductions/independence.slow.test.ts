@@ -21,7 +21,8 @@ function searched(Kind: typeof PlainSearch | typeof CoreOrderSearch, spec: Table
       protected override judgeStuck(state: number): void {
         this.load(state)
         const { configuration, network } = this.successors
-        stuck.add(textOf(model, configuration, network))
+        // Partial order refuses deadlocks in a set of messages.
+        if (model.mailboxes.discipline !== 'set') stuck.add(textOf(model, configuration, network))
         super.judgeStuck(state)
       }
     }

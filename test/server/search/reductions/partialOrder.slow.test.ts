@@ -27,6 +27,7 @@ import { ballot } from '../../../models/ballot.js'
 import { changRoberts } from '../../../models/changRoberts.js'
 import { dolevKlaweRodeh } from '../../../models/dolevKlaweRodeh.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
+import { isSet } from '../../../reference/globalState.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { reorderable } from '../../../reference/reducible.js'
 import { replay } from '../../../reference/replay.js'
@@ -76,6 +77,8 @@ type SearchKind = typeof PlainSearch | typeof CoreOrderSearch
 
 /** Texts of all states in which nothing can happen. */
 function stuckStates(declared: Protocol, Kind: SearchKind): ReadonlySet<string> {
+  // Partial order refuses deadlocks in a set of messages.
+  if (isSet(declared)) return new Set()
   // The core shows stuck states only if a property is about them.
   const properties = { ...declared.properties, lives: { kind: 'noDeadlock' } }
   const model = pure(() => new Model({ ...declared, properties } as Protocol))
