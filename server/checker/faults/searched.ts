@@ -21,12 +21,13 @@ export function reasonsFrom(search: Search): Reasons {
     !envelopes.all.some(({ from, to }) => envelopes.arrives(from, to)) && 'no message is ever in flight'
   const mayCrash = ({ up, node }: Local) => up && nodes[node].mayCrash
   const noCrash = storage && never(storage.nodes, mayCrash) && 'no node with this storage is ever up to crash'
+  const allWait = protocol.network.unhandled === 'keep' && !localStates.heedsMessages
   const hasClocks = model.clock?.timing.skew !== undefined
   const { join, leave } = protocol.membership ?? {}
   const unspent = (component: number) => isNeverSpent(search, component) && 'no reachable state allows it'
   return {
     loss: nothingSent || unspent(slot.loss),
-    duplication: nothingSent || unspent(slot.duplication),
+    duplication: nothingSent || (allWait && 'no message is ever handled') || unspent(slot.duplication),
     crash: crash && ((never(crash.nodes, ({ up }) => up) && 'none of its nodes is ever up') || unspent(slot.crash)),
     midStep: crash?.midStep && never(crash.nodes, ({ isSending }) => isSending) && 'no node that may crash ever sends',
     storage: noCrash,

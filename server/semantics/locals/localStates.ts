@@ -148,6 +148,11 @@ export class LocalStates {
     for (const step of this.#afterRestart) if (step) yield step
   }
 
+  /** Has any cached step on a message an effect? */
+  get heedsMessages(): boolean {
+    return this.#steps.some(({ silent }) => !silent)
+  }
+
   onMessage(local: number, envelope: number): Step {
     const { isPassing } = this.all[local]
     const known = isPassing ? -1 : this.#onMessage.get(local, envelope)

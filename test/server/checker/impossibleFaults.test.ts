@@ -39,6 +39,14 @@ const cases: [name: string, declared: object, impossible: string[]][] = [
   ['a network with faults', { network: { loss: once, duplication: 'unbounded' } }, []],
   ['no links', { network: { links: [], loss: once }, faults: { partition: once } }, ['loss', 'halves']],
   ['nothing is sent', { nodes: silent, network: { loss: 'unbounded', duplication: once } }, ['loss', 'duplication']],
+  [
+    'messages wait for ever',
+    {
+      nodes: { client: { machine: client }, server: silent.client },
+      network: { unhandled: 'keep', loss: once, duplication: 'unbounded' },
+    },
+    ['duplication'],
+  ],
   ['budgets of 0', { nodes: silent, network: { loss: { max: 0 } }, faults: { crash: { max: 0, nodes: [] } } }, []],
   ['crashes', { faults: { crash: { max: 1, midStep: true }, storage: { sync: 'explicit', torn: true } } }, []],
   [
