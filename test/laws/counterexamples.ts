@@ -24,10 +24,8 @@ function stepsOf(trace: Trace): RunStep[] {
 }
 
 /** The protocol with the tick of a trace, which may be finer than the protocol's. */
-function withTickOf({ steps }: Trace, spec: ProtocolSpec): Protocol {
-  const [tick] = steps.flatMap(({ action }) => (action.type === 'tick' ? [action.milliseconds] : []))
-  return protocolOf(tick && spec.timing.kind !== 'asynchronous' ? { ...spec, timing: { ...spec.timing, tick } } : spec)
-}
+const withTickOf = ({ tick }: Trace, spec: ProtocolSpec): Protocol =>
+  protocolOf(tick && spec.timing.kind !== 'asynchronous' ? { ...spec, timing: { ...spec.timing, tick } } : spec)
 
 export const counterexamples: Law = {
   protocols: fc

@@ -33,8 +33,10 @@ function declaredWorld(spec: ProtocolSpec, seed: number): SimulationOptions {
     )
   }
   const delta = timing.kind === 'asynchronous' ? 40 : timing.delta
+  // Copies of answers multiply.
+  const duration = network.duplication === 'unbounded' ? 8 * delta : 1500
   return {
-    ...{ seed, runs: 4, duration: 1500, threads: 1, shrink: 0, shortest: 0, stop: false, metrics: false },
+    ...{ seed, runs: 4, duration, threads: 1, shrink: 0, shortest: 0, stop: false, metrics: false },
     timeline: timeline.sort((one, other) => one.at - other.at),
     network: {
       // Equal latencies make ties.
@@ -54,8 +56,14 @@ async function assertReachable(summary: string | undefined, spec: ProtocolSpec, 
 }
 
 async function simulated(trial: Trial): Promise<string | undefined> {
-  // Simulations know no bounds.
-  const spec = { ...trial.spec, within: undefined, growing: trial.spec.growing && { keys: ['data'] } }
+  const { growing, network, fuel } = trial.spec
+  // Simulations know no bounds, and do not merge equal messages as a set does.
+  const spec = {
+    ...trial.spec,
+    within: undefined,
+    growing: growing && { keys: ['data'] },
+    fuel: network.duplication === 'unbounded' ? (fuel ?? 2) : fuel,
+  }
   const [inCheck, inRuns] = [watched(spec), watched(spec)]
   const report = await checked(inCheck.protocol)
   if (!report?.statistics.complete) return undefined
