@@ -1,10 +1,10 @@
 /** Compares steps with an expected result. This is cheaper than a normal step, because it caches nothing. */
+
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Envelope } from '../../environment/network.js'
 import type { LocalState } from '../../locals/localStateTable.js'
 import type { Model } from '../../model.js'
-import { entriesIn, itemsIn, keysIn } from '../../values/orders.js'
-import { isPlainObject } from '../../values/values.js'
+import { isSame } from '../../values/isSame.js'
 import type { LocalStep, Sending } from '../localStep.js'
 import { type Course, type End, follow } from './course.js'
 
@@ -120,35 +120,3 @@ function sendsSame(model: Model, from: number, sent: readonly Sending[], expecte
   }
   return true
 }
-
-/** Does a value equal a canonical one? `true` is certain, but some equal values are not recognised. */
-export function isSame(value: unknown, canonical: unknown): boolean {
-  if (Object.is(value, canonical)) return true
-  if (typeof value !== 'object' || typeof canonical !== 'object' || value === null || canonical === null) return false
-  if (Array.isArray(value)) {
-    if (!Array.isArray(canonical) || value.length !== canonical.length) return false
-    for (let i = 0; i < value.length; i++) if (!isSame(value[i], canonical[i])) return false
-    return true
-  }
-  if (value instanceof Set) {
-    if (!(canonical instanceof Set) || value.size !== canonical.size) return false
-    // Items that are objects are compared by identity.
-    for (const item of itemsIn(value)) if (!canonical.has(item)) return false
-    return isBare(value, Set.prototype)
-  }
-  if (value instanceof Map) {
-    if (!(canonical instanceof Map) || value.size !== canonical.size) return false
-    for (const [key, item] of entriesIn(value))
-      if (!canonical.has(key) || !isSame(item, canonical.get(key))) return false
-    return isBare(value, Map.prototype)
-  }
-  if (!isPlainObject(value) || !isPlainObject(canonical)) return false
-  const names = keysIn(value)
-  if (names.length !== keysIn(canonical).length || Object.getOwnPropertySymbols(value).length > 0) return false
-  for (const name of names) {
-    if (!Object.hasOwn(canonical, name) || !isSame(value[name as never], canonical[name as never])) return false
-  }
-  return true
-}
-
-const isBare = (value: object, prototype: object): boolean => Object.getPrototypeOf(value) === prototype
