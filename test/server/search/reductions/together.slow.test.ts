@@ -35,7 +35,8 @@ function searched(Kind: Kind, protocol: Protocol) {
       protected override judgeStuck(state: number): void {
         this.load(state)
         const { configuration, network } = this.successors
-        stuck.add(orbitText(model, configuration, network))
+        // Partial order refuses deadlocks in a set of messages.
+        if (model.mailboxes.discipline !== 'set') stuck.add(orbitText(model, configuration, network))
         super.judgeStuck(state)
       }
     }
