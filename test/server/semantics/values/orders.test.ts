@@ -14,7 +14,7 @@ import {
   OrderMatters,
   pure,
   watchNatives,
-} from '../../../server/semantics/index.js'
+} from '../../../../server/semantics/index.js'
 
 type Items = Set<string>
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { CanonicalValues } from '../../../server/semantics/index.js'
+import { CanonicalValues } from '../../../../server/semantics/index.js'
 
 type List = readonly number[]
 

@@ -8,7 +8,7 @@ import {
   isSame,
   NotPlainError,
   OrderMatters,
-} from '../../../server/semantics/index.js'
+} from '../../../../server/semantics/index.js'
 
 /**
  * Text of a value's contents, as a program sees them.
