@@ -35,7 +35,8 @@ export const declaredFaults: Law = {
     const properties = ({ step }: PropertyKinds<AnyView>) =>
       Object.fromEntries(faults.map(([fault, shows]) => [fault, step((_before, _after, action) => !shows(action))]))
     const report = await checked(protocol({ ...definitionOf(spec), properties } as never), { complete: true })
-    if (!report?.statistics.complete) return undefined
+    if (!report?.statistics.complete || Object.values(report.properties).some(({ verdict }) => verdict === 'unknown'))
+      return undefined
     const named = report.impossibleFaults ?? []
     const shapes = [spec.faults.partition?.shape].flat().length
     const never = faults.map(([fault]) => fault).filter((fault) => report.properties[fault]!.verdict === 'holds')

@@ -32,7 +32,9 @@ export function moreFaults(spec: ProtocolSpec): Widenings {
     'crashes of all nodes': crash?.nodes && withFaults({ crash: { ...crash, nodes: undefined } }),
     'crashes within steps': crash && !crash.midStep && withFaults({ crash: { ...crash, midStep: true } }),
     'more lies': byzantine?.max !== undefined && withFaults({ byzantine: { ...byzantine, max: undefined } }),
+    // Writes that are not synced keep old terms, which count towards `apart`.
     'explicit sync':
+      spec.growing?.apart === undefined &&
       crash &&
       !storage &&
       spec.roles.some(({ durable }) => durable.length > 0) &&

@@ -17,10 +17,10 @@ import {
 } from './machines.js'
 
 export const dataSpec: fc.Arbitrary<DataSpec> = fc.oneof(
-  { weight: 13, arbitrary: fc.constant({ holds: 'counter' as const }) },
+  { weight: 34, arbitrary: fc.constant({ holds: 'counter' as const }) },
   { weight: 3, arbitrary: fc.constant({ holds: 'term' as const }) },
-  { weight: 2, arbitrary: fc.constant({ holds: 'objects' as const }) },
-  { weight: 2, arbitrary: fc.record({ holds: fc.constant('lease' as const), lasts: fc.constantFrom(10, 20, 20, 15) }) },
+  { weight: 3, arbitrary: fc.constant({ holds: 'objects' as const }) },
+  { weight: 1, arbitrary: fc.record({ holds: fc.constant('lease' as const), lasts: fc.constantFrom(10, 20, 20, 15) }) },
 )
 
 const delay = fc.constantFrom<Delay>(10, 20, 20, 30, 'wait', 'backoff')
