@@ -128,17 +128,23 @@ export class Successors extends NodeActions {
     return more && (!this.#clocks || this.#ticks(sink, this.#clocks, timed))
   }
 
-  /** Ticks of a model whose machines read clocks: one for each way in which the clocks may go on. */
+  /**
+   * Ticks of a model whose machines read clocks: one for each way in which the clocks may go on. Clocks need not drift.
+   * So if the exact tick, which comes first, changes only the date, no tick is progress, and a path may repeat that one.
+   */
   #ticks(sink: SuccessorSink, clocks: TickingClocks, timed: boolean): boolean {
     const { configuration, network } = this
+    const ways = clocks.waysFrom(this, timed)
     let more = true
-    for (const way of clocks.waysFrom(this, timed)) {
+    let isIdle = false
+    for (const way of ways) {
       const changed = timed ? this.#passing!.tick(configuration, network, way) : false
       if (changed !== undefined) {
         clocks.move(way, configuration)
         const isOther = changed || this.#differsBesidesDate()
-        if (isOther) this.progress = true
-        if (isOther || this.model.datesMatter) more = this.#passed(sink, ActionKind.tick, way.number)
+        if (way.number === 0) isIdle = !isOther
+        if (isOther && !isIdle) this.progress = true
+        if (isOther || ways.length > 1 || this.model.datesMatter) more = this.#passed(sink, ActionKind.tick, way.number)
       }
       this.#restore()
       if (changed === undefined || !more) break

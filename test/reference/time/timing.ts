@@ -24,15 +24,20 @@ export function ticks(protocol: Protocol, state: GlobalState, due: readonly Enve
   const timed = isTimed(protocol, state)
   if (!timed && !state.clocks) return []
   const counting = timed ? state.network.filter((envelope) => !standsStill(state, envelope)) : undefined
-  return passages(protocol, state, counting).flatMap((passage): Successor[] => {
+  const whole = 1000 * tickOf(protocol)
+  let isResting = false
+  const all = passages(protocol, state, counting).flatMap((passage): Successor[] => {
     const later = timed ? counted(protocol, state, due, passage) : state
     const clocks = state.clocks && movedOn(protocol, state.clocks, passage.by)
     if (!later || (state.clocks && !clocks)) return []
     const after = { ...later, clocks }
     const isIdle = changeNothing(protocol, state, after)
     if (isIdle && !state.clocks) return []
+    isResting ||= isIdle && [passage.real, ...Object.values(passage.by)].every((time) => time === whole)
     return [{ action: { type: 'tick', milliseconds: passage.real / 1000 }, state: after, isIdle }]
   })
+  // That clocks may drift is no progress.
+  return isResting ? all.map((tick) => ({ ...tick, isIdle: true })) : all
 }
 
 /** The state after a tick, apart from its clocks; `undefined` if something is due first. */

@@ -133,3 +133,23 @@ test('a message arrives within delta, however often a timer ends a tick', async 
   // On a fast clock, 30 ms take 25 ms, and 60 ms take 50 ms.
   assert.deepEqual([await verdictOf(waiting(10, 30)), await verdictOf(waiting(50, 60))], ['holds', 'violated'])
 })
+
+test('clocks need not drift, so their drift is neither progress nor sure to happen', async () => {
+  const idle = protocol({
+    name: 'Idle',
+    nodes: { node: { machine: alarm(10), count: 2 } },
+    timing: synchronous({ delta: 10, drift: 0.2, skew: 10 }),
+    initially: ({ node: [one, two] }) => one.clock === two.clock,
+    properties: ({ noDeadlock, quiescent, eventually }) => ({
+      alive: noDeadlock(),
+      'ends waiting': quiescent(({ node }) => node[0].matches('waiting')),
+      'ends rung': quiescent(({ node }) => node[0].matches('rung')),
+      apart: eventually(({ node: [one, two] }) => one.clock !== two.clock),
+    }),
+  })
+  const { properties } = await check(idle)
+  assert.deepEqual(
+    Object.values(properties).map(({ verdict }) => verdict),
+    ['violated', 'violated', 'holds', 'violated'],
+  )
+})
