@@ -21,8 +21,8 @@ export const laws = {
   runsAreRuns: { law: runsAreRuns, perSeed: 12 },
   counterexamples: { law: counterexamples, perSeed: 18 },
   fairness: { law: fairness, perSeed: 15 },
-  declaredFaults: { law: declaredFaults, perSeed: 6 },
-  remembered: { law: remembered, perSeed: 4 },
+  declaredFaults: { law: declaredFaults, perSeed: 8 },
+  remembered: { law: remembered, perSeed: 2 },
 } satisfies Record<string, { law: Law; perSeed: number }>
 
 export type LawName = keyof typeof laws

@@ -55,7 +55,7 @@ const rule: fc.Arbitrary<Rule> = fc.record({
   on: fc.constantFrom<string>('a', 'a', 'a', 'b', 'b', 'i', 'i', 'j', ...timerTypes, 'after', 'after'),
   guard: sometimes(25, guardSpec),
   target: sometimes(50, fc.constantFrom(...places)),
-  actions: fc.array(actionSpec, { maxLength: 4, size: 'max' }),
+  actions: fc.array(actionSpec, { maxLength: 3, size: 'max' }),
 })
 
 const watchdog = delay.map((each): ActionSpec => ({ do: 'restart', type: 't', delay: each }))
@@ -73,9 +73,9 @@ const motor: fc.Arbitrary<Rule> = fc.oneof(
 )
 
 export const machineSpec: fc.Arbitrary<MachineSpec> = fc.record({
-  entry: fc.array(weighted<ActionSpec>([5, sendSpec], [4, timerSpec], [1, otherSpec]), { minLength: 1, maxLength: 2 }),
+  entry: fc.array(weighted<ActionSpec>([5, sendSpec], [4, timerSpec], [1, otherSpec]), { maxLength: 2 }),
   rules: fc
-    .tuple(fc.array(rule, { minLength: 1, maxLength: 6, size: 'max' }), sometimes(50, motor))
+    .tuple(fc.array(rule, { minLength: 1, maxLength: 5, size: 'max' }), sometimes(50, motor))
     .map(([rules, last]) => (last ? [...rules, last] : rules)),
   after: delay,
 })

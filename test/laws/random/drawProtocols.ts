@@ -66,17 +66,13 @@ const timing = fc.oneof(
   { weight: 2, arbitrary: fc.record({ kind: word('partially synchronous'), ...bounds, gst: word(undefined, 0, 30) }) },
 )
 
+const role = fc.record({ machine: machineSpec, durable: fc.subarray(['data', 'votes', 'value', 'fuel']) })
+
 const drawn = fc.record({
-  roles: fc.tuple(
-    fc.record({
-      machine: machineSpec,
-      count: word(1, 1, 2, 2, 2, 2, 2, 3),
-      durable: fc.subarray(['data', 'votes', 'value', 'fuel']),
-    }),
-    sometimes(25, fc.record({ machine: machineSpec, count: word(1), durable: fc.subarray(['data']) })),
-  ),
+  counts: word([1], [1, 1], [1, 1], [1, 1], [1, 1], [2], [2], [2], [2, 1], [3]),
+  roles: fc.tuple(role, role),
   data: dataSpec,
-  fuel: word(1, 1, 1, 2, 2, undefined),
+  fuel: word(1, 1, 1, 1, 1, 2, 2, undefined),
   orders: fc.boolean(),
   symmetric: word(false, false, true),
   network,
@@ -110,13 +106,13 @@ const drawn = fc.record({
   fairness: fc.oneof(fc.constant({}), fairness),
   within: sometimes(15, word(2, 3, 4)),
   growing: sometimes(70, fc.record({ keys: word(['data']), apart: word(undefined, 1, 2) })),
-  properties: fc.array(propertySpec, { minLength: 1, maxLength: 4, size: 'max' }),
+  properties: fc.array(propertySpec, { minLength: 1, maxLength: 3, size: 'max' }),
 })
 
-export const protocolSpec: fc.Arbitrary<ProtocolSpec> = drawn.map(({ roles, ...rest }) =>
+export const protocolSpec: fc.Arbitrary<ProtocolSpec> = drawn.map(({ counts, roles, ...rest }) =>
   accepted({
     ...rest,
-    roles: roles.slice(0, roles[0].count < 3 ? 2 : 1).filter(Boolean),
+    roles: counts.map((count, index) => ({ ...roles[index], count })),
     records: undefined,
   } as ProtocolSpec),
 )

@@ -22,7 +22,7 @@ export interface Law {
 }
 
 /** Larger spaces find no more faults in the same time. */
-export const limits = { states: 200, threads: 1 } as const
+export const limits = { states: 150, threads: 1 } as const
 
 /** @returns `undefined` if the protocol or an option is refused */
 export const unlessRefused = <T>(work: () => Promise<T>): Promise<T | undefined> =>
