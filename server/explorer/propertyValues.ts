@@ -124,7 +124,7 @@ function ofObservations(name: string, property: DecidedBy<'observations'>, model
     if (!observer.mayPend) return holds('Everything observed so far is allowed.')
     if (property.demand === 'right answers') {
       return truth(
-        !observer.isMistaken?.(observed),
+        !observer.mistake?.(observed),
         'The latest answer fits, but only whole paths decide the property.',
         'The latest answer does not fit, but only whole paths decide the property.',
       )

@@ -113,3 +113,20 @@ test('a walk says whether the latest answer fits', () => {
 test('a reduction by symmetry is refused, because the property is about fair paths', async () => {
   await assert.rejects(check(copied, { reductions: { symmetry: true } }), /all see the same.* is about fair paths/)
 })
+
+test('a wrong answer counts also if its step has other operations', async () => {
+  const read = [invoke({ type: 'read' }), send('server2', { type: 'read' })]
+  const answer = respond(({ event }) => (event as unknown as { value: number }).value)
+  const readers = {
+    'asks again at once': { entry: read, on: { value: { actions: [answer, ...read] } } },
+    'records both ends at once': {
+      entry: read[1],
+      on: { value: { actions: [read[0], answer, read[1]] } },
+    },
+  }
+  for (const [name, config] of Object.entries(readers)) {
+    const nodes = { reader: { machine: setup({}).createMachine(config as never) as never } }
+    assert.equal((await check(copied.with({ nodes }))).verdict, 'holds', name)
+    assert.equal((await check(lossy.with({ nodes }))).verdict, 'violated', name)
+  }
+})

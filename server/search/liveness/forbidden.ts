@@ -22,8 +22,8 @@ export interface Forbidden {
 export interface ObserverTests {
   /** Is the monitor in a state tagged `pending`? */
   readonly isPending: StateTest
-  /** Was the latest answer a mistake? */
-  readonly isMistaken: StateTest
+  /** A mark that changes with each mistaken answer, and otherwise only to 0. */
+  readonly mistake: (state: number) => number
 }
 
 /** Have all states the same value? */
@@ -66,8 +66,8 @@ export function forbiddenBy(
     case 'not pending':
       return { among: observed.isPending }
     case 'right answers':
-      // The next operation ends a mistake, so it goes on being one only if there are no more operations.
-      return { among: () => true, visiting: () => false, valueIn: (state) => Number(observed.isMistaken(state)) }
+      // The mark goes on changing if and only if the mistakes never stop.
+      return { among: () => true, visiting: () => false, valueIn: observed.mistake }
   }
 }
 

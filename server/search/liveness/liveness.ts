@@ -148,6 +148,6 @@ function testsOf({ states, configurations, model }: Search, observer: number): O
   }
   return {
     isPending: (state) => model.observers.pending(observer, read(state)),
-    isMistaken: (state) => model.observers.isMistaken(observer, read(state)),
+    mistake: (state) => model.observers.mistake(observer, read(state)),
   }
 }

@@ -35,6 +35,12 @@ export interface Observer {
    * @param isLost true if the node is absent, and does not notice the message
    */
   received?(state: number, node: number, envelope: number, isLost: boolean): number
+  /**
+   * State after all observations of a step. Default: the last one.
+   *
+   * @param passed the state before them, and the state after each
+   */
+  ended?(passed: readonly number[]): number
   /** State after a node has sent messages, after its observations in the same step. Default: unchanged. */
   sent?(state: number, node: number, envelopes: readonly number[]): number
   /** Estimate of the memory that the states take. Default: 0. */
@@ -43,8 +49,8 @@ export interface Observer {
   violation(state: number): string | undefined
   /** Is this a state that must not last for ever? Default: no state is. */
   pending?(state: number): boolean
-  /** Was the latest answer a mistake? The mistakes must stop at some moment. Default: no answer is one. */
-  isMistaken?(state: number): boolean
+  /** 0 unless the latest answer was a mistake. Each step with a mistake changes it, and these must stop. Default: 0. */
+  mistake?(state: number): number
   /** The state as a trace shows it, in plain values. Default: a trace does not show it. */
   shown?(state: number): { readonly value: unknown; readonly context: unknown }
   /** Contents of the state as plain values, which may contain ids. Equal states have equal contents, others do not. */

@@ -29,10 +29,13 @@ class Remembered {
       const { node, events, traffic } = this.observations.at(observations)
       if (traffic?.received !== undefined && observer.received && !this.violates(after))
         after = observer.received(after, node, traffic.received, traffic.isLost ?? false)
+      const passed = [after]
       for (const event of events) {
         if (this.violates(after)) break
         after = observer.after(after, node, event)
+        passed.push(after)
       }
+      after = observer.ended?.(passed) ?? after
       if (traffic?.sent.length && observer.sent && !this.violates(after))
         after = observer.sent(after, node, traffic.sent)
       this.#after.add(state, observations, after)
@@ -112,9 +115,9 @@ export class Observers {
     return this.all[index].pending?.(configuration[this.first + index]) ?? false
   }
 
-  /** Has observer `index` just heard a mistaken answer? */
-  isMistaken(index: number, configuration: Int32Array): boolean {
-    return this.all[index].isMistaken?.(configuration[this.first + index]) ?? false
+  /** See {@link Observer.mistake}. */
+  mistake(index: number, configuration: Int32Array): number {
+    return this.all[index].mistake?.(configuration[this.first + index]) ?? 0
   }
 
   /** Observer of a property, and its state in a configuration; `undefined` if the property has no observer. */

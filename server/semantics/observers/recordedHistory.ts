@@ -53,7 +53,7 @@ export type OperationsProperty = Extract<
 
 /** Numbered states of a history that grows. The state {@link unexplained} is never left. */
 type GrowingHistory = Pick<Linearizations, 'initial' | 'invoke' | 'respond' | 'content' | 'renamed'> &
-  Partial<Pick<Agreements, 'isMistaken'>>
+  Partial<Pick<Agreements, 'mistake' | 'ended'>>
 
 function growingHistory(kind: OperationsProperty['kind'], sequential: Sequential): GrowingHistory {
   if (kind === 'linearizable') return new Linearizations(sequential)
@@ -86,16 +86,20 @@ export class RecordedHistory implements Observer {
     )
   }
 
+  ended(passed: readonly number[]): number {
+    return this.#history.ended?.(passed) ?? passed[passed.length - 1]
+  }
+
   violation(state: number): string | undefined {
     return state === unexplained ? 'The operations so far cannot be put into an order that explains them.' : undefined
   }
 
   get mayPend(): boolean {
-    return this.#history.isMistaken !== undefined
+    return this.#history.mistake !== undefined
   }
 
-  isMistaken(state: number): boolean {
-    return this.#history.isMistaken?.(state) ?? false
+  mistake(state: number): number {
+    return this.#history.mistake?.(state) ?? 0
   }
 
   content(state: number): ObserverContent {

@@ -13,8 +13,8 @@ interface Agreement {
   readonly waiting: ReadonlyMap<string, number>
   /** For each part of the object, the final state that the latest answers agree on. */
   readonly believed: ReadonlyMap<string, number>
-  /** True if the latest answer does not fit to the believed state. The next operation makes it false. */
-  readonly isMistaken: boolean
+  /** 0 unless the latest answer does not fit to the believed state. Mistakes in a row are 1 and 2 in turns. */
+  readonly mistake: number
 }
 
 /**
@@ -32,7 +32,7 @@ export class Agreements {
   readonly #finals = new Map<string, readonly number[]>()
 
   constructor(readonly sequential: Sequential) {
-    const start = { count: 0, writes: [], waiting: new Map(), believed: new Map(), isMistaken: false }
+    const start = { count: 0, writes: [], waiting: new Map(), believed: new Map(), mistake: 0 }
     this.#intern(start)
     // The number of the state that single answers violate, which does not exist here.
     this.#states[unexplained] = start
@@ -54,7 +54,7 @@ export class Agreements {
       writes: isWrite ? [...writes, { process, operation, result: undefined }] : writes,
       waiting: new Map([...waiting, [process, operation]]),
       believed: isWrite ? this.#without(believed, operation) : believed,
-      isMistaken: false,
+      mistake: 0,
     })
   }
 
@@ -82,7 +82,7 @@ export class Agreements {
         writes: [...writes.filter((write, index) => !isOver(write, index)), { process, operation, result }],
         waiting: others,
         believed: this.#without(believed, operation),
-        isMistaken: false,
+        mistake: 0,
       })
     }
     const key = this.#keyOf(operation)
@@ -96,19 +96,31 @@ export class Agreements {
       writes,
       waiting: others,
       believed: next === undefined ? believed : new Map([...believed, [key, next]]),
-      isMistaken: next === undefined || (believed.has(key) && next !== believed.get(key)),
+      mistake: Number(next === undefined || (believed.has(key) && next !== believed.get(key))),
     })
   }
 
-  /** Was the latest answer a mistake? */
-  isMistaken(state: number): boolean {
-    return this.#states[state].isMistaken
+  /**
+   * State after a step. A search sees no state inside of a step, so a mistake must outlast the other operations of its
+   * step, and differ from one of the step before.
+   *
+   * @param passed the state before the step, and the state after each of its observations
+   */
+  ended(passed: readonly number[]): number {
+    const last = passed[passed.length - 1]
+    const hasMistake = passed.some((state, at) => at > 0 && state !== passed[at - 1] && this.mistake(state) > 0)
+    return hasMistake ? this.#intern({ ...this.#states[last], mistake: this.mistake(passed[0]) === 1 ? 2 : 1 }) : last
+  }
+
+  /** 0 unless the latest answer was a mistake. */
+  mistake(state: number): number {
+    return this.#states[state].mistake
   }
 
   /** Contents of the state as plain values. */
   content(state: number): object {
     const { sequential } = this
-    const { count, writes, waiting, believed, isMistaken } = this.#states[state]
+    const { count, writes, waiting, believed, mistake } = this.#states[state]
     return {
       count,
       writes: writes.map(({ process, operation, result }) => [
@@ -118,14 +130,14 @@ export class Agreements {
       ]),
       waiting: new Map([...waiting].map(([process, operation]) => [process, sequential.operationAt(operation)])),
       believed: new Map([...believed].map(([key, final]) => [sequential.keyValue(key), sequential.stateAt(final)])),
-      isMistaken,
+      mistake,
     }
   }
 
   /** State of the same history after a renaming of ids. @param rename renames the ids in any value */
   renamed(state: number, rename: (value: unknown) => unknown): number {
     const { sequential } = this
-    const { count, writes, waiting, believed, isMistaken } = this.#states[state]
+    const { count, writes, waiting, believed, mistake } = this.#states[state]
     const operationOf = (operation: number) => sequential.operation(rename(sequential.operationAt(operation)))
     return this.#intern({
       count,
@@ -141,7 +153,7 @@ export class Agreements {
           sequential.state(rename(sequential.stateAt(final))),
         ]),
       ),
-      isMistaken,
+      mistake,
     })
   }
 
@@ -163,16 +175,16 @@ export class Agreements {
     return finals
   }
 
-  #intern({ count, writes, waiting, believed, isMistaken }: Agreement): number {
+  #intern({ count, writes, waiting, believed, mistake }: Agreement): number {
     const byName = ([one]: readonly [string, number], [other]: readonly [string, number]) => (one < other ? -1 : 1)
     const sorted = {
       count,
       writes: [...writes].sort((a, b) => (a.process < b.process ? -1 : a.process > b.process ? 1 : 0)),
       waiting: new Map([...waiting].sort(byName)),
       believed: new Map([...believed].sort(byName)),
-      isMistaken,
+      mistake,
     }
-    const key = JSON.stringify([count, textOf(sorted.writes), [...sorted.waiting], [...sorted.believed], isMistaken])
+    const key = JSON.stringify([count, textOf(sorted.writes), [...sorted.waiting], [...sorted.believed], mistake])
     const number = this.#numbers.get(key) ?? this.#states.push(sorted) - 1
     this.#numbers.set(key, number)
     return number

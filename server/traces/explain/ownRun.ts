@@ -160,7 +160,7 @@ class OwnRun {
     const { observers } = replayed.model
     const observed = {
       isPending: (state: number) => observers.pending(this.#observer, path[state].locals),
-      isMistaken: (state: number) => observers.isMistaken(this.#observer, path[state].locals),
+      mistake: (state: number) => observers.mistake(this.#observer, path[state].locals),
     }
     const numberOf = (value: (state: never) => unknown) => {
       const values = new StateValue(replayed.property, this.#views, value)

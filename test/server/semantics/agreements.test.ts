@@ -59,7 +59,7 @@ test('random runs: mistakes stop if and only if one order of the writes explains
       const mistakes = rounds
         .slice(-4)
         .flat()
-        .filter((state) => histories.isMistaken(state))
+        .filter((state) => histories.mistake(state) > 0)
       assert.equal(mistakes.length === 0, expected, 'while the history grows')
 
       const found = disagreementOf(new Sequential(kvMap(), new CanonicalValues()), operations, isLate)
