@@ -1,6 +1,15 @@
 /** The places at which the author's code sees times or growing numbers: steps of machines, and functions of states. */
 import { type Action, type Property, ProtocolError } from '../../../protocols/model/index.js'
-import { type Cause, evaluate, type Model, PairMemo, statesText, type VectorPair } from '../../semantics/index.js'
+import {
+  type Cause,
+  evaluate,
+  type Model,
+  mayHit,
+  PairMemo,
+  slot,
+  statesText,
+  type VectorPair,
+} from '../../semantics/index.js'
 import { NumberedTexts } from '../reductions/numbered.js'
 
 type StateFunction = (state: never) => unknown
@@ -36,11 +45,13 @@ export class Occasions {
   }
 
   /** Visits the steps that machines may take in a state, except those that an earlier call has visited. */
-  newSteps({ configuration, network }: VectorPair, visit: (local: number, cause: Cause) => void): void {
-    const { nodes } = this.model
+  newSteps(state: VectorPair, visit: (local: number, cause: Cause) => void): void {
+    const { configuration, network } = state
+    const { nodes, localStates } = this.model
     for (let node = 0; node < nodes.length; node++) {
       if (nodes[node].byzantine) continue
       const local = configuration[node]
+      if (!localStates.all[local].up && !this.#mayStart(node, state)) continue
       const machine = this.#machineOf(local)
       this.#causes(local, network[node], (cause, number) => {
         if (this.#known.get(machine, number) >= 0) return
@@ -63,6 +74,19 @@ export class Occasions {
       if (error instanceof ProtocolError) return 'fails'
       throw error
     }
+  }
+
+  /** Can a node that is down restart, join or be booted in a state? */
+  #mayStart(node: number, { configuration, network }: VectorPair): boolean {
+    const { protocol, nodes, localStates, surroundings, mailboxes, envelopes } = this.model
+    for (let position = 0; position < mailboxes.count(network[node]); position++) {
+      if (envelopes.all[mailboxes.at(network[node], position)].order === 'boot') return true
+    }
+    if (!localStates.all[configuration[node]].isAbsent) return protocol.faults.crash?.restart !== false
+    const join = protocol.membership?.join
+    return Boolean(
+      join?.max && mayHit(join.nodes, nodes[node]) && surroundings.at(configuration[nodes.length], slot.join),
+    )
   }
 
   /** @param visit gets a number that distinguishes the cause from all others */

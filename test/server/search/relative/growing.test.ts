@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type AnyStateMachine, assign, emit, setup } from 'xstate'
 import {
+  boot,
   broadcast,
   type Message,
   type NodeId,
@@ -136,6 +137,28 @@ test('a property that does more with the numbers gets a clear message', async ()
     properties: ({ always }) => ({ few: always(({ server }) => server.every(({ context }) => context.term < 90)) }),
   })
   await assert.rejects(check(counting), { message: /"few" has another value if all of them are \d+ larger/ })
+})
+
+test('a start with term 1 is refused only if the node can start again', async () => {
+  const counter = setup({ types: { context: {} as { term: number } } }).createMachine({
+    context: { term: 1 },
+    after: { 10: { reenter: true, actions: assign(({ context }) => ({ term: context.term + 1 })) } },
+  })
+  const counting = protocol({ name: 'counting', nodes: { node: { machine: counter } }, growing: { keys: ['term'] } })
+  const staysDown = counting.with({ faults: { crash: { max: 1, restart: false } } })
+  const leaves = counting.with({ membership: { leave: { max: 1 } } })
+  for (const gone of [staysDown, leaves]) assert.equal((await check(gone)).verdict, 'holds')
+  const booted = protocol({
+    name: 'booted',
+    nodes: { node: { machine: counter }, operator: { machine: setup({}).createMachine({ entry: boot('node1') }) } },
+    growing: { keys: ['term'] },
+    faults: { crash: { max: 1, restart: false } },
+    membership: {},
+  })
+  const restarts = staysDown.with({ faults: { crash: { restart: true } } })
+  for (const back of [restarts, leaves.with({ membership: { join: { max: 1 } } }), booted]) {
+    await assert.rejects(check(back as unknown as Protocol), { message: /when node1 starts again/ })
+  }
 })
 
 test('a run that goes on for ever raises the numbers in its loop', async () => {
