@@ -29,8 +29,10 @@ import { reportOf, withVerdicts } from './report.js'
 import { shownRuns } from './runs/shownRuns.js'
 import { probedText } from './sentences.js'
 import { withSymmetry } from './symmetryGain.js'
+import type { Decide } from './ticks/laterSearches.js'
 import { exhaustive, Premises } from './ticks/premises.js'
-import { type Decide, TickRefinement } from './ticks/refinement.js'
+import { TickRefinement } from './ticks/refinement.js'
+import { withLessRounding } from './ticks/rounding.js'
 import { withoutBound } from './withoutBound.js'
 
 export type { CheckOptions }
@@ -91,17 +93,27 @@ export async function checkWith<R extends Machines, P extends string>(
   const asked = only(protocol as unknown as Protocol, options.only)
   try {
     refuseUnknownOrder(asked)
-    const decide: Decide = (variant, wanted, premises) => decided(helpers, variant, wanted, premises)
+    const decide: Decide = (variant, wanted, premises) => inRealTime(helpers, variant, wanted, premises)
     const premises = new Premises()
-    const first = await decide(asked, options, premises)
-    const report = premises.isRelative ? withProbedPremise(asked, first) : first
-    const tick = clockOf(asked)?.tick
-    return (
-      tick ? await new TickRefinement(asked, options, decide, report, tick, premises).refined() : report
-    ) as CheckReport<P>
+    const report = await decide(asked, options, premises)
+    return (premises.isRounded ? await withLessRounding(asked, options, decide, report) : report) as CheckReport<P>
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
   }
+}
+
+/** Checks a protocol, and goes on with finer ticks if its own may hide a run. */
+async function inRealTime(
+  helpers: Helpers,
+  protocol: Protocol,
+  options: CheckOptions,
+  premises: Premises,
+): Promise<CheckReport> {
+  const decide: Decide = (variant, wanted, own) => decided(helpers, variant, wanted, own)
+  const first = await decide(protocol, options, premises)
+  const report = premises.isRelative ? withProbedPremise(protocol, first) : first
+  const tick = clockOf(protocol)?.tick
+  return tick ? new TickRefinement(protocol, options, decide, report, tick, premises).refined() : report
 }
 
 /** Checks a protocol with its own tick, in the way that the options ask for. */

@@ -14,6 +14,8 @@ export class Premises {
   isRelative = false
   /** May a timer overtake another one between two ticks? */
   hasTies = false
+  /** Were the moments of a timer rounded outward to whole ticks? */
+  isRounded = false
   /** See {@link Grain.isStrict}. */
   isStrict = false
   /** See {@link Grain.outlines}. Empty if machines read no clocks. */
@@ -31,6 +33,7 @@ export class Premises {
   async learn(exploration: Exploration, report: Pick<CheckReport, 'properties'>): Promise<void> {
     const { search } = exploration
     const { model } = search
+    this.isRounded ||= search.stepFacts.rounding !== undefined
     const open = exhaustive(report)
     if (open.length === 0) return
     this.isRelative ||= !search.areAllWaysRuns

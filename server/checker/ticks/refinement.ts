@@ -10,19 +10,14 @@
  *   milliseconds, so a tick of 1 ms hides nothing from them.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { type CheckOptions, secondsLeft } from '../../search/index.js'
+import type { CheckOptions } from '../../search/index.js'
 import { withLooseTies, withTick } from '../../semantics/index.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../../wire/report.js'
-import { only } from '../only.js'
 import { withVerdicts } from '../report.js'
+import { type Decide, LaterSearches } from './laterSearches.js'
 import { exhaustive, Premises } from './premises.js'
 import { betweenTicksText, finerTickText, foundWithTickText, looseTiesText } from './sentences.js'
 
-/** Checks a protocol with its own tick, and notes what the verdicts rest on. */
-export type Decide = (protocol: Protocol, options: CheckOptions, premises: Premises) => Promise<CheckReport>
-
-/** Unless the author limits the states, a search that a verdict needs may have so many, or so many times the first. */
-const mostStates = { needed: 100_000, factor: 64 }
 /** Number of states up to which a search with a finer tick is made although no verdict needs it. */
 const fewStates = 5000
 /**
@@ -49,25 +44,20 @@ export class TickRefinement {
   readonly #levels: Level[]
   /** Ticks of the searches that have decided properties. */
   readonly #decisive = new Set<number>()
-  readonly #secondsLeft: ReturnType<typeof secondsLeft>
-  #seconds: number
+  readonly #searches: LaterSearches
 
   /** @param report report of the search with the protocol's own `tick` */
   constructor(
     readonly protocol: Protocol,
-    readonly options: CheckOptions,
-    readonly decide: Decide,
+    options: CheckOptions,
+    decide: Decide,
     readonly report: CheckReport,
     readonly tick: number,
     readonly premises: Premises,
   ) {
-    const { distinct, seconds } = report.statistics
     this.#open = exhaustive(report)
-    this.#levels = [{ tick, states: distinct, premises }]
-    this.#seconds = seconds
-    this.#secondsLeft = secondsLeft({
-      seconds: options.seconds && options.seconds - Math.min(seconds, options.seconds),
-    })
+    this.#levels = [{ tick, states: report.statistics.distinct, premises }]
+    this.#searches = new LaterSearches(options, decide, report)
   }
 
   /** The report, with verdicts that are true of real time. Its counts stay those of the first search. */
@@ -98,14 +88,14 @@ export class TickRefinement {
     return {
       ...withVerdicts(report, this.#verdicts),
       assumptions: [...report.assumptions, ...notes],
-      statistics: { ...report.statistics, seconds: this.#seconds },
+      statistics: { ...report.statistics, seconds: this.#searches.seconds },
       limits: [...report.limits, ...limits],
     }
   }
 
   /** The open properties whose verdict a search with loose ties does not confirm. */
   async #unconfirmed(): Promise<readonly string[]> {
-    const loose = await this.#search(withLooseTies(this.protocol), this.#open, this.#mostStates, new Premises(1))
+    const loose = await this.#searches.run(withLooseTies(this.protocol), this.#open, new Premises(1))
     const confirmed = loose instanceof ProtocolError ? [] : exhaustive(loose)
     return this.#open.filter((name) => !confirmed.includes(name))
   }
@@ -123,8 +113,8 @@ export class TickRefinement {
       const isNeeded = !this.#isSettled || wanted.some((name) => tied.includes(name))
       if (!isNeeded && (!grain || this.#expectedStates(tick) > fewStates)) break
       const premises = new Premises(grain)
-      const states = isNeeded ? this.#mostStates : Math.min(this.#mostStates, 2 * fewStates)
-      const finer = await this.#search(withTick(this.protocol, tick), wanted, states, premises)
+      const states = isNeeded ? undefined : 2 * fewStates
+      const finer = await this.#searches.run(withTick(this.protocol, tick), wanted, premises, states)
       if (finer instanceof ProtocolError) return { fault: finer.message }
       const found = wanted.filter((name) => finer.properties[name].trace)
       for (const name of found) {
@@ -137,25 +127,6 @@ export class TickRefinement {
       if (found.length < wanted.length) this.#levels.unshift({ tick, states: finer.statistics.distinct, premises })
     }
     return undefined
-  }
-
-  /** @returns the error of a machine or a property, if one fails */
-  async #search(protocol: Protocol, names: readonly string[], states: number, premises: Premises) {
-    const { signal, memory, threads, progress, inFlight, reductions } = this.options
-    const options = { signal, memory, threads, progress, inFlight, states, ...this.#secondsLeft() }
-    try {
-      const kept = reductions === 'verify' ? undefined : reductions
-      const report = await this.decide(only(protocol, names), { ...options, reductions: kept }, premises)
-      this.#seconds += report.statistics.seconds
-      return report
-    } catch (error) {
-      if (error instanceof ProtocolError) return error
-      throw error
-    }
-  }
-
-  get #mostStates(): number {
-    return this.options.states ?? Math.max(mostStates.needed, mostStates.factor * this.report.statistics.distinct)
   }
 
   /** Was the finest search fine enough for the clocks that machines read? */

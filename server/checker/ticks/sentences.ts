@@ -6,6 +6,9 @@ export const looseTiesText = 'The order of timers that are due in the same tick 
 export const foundWithTickText = (tick: number): string =>
   `The run was found with \`tick: ${tick}\`, because steps between two longer ticks matter.`
 
+export const roundedAwayText = (tick: number): string =>
+  `This is with \`tick: ${tick}\`, because longer ticks round drifting timers too much.`
+
 /**
  * What a verdict about machines that read clocks owes to the tick.
  *
