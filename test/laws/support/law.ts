@@ -43,6 +43,9 @@ export const isShownByRun = ({ kind, verdict }: PropertyReport): boolean =>
 /** Does the verdict say that there is no such run? */
 export const deniesRun = (report: PropertyReport): boolean => report.verdict !== 'unknown' && !isShownByRun(report)
 
+/** With drift, times are rounded outward to ticks. The verdict then warns that its run may not be real. */
+const isRounded = ({ text }: PropertyReport): boolean => text.includes(' rounded ')
+
 /**
  * Asserts that the second check denies no run that the first one has shown.
  *
@@ -54,7 +57,9 @@ export function assertNothingHidden(
   change: string,
   concerns: (name: string) => boolean = () => true,
 ): number {
-  const names = Object.keys(first.properties).filter((name) => name in second.properties && concerns(name))
+  const names = Object.keys(first.properties).filter(
+    (name) => name in second.properties && concerns(name) && !isRounded(first.properties[name]!),
+  )
   const pairs = names.map((name) => [name, first.properties[name]!, second.properties[name]!] as const)
   for (const [name, shown, later] of pairs) {
     const steps = shown.trace?.steps.map(({ text }, index) => `${index === shown.trace?.loop ? 'loop: ' : ''}${text}`)
