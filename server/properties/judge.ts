@@ -3,7 +3,7 @@
  * evaluated once for each configuration. A property that is decided is not evaluated again.
  */
 
-import { type Action, type Property, ProtocolError } from '../../protocols/model/index.js'
+import { type Action, ProtocolError } from '../../protocols/model/index.js'
 import { truthOf } from '../../protocols/model/results.js'
 import {
   ActionKind,
@@ -12,6 +12,7 @@ import {
   evaluate,
   type Model,
   mixPair,
+  StateFunction,
   type StateVectors,
   Views,
 } from '../semantics/index.js'
@@ -20,12 +21,10 @@ import { Known, StatePredicate } from './predicates.js'
 import { RefinementJudge } from './refinements.js'
 import { StateValue } from './stateValue.js'
 
-interface Named<P> {
+interface StepProperty {
   readonly name: string
-  readonly property: P
+  readonly predicate: StateFunction<boolean>
 }
-
-type StepProperty = Extract<Property<never>, { kind: 'step' }>
 
 /** Size of the cache of judged transitions. New entries replace old ones. */
 const remembered = 1 << 20
@@ -35,7 +34,7 @@ export class Judge {
   /** Undecided properties that a state decides if the predicate is false there, or if it is true there. */
   #decisiveIfFalse: StatePredicate[] = []
   #decisiveIfTrue: StatePredicate[] = []
-  #steps: Named<StepProperty>[] = []
+  #steps: StepProperty[] = []
   /** Undecided properties about stuck states. `allowed` is `undefined` if no state may be stuck. */
   #stuck: { name: string; allowed: StatePredicate | undefined }[] = []
   #refinements: RefinementJudge[] = []
@@ -43,7 +42,7 @@ export class Judge {
   readonly #all: {
     readonly decisiveIfFalse: StatePredicate[]
     readonly decisiveIfTrue: StatePredicate[]
-    readonly steps: Named<StepProperty>[]
+    readonly steps: StepProperty[]
     readonly stuck: { name: string; allowed: StatePredicate | undefined }[]
     readonly observed: { name: string; observer: number }[]
   }
@@ -71,7 +70,8 @@ export class Judge {
           break
         }
         case 'step':
-          if (property.judges) this.#steps.push({ name, property })
+          if (property.judges)
+            this.#steps.push({ name, predicate: new StateFunction(views, property.predicate, truthOf) })
           else this.#refinements.push(new RefinementJudge(name, property, model, this.#views))
           break
         case 'deadlock': {
@@ -227,10 +227,12 @@ export class Judge {
     this.#views.forget()
     const found = this.#refinements.filter((refinement) => !refinement.allows(before, after)).map(({ name }) => name)
     if (this.#steps.length && !continuesStep(described)) {
-      const view = this.#views.of(before.locals, before.network) as never
-      const next = this.#views.of(after.locals, after.network) as never
-      for (const { name, property } of this.#steps) {
-        if (!evaluate(name, () => truthOf(property.predicate(view, next, described)))) found.push(name)
+      const states = [
+        [before.locals, before.network],
+        [after.locals, after.network],
+      ] as const
+      for (const { name, predicate } of this.#steps) {
+        if (!evaluate(name, () => predicate.over(states, described))) found.push(name)
       }
     }
     if (found.length) return this.decide(found)

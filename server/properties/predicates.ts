@@ -1,6 +1,6 @@
 /** Predicates of properties. A predicate that does not look at the network runs once for each configuration. */
 import { truthOf } from '../../protocols/model/results.js'
-import { evaluate, type Views } from '../semantics/index.js'
+import { evaluate, StateFunction, type Views } from '../semantics/index.js'
 
 /** Known value of a predicate in a configuration. */
 export const Known = { nothing: 0, true: 1, false: 2, dependsOnNetwork: 3 } as const
@@ -8,12 +8,15 @@ export const Known = { nothing: 0, true: 1, false: 2, dependsOnNetwork: 3 } as c
 /** A predicate on states, with its known values by configuration. */
 export class StatePredicate {
   #known = new Uint8Array(1024)
+  readonly #function: StateFunction<boolean>
 
   constructor(
     readonly name: string,
     readonly views: Views,
     readonly predicate: (state: never) => boolean,
-  ) {}
+  ) {
+    this.#function = new StateFunction(views, predicate, truthOf)
+  }
 
   known(configuration: number): number {
     return configuration < this.#known.length ? this.#known[configuration] : Known.nothing
@@ -47,9 +50,7 @@ export class StatePredicate {
     if (known === Known.true) return true
     if (known === Known.false) return false
     this.views.forget()
-    const value = this.views.valueOf(this, locals, () =>
-      evaluate(this.name, () => truthOf(this.predicate(this.views.of(locals, network) as never))),
-    )
+    const value = this.views.valueOf(this, locals, () => evaluate(this.name, () => this.#function.at(locals, network)))
     this.#known[configuration] = this.views.networkRead ? Known.dependsOnNetwork : value ? Known.true : Known.false
     return value
   }

@@ -2,10 +2,12 @@
 import type { StateValue } from 'xstate'
 import type { AbstractState, Property } from '../../protocols/model/index.js'
 import { finished } from '../../protocols/model/results.js'
-import { evaluate, type Model, Refinement, type StateVectors, type Views } from '../semantics/index.js'
+import { evaluate, type Model, Refinement, StateFunction, type StateVectors, type Views } from '../semantics/index.js'
 import { eventText, stateText, valueText } from '../wire/text/values.js'
 
 type RefinesProperty = Extract<Property<never>, { kind: 'refines' }>
+
+type Mapped = AbstractState<StateValue, object>
 
 const unknown = -1
 const dependsOnNetwork = -2
@@ -16,6 +18,7 @@ const mostListed = 5
 /** Judge of one `refines` property. It remembers the abstract state of each configuration. */
 export class RefinementJudge {
   readonly #refinement: Refinement
+  readonly #map: StateFunction<Mapped>
   /** Abstract states by configuration. */
   #known = new Int32Array(1024).fill(unknown)
 
@@ -27,6 +30,8 @@ export class RefinementJudge {
   ) {
     const ids = model.nodes.map(({ id }) => id)
     this.#refinement = new Refinement(name, property.spec, property.events, model.values, ids, model.coverage)
+    const isSame = (one: Mapped, other: Mapped) => this.#refinement.place(one) === this.#refinement.place(other)
+    this.#map = new StateFunction(views, property.map, (result) => finished(result as Mapped), isSame)
   }
 
   /** Does the initial state map to the machine's initial state? */
@@ -75,10 +80,7 @@ export class RefinementJudge {
     if (known >= 0) return known
     const readBefore = this.views.networkRead
     this.views.networkRead = false
-    const map = this.property.map as (state: object) => AbstractState<StateValue, object>
-    const isSame = (one: object, other: object) =>
-      this.#refinement.place(one as never) === this.#refinement.place(other as never)
-    const mapped = evaluate(this.name, () => finished(map(this.views.of(locals, network))), isSame)
+    const mapped = evaluate(this.name, () => this.#map.at(locals, network), this.#map.isSame)
     const state = this.#refinement.place(mapped)
     this.#refinement.reached(state)
     this.#remember(configuration, this.views.networkRead ? dependsOnNetwork : state)

@@ -1,6 +1,6 @@
 /** Value of a function of the state, for properties that compare values of different states. */
 import { finished } from '../../protocols/model/results.js'
-import { evaluate, NotPlainError, type Views } from '../semantics/index.js'
+import { evaluate, NotPlainError, StateFunction, type Views } from '../semantics/index.js'
 
 /** Number for `undefined`, `null` and `false`, which count as no value. */
 export const noValue = 0
@@ -11,6 +11,7 @@ const dependsOnNetwork = -2
 export class StateValue {
   /** Numbers of the values by configuration. */
   #known = new Int32Array(1024).fill(unknown)
+  readonly #function: StateFunction<number>
 
   /**
    * @param name name of the property
@@ -22,7 +23,9 @@ export class StateValue {
     readonly views: Views,
     readonly value: (state: never) => unknown,
     readonly numbers = new Map<string, number>(),
-  ) {}
+  ) {
+    this.#function = new StateFunction(views, value, (result) => this.#numberOf(result))
+  }
 
   /**
    * Number of the value in all states with this configuration; `undefined` if it is unknown, or depends on the network.
@@ -40,7 +43,7 @@ export class StateValue {
     const known = this.known(configuration)
     if (known !== undefined) return known
     this.views.forget()
-    const number = evaluate(this.name, () => this.#numberOf(this.value(this.views.of(locals, network) as never)))
+    const number = evaluate(this.name, () => this.#function.at(locals, network))
     this.#remember(configuration, this.views.networkRead ? dependsOnNetwork : number)
     return number
   }

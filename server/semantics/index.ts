@@ -58,6 +58,7 @@ export { mostWork, type Work } from './promises/order.js'
 export type { Recorded } from './promises/recorded.js'
 export { sequentialOf } from './promises/transactions.js'
 export { now, pause, Slices, slice } from './realTime.js'
+export { StateFunction } from './stateFunction.js'
 export {
   type CodedAction,
   isSameAction,

@@ -8,6 +8,7 @@ import { emptyMailbox } from './environment/network.js'
 import { componentBit } from './interning/tupleTree.js'
 import type { Step } from './locals/steps.js'
 import type { Model } from './model.js'
+import { StateFunction } from './stateFunction.js'
 import { evaluate } from './values/evaluate.js'
 import { Views } from './view.js'
 
@@ -23,6 +24,7 @@ export class LoadedState {
   changedLocals = 0
   changedMailboxes = 0
   protected readonly views: Views
+  #initially: StateFunction<boolean> | undefined
 
   constructor(readonly model: Model) {
     this.configuration = new Int32Array(model.width)
@@ -45,8 +47,8 @@ export class LoadedState {
     const { initially } = this.model.protocol
     if (!initially) return true
     this.#begin(this.model.starts.steps(inputs))
-    const view = this.views.of(this.configuration, this.network)
-    return evaluate('initially', () => truthOf(initially(view as never)))
+    const allows = (this.#initially ??= new StateFunction(this.views, initially, truthOf))
+    return evaluate('initially', () => allows.at(this.configuration, this.network))
   }
 
   /**

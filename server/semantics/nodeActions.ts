@@ -14,6 +14,7 @@ import { componentBit } from './interning/tupleTree.js'
 import { LoadedState } from './loadedState.js'
 import type { Step } from './locals/steps.js'
 import type { Model } from './model.js'
+import { StateFunction } from './stateFunction.js'
 import { evaluate } from './values/evaluate.js'
 
 /**
@@ -50,6 +51,8 @@ export class NodeActions extends LoadedState {
   /** Number of nodes, which is also the index of the surroundings in a configuration. */
   protected readonly nodeCount: number
   readonly #hasConditions: boolean
+  /** By input. */
+  readonly #conditions: (StateFunction<boolean> | undefined)[] = []
 
   constructor(model: Model) {
     super(model)
@@ -248,8 +251,8 @@ export class NodeActions extends LoadedState {
   #isInputAllowed(input: number): boolean {
     const { when, event } = this.model.inputs[input]
     if (!when) return true
-    const state = this.views.of(this.configuration, this.network) as never
-    return evaluate(`the condition of input ${event.type}`, () => truthOf(when(state)))
+    const condition = (this.#conditions[input] ??= new StateFunction(this.views, when, truthOf))
+    return evaluate(`the condition of input ${event.type}`, () => condition.at(this.configuration, this.network))
   }
 
   /** Crashes, restarts, joins and leaves, node by node. */

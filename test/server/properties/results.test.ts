@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { and, assign, createMachine, emit, not, setup } from 'xstate'
 import { compareAndSet, register } from '../../../protocols/library/index.js'
-import { invoke, type PropertyKinds, type Protocol, protocol, respond } from '../../../protocols/model/index.js'
+import { invoke, type PropertyKinds, type Protocol, protocol, respond, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { simulate } from '../../../server/simulator/index.js'
 
@@ -73,6 +73,84 @@ test('other results that are true in every state are refused, but any part of th
     /a list/,
   )
   assert.equal((await judged(({ node }) => node.find(({ up }: Any) => up))).verdict, 'holds')
+})
+
+test('a promise that `every` or `!` has turned into a boolean is refused, also in a late state', async () => {
+  const inside = declared(({ always }) => always(({ node }: Any) => node.every(late)))
+  await assert.rejects(check(inside), /returns a promise/)
+  await assert.rejects(simulate(inside, { duration: 100, threads: 1 }), /returns a promise/)
+  const counter = createMachine({
+    context: { count: 0 },
+    on: { add: { actions: assign({ count: ({ context }) => context.count + 1 }) } },
+  })
+  const counting = declared(({ always }) => always(({ node }: Any) => node[0].context.count < 300 || !!late()), {
+    nodes: { node: { machine: counter } },
+    inputs: { node: [{ event: { type: 'add' }, max: 300 }] },
+  })
+  await assert.rejects(check(counting), /returns a promise/)
+})
+
+test('a function of the state that compares with a constant by identity is refused', async () => {
+  const lights = { red: { name: 'red' }, green: { name: 'green' } }
+  const light = createMachine({
+    context: { light: lights.red },
+    initial: 'a',
+    states: {
+      a: { after: { 10: 'b' } },
+      b: { entry: [assign({ light: lights.green }), send('other1', { type: 'go', light: lights.green })] as never },
+    },
+    on: { go: { actions: assign({}) } },
+  })
+  const nodes = { node: { machine: light }, other: { machine: createMachine({}) } }
+  const isGreen = ({ node }: Any) => node[0].context.light === lights.green
+  const simulated = [
+    declared(({ always }) => always((state) => !isGreen(state)), { nodes }),
+    declared(({ always }) => always(isGreen, () => false), { nodes }),
+    declared(({ always }) => always(({ messages }: Any) => messages[0]?.message.light !== lights.green), { nodes }),
+    declared(({ step }) => step((_, after) => !isGreen(after)), { nodes }),
+    declared(({ step }) => step((_, __, { message }: Any) => message?.light !== lights.green), { nodes }),
+  ]
+  const map = (state: Any): Any => ({ value: isGreen(state) ? 'b' : 'a' })
+  const checked = [
+    declared(({ leadsTo }) => leadsTo(isGreen, () => false), { nodes }),
+    declared(({ settles }) => settles(isGreen), { nodes }),
+    declared(
+      ({ refines }) => refines(createMachine({ initial: 'a', states: { a: {}, b: {} } }) as Any, { events: [], map }),
+      { nodes },
+    ),
+    declared(fine, { nodes, within: (state: Any) => !isGreen(state) }),
+    declared(fine, { nodes, inputs: { node: [{ event: { type: 'go' }, max: 1, when: isGreen }] } }),
+    declared(fine, { nodes, initially: ({ node }: Any) => node[0].context.light !== lights.red }),
+  ]
+  for (const [index, each] of [...simulated, ...checked].entries())
+    await assert.rejects(check(each), /with a constant by identity/, `check ${index}`)
+  for (const [index, each] of simulated.entries())
+    await assert.rejects(simulate(each, { duration: 100, threads: 1 }), /by identity/, `simulation ${index}`)
+  const byName = declared(({ always }) => always(({ node }: Any) => node[0].context.light.name !== lights.green.name), {
+    nodes,
+  })
+  assert.equal((await check(byName)).verdict, 'violated')
+})
+
+test('partial order is refused for a property that compares whole contexts', async () => {
+  const counting = (count: number, target: string) => ({ after: { 10: { target, actions: assign({ count }) } } })
+  const counter = createMachine({
+    context: { count: 0 },
+    initial: 'a',
+    states: { a: counting(1, 'b'), b: counting(2, 'c'), c: counting(3, 'd'), d: {} } as never,
+  })
+  const fixed = (count: number) => ({ machine: createMachine({ context: { count } }) })
+  const nodes = { node: { machine: counter, count: 2 }, one: fixed(1), two: fixed(2) }
+  const differs = ({ node, one, two }: Any) => node[0].context !== one[0].context || node[1].context !== two[0].context
+  const compared = declared(({ always }) => always(differs), { nodes })
+  const reductions = { partialOrder: true }
+  assert.equal((await check(compared)).verdict, 'violated')
+  await assert.rejects(check(compared, { reductions }), /compares whole contexts/)
+  const unread = declared(
+    ({ always }) => always(({ node }: Any) => node.every(({ up, context }: Any) => up || context.count)),
+    { nodes },
+  )
+  assert.equal((await check(unread, { reductions })).verdict, 'holds')
 })
 
 test('refines and settles compare Sets, Maps and keys in any order, also if another property reads an order', async () => {

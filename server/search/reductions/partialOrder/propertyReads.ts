@@ -12,6 +12,7 @@ import { type Finding, propertiesOf } from '../../../properties/index.js'
 import { type Model, Views } from '../../../semantics/index.js'
 import { NumberedPairs, NumberedTexts } from '../numbered.js'
 import { ReductionRefused } from '../refusal.js'
+import { comparesContexts } from './comparedContexts.js'
 import { notedNode, type Read, type View } from './notedViews.js'
 
 export interface Named {
@@ -35,6 +36,8 @@ interface NewReads {
 
 /** Largest size of the numbers of combinations, in bytes. They only save evaluations. */
 const mostBytes = 1 << 24
+/** Number of evaluations that are probed for comparisons of whole contexts, after each new read. */
+const mostProbes = 1000
 
 export class PropertyReads {
   readonly #views: Views
@@ -52,6 +55,7 @@ export class PropertyReads {
   readonly #settled = new Set<number>()
   /** Is the combination of the current evaluation one of these? */
   #isSettled = false
+  #probes = 0
 
   private constructor(
     readonly model: Model,
@@ -110,6 +114,7 @@ export class PropertyReads {
     }
     if (grew) {
       this.#signatures = []
+      this.#probes = 0
       this.#forgetCombinations()
     }
     return grew
@@ -121,9 +126,17 @@ export class PropertyReads {
     const combination = this.#combinationOf(configuration)
     if (this.#settled.has(combination)) return
     this.#isSettled = true
-    for (const [{ predicate }, reads] of this.#newReads) {
+    const isProbed = this.#probes++ < mostProbes
+    for (const [{ name, predicate }, reads] of this.#newReads) {
+      const view = this.#views.of(configuration, network)
+      if (isProbed && comparesContexts(predicate, view)) {
+        throw new ReductionRefused(
+          'partialOrder',
+          `"${name}" compares whole contexts by identity, which hides what it reads. Compare their fields.`,
+        )
+      }
       try {
-        predicate(this.#noting(this.#views.of(configuration, network), reads))
+        predicate(this.#noting(view, reads))
       } catch {
         // The search judges the same state, and reports the error.
       }

@@ -1,4 +1,4 @@
-/** Objects outside of a machine that its guards and actions can name, and so compare with a part of a state. */
+/** Objects outside of a machine or a property that its functions can name, and so compare with a part of a state. */
 import type { AnyStateMachine } from 'xstate'
 import * as xstate from 'xstate'
 import type { Canonical } from '../canonical.js'
@@ -15,7 +15,13 @@ export class Constants {
   /** By the first hash of their values. They are looked for when a state has an object for the first time. */
   #byHash: Map<number, { readonly object: object; readonly canonical: Canonical }[]> | undefined
 
-  constructor(readonly machine: AnyStateMachine) {}
+  /** @param declaration holds the functions. Its own objects are no constants. */
+  constructor(readonly declaration: readonly object[]) {}
+
+  get isEmpty(): boolean {
+    this.#byHash ??= this.#find()
+    return this.#byHash.size === 0
+  }
 
   /** @param object a representative in `values` */
   equalTo(object: object, values: CanonicalValues): readonly object[] {
@@ -31,7 +37,7 @@ export class Constants {
   #find(): Map<number, { object: object; canonical: Canonical }[]> {
     const byHash = new Map<number, { object: object; canonical: Canonical }[]>()
     const values = new CanonicalValues()
-    for (const object of withScopes((scopes) => namedIn(this.machine, scopes))) {
+    for (const object of withScopes((scopes) => namedIn(this.declaration, scopes).named)) {
       try {
         const canonical = values.of(object)
         byHash.set(canonical.a, [...(byHash.get(canonical.a) ?? []), { object, canonical }])
@@ -47,16 +53,23 @@ const known = new WeakMap<AnyStateMachine, Constants>()
 
 /** @param machine as its author made it */
 export function constantsOf(machine: AnyStateMachine): Constants {
-  const constants = known.get(machine) ?? new Constants(machine)
+  const { config, implementations } = machine
+  // The first context is only made, and compared with nothing.
+  const constants = known.get(machine) ?? new Constants([{ ...config, context: undefined }, { ...implementations }])
   known.set(machine, constants)
   return constants
 }
 
-/** Objects that the functions of a machine close over or get as parameters, and all objects inside of these. */
-function namedIn({ config, implementations }: AnyStateMachine, scopes: Scopes): Set<object> {
+export const constantsOfFunction = (value: AnyFunction): Constants => new Constants([[value]])
+
+/** Is an `async` function among those that a function can call? */
+export const usesAsync = (value: AnyFunction): boolean =>
+  [...withScopes((scopes) => namedIn([[value]], scopes).functions)].some((each) => /\basync\b/.test(String(each)))
+
+/** Objects and functions that the declared functions close over or get as parameters, and all inside of these. */
+function namedIn(declaration: readonly object[], scopes: Scopes): { named: Set<object>; functions: Set<AnyFunction> } {
   const named = new Set<object>()
-  // The first context is only made, and compared with nothing.
-  const declared = new Set<object>([{ ...config, context: undefined }, { ...implementations }])
+  const declared = new Set(declaration)
   const functions = new Set<AnyFunction>()
   const meet = (value: unknown, among: Set<object>): void => {
     if (typeof value === 'function') {
@@ -74,7 +87,7 @@ function namedIn({ config, implementations }: AnyStateMachine, scopes: Scopes): 
       for (const [key, member] of Object.entries(each)) if (!ofXState.has(key)) meet(member, declared)
     } else if (mayNameVariables(each)) for (const value of scopes.inside(each)) meet(value, named)
   }
-  return named
+  return { named, functions }
 }
 
 const library = new Set<unknown>(Object.values(xstate))

@@ -1,0 +1,50 @@
+/**
+ * Equal contexts are one object, so `===` on two contexts reads all of both. No view can record that. But a context that
+ * a predicate takes and never looks into can only have been compared, and an experiment shows if it was.
+ */
+import { notedNode, type View } from './notedViews.js'
+
+/** Does the predicate take another course if all contexts that it does not look into are one object? */
+export function comparesContexts(predicate: (state: object) => unknown, state: object): boolean {
+  const { course, unread } = courseOf(predicate, state, new Set())
+  return unread.size > 1 && courseOf(predicate, state, unread).course !== course
+}
+
+/** @param merged ids of the nodes that get one empty context */
+function courseOf(predicate: (state: object) => unknown, state: object, merged: ReadonlySet<string>) {
+  const empty = {}
+  const taken = new Set<string>()
+  const read = new Set<string>()
+  let course = ''
+  const watched = (view: View): View => {
+    const noted = notedNode(
+      () => view,
+      (name, fact) => {
+        course += `${view.id} ${name},`
+        if (name.startsWith('context')) read.add(view.id)
+        return fact(view)
+      },
+    )
+    return new Proxy(noted, {
+      get: (_, key) => {
+        if (key !== 'context') return Reflect.get(noted, key)
+        course += `${view.id},`
+        taken.add(view.id)
+        return merged.has(view.id) ? empty : noted.context
+      },
+    })
+  }
+  const seen = new Proxy(state, {
+    get: (_, key) => {
+      const value: unknown = Reflect.get(state, key)
+      return key !== 'messages' && Array.isArray(value) ? value.map(watched) : value
+    },
+  })
+  try {
+    const result = Boolean(predicate(seen))
+    course += result
+  } catch {
+    // The search judges the same state, and reports the error.
+  }
+  return { course, unread: new Set([...taken].filter((id) => !read.has(id))) }
+}

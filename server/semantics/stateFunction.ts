@@ -1,0 +1,148 @@
+/**
+ * Calls the author's functions of the state, and refuses two slips that no result shows.
+ *
+ * - No part of a state is the same object as a constant of the author, although in XState it may be. So if a state has an
+ *   object that equals a constant of the function, the function also runs with the constant in its place.
+ * - `every(async ...)` and `!promise` turn a promise into a boolean before anybody can see it.
+ */
+import { promiseHooks } from 'node:v8'
+import { type Constants, constantsOfFunction, usesAsync } from './values/identity/constants.js'
+import { isObject, replaced } from './values/identity/parts.js'
+import type { Views } from './view.js'
+
+/** A global state as the two vectors of {@link Views.of}. */
+type State = readonly [locals: Int32Array, network: Int32Array]
+
+/** Number of calls that take about as long to watch as it takes to ask the inspector if they need watching. */
+const mostWatched = 200
+
+export class StateFunction<Outcome> {
+  readonly #constants: Constants
+  #calls = 0
+  #usesAsync: boolean | undefined
+  /** Objects with constants in the place of their parts. Several constants may be equal, so each has its turn. */
+  readonly #turns = [new WeakMap<object, object>()]
+  /** Constants that have taken the place of an object, each with this object. */
+  readonly #placed = new Map<object, object>()
+
+  /** @param outcomeOf makes of a result what is judged. */
+  constructor(
+    readonly views: Views,
+    readonly run: (...args: never[]) => unknown,
+    readonly outcomeOf: (result: unknown) => Outcome,
+    readonly isSame: (one: Outcome, other: Outcome) => boolean = Object.is,
+  ) {
+    this.#constants = constantsOfFunction(run)
+  }
+
+  /** Outcome in a state. */
+  at(locals: Int32Array, network: Int32Array): Outcome {
+    if (this.#isHarmless) return this.outcomeOf(this.run(this.views.of(locals, network) as never))
+    return this.over([[locals, network]])
+  }
+
+  /** Outcome for some states, and the action between them. */
+  over(states: readonly State[], action?: object): Outcome {
+    const views = states.map(([locals, network]) => this.views.of(locals, network))
+    const outcome = this.#watched(action ? [...views, action] : views)
+    if (this.#isHarmless) return outcome
+    for (let turn = 0; turn < this.#turns.length; turn++) {
+      const swap = (value: object) => this.#withConstants(value, turn)
+      const otherAction = action && actionWith(action, swap)
+      const hasConstants =
+        otherAction !== action ||
+        states.some(([locals]) => this.#contexts(locals).some((context) => swap(context) !== context)) ||
+        (this.views.contentsRead && views.some((view) => messagesOf(view).some((each) => swap(each) !== each)))
+      if (!hasConstants) break
+      const others = views.map((view) => viewWith(view, swap))
+      if (!this.isSame(outcome, this.#outcome(otherAction ? [...others, otherAction] : others)) && this.#areConstant) {
+        throw new TypeError(
+          'it compares a part of the state with a constant by identity, as ===, includes, indexOf and has do. A model ' +
+            'cannot tell whether two equal objects are the same one. Compare their fields, or use a string or a number.',
+        )
+      }
+    }
+    return outcome
+  }
+
+  get #isHarmless(): boolean {
+    return this.#usesAsync === false && this.#constants.isEmpty
+  }
+
+  /** False if the function collects something in what seemed to be a constant. */
+  get #areConstant(): boolean {
+    const { values } = this.views.model
+    return [...this.#placed].every(
+      ([constant, object]) => values.of(constant).sortedKey === values.of(object).sortedKey,
+    )
+  }
+
+  #outcome(args: readonly object[]): Outcome {
+    return this.outcomeOf(Reflect.apply(this.run, undefined, args))
+  }
+
+  #watched(args: readonly object[]): Outcome {
+    if (this.#calls++ === mostWatched) this.#usesAsync ??= usesAsync(this.run)
+    if (this.#usesAsync === false) return this.#outcome(args)
+    let hasPromised = false
+    const stop = promiseHooks.onInit(() => {
+      hasPromised = true
+    })
+    let outcome: Outcome
+    try {
+      outcome = this.#outcome(args)
+    } finally {
+      stop()
+    }
+    // Others make promises, too: `console.log` may.
+    if (hasPromised && (this.#usesAsync ??= usesAsync(this.run)))
+      throw new TypeError('it calls a function that returns a promise, which counts as true. Remove `async`.')
+    return outcome
+  }
+
+  #contexts(locals: Int32Array): object[] {
+    const { nodes, localStates } = this.views.model
+    return nodes.map((_, node) => localStates.all[locals[node]].context)
+  }
+
+  /** @returns the value itself if none of its parts equals a constant. These must be canonical. */
+  #withConstants(value: object, turn: number): object {
+    let other = this.#turns[turn].get(value)
+    if (!other) {
+      other = replaced(value, (part) => this.#constantFor(part, turn) ?? this.#withConstants(part, turn))
+      this.#turns[turn].set(value, other)
+    }
+    return other
+  }
+
+  #constantFor(object: object, turn: number): object | undefined {
+    const equal = this.#constants.equalTo(object, this.views.model.values)
+    while (this.#turns.length < equal.length) this.#turns.push(new WeakMap())
+    const constant = equal.at(Math.min(turn, equal.length - 1))
+    if (constant) this.#placed.set(constant, object)
+    return constant
+  }
+}
+
+type Swap = (value: object) => object
+
+const messagesOf = (view: object): readonly object[] => (view as { messages: readonly object[] }).messages
+
+function actionWith(action: object, swap: Swap): object {
+  const key = 'message' in action ? 'message' : 'event'
+  const event: unknown = Reflect.get(action, key)
+  return isObject(event) && swap(event) !== event ? { ...action, [key]: swap(event) } : action
+}
+
+/** Reads only what the function reads, because views record that. */
+const viewWith = (view: object, swap: Swap): object =>
+  new Proxy(view, {
+    get(_, key) {
+      const value: unknown = Reflect.get(view, key)
+      if (!Array.isArray(value)) return value
+      if (key === 'messages') return value.map(swap)
+      return value.map((node) =>
+        Object.defineProperty({ ...node, context: swap(node.context) }, 'clock', { get: () => node.clock }),
+      )
+    },
+  })
