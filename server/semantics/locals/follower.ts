@@ -17,8 +17,8 @@ type Cause = string | number
 interface Maker {
   /** Notes the questions by which a step was taken. */
   asked(questions: Questions): void
-  /** Will the step run again anyway, with copies of its objects? */
-  willRerun(before: number, event: EventObject): boolean
+  /** Has the step the same result with copies of its objects? `true` is certain; `undefined` if it has not run. */
+  isSameWithCopies(before: number, event: EventObject, step: Step): boolean | undefined
   /** Messages and observations, as the tables know them. @throws if these are not plain */
   outputs(node: number, end: End): Pick<Effects, 'sent' | 'observed' | 'observations'>
   /** The shared object for these effects. */
@@ -75,13 +75,15 @@ export class Follower {
       return one !== undefined && other !== undefined && this.runs.doSame(one, other)
     }
     try {
-      const { values } = this.table
-      const { size } = values
-      const step = values.forgotten ? inAnyOrder(run, doSame) : run()
-      // A new value may come from a constant, which only a second run without copies shows.
-      isRepeated ||= step !== undefined && values.size === size && this.maker.willRerun(before, event)
-      if (step && this.runs.counts() && !isRepeated && !areEqual(step, run())) throw new NondeterminismError(where())
-      if (step) this.#credit++
+      const step = this.table.values.forgotten ? inAnyOrder(run, doSame) : run()
+      if (!step) return undefined
+      const isSame = this.maker.isSameWithCopies(before, event, step)
+      if (this.runs.counts() && !isRepeated && !isSame) {
+        // If the run with copies has failed, one more is not enough to show a result that alternates.
+        const differs = !areEqual(step, run()) || (isSame === false && !areEqual(step, run()))
+        if (differs) throw new NondeterminismError(where())
+      }
+      this.#credit++
       return step
     } catch (error) {
       // Another order may only have taken a course that is not recorded. So XState decides whether the order matters.
@@ -163,7 +165,11 @@ export class Follower {
     const next = table.withContext(like, node, table.values.of(end.context, 'context'))
     const { transitions, timers, handled } = effects
     const silent = next === before && isQuiet && !timers.put.some(({ from }) => from < 0)
-    return new Step(next, maker.effects({ sent, observed, observations, transitions, timers, handled, silent }))
+    const isAlike = isQuiet && effects.sent.length + effects.observed.length === 0 && silent === effects.silent
+    return new Step(
+      next,
+      isAlike ? effects : maker.effects({ sent, observed, observations, transitions, timers, handled, silent }),
+    )
   }
 }
 

@@ -2,14 +2,13 @@
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Envelopes } from '../environment/network.js'
 import { contextAlong, type End, type Questions } from '../machine/courses/course.js'
-import { ignores } from '../machine/descriptors.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { MachineError, NondeterminismError } from '../machine/machineError.js'
 import { afterFiring, pendingBefore } from '../timers/timers.js'
 import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
 import { LastingObjects } from '../values/identity/lasting.js'
-import { isObject, partsOf } from '../values/identity/parts.js'
+import { isObject, partsOf, restored } from '../values/identity/parts.js'
 import { isSame } from '../values/isSame.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Step } from './steps.js'
@@ -36,7 +35,10 @@ const mostWithLasting = 2000
 export class IdentityChecks {
   readonly #byNode: readonly Identities[]
   #questions: Questions | undefined
+  /** True if the current step is known to have the same result with copies. */
+  #isCopied = false
   #withLasting = 0
+  readonly #hasLiars: boolean
 
   constructor(
     readonly table: LocalStateTable,
@@ -45,6 +47,7 @@ export class IdentityChecks {
     readonly maker: Maker,
   ) {
     this.#byNode = table.nodes.map(({ constants, aliases }) => new Identities(constants, aliases, table.values))
+    this.#hasLiars = table.nodes.some(({ byzantine }) => byzantine)
     const own = table.nodes.map(({ stepper }) => stepper.node)
     const { nodes } = own[0]
     table.values.lasting = new LastingObjects([nodes, ...Object.values(nodes), ...own.map(({ peers }) => peers)])
@@ -55,22 +58,45 @@ export class IdentityChecks {
     this.#questions = questions
   }
 
-  /** Will {@link ofStep} run a step again? */
-  willRerun(before: number, event: EventObject): boolean {
+  /**
+   * Asks the questions of the current step again, with copies, if an object may occur twice in it. This serves as its
+   * second run, and spares {@link ofStep} the same work.
+   *
+   * @returns whether the result is the same. `true` is certain; `undefined` if the step has not run.
+   */
+  isSameWithCopies(before: number, event: EventObject, step: Step): boolean | undefined {
     const { node, context } = this.table.all[before]
-    return this.#byNode[node].isInDoubt(context, event)
+    const identities = this.#byNode[node]
+    if (!identities.mayRepeat(context, event)) return undefined
+    const { copies } = identities
+    const copy = copies.ofContext(context)
+    const { stepper } = this.table.nodes[node]
+    try {
+      const end = stepper.ask(contextAlong, this.#questions!, copy, copies.ofEvent(event) as EventObject)
+      this.#isCopied = end !== undefined && this.#endsAs(step, end, restored(end.context, copy, context))
+    } catch {
+      // `ofStep` finds out why.
+    }
+    return this.#isCopied
   }
 
   /** @throws MachineError if the step depends on identities */
   ofStep(before: number, event: EventObject, source: Source, step: Step): void {
     const questions = this.#questions
+    const isCopied = this.#isCopied
     this.#questions = undefined
+    this.#isCopied = false
+    const { node, context } = this.table.all[before]
+    if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
+    if (this.#byNode[node].note(context, event, this.table.all[step.next].context, isCopied)) {
+      this.#verify(before, event, source, step, questions)
+    }
+  }
+
+  #verify(before: number, event: EventObject, source: Source, step: Step, questions: Questions | undefined): void {
     const local = this.table.all[before]
     const { node, chart, context } = local
-    const hasRun = questions || typeof source === 'number' || (chart?.status === 'active' && !ignores(chart, event))
-    if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
     const identities = this.#byNode[node]
-    if (!hasRun || !identities.note(context, event, this.table.all[step.next].context)) return
     if (identities.hasConstants) this.#withLasting++
     const { stepper } = this.table.nodes[node]
     const placed = (error: Error) => {
@@ -80,7 +106,7 @@ export class IdentityChecks {
     this.maker.setClock(before)
     const rerun: Rerun = (context, event, restore) => {
       const end = questions && stepper.ask(contextAlong, questions, context, event as EventObject)
-      if (end && this.#endsAs(step, end, restore)) return true
+      if (end && this.#endsAs(step, end, restore(end.context))) return true
       const pending = typeof source === 'number' ? afterFiring(local.timers, source) : pendingBefore(local.timers)
       const other = stepper.step({ ...chart, context } as AnyMachineSnapshot, event as EventObject, pending)
       const snapshot = { ...other.snapshot, context: restore(other.snapshot.context) } as AnyMachineSnapshot
@@ -104,22 +130,23 @@ export class IdentityChecks {
 
   /** Do lasting objects no longer show all constants, or cost too much? Most of them are never compared. */
   #needsInspector(event: EventObject, source: Source): boolean {
-    const { runs, table } = this
+    const { runs } = this
     if (runs.computed > runs.twice || this.#withLasting > mostWithLasting) return true
     // No machine has made these events, so their objects have come out of no run.
-    return partsOf(event).some(isObject) && (source === 'input' || table.nodes.some(({ byzantine }) => byzantine))
+    return (source === 'input' || this.#hasLiars) && partsOf(event).some(isObject)
   }
 
-  /** Has a course the result of a step that took it? `true` is certain. */
-  #endsAs({ next, effects: { sent, observed } }: Step, end: End, restore: (context: object) => object): boolean {
+  /** Has a course the result of a step that took it? `true` is certain. @param context in place of that of `end` */
+  #endsAs({ next, effects: { sent, observed } }: Step, end: End, context: object): boolean {
     const { all, ids } = this.envelopes
-    return (
-      sent.length === end.sent.length &&
-      observed.length === end.observed.length &&
-      end.sent.every(({ to, event }, i) => ids[all[sent[i]].to] === to && isSame(event, all[sent[i]].sent)) &&
-      end.observed.every((event, i) => isSame(event, observed[i])) &&
-      isSame(restore(end.context), this.table.all[next].context)
-    )
+    const { lasting } = this.table.values
+    if (sent.length !== end.sent.length || observed.length !== end.observed.length) return false
+    for (let i = 0; i < sent.length; i++) {
+      const { to, event } = end.sent[i]
+      if (ids[all[sent[i]].to] !== to || !isSame(event, all[sent[i]].sent, lasting)) return false
+    }
+    for (let i = 0; i < observed.length; i++) if (!isSame(end.observed[i], observed[i], lasting)) return false
+    return isSame(context, this.table.all[next].context, lasting)
   }
 
   #areAlike(one: Step, other: Step): boolean {

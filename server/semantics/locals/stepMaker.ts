@@ -83,7 +83,7 @@ export class StepMaker {
     })
     this.#follower = new Follower(table, runs, {
       asked,
-      willRerun: (before, event) => this.#identities.willRerun(before, event),
+      isSameWithCopies: (before, event, step) => this.#identities.isSameWithCopies(before, event, step),
       outputs: (node, end) => this.#outputs(node, end),
       effects: (effects) => this.#effects.of(effects),
     })
@@ -170,7 +170,8 @@ export class StepMaker {
     const { input, clock, durable } = start
     this.#setClock(node, clock)
     const run = (found: object | undefined) => this.#record(node, undefined, stepper.start(inputs[input], found), start)
-    const step = this.#taken(node, undefined, 'at its start', () => run(durable))
+    const where = () => this.where(node, undefined, 'at its start')
+    const step = this.#taken(where, () => run(durable))
     this.#identities.ofStart(node, durable, step, run)
     if (!byzantine) return step
     // The machine of a byzantine node does not run. The node only shows its initial state.
@@ -214,11 +215,21 @@ export class StepMaker {
 
   /** Step of a machine on an event. */
   #react(local: number, event: EventObject, source: Source): Step {
-    const fired = typeof source === 'number' ? source : undefined
-    const step =
-      this.#again(local, event, fired ?? event.type) ??
-      this.#compute(local, event, occasionOf(this.all[local], event, source), fired)
+    const cause = typeof source === 'number' ? source : event.type
+    let step = this.#again(local, event, cause)
+    if (!step) {
+      const { chart } = this.all[local]
+      if (typeof source !== 'number' && (chart?.status !== 'active' || ignores(chart, event)))
+        return this.#ignore(local)
+      step = this.#compute(local, event, source, cause)
+    }
     this.#identities.ofStep(local, event, source, step)
+    return step
+  }
+
+  #ignore(local: number): Step {
+    const step = this.ignored[local] ?? new Step(local, this.#ignoring)
+    if (!this.all[local].isPassing) this.ignored[local] = step
     return step
   }
 
@@ -232,39 +243,34 @@ export class StepMaker {
     return this.#repeater.again(local, event, cause)
   }
 
-  /** @param fired index of the timer that fires; `undefined` if the event comes from outside */
-  #compute(local: number, event: EventObject, occasion: string, fired?: number): Step {
-    const { node, chart, timers } = this.all[local]
-    if (fired === undefined && (chart?.status !== 'active' || ignores(chart, event))) {
-      const step = this.ignored[local] ?? new Step(local, this.#ignoring)
-      if (!this.all[local].isPassing) this.ignored[local] = step
-      return step
-    }
+  /** @param cause index of the timer that fires, or type of the event that comes from outside */
+  #compute(local: number, event: EventObject, source: Source, cause: string | number): Step {
+    const { node, timers } = this.all[local]
+    const where = () => this.where(node, local, occasionOf(this.all[local], event, source))
     this.#setClock(node, this.#clockOf(local))
-    const pending = () => (fired === undefined ? pendingBefore(timers) : afterFiring(timers, fired))
+    const pending = () => (typeof source === 'number' ? afterFiring(timers, source) : pendingBefore(timers))
     const { courses } = this
-    const cause = fired ?? event.type
     if (courses) {
-      return this.#taken(node, local, occasion, () => {
+      return this.#taken(where, () => {
         const step = courses.step(this.nodes[node], this.all[local], event, pending())
         return step instanceof RetracedStep
           ? this.#recordRetraced(node, local, step, event, cause)
           : this.#record(node, local, step)
       })
     }
-    const followed = this.#follower.step(local, event, cause, () => this.where(node, local, occasion))
+    const followed = this.#follower.step(local, event, cause, where)
     if (followed) return followed
     const { stepper } = this.nodes[node]
     const { snapshot } = this.all[local]
-    const step = this.#taken(node, local, occasion, () =>
+    const step = this.#taken(where, () =>
       this.#record(node, local, stepper.step(snapshot as AnyMachineSnapshot, event, pending())),
     )
     this.#follower.learn(local, event, cause, step)
     return step
   }
 
-  #taken(node: number, before: number | undefined, occasion: string, run: () => Step): Step {
-    const step = this.runs.step(run, () => this.where(node, before, occasion))
+  #taken(where: () => string, run: () => Step): Step {
+    const step = this.runs.step(run, where)
     this.coverage.took(step.transitions)
     return step
   }

@@ -1,13 +1,24 @@
+import type { LastingObjects } from './identity/lasting.js'
 import { entriesIn, itemsIn, keysIn } from './orders.js'
 import { isPlainObject } from './values.js'
 
-/** Does a value equal a canonical one? `true` is certain, but some equal values are not recognised. */
-export function isSame(value: unknown, canonical: unknown): boolean {
+/**
+ * Does a value equal a canonical one? `true` is certain, but some equal values are not recognised.
+ *
+ * @param lasting learns of the objects in the value
+ */
+export function isSame(value: unknown, canonical: unknown, lasting?: LastingObjects): boolean {
   if (Object.is(value, canonical)) return true
   if (typeof value !== 'object' || typeof canonical !== 'object' || value === null || canonical === null) return false
+  if (!hasSameParts(value, canonical, lasting)) return false
+  lasting?.noteAgain(value, canonical)
+  return true
+}
+
+function hasSameParts(value: object, canonical: object, lasting: LastingObjects | undefined): boolean {
   if (Array.isArray(value)) {
     if (!Array.isArray(canonical) || value.length !== canonical.length) return false
-    for (let i = 0; i < value.length; i++) if (!isSame(value[i], canonical[i])) return false
+    for (let i = 0; i < value.length; i++) if (!isSame(value[i], canonical[i], lasting)) return false
     return true
   }
   if (value instanceof Set) {
@@ -19,14 +30,15 @@ export function isSame(value: unknown, canonical: unknown): boolean {
   if (value instanceof Map) {
     if (!(canonical instanceof Map) || value.size !== canonical.size) return false
     for (const [key, item] of entriesIn(value))
-      if (!canonical.has(key) || !isSame(item, canonical.get(key))) return false
+      if (!canonical.has(key) || !isSame(item, canonical.get(key), lasting)) return false
     return isBare(value, Map.prototype)
   }
   if (!isPlainObject(value) || !isPlainObject(canonical)) return false
   const names = keysIn(value)
   if (names.length !== keysIn(canonical).length || Object.getOwnPropertySymbols(value).length > 0) return false
   for (const name of names) {
-    if (!Object.hasOwn(canonical, name) || !isSame(value[name as never], canonical[name as never])) return false
+    if (!Object.hasOwn(canonical, name) || !isSame(value[name as never], canonical[name as never], lasting))
+      return false
   }
   return true
 }

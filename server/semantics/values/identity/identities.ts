@@ -11,8 +11,9 @@ import type { CanonicalValues } from '../values.js'
 import { type Aliases, NewObjects } from './aliases.js'
 import { Census } from './census.js'
 import type { Constants } from './constants.js'
+import { Copies } from './copies.js'
 import { type IdentityError, identityError } from './culprit.js'
-import { occurrences, replaced, restored, unshared } from './parts.js'
+import { occurrences, replaced, restored } from './parts.js'
 
 /**
  * Runs a step again. Has it the same result as before?
@@ -26,19 +27,18 @@ export const nothing = Object.freeze({})
 
 /** Number of steps in which aliases are watched if no step relies on them. */
 const mostWatched = 500
-const mostCopies = 1000
 
 /** Watches the steps of one node, or of the machine of one property. */
 export class Identities {
-  #census = this.#newCensus()
+  readonly #isConstant = (object: object): boolean => this.#constantsLike(object).length > 0
+  #census = new Census(this.#isConstant)
+  #copies = new Copies(this.#isConstant)
   /** Of the context after a step. */
   readonly #results = new Census(() => false)
-  /** `lasting.count` when the census began; -1 without `lasting`. */
+  /** `lasting.count` when the census and the copies began; -1 without `lasting`. */
   #found = -1
-  /** The latest context that was copied, and its copy. */
-  #copied: readonly [context?: object, copy?: object] = []
-  /** Copies of recent contexts and events, because a check meets each of them in many steps. */
-  readonly #copies = new Map<object, object>()
+  /** True if the latest step has yet to run with copies. */
+  #needsCopies = false
 
   /** @param constants only asked if `values` does not look for lasting objects */
   constructor(
@@ -51,6 +51,10 @@ export class Identities {
     values.newObjects.isNeeded ||= aliases.isReliedOn
   }
 
+  get copies(): Copies {
+    return this.#copies
+  }
+
   /** The same for another table of values. */
   movedTo(values: CanonicalValues): Identities {
     return values === this.values ? this : new Identities(this.constants, this.aliases, values)
@@ -59,23 +63,42 @@ export class Identities {
   /**
    * Notes a step, right after its result has become canonical. The parts of all arguments must be canonical.
    *
+   * @param isCopied true if the step has just had the same result with {@link copies}
    * @returns whether the step may depend on identities. Then it needs {@link verify}.
    * @throws the error of an earlier step that has relied on aliases, if this step shows that it must not
    */
-  note(context: object, event: object, after: object): boolean {
-    const isInDoubt = this.isInDoubt(context, event)
+  note(context: object, event: object, after: object, isCopied = false): boolean {
+    if (isCopied && !this.#needsCensus) return false
+    const repeats = this.#repeats(context, event)
+    this.#needsCopies = repeats && !isCopied
     if (this.aliases.isComplete) this.#watch(event, after)
-    return isInDoubt
+    return this.#needsCopies || this.hasConstants
   }
 
-  /** May a step depend on identities? */
-  isInDoubt(context: object, event: object): boolean {
+  /**
+   * May an object occur twice in a step? `false` is certain. If it was so in the latest census, it mostly is again, and
+   * a needless run with copies costs less than another census.
+   */
+  mayRepeat(context: object, event: object): boolean {
+    return (!this.#needsCensus && this.#census.repeated.size > 0) || this.#repeats(context, event)
+  }
+
+  /** Has a census more to tell than whether a step has to run with copies? */
+  get #needsCensus(): boolean {
+    return this.aliases.isComplete || this.#copies.hasMetSpecial || this.#found !== (this.values.lasting?.count ?? -1)
+  }
+
+  /** Takes the census of a step. Does an object occur twice? */
+  #repeats(context: object, event: object): boolean {
     const found = this.values.lasting?.count ?? -1
-    if (found !== this.#found) this.#census = this.#newCensus()
-    this.#found = found
+    if (found !== this.#found) {
+      this.#census = new Census(this.#isConstant)
+      this.#copies = new Copies(this.#isConstant)
+      this.#found = found
+    }
     const census = this.#census
     census.take(context, event)
-    return census.repeated.size + census.special + census.countOf(event) > 0
+    return census.repeated.size + census.countOf(event) > 0
   }
 
   /** Does an object of the latest step equal a constant? */
@@ -89,19 +112,19 @@ export class Identities {
    */
   verify(context: object, event: object, rerun: Rerun, placed: (error: IdentityError) => Error): void {
     const census = this.#census
+    const copies = this.#copies
     const isSame = (context: object, event: object, restore = (after: object) => after) =>
       this.#unwatched(() => rerun(context, event, restore))
     const fault = (otherFor: (object: object) => object | undefined) =>
       placed(identityError(context, event, otherFor, isSame))
-    if (census.repeated.size + census.countOf(event) > 0) {
-      const copy = this.#copyOf(context, ...this.#copied)
-      this.#copied = [context, copy]
-      if (!isSame(copy, this.#copyOf(event), (after) => restored(after, copy, context))) {
+    if (this.#needsCopies) {
+      const copy = copies.ofContext(context)
+      if (!isSame(copy, copies.ofEvent(event), (after) => restored(after, copy, context))) {
         const copyOf = (object: object) =>
-          object === event || census.repeated.has(object) ? unshared(object) : undefined
+          object === event || census.repeated.has(object) ? copies.fresh(object) : undefined
         const ones = [...census.repeated].filter((object) => this.aliases.isOne(object))
         const apart = (object: object): object => (ones.includes(object) ? object : replaced(object, apart, true))
-        if (ones.length === 0 || !isSame(apart(context), unshared(event))) throw fault(copyOf)
+        if (ones.length === 0 || !isSame(apart(context), copies.fresh(event))) throw fault(copyOf)
         this.aliases.relyOn(ones, () => fault(copyOf))
         ;(this.values.newObjects as NewObjects).isNeeded = true
       }
@@ -117,16 +140,6 @@ export class Identities {
       const within = (value: object): object => replaced(value, (part) => constantFor(part) ?? within(part))
       if (!isSame(within(context), within(event))) throw fault(constantFor)
     }
-  }
-
-  #copyOf(value: object, earlier?: object, earlierCopy?: object): object {
-    let copy = this.#copies.get(value)
-    if (!copy) {
-      if (this.#copies.size === mostCopies) this.#copies.clear()
-      copy = unshared(value, earlier, earlierCopy)
-      this.#copies.set(value, copy)
-    }
-    return copy
   }
 
   /** Finds the objects that a context holds twice after a step, and that may have come from different ones. */
@@ -162,10 +175,6 @@ export class Identities {
       values.lasting = lasting
       values.newObjects = newObjects
     }
-  }
-
-  #newCensus(): Census {
-    return new Census((object) => this.#constantsLike(object).length > 0)
   }
 
   #constantsLike(object: object): readonly object[] {

@@ -29,13 +29,17 @@ export class LastingObjects {
 
   /** Notes that an object has become a part of a state or a message. */
   note(object: object, { value }: Canonical): void {
-    const first = this.#runs.get(object)
-    if (first === undefined) this.#runs.set(object, run)
-    else if (first >= 0 && first !== run) {
-      this.#runs.set(object, -1)
-      this.#byRepresentative.set(value, [...this.equalTo(value), object])
-      this.count++
-    }
+    if (this.#runs.has(object)) this.noteAgain(object, value)
+    else this.#runs.set(object, run)
+  }
+
+  /** As {@link note}, but only for an object that is known. So the copies of a second run, which last too, do not count. */
+  noteAgain(object: object, representative: unknown): void {
+    const first = this.#runs.get(object) ?? -1
+    if (first < 0 || first === run) return
+    this.#runs.set(object, -1)
+    this.#byRepresentative.set(representative, [...this.equalTo(representative), object])
+    this.count++
   }
 
   equalTo(representative: unknown): readonly object[] {

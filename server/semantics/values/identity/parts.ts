@@ -18,7 +18,7 @@ export function partsOf(value: unknown): readonly unknown[] {
 }
 
 /** A new value like the given one, with other {@link partsOf parts}. */
-function withParts(like: object, parts: unknown[]): object {
+export function withParts(like: object, parts: unknown[]): object {
   if (Array.isArray(like)) return parts
   if (like instanceof Set) return new Set(parts)
   if (like instanceof Map) {
@@ -34,20 +34,6 @@ function withParts(like: object, parts: unknown[]): object {
 }
 
 /**
- * Copy of a value in which no object occurs twice.
- *
- * @param earlier another value, and `copy` its copy. What is unchanged since then is not copied again.
- */
-export function unshared<T>(value: T, earlier?: unknown, copy?: unknown): T {
-  if (!isObject(value)) return value
-  if (value === earlier) return copy as T
-  const [parts, olds, copies] = [partsOf(value), partsOf(earlier), partsOf(copy)]
-  const made: unknown[] = []
-  for (let i = 0; i < parts.length; i++) made.push(unshared(parts[i], olds[i], copies[i]))
-  return withParts(value, made) as T
-}
-
-/**
  * A context that was made from a copy, with the original parts wherever it has kept those of the copy. These compare at
  * once, however large they are.
  */
@@ -55,8 +41,10 @@ export function restored(context: object, copy: object, original: object): objec
   if (context === copy) return original
   const made: Record<string, unknown> = { ...context }
   for (const key in made) {
-    const [part, copied, own] = [made[key], copy[key as never] as unknown, original[key as never] as unknown]
+    const part = made[key]
     if (!isObject(part)) continue
+    const copied = copy[key as never] as unknown
+    const own = original[key as never] as unknown
     if (part === copied) made[key] = own
     else if (Array.isArray(part) && Array.isArray(copied)) {
       const items = partsOf(own)
@@ -78,5 +66,9 @@ export function replaced(value: object, otherFor: (part: object) => object, isNe
 }
 
 /** How often an object occurs in a value. */
-export const occurrences = (object: object, value: unknown): number =>
-  value === object ? 1 : partsOf(value).reduce<number>((sum, part) => sum + occurrences(object, part), 0)
+export function occurrences(object: object, value: object): number {
+  if (value === object) return 1
+  let sum = 0
+  for (const part of partsOf(value)) if (isObject(part)) sum += occurrences(object, part)
+  return sum
+}
