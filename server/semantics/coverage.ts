@@ -32,8 +32,8 @@ export class Coverage {
   readonly #entered = new Set<AnyStateNode>()
   /** For each delivered message type: has a receiver ever handled it? */
   readonly #delivered = new Map<string, boolean>()
-  /** Delivered messages, as `role: type`. */
-  readonly #received = new Set<string>()
+  /** Types of the delivered messages, by the role of the receiver. */
+  readonly #received = new Map<string, Set<string>>()
   readonly #occurred = new Set<string>()
 
   /** Copy of a machine that records the evaluations of its named guards. */
@@ -102,7 +102,9 @@ export class Coverage {
 
   delivered(type: string, role: string, handled: boolean): void {
     this.#delivered.set(type, handled || (this.#delivered.get(type) ?? false))
-    this.#received.add(`${role}: ${type}`)
+    const types = this.#received.get(role)
+    if (types) types.add(type)
+    else this.#received.set(role, new Set([type]))
   }
 
   /**
@@ -142,11 +144,12 @@ export class Coverage {
       if (!this.#occurred.has(type) && !inputs.includes(type) && !sent.includes(type)) gaps.unsentMessages.push(type)
     }
     const nameOf = ({ role, type }: Received) => `${role}: ${type}`
-    gaps.undeliveredMessages.push(...new Set(messages.map(nameOf).filter((name) => !this.#received.has(name))))
+    const received = [...this.#received].flatMap(([role, types]) => [...types].map((type) => nameOf({ role, type })))
+    gaps.undeliveredMessages.push(...new Set(messages.map(nameOf).filter((name) => !received.includes(name))))
     // These are met in an order that depends on threads and workers. The other lists have the order of the machines.
     gaps.unhandledMessages.sort()
     gaps.undeliveredMessages.sort()
-    const reached = new Set([...this.#received, ...gaps.undeliveredMessages, ...given.map(nameOf)])
+    const reached = new Set([...received, ...gaps.undeliveredMessages, ...given.map(nameOf)])
     for (const [role, machine] of this.#machines) {
       gaps.unreceivedMessages.push(...this.#unreceived(role, machine, sent).filter((name) => !reached.has(name)))
     }

@@ -161,15 +161,14 @@ export class Follower {
     const { node, context } = table.all[before]
     const isQuiet = end.sent.length + end.observed.length === 0
     if (isQuiet && effects.silent && end.context === context) return new Step(before, effects)
-    const { sent, observed, observations } = maker.outputs(node, end)
+    // A step without messages and observations mostly has the very effects of the other one.
+    const areQuiet = isQuiet && effects.sent.length + effects.observed.length === 0
+    const { sent, observed, observations } = areQuiet ? effects : maker.outputs(node, end)
     const next = table.withContext(like, node, table.values.of(end.context, 'context'))
     const { transitions, timers, handled } = effects
     const silent = next === before && isQuiet && !timers.put.some(({ from }) => from < 0)
-    const isAlike = isQuiet && effects.sent.length + effects.observed.length === 0 && silent === effects.silent
-    return new Step(
-      next,
-      isAlike ? effects : maker.effects({ sent, observed, observations, transitions, timers, handled, silent }),
-    )
+    if (areQuiet && silent === effects.silent) return new Step(next, effects)
+    return new Step(next, maker.effects({ sent, observed, observations, transitions, timers, handled, silent }))
   }
 }
 

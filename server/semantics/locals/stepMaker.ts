@@ -148,8 +148,7 @@ export class StepMaker {
     if (to === undefined) return this.#react(local, event, place)
     const left = afterFiring(timers, place)
     const { list, pending } = this.arranged(node, left, this.#clockOf(local))
-    const receiver = this.nodes.findIndex(({ id }) => id === to)
-    const sent = [this.#envelope(node, receiver, event)]
+    const sent = [this.#envelope(node, to, event)]
     return this.#step(this.table.withTimers(local, list), {
       ...nothingElse,
       timers: timerChange(timers.length, pending),
@@ -298,24 +297,24 @@ export class StepMaker {
 
   /** Messages and observations of a step, as the tables know them. */
   #outputs(node: number, step: Pick<End, 'sent' | 'observed'>): Pick<Effects, 'sent' | 'observed' | 'observations'> {
-    const sent = step.sent.map(({ to, event }) => {
-      const receiver = this.nodes.findIndex(({ id }) => id === to)
-      return this.#envelope(node, receiver, event)
-    })
-    const observed = step.observed.map(
-      (event) => this.values.of(event, `observation "${event.type}"`).value as EventObject,
-    )
+    const sent: number[] = []
+    const observed: EventObject[] = []
+    for (let i = 0; i < step.sent.length; i++) sent.push(this.#envelope(node, step.sent[i].to, step.sent[i].event))
+    for (let i = 0; i < step.observed.length; i++) {
+      const event = step.observed[i]
+      observed.push(this.values.of(event, `observation "${event.type}"`).value as EventObject)
+    }
     return { sent, observed, observations: this.#observe(node, observed, sent) }
   }
 
   /** @throws ProtocolError if the message is an order, but the protocol does not say that nodes come and go */
-  #envelope(from: number, to: number, event: EventObject): number {
+  #envelope(from: number, receiver: string, event: EventObject): number {
+    const to = this.envelopes.ids.indexOf(receiver)
     const envelope = this.envelopes.intern(from, to, event)
     if (this.envelopes.all[envelope].order && !this.nodes[to].isMobile) {
-      const { id } = this.nodes[to]
       throw new ProtocolError(
-        `${this.nodes[from].id} boots or retires ${id}, but the protocol does not say that nodes come and go. ` +
-          `Declare it, as in membership: { absent: ["${id}"] }, or membership: {} if all nodes are there at first.`,
+        `${this.nodes[from].id} boots or retires ${receiver}, but the protocol does not say that nodes come and go. ` +
+          `Declare it, as in membership: { absent: ["${receiver}"] }, or membership: {} if all nodes are there at first.`,
       )
     }
     return envelope

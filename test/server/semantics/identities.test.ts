@@ -119,6 +119,31 @@ test('a comparison that comes late is refused, when few steps run twice', async 
   await assertRefused(declared({}, { nodes: { server: { machine } } }), 2 * last)
 })
 
+/** Counts to 1000 with two equal objects in its context. By then, steps run with copies without being asked. */
+function counting(assigners: object): Protocol {
+  const actions = assign({ count: ({ context }: Any) => context.count + 1, ...assigners })
+  const guard = ({ context }: Any) => context.count < 1000
+  const machine = createMachine({
+    context: () => ({ count: 0, same: false, owner: null, a: id(), b: id() }),
+    initial: 'on',
+    states: { on: { after: { 1: { guard, target: 'on', reenter: true, actions } } } },
+  } as Any)
+  return declared({}, { nodes: { server: { machine } } })
+}
+
+test('a run with copies is a full second run: it shows a comparison, a constant and hidden state', async () => {
+  const isLate = ({ count }: Any) => count === 900
+  await assertRefused(counting({ same: ({ context }: Any) => isLate(context) && context.a === context.b }), 2000)
+
+  const nobody = { id: 'nobody' }
+  const owner = ({ context }: Any) => (isLate(context) ? nobody : null)
+  await assertRefused(counting({ owner, same: ({ context }: Any) => context.owner === nobody }), 2000)
+
+  let runs = 0
+  const alternating = counting({ same: ({ context }: Any) => isLate(context) && runs++ % 2 === 0 })
+  await assert.rejects(check(alternating), /the same step gave two different results/)
+})
+
 test('monitors, durable keys at a restart and running nodes are refused as well', async () => {
   const observing = { on: { pay: { actions: emit(({ event }: Any) => ({ type: 'pay', id: event.id })) } } }
   const watching = createMachine(paying(comparisons.includes) as Any)
