@@ -54,7 +54,8 @@ export class StateFunction<Outcome> {
         states.some(([locals]) => this.#contexts(locals).some((context) => swap(context) !== context)) ||
         (this.views.contentsRead && views.some((view) => messagesOf(view).some((each) => swap(each) !== each)))
       if (!hasConstants) break
-      const others = views.map((view) => viewWith(view, swap))
+      const made = new Map<object, object>()
+      const others = views.map((view) => viewWith(view, swap, made))
       if (!this.isSame(outcome, this.#outcome(otherAction ? [...others, otherAction] : others)) && this.#areConstant) {
         throw new TypeError(
           'it compares a part of the state with a constant by identity, as ===, includes, indexOf and has do. A model ' +
@@ -134,15 +135,23 @@ function actionWith(action: object, swap: Swap): object {
   return isObject(event) && swap(event) !== event ? { ...action, [key]: swap(event) } : action
 }
 
-/** Reads only what the function reads, because views record that. */
-const viewWith = (view: object, swap: Swap): object =>
-  new Proxy(view, {
+/**
+ * Reads only what the function reads, because views record that.
+ *
+ * @param made by node view, so that a node stays one object, also from one state to the next
+ */
+function viewWith(view: object, swap: Swap, made: Map<object, object>): object {
+  const nodeWith = (node: { readonly context: object; readonly clock: number }): object => {
+    const other =
+      made.get(node) ??
+      Object.defineProperty({ ...node, context: swap(node.context) }, 'clock', { get: () => node.clock })
+    made.set(node, other)
+    return other
+  }
+  return new Proxy(view, {
     get(_, key) {
       const value: unknown = Reflect.get(view, key)
-      if (!Array.isArray(value)) return value
-      if (key === 'messages') return value.map(swap)
-      return value.map((node) =>
-        Object.defineProperty({ ...node, context: swap(node.context) }, 'clock', { get: () => node.clock }),
-      )
+      return Array.isArray(value) ? value.map(key === 'messages' ? swap : nodeWith) : value
     },
   })
+}

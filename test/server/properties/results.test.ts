@@ -130,6 +130,8 @@ test('a function of the state that compares with a constant by identity is refus
     nodes,
   })
   assert.equal((await check(byName)).verdict, 'violated')
+  const isOwn = (state: Any) => state.node.includes(state.node[0]) && state.node[0].context.light.name in lights
+  assert.equal((await check(declared(({ always }) => always(isOwn), { nodes }))).verdict, 'holds', 'a node is itself')
 })
 
 test('partial order is refused for a property that compares whole contexts', async () => {
