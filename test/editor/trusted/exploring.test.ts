@@ -46,7 +46,9 @@ describe('what leads to traces beside checks', () => {
     void commands.executeCommand('protocolNotebook.exportTrace', { format: 'html', file })
     const page = await eventually('the page is there', () => {
       try {
-        return readFileSync(file.fsPath, 'utf8')
+        // The file is there before its text is.
+        const text = readFileSync(file.fsPath, 'utf8')
+        return text.includes('</html>') ? text : undefined
       } catch {
         return undefined
       }
