@@ -61,7 +61,16 @@ async function requests() {
 // what the command line prints and writes for a notebook
 const notebook = 'ping-pong.protocol.md'
 fs.copyFileSync(path.join(import.meta.dirname, 'fixtures/0.1.0', notebook), path.join(folder, notebook))
-const printed = cli('run', '--json', '--traces', 'traces', '--format', 'jsonl,itf,shiviz,otlp,json', notebook)
+const printed = cli(
+  'run',
+  '--no-cache',
+  '--json',
+  '--traces',
+  'traces',
+  '--format',
+  'jsonl,itf,shiviz,otlp,json',
+  notebook,
+)
 write('run.json', `${JSON.stringify(JSON.parse(printed))}\n`)
 // Traces name their cells by absolute paths, which would differ from machine to machine.
 for (const name of ['run.json', ...fs.readdirSync(path.join(folder, 'traces')).map((name) => `traces/${name}`)])

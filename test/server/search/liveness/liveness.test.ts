@@ -257,5 +257,8 @@ test('fairness can be given for one property only', async () => {
   const { verdict, text } = properties['if nothing is lost for ever']
   assert.equal(verdict, 'holds')
   // The input is fair as the protocol declares it.
-  assert.match(text, /Assumed for this property: weakly fair: timers, inputs; strongly fair: deliveries\.$/)
+  assert.match(
+    text,
+    /Assumed for this property: weakly fair: timers, inputs; strongly fair: deliveries; need not happen: duplicates\.$/,
+  )
 })
