@@ -7,7 +7,7 @@ import { CanonicalValues, isPlainObject, NotPlainError } from '../values.js'
 import { isObject, partsOf } from './parts.js'
 
 /** Limits on the walk, which may lead into a large package. The nearest functions and objects come first. */
-const most = { functions: 1000, objects: 100_000 }
+export const mostWalked = { functions: 1000, objects: 100_000 }
 
 const none: readonly never[] = []
 
@@ -73,8 +73,8 @@ function namedIn(declaration: readonly object[], scopes: Scopes): { named: Set<o
   const functions = new Set<AnyFunction>()
   const meet = (value: unknown, among: Set<object>): void => {
     if (typeof value === 'function') {
-      if (functions.size < most.functions && !library.has(value)) functions.add(value as AnyFunction)
-    } else if (isData(value) && !among.has(value) && named.size < most.objects) {
+      if (functions.size < mostWalked.functions && !library.has(value)) functions.add(value as AnyFunction)
+    } else if (isData(value) && !among.has(value) && named.size < mostWalked.objects) {
       among.add(value)
       for (const part of partsOf(value)) meet(part, among)
       if ('params' in value) meet(value.params, named)
