@@ -9,16 +9,15 @@ import { placesAt, type Reasons } from './declared.js'
 /** @param search must be complete */
 export function reasonsFrom(search: Search): Reasons {
   const { model } = search
-  const { protocol, envelopes, localStates, nodes } = model
+  const { protocol, localStates, nodes } = model
   const { crash, clockSkew, storage } = protocol.faults
-  type Local = Model['localStates']['all'][number]
+  const occurring = model.hasConditions ? inStates(search) : inTables(model)
   const never = (targets: readonly string[] | undefined, test: (local: Local) => boolean) =>
-    !localStates.all.some((local) => {
+    !occurring.locals.some((local) => {
       const node = nodes[local.node]
       return test(local) && !node.byzantine && mayHit(targets, node)
     })
-  const nothingSent =
-    !envelopes.all.some(({ from, to }) => envelopes.arrives(from, to)) && 'no message is ever in flight'
+  const nothingSent = !occurring.isAnySent && 'no message is ever in flight'
   const mayCrash = ({ up, node }: Local) => up && nodes[node].mayCrash
   const noCrash = storage && never(storage.nodes, mayCrash) && 'no node with this storage is ever up to crash'
   const allWait = protocol.network.unhandled === 'keep' && !localStates.heedsMessages
@@ -44,27 +43,62 @@ export function reasonsFrom(search: Search): Reasons {
     leave:
       leave &&
       ((never(leave.nodes, ({ isAbsent }) => !isAbsent) && 'none of its nodes is ever there') || unspent(slot.leave)),
-    capacity: model.queues && !mayOverflow(model) && 'no node ever has more messages on their way than it has room for',
+    capacity:
+      model.queues &&
+      !mayOverflow(model, occurring.mailboxes) &&
+      'no node ever has more messages on their way than it has room for',
   }
 }
 
-function mayOverflow({ protocol, mailboxes, envelopes, nodes }: Model): boolean {
-  const places = nodes.map((node) => placesAt(protocol, node))
-  for (let mailbox = 0; mailbox < mailboxes.size; mailbox++) {
-    const count = mailboxes.count(mailbox)
-    if (count > 0 && count > places[envelopes.all[mailboxes.at(mailbox, 0)].to]) return true
+type Local = Model['localStates']['all'][number]
+
+/** What may occur in a reachable state. */
+interface Occurring {
+  readonly locals: readonly Local[]
+  readonly mailboxes: readonly number[]
+  readonly isAnySent: boolean
+}
+
+const inTables = ({ localStates, mailboxes, envelopes }: Model): Occurring => ({
+  locals: localStates.all,
+  get mailboxes() {
+    return Array.from({ length: mailboxes.size }, (_, mailbox) => mailbox)
+  },
+  isAnySent: envelopes.all.some(({ from, to }) => envelopes.arrives(from, to)),
+})
+
+/** The tables also hold the steps of inputs whose condition is never true. */
+function inStates(search: Search): Occurring {
+  const { model, successors } = search
+  if (!search.isIndexed || search.reductions) return inTables(model)
+  const [locals, mailboxes] = [new Set<Local>(), new Set<number>()]
+  for (let state = 0; state < search.states.size; state++) {
+    search.load(state)
+    for (let node = 0; node < model.nodes.length; node++) {
+      locals.add(model.localStates.all[successors.configuration[node]])
+      mailboxes.add(successors.network[node])
+    }
   }
-  return false
+  const isAnySent = [...mailboxes].some((mailbox) => model.mailboxes.count(mailbox) > 0)
+  return { locals: [...locals], mailboxes: [...mailboxes], isAnySent }
+}
+
+function mayOverflow({ protocol, mailboxes, envelopes, nodes }: Model, among: readonly number[]): boolean {
+  const places = nodes.map((node) => placesAt(protocol, node))
+  return among.some((mailbox) => {
+    const count = mailboxes.count(mailbox)
+    return count > 0 && count > places[envelopes.all[mailboxes.at(mailbox, 0)].to]
+  })
 }
 
 /**
- * Is a budget whole in all states, although the tables show an occasion for its fault? Only `within` and messages that
- * wait to be handled can cause this. A fault that happens is usually found among the first states.
+ * Is a budget whole in all states, although the tables show an occasion for its fault? Only `within`, `when` and messages
+ * that wait to be handled can cause this. A fault that happens is usually found among the first states.
  */
 function isNeverSpent(search: Search, component: number): boolean {
   const { surroundings, nodes, protocol } = search.model
   const whole = surroundings.at(surroundings.initial, component)
-  const mayBeBlocked = search.outside > 0 || protocol.network.unhandled === 'keep'
+  const mayBeBlocked = search.outside > 0 || search.model.hasConditions || protocol.network.unhandled === 'keep'
   if (whole <= 0 || !mayBeBlocked || search.reductions?.partialOrder) return false
   if (search instanceof JoinedSearch) return !search.totals.spent.has(component)
   const locals = new Int32Array(search.model.width)

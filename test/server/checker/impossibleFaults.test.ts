@@ -37,6 +37,18 @@ const timed = synchronous({ delta: 10 })
 
 const cases: [name: string, declared: object, impossible: string[]][] = [
   ['a network with faults', { network: { loss: once, duplication: 'unbounded' } }, []],
+  [
+    'only an input sends, and its condition is never true',
+    {
+      nodes: {
+        ...silent,
+        client: { machine: createMachine({ on: { ask: { actions: send('server1', { type: 'ping' }) } } }) },
+      },
+      inputs: { client: [{ event: { type: 'ask' }, max: 1, when: () => false }] },
+      network: { loss: once, duplication: 'unbounded' },
+    },
+    ['loss', 'duplication'],
+  ],
   ['no links', { network: { links: [], loss: once }, faults: { partition: once } }, ['loss', 'halves']],
   ['nothing is sent', { nodes: silent, network: { loss: 'unbounded', duplication: once } }, ['loss', 'duplication']],
   [
