@@ -96,16 +96,15 @@ test('a check whose keys are on disk shows the runs of one that has enough memor
   minimisingAtMost(context, 1000)
   type Now = Parameters<typeof count>[0]
   const checked = (twoPhaseCommit(7) as unknown as Protocol).with({
-    properties: ({ always, eventually, reachable }): Protocol['properties'] => ({
+    properties: ({ always, reachable }): Protocol['properties'] => ({
       early: reachable((now: Now) => count(now, 'prepared') === 2),
       late: always((now: Now) => count(now, 'committed') < 3),
-      path: eventually(() => true),
     }),
   })
-  const { properties, limits } = await check(checked, { memory: 5 * 2 ** 20, threads: 2 })
-  assert.deepEqual(limits[0].limit, 'memory')
-  const { early, late } = (await check(checked, { only: ['early', 'late'], threads: 1 })).properties
-  assert.deepEqual([properties.early, properties.late], [early, late])
+  const memory = 5 * 2 ** 20
+  const roomy = await check(checked, { complete: true, threads: 1 })
+  assert.ok(roomy.statistics.memoryBytes > memory, 'the states do not fit')
+  assert.deepEqual((await check(checked, { complete: true, memory, threads: 2 })).properties, roomy.properties)
 })
 
 const counter = setup({ types: { context: {} as { count: number } } }).createMachine({
