@@ -72,6 +72,15 @@ const motor: fc.Arbitrary<Rule> = fc.oneof(
   ),
 )
 
+/** A heartbeat that sets a timer again each time, as one feeds a watchdog. */
+export const fed: fc.Arbitrary<Rule> = watchdog.map((action) => ({
+  ...anywhere,
+  in: 's0',
+  on: 'after',
+  target: 's0',
+  actions: [action],
+}))
+
 export const machineSpec: fc.Arbitrary<MachineSpec> = fc.record({
   entry: fc.array(weighted<ActionSpec>([5, sendSpec], [4, timerSpec], [1, otherSpec]), { maxLength: 2 }),
   rules: fc

@@ -7,7 +7,7 @@ import { type Faults, type Membership, type Timing, uniform } from '../../../pro
 import { sometimes } from '../../reference/random/randomMachine.js'
 import { fairness } from '../../reference/random/randomProperties.js'
 import type { DataSpec } from './data.js'
-import { dataSpec, machineSpec } from './drawMachines.js'
+import { dataSpec, fed, machineSpec } from './drawMachines.js'
 import { claim, propertySpec } from './drawProperties.js'
 import { inputTypes, places } from './machines.js'
 import { kinds, recordsOf } from './properties.js'
@@ -173,8 +173,15 @@ function timingFor({ holds }: DataSpec, timing: Timing): Timing {
 }
 
 /** Protocols whose properties ask what must happen. Their timers and messages often repeat for ever. */
-export const livenessSpec: fc.Arbitrary<ProtocolSpec> = protocolSpec
-  .map((spec) => ({ ...spec, properties: spec.properties.filter(({ kind }) => kinds[kind].about !== 'states') }))
+export const livenessSpec: fc.Arbitrary<ProtocolSpec> = fc
+  .tuple(protocolSpec, sometimes(40, fed))
+  .map(([spec, rule]) => ({
+    ...spec,
+    roles: spec.roles.map((role, index) =>
+      rule && index === 0 ? { ...role, machine: { ...role.machine, rules: [rule, ...role.machine.rules] } } : role,
+    ),
+    properties: spec.properties.filter(({ kind }) => kinds[kind].about !== 'states'),
+  }))
   .filter(({ properties }) => properties.length > 0)
 
 /** Five or six interchangeable nodes that do little, because symmetry has more renamings of them than it can try in turn. */
