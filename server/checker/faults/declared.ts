@@ -51,7 +51,7 @@ function declaredFaults(protocol: Protocol): Record<Fault, boolean> {
 }
 
 /** Number of messages that a node works on or keeps in its queue before it turns one away. */
-export function placesAt({ capacity }: Protocol, { id, role }: NodeOfRole): number {
+function placesAt({ capacity }: Protocol, { id, role }: NodeOfRole): number {
   const { concurrency = 1, queue = Number.POSITIVE_INFINITY } = { ...capacity?.[role], ...capacity?.[id] }
   return concurrency + queue
 }

@@ -4,7 +4,7 @@
  */
 import { JoinedSearch, type Search } from '../../search/index.js'
 import { type Model, mayHit, slot } from '../../semantics/index.js'
-import { placesAt, type Reasons } from './declared.js'
+import type { Reasons } from './declared.js'
 
 /** @param search must be complete */
 export function reasonsFrom(search: Search): Reasons {
@@ -43,10 +43,7 @@ export function reasonsFrom(search: Search): Reasons {
     leave:
       leave &&
       ((never(leave.nodes, ({ isAbsent }) => !isAbsent) && 'none of its nodes is ever there') || unspent(slot.leave)),
-    capacity:
-      model.queues &&
-      !mayOverflow(model, occurring.mailboxes) &&
-      'no node ever has more messages on their way than it has room for',
+    capacity: model.queues && !model.queues.hasOverflowed && 'no message ever arrives at a full queue',
   }
 }
 
@@ -55,15 +52,11 @@ type Local = Model['localStates']['all'][number]
 /** What may occur in a reachable state. */
 interface Occurring {
   readonly locals: readonly Local[]
-  readonly mailboxes: readonly number[]
   readonly isAnySent: boolean
 }
 
-const inTables = ({ localStates, mailboxes, envelopes }: Model): Occurring => ({
+const inTables = ({ localStates, envelopes }: Model): Occurring => ({
   locals: localStates.all,
-  get mailboxes() {
-    return Array.from({ length: mailboxes.size }, (_, mailbox) => mailbox)
-  },
   isAnySent: envelopes.all.some(({ from, to }) => envelopes.arrives(from, to)),
 })
 
@@ -71,24 +64,16 @@ const inTables = ({ localStates, mailboxes, envelopes }: Model): Occurring => ({
 function inStates(search: Search): Occurring {
   const { model, successors } = search
   if (!search.isIndexed || search.reductions) return inTables(model)
-  const [locals, mailboxes] = [new Set<Local>(), new Set<number>()]
+  const locals = new Set<Local>()
+  let isAnySent = false
   for (let state = 0; state < search.states.size; state++) {
     search.load(state)
     for (let node = 0; node < model.nodes.length; node++) {
       locals.add(model.localStates.all[successors.configuration[node]])
-      mailboxes.add(successors.network[node])
+      isAnySent ||= model.mailboxes.count(successors.network[node]) > 0
     }
   }
-  const isAnySent = [...mailboxes].some((mailbox) => model.mailboxes.count(mailbox) > 0)
-  return { locals: [...locals], mailboxes: [...mailboxes], isAnySent }
-}
-
-function mayOverflow({ protocol, mailboxes, envelopes, nodes }: Model, among: readonly number[]): boolean {
-  const places = nodes.map((node) => placesAt(protocol, node))
-  return among.some((mailbox) => {
-    const count = mailboxes.count(mailbox)
-    return count > 0 && count > places[envelopes.all[mailboxes.at(mailbox, 0)].to]
-  })
+  return { locals: [...locals], isAnySent }
 }
 
 /**

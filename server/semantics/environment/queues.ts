@@ -34,6 +34,8 @@ interface Waiting {
 type IsCut = (from: number) => boolean
 
 export class Queues {
+  /** Has a node turned a message away in any state so far? */
+  hasOverflowed = false
   /** By node: number of other messages that fill the queue, and its other options. `undefined` if it has no limit. */
   readonly #limits: readonly (({ readonly full: number } & Capacity) | undefined)[]
 
@@ -78,6 +80,7 @@ export class Queues {
       const strangers = others.filter((other) => !isFifo || from(other) !== from(position)).map(from)
       const message = { from: from(position), earlier, strangers, others: others.map(from) }
       if (!this.mailboxes.losable(mailbox, position) || !mayGo(message, limits.full, isCut)) return []
+      this.hasOverflowed = true
       const envelope = this.mailboxes.at(mailbox, position)
       const refusal = this.refusedBy(envelope)
       const step = refusal === undefined ? undefined : this.localStates.onMessage(local, refusal)

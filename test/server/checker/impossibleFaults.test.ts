@@ -49,6 +49,7 @@ const cases: [name: string, declared: object, impossible: string[]][] = [
     },
     ['loss', 'duplication'],
   ],
+  ['all messages pass beside the queue', { capacity: { server: { queue: 0, beside: ['ping'] } } }, ['capacity']],
   ['no links', { network: { links: [], loss: once }, faults: { partition: once } }, ['loss', 'halves']],
   ['nothing is sent', { nodes: silent, network: { loss: 'unbounded', duplication: once } }, ['loss', 'duplication']],
   [
