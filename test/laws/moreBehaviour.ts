@@ -20,7 +20,7 @@ export function moreFaults(spec: ProtocolSpec): Widenings {
   const mayDuplicate = network.duplication !== 'unbounded' && !capacity
   return {
     'more loss': network.loss !== 'unbounded' && withNetwork({ loss: larger(network.loss) }),
-    'unbounded loss': network.loss !== 'unbounded' && withNetwork({ loss: 'unbounded' }),
+    'unbounded loss': !network.loss && withNetwork({ loss: 'unbounded' }),
     'more duplication': mayDuplicate && withNetwork({ duplication: larger(network.duplication) }),
     // A network that is a set keeps delivered messages, so counting messages means something else there.
     'unbounded duplication': mayDuplicate &&
@@ -82,6 +82,9 @@ function otherWidenings(spec: ProtocolSpec): Widenings {
         spec: { ...spec, network: { ...network, order: 'unordered' } },
         keeps: (each) => (ofStates(each) || !mayBlock(each)) && !(becomesSet && readsMessages(each)),
       },
+    'no budget of losses': typeof network.loss === 'object' && {
+      spec: { ...spec, network: { ...network, loss: 'unbounded' } },
+    },
     'a wider within': within !== undefined && { spec: { ...spec, within: within + 1 } },
     'no within': within !== undefined && { spec: { ...spec, within: undefined } },
     'terms further apart': growing?.apart !== undefined && {
