@@ -9,8 +9,10 @@ type AnyNode = NodeView<AnyStateMachine>
 export function displacedView(view: object, numbers: MovableNumbers, by: Displacement): object {
   const state = new DisplacedState(view as { messages: readonly EnvelopeView[] }, numbers, by)
   const parts = state as unknown as Record<string, unknown>
+  // The machine of a Byzantine node does not run, so its numbers stay as they are while the others grow.
+  const displaced = (node: AnyNode) => (node.byzantine ? node : new DisplacedNode(node, numbers, by))
   for (const [name, value] of Object.entries(view)) {
-    parts[name] = Array.isArray(value) ? value.map((node: AnyNode) => new DisplacedNode(node, numbers, by)) : value
+    parts[name] = Array.isArray(value) ? value.map(displaced) : value
   }
   return state
 }

@@ -139,6 +139,23 @@ test('a property that does more with the numbers gets a clear message', async ()
   await assert.rejects(check(counting), { message: /"few" has another value if all of them are \d+ larger/ })
 })
 
+test('a property that compares with the term of a Byzantine node, which never grows, is refused', async () => {
+  const counter = setup({ types: { context: {} as { term: number } } }).createMachine({
+    context: { term: 1 },
+    after: { 10: { reenter: true, target: '.on', actions: assign({ term: ({ context }) => context.term + 1 }) } },
+    initial: 'on',
+    states: { on: {} },
+  })
+  const withLiar = protocol({
+    name: 'A liar',
+    nodes: { node: { machine: counter, count: 2 } },
+    faults: { byzantine: { nodes: ['node2'], messages: [{ type: 'hello' }] } },
+    growing: { keys: ['term'] },
+    properties: ({ always }) => ({ level: always(({ node }) => node[0].context.term === node[1].context.term) }),
+  })
+  await assert.rejects(check(withLiar), { message: /"level" has another value if all of them are \d+ larger/ })
+})
+
 test('a start with term 1 is refused only if the node can start again', async () => {
   const counter = setup({ types: { context: {} as { term: number } } }).createMachine({
     context: { term: 1 },
