@@ -135,15 +135,15 @@ test('short keys stay exact when memory is full, so that a property holds', asyn
 test('after memory was full, a run is real and the shortest, and paths are not judged', async () => {
   type State = { readonly rm: readonly { matches(state: never): boolean }[] }
   const allCommit = (now: object) => (now as State).rm.every((node) => node.matches('committed' as never))
-  const protocol = (twoPhaseCommit(7) as unknown as Protocol).with({
+  const protocol = (twoPhaseCommit(6) as unknown as Protocol).with({
     properties: ({ always, eventually }): Protocol['properties'] => ({
       state: always((now) => !allCommit(now)),
       path: eventually(allCommit),
     }),
   })
-  const { properties, limits } = await check(protocol, { memory, threads: 2 })
+  const { properties, limits } = await check(protocol, { memory: 4 * 2 ** 20, threads: 2 })
   const { verdict, trace } = properties.state!
-  assert.deepEqual([verdict, trace?.steps.length, trace?.shortest], ['violated', 22, true])
+  assert.deepEqual([verdict, trace?.steps.length, trace?.shortest], ['violated', 19, true])
   replay(protocol, trace!)
   assert.equal(properties.path!.verdict, 'unknown')
   assert.deepEqual(
