@@ -1,9 +1,9 @@
 /** The nodes' clocks, and the timers that run on them. */
 import { follow, noChange, type TimerChange } from '../../../semantics/index.js'
 import { clockStart } from '../../../wire/text/times.js'
-import type { DrawnClocks } from './drawnClocks.js'
 import { toMicros } from '../time.js'
 import type { World } from '../world.js'
+import type { DrawnClocks } from './drawnClocks.js'
 
 /** Puts an event into the queue for the time at which a timer fires. */
 export type SetAlarm = (time: number, record: number, version: number) => void
