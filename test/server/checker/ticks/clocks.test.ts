@@ -28,6 +28,7 @@ const stopwatch = (note: (start: number) => number, isRight: (watch: Watch) => b
     nodes: {
       watch: {
         machine: createMachine({
+          types: { context: {} as { at: number; noted: number } },
           context: () => ({ at: readClock(), noted: 0 }),
           initial: 'running',
           after: { 40: { target: '.reset', actions: assign({ at: 0, noted: 0 }) } },
@@ -122,6 +123,7 @@ test('a violation between two ticks is found, also if the author has chosen the 
 
 test('a chain of strict comparisons is followed', async () => {
   const counter = createMachine({
+    types: { context: {} as { first: number; last: number; count: number } },
     context: () => ({ first: readClock(), last: readClock(), count: 0 }),
     after: { 10: { actions: assign({ first: 0, last: 0 }) } },
     on: {
@@ -149,6 +151,7 @@ test('a chain of strict comparisons is followed', async () => {
 
 test('three strict comparisons in a row are found, although half a tick shows nothing new', async () => {
   const machine = createMachine({
+    types: { context: {} as { first: number; last: number; laps: number } },
     context: () => ({ first: readClock(), last: readClock(), laps: 0 }),
     after: { 40: { actions: assign({ first: 0, last: 0, laps: 3 }) } },
     on: {
@@ -192,6 +195,7 @@ test('a verdict says what was only probed, in either order of search', async () 
 
 test('if only exact timers read clocks, no constant needs a finer tick', async () => {
   const machine = createMachine({
+    types: { context: {} as { at: number; noted: number } },
     context: () => ({ at: readClock(), noted: 0 }),
     after: { 20: { actions: assign(({ context }) => ({ at: 0, noted: Number(age(context.at) === 23) })) } },
     on: { poke: { actions: assign({ noted: 0 }) } },
@@ -211,6 +215,7 @@ test('if only exact timers read clocks, no constant needs a finer tick', async (
 
 test('a depth-first search takes states that differ only in their date for one', async () => {
   const lamp = createMachine({
+    types: { context: {} as { last: number } },
     context: () => ({ last: readClock() }),
     initial: 'on',
     states: { on: { after: { 20: { target: 'on', reenter: true, actions: assign({ last: () => readClock() }) } } } },
