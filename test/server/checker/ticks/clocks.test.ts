@@ -40,7 +40,7 @@ const stopwatch = (note: (start: number) => number, isRight: (watch: Watch) => b
                   actions: [
                     assign({ noted: ({ context }) => note(context.at) }),
                     emit(({ context }) => ({ type: 'lap', start: context.at, end: readClock() })),
-                  ],
+                  ] as never,
                 },
               },
             },
