@@ -57,7 +57,11 @@ export function assertFair(trace: Trace, spec: ProtocolSpec, fairness: Fairness)
     )
     const isBehind =
       spec.network.order === 'fifo' && moments[0]!.owed.find((each) => each.from === from && each.to === to) !== message
-    const mayWait = spec.network.unhandled === 'keep' || isBehind || !isFair(fairness.deliveries, message.type)
+    // The copy that a duplicate leaves is not owed, but it keeps its place at the head of the queue.
+    const mayBeBehindCopy =
+      spec.network.order === 'fifo' && steps.some(({ action }) => action.type === 'duplicate' && action.node === to)
+    const mayWait =
+      mayBeBehindCopy || spec.network.unhandled === 'keep' || isBehind || !isFair(fairness.deliveries, message.type)
     assert.ok(
       isTaken || mayWait || !isOpen || !isUp(to),
       `the loop never delivers ${message.type} from ${from} to ${to}:${story}`,
