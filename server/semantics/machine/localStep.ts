@@ -15,6 +15,7 @@ import { afterTheEnd, cancelTimer, type Pending, setTimer, type Timer } from '..
 import { nextRun } from '../values/identity/lasting.js'
 import { ImpureError } from '../values/purity.js'
 import { checkDelay } from './delays.js'
+import { type Action, runAction } from './runAction.js'
 import type { AnyTransition } from './stateNode.js'
 
 /** A message that a step sends. The network adds the sender. */
@@ -328,13 +329,9 @@ export class LocalStepper {
     if (this.#deferred.length > 0) this.#deferred = []
   }
 
-  #execute({ exec, info, params, type }: Action): void {
-    if (isSync(exec)) this.#synced = info.context
-    const result = exec?.(info, params)
-    if (result instanceof Promise) {
-      result.catch(() => {}) // The promise is refused below, so its own error does not matter.
-      throw new ImpureError(`The action "${type}" is asynchronous: nothing waits for it. Send a message instead.`)
-    }
+  #execute(action: Action): void {
+    if (isSync(action.exec)) this.#synced = action.info.context
+    runAction(action)
   }
 
   get #most(): number {
@@ -386,14 +383,6 @@ export class LocalStepper {
       `the message "${event.type}" has its own field "from". The network writes the sender there: give your field another name.`,
     )
   }
-}
-
-/** An action as XState passes it to `actionExecutor`. */
-interface Action {
-  readonly exec?: (info: unknown, params: unknown) => unknown
-  readonly info: { readonly context: object }
-  readonly params: unknown
-  readonly type: string
 }
 
 const standIns = new WeakSet<object>()
