@@ -24,6 +24,7 @@ import { WorkspaceEdits } from './features/edits.js'
 import * as exportTrace from './features/exportTrace.js'
 import * as files from './features/files.js'
 import { FileTexts } from './features/fileTexts.js'
+import * as firstNotebook from './features/firstNotebook.js'
 import { LastReports } from './features/lastReports.js'
 import * as lint from './features/lint.js'
 import { machineNames } from './features/machineNames.js'
@@ -82,6 +83,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   const chartThread = new ChartThread(places.chartWorker)
   exportTrace.register(connection, { viewerPath: places.viewer, layout: (asked) => chartThread.layout(asked) })
   charts.register(connection, chartThread)
+  firstNotebook.register(connection, types)
   const settings = new Settings(connection, capabilities)
   const asker = new Asker(notebooks, types)
   const publisher = new DiagnosticPublisher(connection, notebooks)

@@ -3,6 +3,7 @@
  * Places in answers name a document, and count lines and characters from 0, as editors do. Generated text is never part
  * of an answer.
  */
+import type { FirstNotebook, MachineChoice } from '../wire/editor/firstNotebook.js'
 import type { TextSpan } from './cell.js'
 
 export interface Position {
@@ -240,6 +241,8 @@ export interface Questions {
   diagnostics: { asked: object; answer: readonly CellProblem[] }
   /** Concerns the whole notebook. */
   typeErrors: { asked: object; answer: readonly TypeProblem[] }
+  /** Concerns a file beside an empty notebook. */
+  firstNotebook: { asked: MachineChoice; answer: FirstNotebook }
   completion: { asked: At & { readonly trigger?: string; readonly style?: Style }; answer: Completions }
   completionDetails: {
     asked: At & { readonly name: string; readonly key?: CompletionKey; readonly style?: Style }

@@ -68,8 +68,8 @@ export const options = {
 
 export const commands = ['run', 'simulate', 'validate', 'lint', 'types', 'merge', 'mcp'] as const
 
-/** Commands that start programs. They read their own options: see `server/nodes` and `server/execution/cluster`. */
-const nodeCommands: readonly string[] = ['node', 'cluster', 'worker']
+/** Commands that read their own options: see `commandLine.ts`. */
+const separateCommands: readonly string[] = ['init', 'node', 'cluster', 'worker']
 
 type CommandName = (typeof commands)[number]
 
@@ -101,8 +101,8 @@ function commandOf(args: readonly string[]): Command {
   const [command, ...files] = positionals
   if (command === undefined) throw new Error('Say what to do: protocol-notebook run FILE...')
   if (!isCommand(command)) {
-    if (nodeCommands.includes(command)) throw new Error(`Write "${command}" first, and then its options.`)
-    const all = [...commands, ...nodeCommands]
+    if (separateCommands.includes(command)) throw new Error(`Write "${command}" first, and then its options.`)
+    const all = [...commands, ...separateCommands]
     const meant = nearest(command, all)
     throw new Error(
       `There is no command "${command}"; ${meant ? `did you mean ${meant}?` : `there are ${all.join(', ')}`}`,

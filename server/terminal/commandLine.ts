@@ -17,6 +17,7 @@ export async function commandLine(options: CommandLineOptions): Promise<ExitCode
     if (name === 'node') return (await import('../nodes/nodeCommand.js')).runNode(others, { signal })
     if (name === 'cluster') return (await import('../nodes/clusterCommand.js')).runCluster(others, { signal })
     if (name === 'worker') return (await import('../execution/cluster/workerCommand.js')).runWorker(others, options)
+    if (name === 'init') return (await import('./initCommand.js')).init(others, options)
     if (name === 'tla') return (await import('./tlaCommand.js')).writeTla(others, options)
   }
   const command = parseCommandLine(args)

@@ -5,6 +5,7 @@ import { reporterNames } from './reporters/choices.js'
 export const help = `Checks and simulates the protocols of notebooks (*.protocol.md).
 
 Usage: protocol-notebook run [options] FILE...
+       protocol-notebook init [options] MACHINE_FILE
        protocol-notebook simulate [options] FILE
        protocol-notebook validate [options] FILE LOG
        protocol-notebook lint [options] FILE...
@@ -18,6 +19,7 @@ Usage: protocol-notebook run [options] FILE...
 
 FILE... may also be a folder, or a pattern such as 'notebooks/**/raft*.protocol.md'.
 RESULT is a file of --reporter json=FILE.
+init writes a notebook that checks an XState machine of your project, beside the machine's file.
 worker helps with simulations and checks on other machines, as docs/cluster.md describes.
 mcp gives AI assistants the tools that docs/agents.md describes.
 
@@ -40,6 +42,7 @@ mcp gives AI assistants the tools that docs/agents.md describes.
   --traces FOLDER      write each counterexample and witness into a file in this folder
   --format NAMES       formats of these files, with commas between them: ${writtenFormats.join(', ')} (html)
   --theme NAME         colours of pictures: light, dark (light)
+  --machine NAME       init: machine to check, if the file exports several
   --scenario NAME      simulate: scenario of the notebook (all scenarios)
   --seed N             simulate: seed of the first run; each further run has the next seed (1)
   --runs N             simulate: number of runs (1)

@@ -1,5 +1,6 @@
 /** The function that answers each kind of question. */
 
+import { firstNotebookIn } from '../init/firstNotebook.js'
 import type { Answer, Asked, QuestionKind } from '../questions.js'
 import type { NotebookProgram } from '../types/notebookProgram.js'
 import { actionDone, actionsIn } from './actions.js'
@@ -23,6 +24,7 @@ export type Answers = {
 export const answers: Answers = {
   diagnostics: (program, cell) => problemsOf(program, cell),
   typeErrors: typeErrorsOf,
+  firstNotebook: (program, _, choice) => firstNotebookIn(program, choice),
   completion: completionsAt,
   completionDetails: completionDetailsAt,
   hover: (program, cell, { offset }) => hoverAt(program, cell, offset),

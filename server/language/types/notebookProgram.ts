@@ -25,7 +25,7 @@ export class NotebookProgram {
   readonly service: ts.LanguageService
   readonly #path: string
   readonly #resolver: ModuleResolver
-  readonly #options: ts.CompilerOptions
+  #options: ts.CompilerOptions
   readonly #modules = new Map<string, CellModule>()
   readonly #ids = new Map<string, string>()
   readonly #ambientPath: string
@@ -33,6 +33,7 @@ export class NotebookProgram {
   readonly #edited: EditedFiles
   readonly #libraries: readonly string[]
   readonly #imported = new ImportedNotebooks((path) => this.read(path))
+  readonly #included: string[] = []
   #cells: readonly LinkedCell[] = []
   #version = 0
 
@@ -78,6 +79,13 @@ export class NotebookProgram {
       this.#ids.delete(this.#modules.get(id)?.path ?? '')
       this.#modules.delete(id)
     }
+    this.#version++
+  }
+
+  /** Adds a file that no cell imports. If it is JavaScript, TypeScript then infers the types of JavaScript files. */
+  include(path: string): void {
+    this.#included.push(withSlashes(path))
+    if (/\.[mc]?jsx?$/.test(path)) this.#options = { ...this.#options, allowJs: true }
     this.#version++
   }
 
@@ -173,6 +181,7 @@ export class NotebookProgram {
         // The libraries are listed even if no cell imports them, so that completion proposes their exports.
         ...this.#libraries,
         ...this.#ids.keys(),
+        ...this.#included,
       ],
       getScriptVersion: (path) => this.#versionOf(path),
       getScriptSnapshot: (path) => {

@@ -43,9 +43,9 @@ export class Sources {
   readonly #ids = new Map<ts.SourceFile, string>()
   readonly #imports = new Map<string, ts.SourceFile | undefined>()
   readonly #find: FindFile
-  readonly #texts: ParsedTexts
+  readonly #texts: Pick<ParsedTexts, 'parse'>
 
-  constructor(cells: readonly CellSource[], texts: ParsedTexts, find: FindFile) {
+  constructor(cells: readonly CellSource[], texts: Pick<ParsedTexts, 'parse'>, find: FindFile) {
     this.#find = find
     this.#texts = texts
     this.#cells = cells.map((cell) => this.#add(cell))

@@ -1,0 +1,161 @@
+/** Proposes the option `actors`: what the promises, callbacks and observables of a machine and of its children do. */
+import type ts from 'typescript'
+import type { Value } from '../machines/reading/follow.js'
+import { eventSamples, eventsOfType, eventsWrittenIn, sentEvents, takenEvents } from './events.js'
+import { machineCalls } from './machineParts.js'
+import { partOf, rootOf } from './paths.js'
+import { isUnknown, plainError } from './samples.js'
+import type { StudiedMachine, Study } from './study.js'
+
+/** The options of one actor. Each is a list of source texts. */
+export type Outcomes = { readonly [option in 'resolves' | 'rejects' | 'sends']?: readonly string[] }
+
+export interface ProposedActors {
+  /** By the actor's path, such as `job.step`. */
+  readonly outcomes: ReadonlyMap<string, Outcomes>
+  /** Types of the events that the actors send. */
+  readonly sent: readonly string[]
+}
+
+/** An actor that a machine starts, in one place or several. */
+interface Started {
+  readonly logic: Value | undefined
+  /** The configurations of `invoke`. */
+  readonly invokes: Value[]
+  readonly inputs: (Value | undefined)[]
+}
+
+/** @param around the calls that create the machines above this one, since a machine may start itself */
+export function proposedActors(study: Study, machine: StudiedMachine, around: readonly ts.Node[] = []): ProposedActors {
+  const { code, checker } = study
+  const outcomes = new Map<string, Outcomes>()
+  const sent: string[] = []
+  for (const [name, started] of startedBy(study, machine)) {
+    const { logic } = started
+    const path = machine.path + name
+    const declared = study.fieldOf(study.memberWith(machine.types.actors, 'src', name), 'logic')
+    const type = [declared, logic && checker.getTypeAtLocation(logic.node)].find(
+      (each) => !isUnknown(snapshotOf(study, each)),
+    )
+    const calls = logic && machineCalls(code, logic)
+    if (calls) {
+      const created = calls.created?.node ?? logic.node
+      if (around.includes(created)) continue
+      const child = study.machine(calls, `${path}.`, type)
+      for (const input of started.inputs)
+        study.clues.pass(input, rootOf({ machine: child.path }, 'input'), { machine: machine.path })
+      const inner = proposedActors(study, child, [...around, created])
+      for (const entry of inner.outcomes) outcomes.set(...entry)
+      sent.push(...sentEvents(code, child.parts.syntax).toOthers)
+      continue
+    }
+    const call = logic && code.follower.follow(logic)
+    const snapshot = snapshotOf(study, type)
+    const kind = kindOf(study, call, type)
+    if (kind === 'fromPromise') outcomes.set(path, settlements(study, machine, name, started, snapshot))
+    else if (kind === 'fromObservable') {
+      const scope = { machine: machine.path, event: `snapshot ${name}` }
+      const transitions = started.invokes.flatMap((invoke) => code.field(invoke, 'onSnapshot') ?? [])
+      study.clues.study(machine.parts.syntaxOf(transitions), scope)
+      const wanted = { path: partOf(partOf(rootOf(scope, 'event'), 'snapshot'), 'context'), word: name }
+      const values = study.samples.of(study.fieldOf(snapshot, 'context'), wanted)
+      outcomes.set(path, { sends: values.filter((value) => value !== 'undefined') })
+    } else if (kind) {
+      const events = eventsOf(study, machine, call, study.fieldOf(snapshot, 'context'))
+      outcomes.set(path, { sends: [...events].flatMap(([each, type]) => eventSamples(study, machine, each, type)) })
+      sent.push(...events.keys())
+    }
+  }
+  return { outcomes, sent }
+}
+
+/** By the names under which the option `actors` knows them. */
+function startedBy({ code }: Study, { parts }: StudiedMachine): Map<string, Started> {
+  const found = new Map<string, Started>()
+  const add = (source: Value | undefined, otherwise: string): Started | undefined => {
+    if (!source) return undefined
+    const named = code.text(source)
+    const name = named ?? otherwise
+    if (!found.has(name))
+      found.set(name, { logic: named === undefined ? source : parts.actors.get(named), invokes: [], inputs: [] })
+    return found.get(name)
+  }
+  for (const { key, fields } of parts.states)
+    for (const invoke of code.items(fields.get('invoke'))) {
+      const id = code.text(code.field(invoke, 'id')) ?? (key || code.text(fields.get('id')) || '(machine)')
+      const started = add(code.field(invoke, 'src'), id)
+      started?.invokes.push(invoke)
+      started?.inputs.push(code.field(invoke, 'input'))
+    }
+  for (const call of parts.syntax.filter((each) => /^spawn(Child)?$/.test(code.callee(each) ?? ''))) {
+    const options = code.entries(code.argument(call, 1))
+    add(code.argument(call, 0), code.text(options.get('id')) ?? 'anonymous')?.inputs.push(options.get('input'))
+  }
+  if (!parts.isComplete)
+    for (const [name, logic] of parts.actors) if (!found.has(name)) found.set(name, { logic, invokes: [], inputs: [] })
+  return found
+}
+
+const snapshotOf = (study: Study, logic: ts.Type | undefined): ts.Type | undefined =>
+  study.fieldOf(logic, 'getInitialSnapshot')?.getCallSignatures()[0]?.getReturnType()
+
+/** The function of XState that has made the logic. `undefined` for logic that really runs and needs no options. */
+function kindOf(study: Study, call: Value | undefined, type: ts.Type | undefined): string | undefined {
+  const name = (call && study.code.callee(call)) ?? ''
+  if (/^from(Promise|Callback|Observable|EventObservable)$/.test(name)) return name
+  const snapshot = snapshotOf(study, type)
+  if (study.fieldOf(snapshot, '_subscription'))
+    return eventsOfType(study.checker, nonNull(study, study.fieldOf(snapshot, 'context'))).size > 0
+      ? 'fromEventObservable'
+      : 'fromObservable'
+  if (name === 'fromTransition' || study.fieldOf(snapshot, 'context')) return undefined
+  return snapshot?.aliasSymbol?.name === 'CallbackSnapshot' ? 'fromCallback' : 'fromPromise'
+}
+
+const nonNull = ({ checker }: Study, type: ts.Type | undefined) => type && checker.getNonNullableType(type)
+
+function settlements(
+  study: Study,
+  { parts, path }: StudiedMachine,
+  word: string,
+  { invokes }: Started,
+  snapshot: ts.Type | undefined,
+): Outcomes {
+  const { code, clues, samples } = study
+  const scope = { machine: path, event: `end of ${word}` }
+  const event = rootOf(scope, 'event')
+  const transitions = invokes.flatMap((invoke) => ['onDone', 'onError'].flatMap((key) => code.field(invoke, key) ?? []))
+  clues.study(parts.syntaxOf(invokes.length > 0 ? transitions : doneTransitions(parts)), scope)
+  const output = study.fieldOf(study.memberWith(snapshot, 'status', 'done'), 'output')
+  const rejects = samples.errors({ path: partOf(event, 'error'), word })
+  const isUsed = !isUnknown(output) || clues.usesOf(event).fields.has('output')
+  return {
+    resolves: isUsed ? samples.of(output, { path: partOf(event, 'output'), word }) : ['undefined'],
+    ...(rejects[0] !== plainError && { rejects }),
+  }
+}
+
+/** The transitions that take the end of a spawned actor. */
+const doneTransitions = ({ states }: StudiedMachine['parts']): Value[] =>
+  states.flatMap(({ on }) =>
+    [...on].flatMap(([key, value]) => (/^xstate\.(done|error)\.actor/.test(key) ? [value] : [])),
+  )
+
+/** The events of a callback or observable that the machine takes, each with its type where it is sent. */
+function eventsOf(
+  study: Study,
+  machine: StudiedMachine,
+  call: Value | undefined,
+  emitted: ts.Type | undefined,
+): Map<string, ts.Type | undefined> {
+  const { code, checker } = study
+  const body = call ? code.reached([code.argument(call, 0) ?? call]) : []
+  const passed = body.flatMap((each) => (code.callee(each) === 'sendBack' && code.argument(each, 0)) || [])
+  const types = [nonNull(study, emitted), ...passed.map(({ node }) => checker.getTypeAtLocation(node))]
+  const found = new Map<string, ts.Type | undefined>()
+  for (const [type, node] of eventsWrittenIn(code, body)) found.set(type, checker.getTypeAtLocation(node))
+  for (const [type, [member]] of types.flatMap((each) => [...eventsOfType(checker, each)])) found.set(type, member)
+  const taken = takenEvents(study, machine)
+  const isTaken = (type: string) => taken.includes(type) || machine.parts.transitionsOn(type).length > 0
+  return new Map([...found].filter(([type]) => isTaken(type)))
+}

@@ -1,0 +1,16 @@
+/** Asks the thread of TypeScript for the first notebook of a machine. */
+import { randomUUID } from 'node:crypto'
+import type { FirstNotebook, MachineChoice } from '../../wire/editor/firstNotebook.js'
+import type { TypeService } from '../types/typeService.js'
+
+/** @returns `undefined` if the thread has ended without an answer */
+export async function askFirstNotebook(types: TypeService, choice: MachineChoice): Promise<FirstNotebook | undefined> {
+  // The types are those that a notebook beside the file sees.
+  const uri = randomUUID()
+  types.update({ uri, path: `${choice.path}.protocol.md`, cells: [] })
+  try {
+    return await types.ask('firstNotebook', { notebook: uri, cell: '' }, choice)
+  } finally {
+    types.close(uri)
+  }
+}

@@ -1,0 +1,106 @@
+/** Proposes `within`: bounds for the counters and lists of a context that may grow without end. */
+import ts from 'typescript'
+import { plainName, type Value } from '../machines/reading/follow.js'
+import { bare } from './code.js'
+import { partOf, rootOf } from './paths.js'
+import type { StudiedMachine, Study } from './study.js'
+
+/**
+ * Steps that a counter may take, and items that a list may get, unless a guard looks further. The more values grow,
+ * the fewer steps each gets, because their combinations multiply.
+ */
+const stepsFor = (values: number): number => (values <= 2 ? 3 : values <= 4 ? 2 : 1)
+/** A limit in a guard that is more steps away than this is not reached. */
+const maxSteps = 30
+
+/** Conditions on `context`, as source text. */
+export function proposedBounds(study: Study, machine: StudiedMachine): string[] {
+  const growing = machine.parts.syntax.flatMap((value) => {
+    const growth = growthAt(study, value)
+    const path = growth && contextPath(growth.of)
+    return path && isStoredAs(value.node, path.at(-1)!) ? [{ path, growth }] : []
+  })
+  const steps = stepsFor(new Set(growing.map(({ path }) => path.join())).size)
+  // Of two steps of different sizes in one direction, the larger sets the bound.
+  const bounds = growing
+    .toSorted((a, b) => (a.growth.by ?? Number.MAX_VALUE) - (b.growth.by ?? Number.MAX_VALUE))
+    .map(({ path, growth }) => [`${path} ${growth.direction}`, boundOf(study, machine, path, growth, steps)] as const)
+  return [...new Map(bounds).values()]
+}
+
+interface Growth {
+  readonly of: ts.Node
+  /** `1` or `-1` for a number, `list` for a list or a string. */
+  readonly direction: 1 | -1 | 'list'
+  /** Size of a step. `undefined` if it is computed. */
+  readonly by: number | undefined
+}
+
+function growthAt({ code, checker }: Study, value: Value): Growth | undefined {
+  const { node } = value
+  if (ts.isSpreadElement(node) && ts.isArrayLiteralExpression(node.parent) && node.parent.elements.length > 1)
+    return { of: node.expression, direction: 'list', by: 1 }
+  const method = code.follower.method(value)
+  if (method?.name === 'concat' || method?.name === 'push')
+    return { of: method.receiver.node, direction: 'list', by: 1 }
+  if (!ts.isBinaryExpression(node)) return undefined
+  const { kind } = node.operatorToken
+  if (kind !== ts.SyntaxKind.PlusToken && kind !== ts.SyntaxKind.MinusToken) return undefined
+  const isReversed = kind === ts.SyntaxKind.PlusToken && !contextPath(node.left)
+  const [of, step] = isReversed ? [node.right, node.left] : [node.left, node.right]
+  const literal = code.literal({ ...value, node: step })
+  if (checker.getTypeAtLocation(node).flags & ts.TypeFlags.StringLike)
+    return { of, direction: 'list', by: typeof literal === 'string' ? literal.length : 8 }
+  const by = typeof literal === 'number' ? Math.abs(literal) : undefined
+  return { of, direction: kind === ts.SyntaxKind.PlusToken ? 1 : -1, by }
+}
+
+const numbersIn = (literals: readonly unknown[]): number[] => literals.filter((each) => typeof each === 'number')
+
+/** The keys of `context.a.b`, also of `context.a ?? 0`. */
+function contextPath(expression: ts.Node): string[] | undefined {
+  const node = bare(expression)
+  if (ts.isBinaryExpression(node) && /^(\?\?|\|\|)$/.test(node.operatorToken.getText())) return contextPath(node.left)
+  const [, path] = /^(?:\w+\.)?context((?:\??\.[\w$]+)+)$/.exec(node.getText()) ?? []
+  return path?.split(/\??\./).slice(1)
+}
+
+/** True if an expression is part of the new value of this key. */
+const isStoredAs = (node: ts.Node, key: string): boolean =>
+  ts.findAncestor(node, (each) => ts.isObjectLiteralElement(each) && !!each.name && plainName(each.name) === key) !==
+  undefined
+
+function boundOf(
+  study: Study,
+  machine: StudiedMachine,
+  path: readonly string[],
+  { direction, ...growth }: Growth,
+  steps: number,
+): string {
+  const { code, clues, checker } = study
+  const stored = path.reduce(partOf, rootOf({ machine: machine.path }, 'context'))
+  const initial = path.slice(1).reduce((value, each) => code.field(value, each), machine.context.get(path[0]))
+  let type = machine.types.context
+  let text = 'context'
+  let mayLack = false
+  for (const each of path) {
+    text += `${mayLack ? '?.' : '.'}${each}`
+    type = study.fieldOf(type, each)
+    mayLack ||= !type || checker.getNonNullableType(type) !== type || (type.flags & ts.TypeFlags.Any) !== 0
+  }
+  const [measure, name] =
+    direction === 'list' ? [`${text}${mayLack ? '?.' : '.'}length`, partOf(stored, 'length')] : [text, stored]
+  const literal = code.literal(initial)
+  const limits = numbersIn(clues.usesOf(name).literals)
+  // A step that comes from an event is one of its samples, which are the limits or 1.
+  const by = growth.by ?? Math.max(1, ...limits.map(Math.abs))
+  const sign = direction === 'list' ? 1 : direction
+  const items =
+    initial && ts.isArrayLiteralExpression(code.follower.follow(initial).node) ? code.items(initial).length : 0
+  // So is a start that comes from the input.
+  const unknownStart = direction === 'list' ? items : sign * Math.max(1, ...limits.map((limit) => sign * limit))
+  const start = typeof literal === 'number' ? literal : typeof literal === 'string' ? literal.length : unknownStart
+  const distances = limits.map((limit) => sign * (limit - start) + by).filter((each) => each <= maxSteps * by)
+  const bound = start + sign * Math.max(steps * by, ...distances)
+  return `${mayLack ? `(${measure} ?? ${start})` : measure} ${sign > 0 ? '<=' : '>='} ${bound}`
+}

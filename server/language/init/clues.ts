@@ -1,0 +1,272 @@
+/**
+ * What a machine's code does with values: which fields it reads, and with which literals it compares them. A value is
+ * followed through variables, calls and the context, so `event.amount` gets the limit in a guard on `context.total`.
+ * The order of statements is ignored, which is good enough for proposals.
+ */
+import ts from 'typescript'
+import { plainName, returnsOf, type Value, valueNode } from '../machines/reading/follow.js'
+import { bare, type Code, type Literal } from './code.js'
+import { isRoot, itemOf, keyOf, partOf, pathOf, rootOf, type Scope, separator, variableOf } from './paths.js'
+
+/** How the code uses one value. */
+export interface Uses {
+  readonly fields: ReadonlySet<string>
+  /** Values on both sides of each comparison. */
+  readonly literals: readonly Literal[]
+  readonly as: ReadonlySet<Use>
+  /** Type of a place in a context where the value is stored. */
+  readonly storedAs: ts.Type | undefined
+}
+
+type Use = 'condition' | 'number' | 'function' | 'list'
+
+export const isUsed = ({ fields, literals, as }: Uses): boolean => fields.size + literals.length + as.size > 0
+
+const { SyntaxKind: Kind } = ts
+
+/** A value that is stored inside itself has no end of paths. */
+const maxPaths = 300
+
+class Notes<T> extends Map<string, Set<T>> {
+  note(path: string | undefined, value: T | undefined): void {
+    if (path !== undefined && value !== undefined) this.set(path, (this.get(path) ?? new Set<T>()).add(value))
+  }
+}
+
+export class Clues {
+  readonly #code: Code
+  readonly #checker: ts.TypeChecker
+  readonly #read = new Set<string>()
+  readonly #fields = new Notes<string>()
+  readonly #literals = new Notes<Literal>()
+  readonly #uses = new Notes<Use>()
+  /** The paths to which a value is passed on. */
+  readonly #flows = new Notes<string>()
+  /** Numbers in the initial contexts, which guards often use as limits. */
+  readonly #initial = new Map<string, number>()
+  readonly #contexts = new Map<string, ts.Type | undefined>()
+
+  constructor(code: Code, checker: ts.TypeChecker) {
+    this.#code = code
+    this.#checker = checker
+  }
+
+  /** True if the code reads a field with this name, of whichever object. */
+  mayRead(field: string): boolean {
+    return this.#read.has(field)
+  }
+
+  /** The uses of a value, wherever it is passed on. */
+  usesOf(path: string): Uses {
+    const paths = new Set([path])
+    // The loop also visits what it adds. A part of a value goes wherever the value goes.
+    for (const each of paths) {
+      const keys = each.split(separator)
+      for (let length = 1; length <= keys.length && paths.size < maxPaths; length++)
+        for (const next of this.#flows.get(keys.slice(0, length).join(separator)) ?? [])
+          paths.add([next, ...keys.slice(length)].join(separator))
+    }
+    const all = <T>(notes: Notes<T>) => new Set([...paths].flatMap((each) => [...(notes.get(each) ?? [])]))
+    const [storedAs] = [...paths].flatMap((each) => this.#declaredType(each) ?? [])
+    return { fields: all(this.#fields), literals: [...all(this.#literals)], as: all(this.#uses), storedAs }
+  }
+
+  noteContext(scope: Scope, initial: ReadonlyMap<string, Value>, type: ts.Type | undefined): void {
+    const context = rootOf(scope, 'context')
+    this.#contexts.set(context, type)
+    for (const [key, value] of initial) {
+      const literal = this.#code.literal(value)
+      if (typeof literal === 'number') this.#initial.set(partOf(context, key), literal)
+    }
+  }
+
+  study(syntax: readonly Value[], scope: Scope): void {
+    const path = (node: ts.Node) => pathOf(this.#checker, node, scope)
+    for (const value of syntax) {
+      const { node } = value
+      if (ts.isExpression(node) && isCondition(node)) this.#uses.note(path(node), 'condition')
+      if (ts.isPropertyAccessExpression(node) || ts.isElementAccessExpression(node))
+        this.#noteField(path(node.expression), keyOf(node))
+      else if (ts.isBindingElement(node)) this.#binding(node, scope)
+      else if (ts.isBinaryExpression(node)) this.#binary(node, value, scope)
+      else if (ts.isCallExpression(node)) this.#call(node, value, scope)
+      else if (ts.isCaseClause(node)) this.#compare(node.parent.parent.expression, node.expression, 0, value, scope)
+      else if (ts.isSpreadElement(node)) this.#uses.note(path(node.expression), 'list')
+      else if (ts.isPropertyAssignment(node) && plainName(node.name) === 'params')
+        this.pass({ ...value, node: node.initializer }, rootOf(scope, 'params'), scope)
+      else if (ts.isParameter(node) && takesParams(node))
+        this.#flows.note(rootOf(scope, 'params'), variableOf(node.name, scope))
+      else if (ts.isVariableDeclaration(node) && node.initializer)
+        this.pass({ ...value, node: node.initializer }, variableOf(node.name, scope), scope)
+      else if (ts.isForOfStatement(node) && ts.isVariableDeclarationList(node.initializer))
+        this.#items(path(node.expression), node.initializer.declarations[0], scope)
+    }
+  }
+
+  /** Notes that the values in an expression, or in the result of a function, are passed on to a path. */
+  pass(from: Value | undefined, to: string | undefined, scope: Scope, depth = 0): void {
+    if (!from || to === undefined || depth > 8) return
+    const node = bare(from.node)
+    const pass = (part: ts.Node, path = to) => this.pass({ ...from, node: part }, path, scope, depth + 1)
+    const meant = this.#code.follower.follow(from)
+    const called = this.#code.follower.calledFunction({ ...from, node }) ?? meant
+    if (ts.isFunctionLike(called.node))
+      for (const result of returnsOf(called.node)) this.pass({ ...called, node: result }, to, scope, depth + 1)
+    else if (ts.isConditionalExpression(node)) for (const branch of [node.whenTrue, node.whenFalse]) pass(branch)
+    else if (ts.isBinaryExpression(node)) {
+      if (!boundarySides.has(node.operatorToken.kind)) pass(node.right)
+      if (passesLeft.has(node.operatorToken.kind)) pass(node.left)
+    } else if (ts.isArrayLiteralExpression(node))
+      for (const item of node.elements) {
+        if (ts.isSpreadElement(item)) pass(item.expression)
+        else pass(item, itemOf(to))
+      }
+    else if (ts.isObjectLiteralExpression(node))
+      for (const property of node.properties) {
+        if (ts.isSpreadAssignment(property)) pass(property.expression)
+        else pass(valueNode(property), partOf(to, plainName(property.name) ?? '[]'))
+      }
+    else if (ts.isCallExpression(node) && this.#code.callee({ ...from, node }) === 'concat')
+      for (const argument of node.arguments) pass(argument, itemOf(to))
+    else this.#flows.note(pathOf(this.#checker, node, scope), to)
+  }
+
+  #declaredType(path: string): ts.Type | undefined {
+    const checker = this.#checker
+    const [root, ...keys] = path.split(separator)
+    let type = keys.length > 0 ? this.#contexts.get(root) : undefined
+    for (const key of keys) {
+      const property = type?.getProperty(key)
+      const part = key === '[]' ? type?.getNumberIndexType() : property && checker.getTypeOfSymbol(property)
+      type = part && checker.getNonNullableType(part)
+    }
+    // An untyped context that starts with `null` or `[]` says nothing of later values.
+    const element = type && checker.isArrayType(type) ? type.getNumberIndexType() : type
+    const saysNothing = ts.TypeFlags.Any | ts.TypeFlags.Unknown | ts.TypeFlags.Never
+    return element && !(element.flags & saysNothing) && checker.typeToString(element) !== '{}' ? type : undefined
+  }
+
+  #noteField(owner: string | undefined, field: string | undefined): void {
+    if (field !== undefined) this.#read.add(field)
+    this.#fields.note(owner, field)
+  }
+
+  #binding(node: ts.BindingElement, scope: Scope): void {
+    const key = node.propertyName ?? node.name
+    const [owner, variable] = [variableOf(node.parent, scope), variableOf(node.name, scope)]
+    if (node.dotDotDotToken) this.#flows.note(owner, variable)
+    else if (ts.isArrayBindingPattern(node.parent)) this.#items(owner, node, scope)
+    else if (ts.isIdentifier(key)) {
+      this.#noteField(owner, key.text)
+      this.#flows.note(partOf(owner, key.text), variable)
+      if (isRoot(key.text) && ts.isParameter(node.parent.parent)) this.#flows.note(rootOf(scope, key.text), variable)
+    }
+  }
+
+  #binary({ left, right, operatorToken: { kind } }: ts.BinaryExpression, at: Value, scope: Scope): void {
+    const side = boundarySides.get(kind)
+    if (side !== undefined) {
+      this.#compare(left, right, side, at, scope)
+      this.#compare(right, left, -side, at, scope)
+    }
+    if (kind === Kind.EqualsToken) this.pass({ ...at, node: right }, pathOf(this.#checker, left, scope), scope)
+    const isText = (node: ts.Node) => typeof this.#code.literal({ ...at, node }) === 'string'
+    if (side || (arithmetic.has(kind) && !isText(left) && !isText(right)))
+      for (const operand of [left, right]) this.#uses.note(pathOf(this.#checker, operand, scope), 'number')
+  }
+
+  /** @param side where the nearest number with the opposite result is: 1 above the literal, -1 below, 0 anywhere */
+  #compare(subject: ts.Node, other: ts.Node, side: number, at: Value, scope: Scope): void {
+    const literal = this.#code.literal({ ...at, node: other }) ?? this.#initialOf(other, scope)
+    if (literal === undefined) return
+    // In `total + amount > 100`, either operand may cross the limit.
+    const sum = bare(subject)
+    const isSum = ts.isBinaryExpression(sum) && arithmetic.has(sum.operatorToken.kind)
+    for (const operand of isSum ? [sum.left, sum.right] : [subject]) {
+      const isNormalised =
+        ts.isCallExpression(operand) && normalisers.test(this.#code.callee({ ...at, node: operand }) ?? '')
+      const named = (isNormalised && this.#code.follower.method({ ...at, node: operand })?.receiver.node) || operand
+      const path = pathOf(this.#checker, named, scope)
+      this.#literals.note(path, literal)
+      if (typeof literal === 'number' && side) this.#literals.note(path, literal + side)
+    }
+  }
+
+  #initialOf(node: ts.Node, scope: Scope): number | undefined {
+    const [, key] = /\bcontext\.([\w$]+)$/.exec(node.getText()) ?? []
+    return key === undefined ? undefined : this.#initial.get(partOf(rootOf(scope, 'context'), key))
+  }
+
+  #call(node: ts.CallExpression, at: Value, scope: Scope): void {
+    const code = this.#code
+    this.#uses.note(pathOf(this.#checker, node.expression, scope), 'function')
+    const [first] = node.arguments
+    const method = code.follower.method(at)
+    const receiver = method && pathOf(this.#checker, method.receiver.node, scope)
+    if (code.callee(at) === 'assign' && method?.receiver.node.getText() !== 'Object')
+      this.pass(code.argument(at, 0), rootOf(scope, 'context'), scope)
+    if (method && first && /^(includes|startsWith|endsWith|has)$/.test(method.name)) {
+      const literal = code.literal(code.argument(at, 0))
+      if (receiver) for (const path of [receiver, itemOf(receiver)]) this.#literals.note(path, literal)
+      for (const item of code.items(method.receiver)) this.#compare(first, item.node, 0, item, scope)
+    }
+    if (method && first && ts.isFunctionLike(first) && listMethods.test(method.name))
+      this.#items(receiver, first.parameters[method.name === 'reduce' ? 1 : 0], scope)
+    const called = code.follower.calledFunction(at)?.node
+    if (called && ts.isFunctionLike(called))
+      called.parameters.forEach(({ name }, index) => {
+        this.pass(code.argument(at, index), variableOf(name, scope), scope)
+      })
+  }
+
+  #items(list: string | undefined, item: { readonly name: ts.BindingName } | undefined, scope: Scope): void {
+    this.#uses.note(list, 'list')
+    if (list !== undefined && item) this.#flows.note(itemOf(list), variableOf(item.name, scope))
+  }
+}
+
+/** True for the second parameter of a function that looks like an action or a guard: `({ context }, params) => ...`. */
+function takesParams(parameter: ts.ParameterDeclaration): boolean {
+  const [first, second] = parameter.parent.parameters
+  return second === parameter && (ts.isObjectBindingPattern(first.name) || /^(_\w*|args)$/.test(first.name.getText()))
+}
+
+const normalisers = /^(trim|toLowerCase|toUpperCase)$/
+
+export const listMethods = /^(map|flatMap|filter|find|findIndex|some|every|forEach|reduce|join|sort|toSorted|push)$/
+
+const arithmetic = new Set([Kind.PlusToken, Kind.MinusToken, Kind.AsteriskToken, Kind.SlashToken, Kind.PercentToken])
+
+const passesLeft = new Set([...arithmetic, Kind.BarBarToken, Kind.QuestionQuestionToken])
+
+/** For `value OPERATOR literal`, the side of the literal on which the result changes. */
+const boundarySides = new Map([
+  [Kind.GreaterThanToken, 1],
+  [Kind.LessThanEqualsToken, 1],
+  [Kind.LessThanToken, -1],
+  [Kind.GreaterThanEqualsToken, -1],
+  [Kind.EqualsEqualsToken, 0],
+  [Kind.EqualsEqualsEqualsToken, 0],
+  [Kind.ExclamationEqualsToken, 0],
+  [Kind.ExclamationEqualsEqualsToken, 0],
+])
+
+function isCondition(node: ts.Node): boolean {
+  const { parent } = node
+  if (ts.isPrefixUnaryExpression(parent)) return parent.operator === Kind.ExclamationToken
+  if (ts.isIfStatement(parent)) return parent.expression === node
+  if (ts.isConditionalExpression(parent)) return parent.condition === node
+  if (ts.isBinaryExpression(parent)) {
+    const { kind } = parent.operatorToken
+    return kind === Kind.AmpersandAmpersandToken || (kind === Kind.BarBarToken && isCondition(parent))
+  }
+  if (ts.isParenthesizedExpression(parent)) return isCondition(parent)
+  if (ts.isCallExpression(parent)) return parent.expression.getText() === 'Boolean'
+  // The result of a guard.
+  const isResult = ts.isReturnStatement(parent) || (ts.isArrowFunction(parent) && parent.body === node)
+  const guard = isResult ? ts.findAncestor(parent, ts.isFunctionLike) : undefined
+  const property = guard && (ts.isMethodDeclaration(guard) ? guard : guard.parent)
+  const isKey = (at: ts.Node | undefined, key: string) =>
+    !!at && ts.isPropertyAssignment(at) && plainName(at.name) === key
+  return isKey(property, 'guard') || isKey(property?.parent?.parent, 'guards')
+}

@@ -1,0 +1,85 @@
+/** The events of a machine: which it takes, which it sends to itself or to its parent, and samples of each. */
+import ts from 'typescript'
+import type { Value } from '../machines/reading/follow.js'
+import type { Code } from './code.js'
+import { describes } from './machineParts.js'
+import { rootOf } from './paths.js'
+import { membersOf } from './samples.js'
+import type { StudiedMachine, Study } from './study.js'
+
+/** The event types of a union of events, each with its members. */
+export function eventsOfType(checker: ts.TypeChecker, events: ts.Type | undefined): Map<string, ts.Type[]> {
+  const found = new Map<string, ts.Type[]>()
+  for (const member of events ? membersOf(events) : []) {
+    const property = member.getProperty('type')
+    for (const type of property ? membersOf(checker.getTypeOfSymbol(property)) : [])
+      if (type.isStringLiteral()) found.set(type.value, [...(found.get(type.value) ?? []), member])
+  }
+  return found
+}
+
+/** The types of the events for which the machine has a transition, without XState's own. */
+export function takenEvents({ checker }: Study, { parts, types }: StudiedMachine): string[] {
+  const declared = [...eventsOfType(checker, types.events).keys()]
+  const descriptors = parts.states.flatMap(({ on }) => [...on.keys()])
+  // Without types, one event stands for all that a wildcard takes.
+  const named = descriptors.flatMap((key) =>
+    !key.endsWith('*') ? [key] : declared.length > 0 ? [] : [key.replace('*', 'other')],
+  )
+  const isTaken = (type: string) => !parts.isComplete || descriptors.some((key) => describes(key, type))
+  const all = declared.length > 0 ? declared.filter(isTaken) : named
+  return [...new Set(all)].filter(
+    (type) => type !== '' && !/^(xstate\.|done\.(invoke|state)\.|error\.platform)/.test(type),
+  )
+}
+
+/** @param fallback the event's type where it is sent, which counts if the machine declares none */
+export function eventSamples(study: Study, machine: StudiedMachine, type: string, fallback?: ts.Type): string[] {
+  const scope = { machine: machine.path, event: type }
+  study.clues.study(machine.parts.syntaxOf(machine.parts.transitionsOn(type)), scope)
+  const members = eventsOfType(study.checker, machine.types.events).get(type) ?? [fallback]
+  const wanted = { path: rootOf(scope, 'event'), word: type }
+  return [...new Set(members.flatMap((member) => study.samples.ofEvent(type, member, wanted)))]
+}
+
+/** The events that are written out in some code, such as `{ type: 'closed' }`, by their types. */
+export function eventsWrittenIn(code: Code, syntax: readonly Value[]): Map<string, ts.Node> {
+  return new Map(
+    syntax.flatMap((value) => {
+      const type = ts.isObjectLiteralExpression(value.node) ? code.text(code.field(value, 'type')) : undefined
+      return type === undefined ? [] : [[type, value.node] as const]
+    }),
+  )
+}
+
+/** The types of the events that a machine's code sends to the machine itself, and of those that it sends to others. */
+export function sentEvents(code: Code, syntax: readonly Value[]): { toSelf: string[]; toOthers: string[] } {
+  const sent = { toSelf: [] as string[], toOthers: [] as string[] }
+  for (const call of syntax) {
+    const name = code.callee(call) ?? ''
+    if (!/^(raise|send|sendTo|sendParent)$/.test(name)) continue
+    const target = name === 'sendTo' ? code.argument(call, 0) : code.follower.method(call)?.receiver
+    const isToSelf = name === 'raise' || /\bself$/.test(target?.node.getText() ?? '')
+    const events = eventsWrittenIn(code, code.reached([code.argument(call, name === 'sendTo' ? 1 : 0)]))
+    sent[isToSelf ? 'toSelf' : 'toOthers'].push(...events.keys())
+  }
+  return sent
+}
+
+/**
+ * The events that come from outside. An event that the machine or one of its actors sends is none of them, unless the
+ * machine waits for it from the start, when nothing inside can have sent it.
+ *
+ * @param fromActors types of the events that the machine's actors send
+ */
+export function outsideEvents(study: Study, machine: StudiedMachine, fromActors: readonly string[]): string[] {
+  const { parts } = machine
+  const { toSelf } = sentEvents(study.code, parts.syntax)
+  const initial = parts.states.filter(({ isInitial }) => isInitial)
+  const begins = initial.flatMap(({ fields }) => ['entry', 'always', 'after'].flatMap((key) => fields.get(key) ?? []))
+  const atStart = sentEvents(study.code, parts.syntaxOf(begins)).toSelf
+  const isAwaited = (type: string) => !atStart.includes(type) && initial.slice(1).some(({ on }) => on.has(type))
+  return takenEvents(study, machine).filter(
+    (type) => !fromActors.includes(type) && (!toSelf.includes(type) || isAwaited(type)),
+  )
+}

@@ -1,0 +1,147 @@
+/** Finds the machines of a file by its syntax, and how a notebook can import each. */
+import ts from 'typescript'
+import type { FileMachine } from '../../wire/editor/firstNotebook.js'
+import type { Value } from '../machines/reading/follow.js'
+import { bare, Code } from './code.js'
+import { type MachineCalls, machineCalls } from './machineParts.js'
+
+export interface FoundMachine extends FileMachine {
+  readonly calls: MachineCalls
+  /** The machine, the function that returns it, or the class with such a method. */
+  readonly declared: ts.Node
+  /** The function or method that returns the machine, if it has to be called. */
+  readonly factory?: ts.SignatureDeclaration
+  /** Name under which the file exports `declared`: `default` for the default export. */
+  readonly exportedAs?: string
+}
+
+/** The machines in a text. Reads no other file and no types, so it is cheap enough for code lenses. */
+export function machinesInText(path: string, text: string): FileMachine[] {
+  const file = ts.createSourceFile(path, text, ts.ScriptTarget.ESNext, true)
+  return machinesIn(file, new Code(file)).map(plainMachine)
+}
+
+export const plainMachine = ({ name, start, obstacle }: FoundMachine): FileMachine => ({
+  name,
+  start,
+  ...(obstacle && { obstacle }),
+})
+
+/** True if a machine names another machine of its file, for example as its child. */
+export function uses({ declared, calls }: FoundMachine, other: FoundMachine): boolean {
+  const names = (node: ts.Node): boolean =>
+    ts.isIdentifier(node) ? node.text === other.name : !!ts.forEachChild(node, names)
+  return [declared, ...calls.implementations.map(({ node }) => node)].some(names)
+}
+
+/** In the order of the text. In a file without machines, exported configurations count as machines. */
+export function machinesIn(file: ts.SourceFile, code: Code): FoundMachine[] {
+  const exports = exportsOf(file)
+  const found: FoundMachine[] = []
+  const configs: FoundMachine[] = []
+  for (const statement of file.statements) {
+    const start = statement.getStart()
+    const before = found.length
+    for (const { name, node, exportedAs = exports.get(name) } of declaredBy(statement)) {
+      const access = exportedAs ? { exportedAs } : { obstacle: 'notExported' as const }
+      if (!ts.isClassLike(node)) {
+        const made = madeBy(code, { node, frame: undefined })
+        if (made) found.push({ name, start, declared: node, ...made, ...access })
+        const config = { node, frame: undefined }
+        if (exportedAs && code.field(config, 'states') && code.field(config, 'initial'))
+          configs.push({ name, start, declared: node, calls: { config, implementations: [] }, exportedAs })
+        continue
+      }
+      for (const method of node.members.filter(ts.isMethodDeclaration)) {
+        const made = ts.isIdentifier(method.name) && madeBy(code, { node: method, frame: undefined })
+        if (made)
+          found.push({
+            name: `${name}.${method.name.getText()}`,
+            start: method.getStart(),
+            declared: node,
+            ...made,
+            ...access,
+          })
+      }
+    }
+    if (found.length === before) found.push(...enclosedIn(statement, code))
+  }
+  return found.length > 0 ? found : configs
+}
+
+function madeBy(code: Code, value: Value): Pick<FoundMachine, 'calls' | 'factory'> | undefined {
+  const meant = code.follower.follow(value)
+  const isFactory = ts.isFunctionLike(meant.node)
+  const [calls] = (isFactory ? code.follower.results(meant) : [value]).flatMap((each) => machineCalls(code, each) ?? [])
+  return calls && { calls, ...(ts.isFunctionLike(meant.node) && { factory: meant.node }) }
+}
+
+/** Machines that are made somewhere inside a statement, where no import reaches them. */
+function enclosedIn(node: ts.Node, code: Code): FoundMachine[] {
+  const value = { node, frame: undefined }
+  const calls = code.callee(value) === 'createMachine' && machineCalls(code, value)
+  if (calls) {
+    const name = ts.isVariableDeclaration(node.parent) ? node.parent.name.getText() : 'machine'
+    return [{ name, start: node.getStart(), obstacle: 'enclosed', declared: node, calls }]
+  }
+  const found: FoundMachine[] = []
+  ts.forEachChild(node, (child) => void found.push(...enclosedIn(child, code)))
+  return found
+}
+
+interface Declared {
+  readonly name: string
+  readonly node: ts.Node
+  readonly exportedAs?: string | undefined
+}
+
+function declaredBy(statement: ts.Statement): Declared[] {
+  const has = (kind: ts.SyntaxKind) =>
+    ts.canHaveModifiers(statement) && ts.getModifiers(statement)?.some((modifier) => modifier.kind === kind)
+  const declared = (name: string, node: ts.Node): Declared => ({
+    name,
+    node,
+    exportedAs: has(ts.SyntaxKind.DefaultKeyword) ? 'default' : has(ts.SyntaxKind.ExportKeyword) ? name : undefined,
+  })
+  if (ts.isVariableStatement(statement))
+    return statement.declarationList.declarations.flatMap(({ name, initializer }) =>
+      ts.isIdentifier(name) && initializer ? [declared(name.text, initializer)] : [],
+    )
+  if (ts.isFunctionDeclaration(statement) || ts.isClassDeclaration(statement))
+    return [declared(statement.name?.text ?? 'default', statement)]
+  return exportedBy(statement).flatMap(([name, node]) =>
+    ts.isIdentifier(bare(node)) ? [] : [{ name, node, exportedAs: name }],
+  )
+}
+
+/** The exported names of the file's own names, where the export is not part of the declaration. */
+const exportsOf = (file: ts.SourceFile): Map<string, string> =>
+  new Map(
+    file.statements.flatMap(exportedBy).flatMap(([name, node]) => {
+      const local = bare(node)
+      return ts.isIdentifier(local) ? [[local.text, name] as const] : []
+    }),
+  )
+
+/** What `export default a`, `export { a }` and their CommonJS forms export, by the exported name. */
+function exportedBy(statement: ts.Statement): (readonly [string, ts.Node])[] {
+  if (ts.isExportAssignment(statement)) return [['default', statement.expression]]
+  if (ts.isExportDeclaration(statement)) {
+    const { exportClause, moduleSpecifier, isTypeOnly } = statement
+    if (moduleSpecifier || isTypeOnly || !exportClause || !ts.isNamedExports(exportClause)) return []
+    return exportClause.elements.flatMap((each) =>
+      each.isTypeOnly ? [] : [[each.name.text, each.propertyName ?? each.name]],
+    )
+  }
+  if (!ts.isExpressionStatement(statement) || !ts.isBinaryExpression(statement.expression)) return []
+  const { left, right } = statement.expression
+  const [, name] = /^(?:module\.)?exports\.([\w$]+)$/.exec(left.getText()) ?? []
+  if (name) return [[name, right]]
+  if (left.getText() !== 'module.exports') return []
+  if (!ts.isObjectLiteralExpression(right)) return [['default', right]]
+  return right.properties.flatMap((each) =>
+    each.name && ts.isIdentifier(each.name)
+      ? [[each.name.text, ts.isPropertyAssignment(each) ? each.initializer : each.name]]
+      : [],
+  )
+}

@@ -1,0 +1,134 @@
+/** Writes the text of a machine's first notebook. */
+import type { Outcomes } from './actors.js'
+import { written, writtenKey, writtenObject } from './code.js'
+
+/** What the notebook says. Values are source text. */
+export interface Proposal {
+  /** Name of the machine's file. */
+  readonly file: string
+  /** The import clause: `{ door }`. */
+  readonly imports: string
+  /** Name of the machine in the file. */
+  readonly name: string
+  readonly role: string
+  readonly machine: string
+  /** True if `machine` is only the argument of `createMachine`. */
+  readonly isConfig: boolean
+  /** Names of the implementations that the application provides. */
+  readonly missing: { readonly guards: readonly string[]; readonly actions: readonly string[] }
+  /** Values of the machine's `input`. Empty if it takes none. */
+  readonly input: readonly string[]
+  readonly hasParent: boolean
+  readonly actors: ReadonlyMap<string, Outcomes>
+  readonly events: readonly string[]
+  /** Types of the events that the machine takes, but that come from inside. */
+  readonly internal: readonly string[]
+  readonly bounds: readonly string[]
+}
+
+/** The names that the notebook takes for itself. */
+export const reservedNames = ['check', 'protocol', 'oneOf', 'createMachine', 'model']
+
+const width = 120
+
+export function notebookText(proposal: Proposal): string {
+  const { file, imports, name, role, input, events, internal, bounds } = proposal
+  const isChoice = input.length > 1
+  const inputs = events.map((event) => `{ event: ${event}, max: 'unbounded' }`)
+  const code = [
+    ...(proposal.isConfig ? ["import { createMachine } from 'xstate'"] : []),
+    `import { check, ${isChoice ? 'oneOf, ' : ''}protocol } from 'protocol-notebook'`,
+    `import ${imports} from ${written(`./${file}`)}`,
+    '',
+    'const model = protocol({',
+    `  name: ${written(name)},`,
+    ...nodeLines(proposal),
+    ...(inputs.length > 0 ? ['  inputs: {', ...listLines('    ', `${role}: [`, inputs, '],', true), '  },'] : []),
+    ...(bounds.length > 0
+      ? [
+          '  // These values may grow without end, so the check stops here.',
+          `  within: ({ ${role}: [{ context }] }) => ${bounds.join(' && ')},`,
+        ]
+      : []),
+    '  properties: ({ noUnhandledError, quiescent }) => ({',
+    "    'no unhandled error': noUnhandledError(),",
+    '    // Nothing more can happen only when the machine has ended. If it may rest elsewhere, add: || node.matches(...)',
+    `    'no deadlock': quiescent(({ ${role}: [node] }) => node.status !== 'active'),`,
+    '  }),',
+    '})',
+    '',
+    'await check(model, { seconds: 30 })',
+  ]
+  return [
+    `# ${name}`,
+    '',
+    `Checks \`${name}\` of \`${file}\` in every order of its events, timers and actors. Promises, callbacks and side effects do`,
+    'not run. The values below are proposals from the types and the code: a verdict covers only them, so add those that matter.',
+    '',
+    '```ts protocol',
+    ...code.flatMap(wrapped),
+    '```',
+    '',
+    ...(internal.length > 0
+      ? [
+          `These events are no inputs, because the machine or its actors send them: ${internal.map((type) => `\`${type}\``).join(', ')}.`,
+          '',
+        ]
+      : []),
+    'Next, add a property of your own, such as `always(...)` for an invariant, or `leadsTo(...)` for something that must follow.',
+    '',
+  ].join('\n')
+}
+
+function nodeLines({ role, isConfig, missing, input, hasParent, actors, ...given }: Proposal): string[] {
+  const machine = isConfig ? `createMachine(${given.machine})` : given.machine
+  const stubs = Object.entries(missing).flatMap(([kind, names]) => {
+    const stub = kind === 'guards' ? '() => true' : '() => {}'
+    return names.length === 0 ? [] : [`        ${kind}: ${writtenObject(names.map((name) => [name, stub]))},`]
+  })
+  const [only] = input
+  const options = [
+    ...(input.length > 1 ? listLines('      ', 'input: () => oneOf(', input, '),') : []),
+    ...(input.length === 1 ? [`      input: () => ${only.startsWith('{') ? `(${only})` : only},`] : []),
+    ...(hasParent ? ["      parent: 'outside',"] : []),
+    ...(actors.size > 0 ? ['      actors: {', ...[...actors].flatMap(actorLines), '      },'] : []),
+  ]
+  if (options.length + stubs.length === 0) return [`  nodes: { ${role}: { machine: ${machine} } },`]
+  const provided =
+    stubs.length === 0
+      ? [`      machine: ${machine},`]
+      : [
+          '      // Stubs for what your application provides. Replace them with the real ones.',
+          `      machine: ${machine}.provide({`,
+          ...stubs,
+          '      }),',
+        ]
+  return ['  nodes: {', `    ${role}: {`, ...provided, ...options, '    },', '  },']
+}
+
+function actorLines([name, outcomes]: readonly [string, Outcomes]): string[] {
+  const options = Object.entries(outcomes)
+  const line = `        ${writtenKey(name)}: { ${options.map(([key, values]) => `${key}: [${values.join(', ')}]`).join(', ')} },`
+  if (line.length <= width) return [line]
+  const lists = options.flatMap(([key, values]) => listLines('          ', `${key}: [`, values, '],'))
+  return [`        ${writtenKey(name)}: {`, ...lists, '        },']
+}
+
+/** A list on one line if it fits there, or else with a line for each item. */
+function listLines(indent: string, open: string, items: readonly string[], close: string, isTall = false): string[] {
+  const line = `${indent}${open}${items.join(', ')}${close}`
+  if (line.length <= width && (!isTall || items.length === 1)) return [line]
+  return [indent + open, ...items.map((item) => `${indent}  ${item},`), indent + close]
+}
+
+/** Breaks a long line of code after a comma or `&&` that is not in a string. */
+function wrapped(line: string): string[] {
+  const indent = `${/^ */.exec(line)?.[0]}  `
+  const lines = ['']
+  for (const part of line.match(/(?:'(?:\\.|[^'\\])*'|.)*?(?:, |&& |$)/g) ?? []) {
+    const last = lines.at(-1)!
+    if (last === '' || last.length + part.trimEnd().length <= width || part === '') lines[lines.length - 1] += part
+    else lines.push(indent + part)
+  }
+  return lines.map((each) => each.trimEnd())
+}

@@ -1,0 +1,109 @@
+/** Proposes what the first notebook of a machine says. */
+import { basename } from 'node:path'
+import ts from 'typescript'
+import { proposedActors } from './actors.js'
+import { proposedBounds } from './bounds.js'
+import { isUsed } from './clues.js'
+import { isName } from './code.js'
+import { eventSamples, outsideEvents, takenEvents } from './events.js'
+import type { FoundMachine } from './fileMachines.js'
+import { type Proposal, reservedNames } from './notebookText.js'
+import { rootOf, variableOf } from './paths.js'
+import { isUnknown } from './samples.js'
+import type { StudiedMachine, Study } from './study.js'
+
+/** Each initial state multiplies the size of the check. */
+const maxInputs = 4
+
+export function proposalFor(study: Study, found: FoundMachine): Proposal {
+  const { checker, code, samples } = study
+  const { declared, factory, calls, exportedAs } = found
+  const type = factory
+    ? checker.getSignatureFromDeclaration(factory)?.getReturnType()
+    : checker.getTypeAtLocation(declared)
+  const machine = study.machine(calls, '', type)
+  const { outcomes, sent } = proposedActors(study, machine)
+  const outside = outsideEvents(study, machine, sent)
+  const file = basename(declared.getSourceFile().fileName)
+  const [own] = found.name.split('.')
+  const local = own === 'default' || reservedNames.includes(own) ? `${roleOf(own, file)}Machine` : own
+  const values = {
+    machine: machineExpression(study, found, local),
+    missing: { guards: machine.parts.missing('guards'), actions: machine.parts.missing('actions') },
+    input: inputOf(study, machine),
+    events: outside.flatMap((each) => eventSamples(study, machine, each)),
+  }
+  const texts = JSON.stringify([values, [...outcomes.values()]])
+  const enums = [...samples.enums].filter((name) => texts.includes(`${name}.`))
+  const named = [
+    ...(exportedAs === 'default' ? [] : [exportedAs === local ? local : `${exportedAs} as ${local}`]),
+    ...enums,
+  ]
+  return {
+    ...values,
+    file,
+    isConfig: calls.config !== undefined && !calls.created,
+    imports: [
+      ...(exportedAs === 'default' ? [local] : []),
+      ...(named.length > 0 ? [`{ ${named.join(', ')} }`] : []),
+    ].join(', '),
+    name: own === 'default' ? local : own,
+    role: roleOf(own, file),
+    hasParent: machine.parts.syntax.some(
+      (value) => code.callee(value) === 'sendParent' || (ts.isIdentifier(value.node) && value.node.text === '_parent'),
+    ),
+    actors: outcomes,
+    internal: takenEvents(study, machine).filter((each) => !outside.includes(each)),
+    bounds: proposedBounds(study, machine),
+  }
+}
+
+/** `door` for `doorMachine` and `createDoorMachine`, and for the default export of `door.machine.ts`. */
+function roleOf(name: string, file: string): string {
+  const camelCase = (text: string) => text.replace(/[-_ ]+(.)/g, (_, letter: string) => letter.toUpperCase())
+  const candidates = [name, file.split('.')[0]].map((text) =>
+    camelCase(text === text.toUpperCase() ? text.toLowerCase() : text)
+      .replace(
+        /^(create|make|build|get)(?=[A-Z])|(state)?machine(factory)?$/gi,
+        (part, verb, _, __, at: number, all: string) => (verb && !/[A-Z]/.test(all[at + part.length]) ? part : ''),
+      )
+      .replace(/\d+$/, '')
+      .replace(/^./, (letter) => letter.toLowerCase()),
+  )
+  return candidates.find((role) => isName(role) && !/^(default|index|messages|stabilised|outside)$/.test(role)) ?? 'app'
+}
+
+/** The machine, or the call that returns it. */
+function machineExpression(study: Study, { declared, factory }: FoundMachine, local: string): string {
+  if (!factory) return local
+  const { checker, samples } = study
+  study.clues.study(study.code.reached([{ node: factory, frame: undefined }]), { machine: '' })
+  const argumentsFor = (signature: ts.Signature | undefined) =>
+    (signature?.parameters ?? [])
+      .flatMap((parameter) => {
+        const at = parameter.valueDeclaration
+        if (!at || !ts.isParameter(at) || (at.questionToken ?? at.initializer ?? at.dotDotDotToken)) return []
+        const wanted = { path: variableOf(at.name, { machine: '' }), word: parameter.name }
+        return samples.of(checker.getTypeOfSymbol(parameter), wanted)[0]
+      })
+      .join(', ')
+  const signature = checker.getSignatureFromDeclaration(factory)
+  const wait = signature?.getReturnType().getSymbol()?.name === 'Promise' ? 'await ' : ''
+  if (!ts.isClassDeclaration(declared)) return `${wait}${local}(${argumentsFor(signature)})`
+  const flags = ts.getCombinedModifierFlags(factory)
+  const symbol = checker.getTypeAtLocation(declared).getSymbol()
+  const [construct] = symbol ? checker.getTypeOfSymbol(symbol).getConstructSignatures() : []
+  const owner = flags & ts.ModifierFlags.Static ? local : `new ${local}(${argumentsFor(construct)})`
+  const method = factory.name?.getText()
+  // TypeScript allows brackets for private and protected members.
+  const member = flags & ts.ModifierFlags.NonPublicAccessibilityModifier ? `['${method}']` : `.${method}`
+  return `${wait}${owner}${member}(${argumentsFor(signature)})`
+}
+
+function inputOf({ samples, clues }: Study, { types }: StudiedMachine): string[] {
+  const path = rootOf({ machine: '' }, 'input')
+  if (isUnknown(types.input) && !isUsed(clues.usesOf(path))) return []
+  const all = samples.of(types.input, { path, word: 'input' }).slice(0, maxInputs)
+  // `oneOf` takes no `undefined`.
+  return all.length > 1 ? all.filter((each) => each !== 'undefined' && each !== 'null') : all
+}

@@ -1,0 +1,285 @@
+/** Proposes a few values of a type, as source text. Where the type says nothing, the uses of the value decide. */
+import ts from 'typescript'
+import { type Clues, isUsed, listMethods, type Uses } from './clues.js'
+import { written, writtenObject } from './code.js'
+import { itemOf, partOf, resultOf } from './paths.js'
+
+/** The value for which samples are proposed. */
+export interface Wanted {
+  readonly path: string
+  /** A string that nothing is compared with is this word. */
+  readonly word: string
+  /** The types of the objects around it. */
+  readonly around?: readonly (ts.Type | undefined)[]
+}
+
+interface Field {
+  readonly key: string
+  /** `undefined` leaves the field out. */
+  readonly values: readonly (string | undefined)[]
+}
+
+/** More samples of one object than this make a check slow and a notebook long. */
+const maxSamples = 6
+/** An object with more required fields than this gets only those that the machine reads. */
+const maxFields = 8
+const maxDepth = 6
+/** Large objects get fewer samples, so that those of one object have about this length. */
+const maxCharacters = 700
+
+/** Samples of the standard library's classes. */
+const builtIn: { readonly [name: string]: string | undefined } = {
+  Date: 'new Date(0)',
+  Map: 'new Map()',
+  ReadonlyMap: 'new Map()',
+  Set: 'new Set<never>()',
+  ReadonlySet: 'new Set<never>()',
+  RegExp: '/./',
+  Uint8Array: 'new Uint8Array()',
+  ArrayBuffer: 'new ArrayBuffer(0)',
+}
+
+const stringMethods =
+  /^(trim\w*|to(Lower|Upper)Case|startsWith|endsWith|split|replace\w*|match|charAt|substring|pad\w+)$/
+
+/** For a value that serves the machine, but is not all that its type demands. */
+const cast = (sample: string): string => `${sample.replaceAll(' as never', '')} as never`
+
+export class Samples {
+  readonly #checker: ts.TypeChecker
+  readonly #clues: Clues
+  readonly #exports: readonly ts.Symbol[]
+  /** Enums of the machine's file that the samples use. */
+  readonly enums = new Set<string>()
+
+  /** @param exports exports of the machine's file */
+  constructor(checker: ts.TypeChecker, clues: Clues, exports: readonly ts.Symbol[]) {
+    this.#checker = checker
+    this.#clues = clues
+    this.#exports = exports
+  }
+
+  /** At least one sample. The first is the most ordinary: not null, not empty. */
+  of(type: ts.Type | undefined, wanted: Wanted): string[] {
+    const uses = this.#clues.usesOf(wanted.path)
+    const known = isUnknown(type) ? uses.storedAs : type
+    return [...new Set(known ? this.#typed(known, uses, wanted) : this.#untyped(uses, wanted))]
+  }
+
+  /** Samples of an event, which has this `type` whatever its TypeScript type allows. */
+  ofEvent(eventType: string, type: ts.Type | undefined, wanted: Wanted): string[] {
+    const declared = type?.getProperty('type')
+    const types = declared ? membersOf(this.#checker.getTypeOfSymbol(declared)) : []
+    const member = types.find((each) => each.isStringLiteral() && each.value === eventType)
+    const first = { key: 'type', values: [member ? this.#literal(member) : written(eventType)] }
+    return type ? this.#object(type, wanted, first) : combined([first, ...this.#readFields(wanted, 'type')])
+  }
+
+  #typed(type: ts.Type, uses: Uses, wanted: Wanted): string[] {
+    const checker = this.#checker
+    const { flags } = type
+    if (type.isUnion()) {
+      const rank = (member: ts.Type) => (isAbsent(member) ? 2 : checker.typeToString(member) === 'false' ? 1 : 0)
+      const isCompared = (member: ts.Type) => member.isLiteral() && uses.literals.includes(member.value as string)
+      const members = type.types.toSorted((a, b) => rank(a) - rank(b))
+      // Of a long list, such as all currencies, the machine tells apart only those that it names.
+      const isLong = members.filter((member) => member.isLiteral()).length > 2 * maxSamples
+      const other = members.find((member) => !isCompared(member))
+      const kept = members.filter((each) => !isLong || !each.isLiteral() || isCompared(each) || each === other)
+      const lists = kept.map((member) => this.of(member, wanted))
+      return [...lists.map(([first]) => first), ...lists.flatMap((list) => list.slice(1)).slice(0, maxSamples)]
+    }
+    if (flags & ts.TypeFlags.Null) return ['null']
+    if (isAbsent(type)) return ['undefined']
+    if (flags & ts.TypeFlags.Never) return [cast('undefined')]
+    if (flags & (ts.TypeFlags.Literal | ts.TypeFlags.BooleanLiteral)) return [this.#literal(type)]
+    if (flags & ts.TypeFlags.String) return this.#strings(uses, wanted)
+    if (flags & ts.TypeFlags.Number) return numbers(uses)
+    if (flags & ts.TypeFlags.BigInt) return ['1n']
+    if (flags & ts.TypeFlags.TemplateLiteral) return [cast(written((type as ts.TemplateLiteralType).texts.join('1')))]
+    if (flags & ts.TypeFlags.Instantiable)
+      return this.of(checker.getBaseConstraintOfType(type), wanted).slice(0, 2).map(cast)
+    const branded = type.isIntersection() && type.types.find((part) => !(part.flags & ts.TypeFlags.Object))
+    if (branded) return this.of(branded, wanted).map(cast)
+    if (!(flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection | ts.TypeFlags.NonPrimitive))) return [cast('1')]
+    return this.#structured(type, wanted)
+  }
+
+  #structured(type: ts.Type, wanted: Wanted): string[] {
+    const checker = this.#checker
+    const { path, word, around = [] } = wanted
+    const inside = { path: itemOf(path), word, around: [...around, type] }
+    if (checker.isArrayType(type)) {
+      const [item] = checker.getTypeArguments(type as ts.TypeReference)
+      return around.includes(item) || around.length >= maxDepth ? ['[]'] : lists(this.of(item, inside))
+    }
+    if (around.includes(type) || around.length >= maxDepth) return [cast('{}')]
+    if (checker.isTupleType(type)) {
+      const items = checker.getTypeArguments(type as ts.TypeReference)
+      return [`[${items.map((item) => this.of(item, inside)[0]).join(', ')}]`]
+    }
+    const className = type.getSymbol()?.name ?? ''
+    if (Object.hasOwn(builtIn, className) && type.getSymbol()?.declarations?.[0]?.getSourceFile().isDeclarationFile)
+      return [builtIn[className]!]
+    if (className === 'Promise') return [`Promise.resolve(${this.of(checker.getAwaitedType(type), inside)[0]})`]
+    if (['name', 'message', 'stack'].every((key) => type.getProperty(key)))
+      return className === 'Error' ? [plainError] : this.errors(wanted, type).map(cast)
+    const [signature, ...overloads] = type.getCallSignatures()
+    if (!signature) return this.#object(type, wanted)
+    const stub = this.#stub(signature.getReturnType(), { ...inside, path: resultOf(path) })
+    const isExact =
+      overloads.length === 0 && type.getProperties().length === 0 && !checker.getTypePredicateOfSignature(signature)
+    return [isExact ? stub : cast(`(${stub})`)]
+  }
+
+  /** Errors with the fields that the machine reads, and with the messages that it looks for. */
+  errors(wanted: Wanted, type?: ts.Type): string[] {
+    const inside = { ...wanted, around: [...(wanted.around ?? []), type] }
+    const fields = [...this.#clues.usesOf(wanted.path).fields].flatMap((key) => {
+      const isOrdinary =
+        (key === 'cause' || key in new Error()) && this.#clues.usesOf(partOf(wanted.path, key)).literals.length === 0
+      const property = type?.getProperty(key)
+      return isOrdinary ? [] : [this.#field(key, property && this.#checker.getTypeOfSymbol(property), inside)]
+    })
+    return fields.length === 0 ? [plainError] : combined(fields).map((each) => `Object.assign(${plainError}, ${each})`)
+  }
+
+  #stub(result: ts.Type | undefined, wanted: Wanted): string {
+    const isAsync = result?.getSymbol()?.name === 'Promise'
+    const value = isAsync ? this.#checker.getAwaitedType(result) : result
+    const [sample] =
+      isUnknown(value) && !isUsed(this.#clues.usesOf(wanted.path)) ? ['undefined'] : this.of(value, wanted)
+    return `${isAsync ? 'async ' : ''}() => ${sample === 'undefined' ? '{}' : sample.startsWith('{') ? `(${sample})` : sample}`
+  }
+
+  #object(type: ts.Type, wanted: Wanted, first?: Field): string[] {
+    const checker = this.#checker
+    const inside = { ...wanted, around: [...(wanted.around ?? []), type] }
+    const properties = type.getProperties().filter(({ name }) => name !== first?.key)
+    const isOptional = ({ flags }: ts.Symbol) => (flags & ts.SymbolFlags.Optional) !== 0
+    const isMethod = (property: ts.Symbol) => checker.getTypeOfSymbol(property).getCallSignatures().length > 0
+    const required = properties.filter((property) => !isOptional(property))
+    const isInstance = ((type.getSymbol()?.flags ?? 0) & ts.SymbolFlags.Class) !== 0
+    const isNested = inside.around.length > 1
+    const isLarge = required.length > maxFields || (isNested && required.filter(isMethod).length > 2)
+    const isResult = wanted.path.includes(resultOf(''))
+    const isPartial =
+      isInstance || isLarge || (isResult && required.length > 2) || required.some(({ name }) => name.startsWith('__@'))
+    const read = this.#clues.usesOf(wanted.path).fields
+    const fields = properties.flatMap((property): Field[] => {
+      const isRead = read.has(property.name)
+      // The clues may miss a way of the value, so a required field is kept if anything with its name is read.
+      const mayBeRead = isRead || (!isResult && this.#clues.mayRead(property.name))
+      if (isOptional(property) ? !isRead : isPartial && !mayBeRead) return []
+      const { key, values } = this.#field(property.name, checker.getTypeOfSymbol(property), inside)
+      if (!isRead) return [{ key, values: isNested ? values.slice(0, 1) : values }]
+      return [
+        { key, values: values.map((value) => (value === 'undefined' && isOptional(property) ? undefined : value)) },
+      ]
+    })
+    // A record has no fields but those that the machine reads.
+    const indexed = type.getStringIndexType()
+    const entries = indexed ? this.#readFields(wanted, first?.key, indexed) : []
+    const all = [...(first ? [first] : []), ...fields, ...entries.filter(({ key }) => !type.getProperty(key))]
+    const samples = combined(all, (key) => read.has(key))
+    return isPartial ? samples.map(cast) : samples
+  }
+
+  #field(key: string, type: ts.Type | undefined, { path, around = [] }: Wanted): Field {
+    return { key, values: this.of(type, { path: partOf(path, key), word: key, around }) }
+  }
+
+  #readFields(wanted: Wanted, except?: string, type?: ts.Type): Field[] {
+    const inside = { ...wanted, around: [...(wanted.around ?? []), undefined] }
+    // Code that walks along a chain, such as `node.next`, would ask for an endless one.
+    const isChain = (key: string) => wanted.path.endsWith(partOf(partOf('', key), key))
+    const keys = [...this.#clues.usesOf(wanted.path).fields].filter(
+      (key) => key !== except && !(key in {}) && !isChain(key),
+    )
+    return keys.map((key) => this.#field(key, type, inside))
+  }
+
+  #untyped(uses: Uses, wanted: Wanted): string[] {
+    const { path, word, around = [] } = wanted
+    const fields = [...uses.fields]
+    const literalsOf = (kind: string) => uses.literals.some((literal) => typeof literal === kind)
+    if (around.length > maxDepth) return [written(word)]
+    if (uses.as.has('function'))
+      return [this.#stub(undefined, { path: resultOf(path), word, around: [...around, undefined] })]
+    if (uses.as.has('list') || fields.some((field) => listMethods.test(field)))
+      return lists(this.of(undefined, { path: itemOf(path), word, around: [...around, undefined] }))
+    if (literalsOf('string') || fields.some((field) => stringMethods.test(field))) return this.#strings(uses, wanted)
+    if (literalsOf('number') || uses.as.has('number') || fields.includes('toFixed')) return numbers(uses)
+    if (fields.some((field) => !(field in String.prototype))) return combined(this.#readFields(wanted))
+    if (fields.length === 0 && (literalsOf('boolean') || uses.as.has('condition'))) return ['true', 'false']
+    return this.#strings(uses, wanted)
+  }
+
+  #strings({ literals, as, fields }: Uses, { path, word }: Wanted): string[] {
+    const compared = literals.filter((literal) => typeof literal === 'string')
+    const lengths = this.#clues.usesOf(partOf(path, 'length')).literals.filter((literal) => typeof literal === 'number')
+    const longest = Math.max(0, ...lengths)
+    const long = longest > word.length && longest < 10_000 ? [`'x'.repeat(${longest})`] : []
+    const mayBeEmpty = as.has('condition') || fields.has('length') || fields.has('trim')
+    const [empty, others] = [compared.includes('') || mayBeEmpty ? [''] : [], compared.filter((each) => each !== '')]
+    return [...long, ...[...others, word, ...empty].map(written)]
+  }
+
+  #literal(type: ts.Type): string {
+    const text =
+      type.isStringLiteral() || type.isNumberLiteral() ? written(type.value) : this.#checker.typeToString(type)
+    const member = type.flags & ts.TypeFlags.EnumLiteral ? type.getSymbol()?.valueDeclaration : undefined
+    if (!member) return text
+    if (!ts.isEnumMember(member) || !ts.isIdentifier(member.name)) return cast(text)
+    const isConst = ts.getCombinedModifierFlags(member.parent) & ts.ModifierFlags.Const
+    const exported = this.#exports.find(({ valueDeclaration }) => valueDeclaration === member.parent)
+    if (!exported || isConst) return cast(text)
+    this.enums.add(exported.name)
+    return `${exported.name}.${member.name.text}`
+  }
+}
+
+export const plainError = "new Error('failed')"
+
+export const membersOf = (type: ts.Type): readonly ts.Type[] => (type.isUnion() ? type.types : [type])
+
+/** True if a type says nothing of its values. XState's stand-in for `unknown` is `{} | null | undefined`. */
+export function isUnknown(type: ts.Type | undefined): boolean {
+  if (!type || type.flags & (ts.TypeFlags.Any | ts.TypeFlags.Unknown)) return true
+  return type.aliasSymbol?.name === 'NonReducibleUnknown'
+}
+
+const isAbsent = ({ flags }: ts.Type): boolean =>
+  (flags & (ts.TypeFlags.Null | ts.TypeFlags.Undefined | ts.TypeFlags.Void)) !== 0
+
+const lists = (items: readonly string[]): string[] => {
+  const [first, ...others] = items.slice(0, maxSamples - 1).map((item) => `[${item}]`)
+  return [first, '[]', ...others]
+}
+
+function numbers({ literals, as }: Uses): string[] {
+  const compared = literals.filter((literal) => typeof literal === 'number').slice(0, maxSamples)
+  const all = new Set([...compared, ...(as.has('condition') ? [1, 0] : [])])
+  if (compared.length === 1) all.add(compared[0] + 1)
+  return all.size === 0 ? ['1'] : [...all].sort((a, b) => Number(a <= 0) - Number(b <= 0) || a - b).map(String)
+}
+
+/**
+ * Objects with these fields: every combination if there are few. Otherwise the first values, and then one other value
+ * at a time. Fields that the machine does not read vary only if that adds few samples.
+ */
+function combined(all: readonly Field[], isRead: (key: string) => boolean = () => true): string[] {
+  const count = (fields: readonly Field[]) => fields.reduce((product, { values }) => product * values.length, 1)
+  const isSmall = count(all) <= 4 || all.filter(({ values }) => values.length > 1).length === 1
+  const fields = all.map(({ key, values }) => ({ key, values: isSmall || isRead(key) ? values : values.slice(0, 1) }))
+  type Row = readonly (string | undefined)[]
+  const first: Row = fields.map(({ values }) => values[0])
+  const rows =
+    count(fields) <= maxSamples
+      ? fields.reduce<Row[]>((rows, { values }) => rows.flatMap((row) => values.map((value) => [...row, value])), [[]])
+      : [first, ...fields.flatMap(({ values }, index) => values.slice(1).map((value) => first.with(index, value)))]
+  const texts = rows.map((row) =>
+    writtenObject(row.flatMap((value, index) => (value === undefined ? [] : [[fields[index].key, value]]))),
+  )
+  return texts.slice(0, Math.max(2, Math.min(2 * maxSamples, maxCharacters / texts[0].length)))
+}

@@ -1,0 +1,59 @@
+/** `protocol-notebook init FILE`: writes a notebook that checks a machine of the file. */
+import { statSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+import { askFirstNotebook } from '../language/init/askFirstNotebook.js'
+import { startTypeService } from '../language/types/typeServiceThread.js'
+import { fault } from '../nodes/commandEnd.js'
+import type { FileMachine } from '../wire/editor/firstNotebook.js'
+import { listed } from '../wire/text/amounts.js'
+import type { CommandLineOptions } from './commandLineOptions.js'
+
+const options = { machine: { type: 'string' } } as const
+
+/** @returns the exit code */
+export async function init(
+  args: readonly string[],
+  { out, errors, types, signal }: Pick<CommandLineOptions, 'out' | 'errors' | 'types' | 'signal'>,
+): Promise<0 | 2 | 130> {
+  try {
+    const { values, positionals } = parseArgs({ args: [...args], allowPositionals: true, options })
+    const [file, ...others] = positionals
+    if (file === undefined || others.length > 0)
+      throw new Error('Name the file of one machine: protocol-notebook init FILE.')
+    if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new Error(`There is no file ${file}.`)
+    if (!/\.([mc]?[jt]s|[jt]sx)$/.test(file))
+      throw new Error(`init takes a TypeScript or JavaScript file, not ${file}.`)
+    const service = startTypeService(types)
+    signal.addEventListener('abort', () => void service.dispose())
+    const answer = await askFirstNotebook(service, { path: resolve(file), ...values }).finally(() => service.dispose())
+    if (signal.aborted) return 130
+    if (!answer) throw new Error(`TypeScript ended while it read ${file}.`)
+    if ('machines' in answer) throw new Error(refusal(file, values.machine, answer.machines))
+    const notebook = join(dirname(file), basename(answer.path))
+    const run = `protocol-notebook run ${/^[\w./\\:@-]+$/.test(notebook) ? notebook : `"${notebook}"`}`
+    try {
+      writeFileSync(notebook, answer.text, { flag: 'wx' })
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
+      throw new Error(`${notebook} already exists. Delete it to start again, or check the machine with: ${run}`)
+    }
+    out.write(`Wrote ${notebook}. Check the machine with: ${run}\n`)
+    return 0
+  } catch (error) {
+    errors.write(`protocol-notebook: ${fault(error)}\n`)
+    return 2
+  }
+}
+
+function refusal(file: string, wanted: string | undefined, machines: readonly FileMachine[]): string {
+  const [first] = machines
+  const names = listed(machines.map(({ name }) => name))
+  if (!first) return `${file} has no XState machine. Name the file that calls createMachine.`
+  if (wanted !== undefined && first.name !== wanted) return `${file} has no machine "${wanted}"; it has ${names}.`
+  if (!first.obstacle) return `${file} exports several machines: ${names}. Choose one, as in --machine ${first.name}.`
+  const hidden = machines.find(({ obstacle }) => obstacle === 'notExported')
+  return hidden
+    ? `${hidden.name} in ${file} is not exported, so a notebook cannot import it. Write "export" before its declaration.`
+    : `The machine in ${file} is created inside other code, so a notebook cannot import it. Move it to an exported constant, or to an exported function that returns it.`
+}

@@ -1,0 +1,34 @@
+/** Messages for *Check This Machine*: from a machine in a file of the project to its first notebook. */
+import type { RequestOf } from './messages.js'
+
+/** A machine in a file, or a function that returns one. */
+export interface FileMachine {
+  /** `default` for a default export without a name, `Class.method` for a method. */
+  readonly name: string
+  /** Offset of its declaration. */
+  readonly start: number
+  /** Why no notebook can import it. `enclosed`: it is made inside other code, so `export` alone does not help. */
+  readonly obstacle?: 'notExported' | 'enclosed'
+}
+
+export interface MachineChoice {
+  /** Absolute path of the machine's file. */
+  readonly path: string
+  /** Default: the only machine that the file exports. */
+  readonly machine?: string
+}
+
+export type FirstNotebook =
+  | { readonly path: string; readonly text: string }
+  /** The choice does not lead to one exported machine. These are the machines that it may mean. */
+  | { readonly machines: readonly FileMachine[] }
+
+/** Returns the machines in the text of a file. */
+export const machinesInFile: RequestOf<{ path: string; text: string }, readonly FileMachine[]> = {
+  method: 'protocolNotebook/machinesInFile',
+}
+
+/** Returns the path and the text of a notebook that checks a machine; `null` if TypeScript has ended. Writes nothing. */
+export const firstNotebook: RequestOf<MachineChoice, FirstNotebook | null> = {
+  method: 'protocolNotebook/firstNotebook',
+}
