@@ -20,6 +20,12 @@ function isSame(one: unknown, other: unknown): boolean {
       [...one].every((item) => other.has(item) || [...other].some((own) => isSame(item, own)))
     )
   if (one instanceof Map && other instanceof Map) return isSame(new Set(one), new Set(other))
+  if (one instanceof Date && other instanceof Date) return Object.is(one.getTime(), other.getTime())
+  // The keys of these do not show what they hold.
+  const hasText = one instanceof Error || one instanceof RegExp || one instanceof URL || one instanceof URLSearchParams
+  if (hasText && String(one) !== String(other)) return false
+  if (one instanceof ArrayBuffer && other instanceof ArrayBuffer)
+    return isSame(new Uint8Array(one), new Uint8Array(other))
   const [keys, others] = [Object.keys(one), Object.keys(other)]
   return (
     Object.getPrototypeOf(one) === Object.getPrototypeOf(other) &&

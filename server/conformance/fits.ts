@@ -8,6 +8,8 @@ import {
   runStepKinds,
   type SeenAfterwards,
 } from '../../protocols/model/index.js'
+import { instanceOf, opaqueName, shownInstance } from '../wire/text/instances.js'
+import { fromJson, toJson } from '../wire/text/json.js'
 import { valueText } from '../wire/text/values.js'
 
 /** Kind of a step; `undefined` if the step names only a node. */
@@ -90,9 +92,24 @@ const fitsEvent = (pattern: EventPattern, event: { readonly type: string }): boo
 
 /** A plain object of the pattern needs to name only some of the keys. All other values must be equal. */
 function fitsValue(pattern: unknown, value: unknown): boolean {
+  if (Object.is(pattern, value)) return true
+  if (opaqueName(value) !== undefined || (isRecord(value) && instanceOf(value))) return fitsSpecial(pattern, value)
   if (!isRecord(pattern)) return same(pattern, value)
   if (!isRecord(value)) return false
   return Object.entries(pattern).every(([key, inner]) => fitsValue(inner, value[key]))
+}
+
+/** An instance or an opaque constant fits its JSON, as traces have it. An instance also fits an equal one. */
+function fitsSpecial(pattern: unknown, value: unknown): boolean {
+  if (!isRecord(pattern) || opaqueName(pattern) !== undefined) return false
+  const tagged = fromJson(toJson(value))
+  if (shownInstance(pattern)) return fitsValue(fromJson(toJson(pattern)), tagged)
+  if (Object.getPrototypeOf(pattern) === Object.prototype) return fitsValue(pattern, tagged)
+  return (
+    pattern.constructor === (value as object).constructor &&
+    String(pattern) === String(value) &&
+    fitsValue({ ...pattern }, tagged)
+  )
 }
 
 function same(a: unknown, b: unknown): boolean {

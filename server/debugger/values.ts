@@ -12,8 +12,8 @@ export function shown(value: JsonValue): ShownValue {
 function membersOf(value: JsonValue): ShownMember[] {
   if (typeof value !== 'object' || value === null) return []
   if (Array.isArray(value)) return value.map((item, index) => ({ name: String(index), ...shown(item) }))
-  const { $undefined, $bigint, $map, $set } = value as { readonly [key: string]: JsonValue }
-  if ($undefined === true || typeof $bigint === 'string') return []
+  const { $undefined, $bigint, $map, $set, $opaque, $class, ...fields } = value as { readonly [key: string]: JsonValue }
+  if ($undefined === true || typeof $bigint === 'string' || typeof $opaque === 'string') return []
   if (Array.isArray($set)) return $set.map((item, index) => ({ name: String(index), ...shown(item) }))
   if (Array.isArray($map)) {
     return $map.map((entry) => {
@@ -21,7 +21,7 @@ function membersOf(value: JsonValue): ShownMember[] {
       return { name: codeText(key), ...shown(item) }
     })
   }
-  return Object.entries(value).map(([name, item]) => ({ name, ...shown(item) }))
+  return Object.entries(typeof $class === 'string' ? fields : value).map(([name, item]) => ({ name, ...shown(item) }))
 }
 
 /** The part of a value at a path such as `['context', 'log', '0']`; `undefined` if there is none. */

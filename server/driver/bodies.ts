@@ -2,10 +2,12 @@
  * Translates between messages of the protocol and bodies of Maelstrom's format. They have the same fields, but a
  * program joins answers to requests by `msg_id` and `in_reply_to`, which most machines do not have.
  */
+
 import type { EventObject } from 'xstate'
 import { ProtocolError } from '../../protocols/model/index.js'
+import { instanceOf, opaqueName } from '../wire/text/instances.js'
 import { toJson } from '../wire/text/json.js'
-import { eventText } from '../wire/text/values.js'
+import { eventText, valueText } from '../wire/text/values.js'
 import type { JsonValue } from '../wire/trace/trace.js'
 import type { Body } from './processes/lines.js'
 
@@ -65,10 +67,17 @@ export class Bodies {
 /** Body of a message. @throws ProtocolError if JSON cannot express one of the values */
 export function plainBody(message: EventObject): Body {
   const checked = (key: string, value: unknown): unknown => {
+    const isSpecial =
+      opaqueName(value) !== undefined || (typeof value === 'object' && value !== null && instanceOf(value))
     const isCollection = value instanceof Map || value instanceof Set
-    if (!isCollection && typeof value !== 'bigint' && !(typeof value === 'number' && !Number.isFinite(value)))
+    if (
+      !isSpecial &&
+      !isCollection &&
+      typeof value !== 'bigint' &&
+      !(typeof value === 'number' && !Number.isFinite(value))
+    )
       return value
-    const what = isCollection ? `a ${value.constructor.name}` : String(value)
+    const what = isCollection ? `a ${value.constructor.name}` : valueText(value)
     throw new ProtocolError(`${eventText(message)} has ${what} in "${key}", but messages to programs are JSON.`)
   }
   return JSON.parse(JSON.stringify(message, checked))

@@ -1,6 +1,7 @@
 /** Shows any value in the form that a debugger needs: a line of text, and a tree of members. */
 import type { EventObject } from 'xstate'
 import type { ShownMember, ShownValue } from '../wire/exploring/inspection.js'
+import { instanceOf, isOpaque } from '../wire/text/instances.js'
 import { codeText, eventText, stateText } from '../wire/text/values.js'
 
 /** Largest number of members of one value that are shown. */
@@ -17,9 +18,10 @@ const textOf = (value: unknown): string => codeText(value, nameOf)
 /** Text of a value that is not written out. */
 function nameOf(value: object, depth: number): string | undefined {
   if (depth > deepest) return '…'
+  if (isOpaque(value)) return undefined
   if (isNode(value)) return `${value.id}: ${value.up ? stateText(value.value) || 'up' : 'down'}`
   if (isEnvelope(value)) return `${eventText(value.message)} from ${value.from} to ${value.to}`
-  return value instanceof Error ? String(value) : undefined
+  return value instanceof Error && !instanceOf(value) ? String(value) : undefined
 }
 
 function typeOf(value: unknown): string {
@@ -32,12 +34,14 @@ function typeOf(value: unknown): string {
 }
 
 function membersOf(value: unknown, depth: number): ShownMember[] {
-  if (typeof value !== 'object' || value === null) return []
+  if (typeof value !== 'object' || value === null || isOpaque(value)) return []
   const member = (name: string, item: unknown) => ({ name, ...shownTree(item, depth) })
   const few = <T>(items: Iterable<T>) => [...items].slice(0, mostMembers)
   if (Array.isArray(value) || value instanceof Set) return few(value).map((item, index) => member(String(index), item))
   if (value instanceof Map) return few(value).map(([key, item]) => member(textOf(key), item))
-  return few(Object.entries(value)).flatMap(([name, item]) => (typeof item === 'function' ? [] : [member(name, item)]))
+  return few(Object.entries(instanceOf(value)?.fields ?? value)).flatMap(([name, item]) =>
+    typeof item === 'function' ? [] : [member(name, item)],
+  )
 }
 
 interface ShownNode {

@@ -26,6 +26,7 @@ import { Observers } from './observers/observers.js'
 import { observersOf } from './observers/observersOf.js'
 import { type Clock, clockOf } from './timers/clock.js'
 import { RelativeTimes } from './timers/relativeTimes.js'
+import { given } from './values/instances/opaque.js'
 import type { ForgottenOrders } from './values/orders.js'
 import { CanonicalValues } from './values/values.js'
 
@@ -77,7 +78,7 @@ export class Model {
     this.inputs = entries.map(({ role, input: { event, when } }) => ({
       role,
       when,
-      event: this.values.of(event, `input "${event.type}"`).value as EventObject,
+      event: this.values.of(given(event), `input "${event.type}"`).value as EventObject,
     }))
     const ids = nodesOf(protocol).map(({ id }) => id)
     const deaf = nodesOf(protocol).flatMap((node, number) =>

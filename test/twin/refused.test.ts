@@ -16,8 +16,7 @@ const refused: Readonly<Record<string, readonly [config: object, message: RegExp
   'a spawned child': [onGo(spawnChild(other)), /spawn.*Make the actor a node/],
   'an actor in the context': [onGo(assign(({ spawn }) => ({ child: spawn(other) }))), /spawn.*Make the actor a node/],
   'an action that takes time': [onGo(async () => {}), /is asynchronous.*Send a message instead/],
-  'a function in the context': [{ context: { run: () => 1 } }, /context\.run is a function; keep plain values/],
-  'an instance in the context': [{ context: { at: new Date(0) } }, /context\.at is an instance of Date/],
+  'a function that a step makes': [onGo(assign({ run: () => () => 1 })), /context\.run is a new function/],
   'a look into another node': [
     onGo(({ system }: { system: { get(id: string): { getSnapshot(): unknown } } }) => system.get('p1').getSnapshot()),
     /can only send messages to each other/,

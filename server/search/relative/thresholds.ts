@@ -2,7 +2,9 @@
  * Finds where a function of time changes its behaviour. Code that only adds and subtracts times gives a result whose
  * numbers are linear in each of them. A comparison ends such a piece.
  */
+
 import { entriesIn, itemsIn, keysIn } from '../../semantics/index.js'
+import { instanceOf, opaqueName } from '../../wire/text/instances.js'
 
 /** A plain value, split into its numbers and the rest. */
 interface Sample {
@@ -74,7 +76,9 @@ function add(sample: Sample, value: unknown, key: string): void {
     sample.numbers.push(value as number)
     sample.keys.push(key)
     sample.shape += '#'
-  } else if (typeof value !== 'object' || value === null) sample.shape += `${String(value)},`
+  } else if (opaqueName(value) !== undefined) sample.shape += `${opaqueName(value)},`
+  else if (typeof value !== 'object' || value === null) sample.shape += `${String(value)},`
+  else if (instanceOf(value)) add(sample, instanceOf(value)?.fields, key)
   else {
     const items = value instanceof Map ? entriesIn(value) : value instanceof Set ? itemsIn(value) : value
     sample.shape += '('

@@ -1,4 +1,7 @@
 /** Numbers in plain values that may all move together: the times on clocks, or numbers that only grow. */
+import { type Fields, instanceOf, isOpaque } from '../../wire/text/instances.js'
+import { isPlainObject } from '../values/identity/parts.js'
+import { fieldsOf, withFields } from '../values/instances/classes.js'
 import { entriesIn, itemsIn, keysIn } from '../values/orders.js'
 
 /** By how much a number moves. */
@@ -29,7 +32,9 @@ export class MovableNumbers {
   /** @param isInside does the value stand at one of the keys? */
   #in(value: unknown, isInside: boolean): readonly number[] {
     if (typeof value === 'number') return isInside && this.isOne(value) ? [value - this.zero] : none
-    if (typeof value !== 'object' || value === null) return none
+    if (typeof value !== 'object' || value === null || isOpaque(value)) return none
+    const instance = instanceOf(value)
+    if (instance) return this.#in(instance.fields, isInside)
     const known = isInside ? this.#knownInside : this.#known
     let found = known.get(value)
     if (!found) {
@@ -66,6 +71,8 @@ export class MovableNumbers {
         ]),
       )
     if (value instanceof Set) return new Set(Array.from(itemsIn(value), (item) => this.#moved(item, by, isInside)))
+    const instance = instanceOf(value)
+    if (instance) return withFields(value, this.#moved(instance.fields, by, isInside) as Fields)
     const moved: Record<string, unknown> = {}
     for (const key of keysIn(value)) {
       const part = this.#moved(value[key as never], by, isInside || this.#names(key))
@@ -85,8 +92,8 @@ export class MovableNumbers {
     if (typeof one === 'number') {
       return Object.is(isInside && this.isOne(one) ? one + by(one - this.zero) : one, other)
     }
-    if (typeof one !== 'object' || one === null) return Object.is(one, other)
-    if (typeof other !== 'object' || other === null) return false
+    if (typeof one !== 'object' || one === null || isOpaque(one)) return Object.is(one, other)
+    if (typeof other !== 'object' || other === null || isOpaque(other)) return false
     if (one === other && this.#in(one, isInside).length === 0) return true
     if (Array.isArray(one)) return Array.isArray(other) && this.#areMoved(one, other, by, isInside)
     if (one instanceof Map)
@@ -94,6 +101,10 @@ export class MovableNumbers {
     if (one instanceof Set)
       return other instanceof Set && this.#areMoved([...itemsIn(one)], [...itemsIn(other)], by, isInside)
     if (Array.isArray(other) || other instanceof Map || other instanceof Set) return false
+    if (!isPlainObject(one) || !isPlainObject(other)) {
+      const isAlike = Object.getPrototypeOf(one) === Object.getPrototypeOf(other)
+      return isAlike && this.#isMoved(fieldsOf(one) ?? one, fieldsOf(other), by, isInside)
+    }
     const keys = keysIn(one)
     const others = keysIn(other)
     for (let i = 0; i < keys.length; i++) {

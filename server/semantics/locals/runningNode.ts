@@ -2,6 +2,7 @@
  * A node that runs outside of any model. A program is its network, its clock and its disk. On each event, the machine
  * does the same as in a check.
  */
+
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import {
   choicesOf,
@@ -28,6 +29,7 @@ import { afterFiring, type Pending, pendingBefore, type Timer } from '../timers/
 import { Aliases } from '../values/identity/aliases.js'
 import { constantsOf } from '../values/identity/constants.js'
 import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
+import { findingConstants, given } from '../values/instances/opaque.js'
 import { pure } from '../values/purity.js'
 import { CanonicalValues } from '../values/values.js'
 
@@ -130,7 +132,7 @@ export class RunningNode {
     this.#disk = disk && { ...disk, durable: this.#values.of(disk.durable).value as object }
     return this.#run('at its start', undefined, () => {
       const inputs = choicesOf(input ? input(id, peers, nodes) : this.own)
-      const step = this.#stepper.start(inputs[choice], disk?.durable)
+      const step = this.#stepper.start(given(inputs[choice]), disk?.durable)
       this.#identities.note(nothing, nothing, this.#values.of(step.snapshot.context, 'context').value as object)
       return step
     })
@@ -237,7 +239,7 @@ export class RunningNode {
     const state = this.#snapshot && stateText(this.#snapshot.value)
     this.#stepper.time = this.clock ? this.clock() + (this.#disk?.turned ?? 0) / 1000 : withoutClocks
     try {
-      const step = pure(work)
+      const step = pure(() => findingConstants(work))
       const context = this.#values.of(step.snapshot.context, 'context').value
       this.#snapshot = { ...step.snapshot, context } as AnyMachineSnapshot
       this.#arrange(step.timers)

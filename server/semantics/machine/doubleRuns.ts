@@ -2,9 +2,11 @@
  * Runs local steps that will be cached. A step must depend only on the local state and the event. Many steps run twice,
  * and the results are compared, because this detects machines with hidden state.
  */
+
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { Envelopes } from '../environment/network.js'
 import type { Step } from '../locals/steps.js'
+import { findingConstants } from '../values/instances/opaque.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
 import { origin } from './guardFaults.js'
@@ -41,7 +43,7 @@ export class DoubleRuns {
         isRepeated = true
         return this.doSame(one, other)
       }
-      const step = this.values.forgotten ? inAnyOrder(run, doSame) : run()
+      const step = findingConstants(this.values.forgotten ? () => inAnyOrder(run, doSame) : run)
       if (this.counts() && !isRepeated) this.compare(step, run(), where)
       return step
     } catch (error) {

@@ -10,6 +10,7 @@ import type { AnyTransition } from '../machine/stateNode.js'
 import { Aliases } from '../values/identity/aliases.js'
 import { constantsOf } from '../values/identity/constants.js'
 import { Identities, nothing } from '../values/identity/identities.js'
+import { findingConstants } from '../values/instances/opaque.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
 
@@ -87,7 +88,7 @@ export class PureMachine {
       return { ...this.place(step.snapshot), transitions: step.transitions }
     }
     try {
-      const moved = inAnyOrder(move, (one, other) => one.key === other.key)
+      const moved = findingConstants(() => inAnyOrder(move, (one, other) => one.key === other.key))
       if (move().key !== moved.key) throw new NondeterminismError(occasion)
       return moved
     } catch (error) {

@@ -1,4 +1,5 @@
 /** Canonical values one by one: what identifies them, and how their hashes and texts are made. */
+import { instanceOf, isOpaque, opaqueName } from '../../wire/text/instances.js'
 import { imul, mix } from '../interning/hash.js'
 import { entriesIn, itemsIn, keysIn } from './orders.js'
 
@@ -22,18 +23,22 @@ export interface Canonical {
 /** Longest text of a composite value that is cached. */
 const longestCachedText = 256
 
+/** A primitive value, or an opaque constant. */
 export class Primitive implements Canonical {
   readonly levels = 0
-  readonly key: string
   readonly a: number
   readonly b: number
 
-  constructor(readonly value: unknown) {
-    this.key = textOf(value, true)
+  /** @param hashed the part of the key that is the same in every table */
+  constructor(
+    readonly value: unknown,
+    readonly key = primitiveText(value),
+    hashed = key,
+  ) {
     let a = 0x811c9dc5
     let b = 0x9e3779b9
-    for (let i = 0; i < this.key.length; i++) {
-      const code = this.key.charCodeAt(i)
+    for (let i = 0; i < hashed.length; i++) {
+      const code = hashed.charCodeAt(i)
       a = imul(a ^ code, 0x01000193)
       b = imul(((b << 5) | (b >>> 27)) ^ code, 0x85ebca6b)
     }
@@ -56,7 +61,36 @@ export const isFalse = new Primitive(false)
 export const isNull = new Primitive(null)
 export const isUndefined = new Primitive(undefined)
 
-/** An array, object, Map or Set. */
+/** The opaque constants of one table, and the classes of its instances. Those with one name get numbers. */
+export class Opaques {
+  readonly #known = new Map<unknown, Canonical>()
+  readonly #counts = new Map<string, number>()
+
+  /** @param onNew learns of each constant once */
+  constructor(readonly onNew: (constant: unknown) => void) {}
+
+  of(constant: unknown): Canonical {
+    const known = this.#known.get(constant)
+    if (!known) this.onNew(constant)
+    return known ?? this.#add(constant, opaqueName(constant) as string)
+  }
+
+  /** @param name name of the class */
+  classOf(instance: object, name: string): Canonical {
+    const prototype = Object.getPrototypeOf(instance)
+    return this.#known.get(prototype) ?? this.#add(prototype, `class ${name}`)
+  }
+
+  #add(value: unknown, name: string): Canonical {
+    const count = this.#counts.get(name) ?? 0
+    const canonical = new Primitive(value, `<${JSON.stringify(name)}${count || ''}>`, name)
+    this.#counts.set(name, count + 1)
+    this.#known.set(value, canonical)
+    return canonical
+  }
+}
+
+/** An array, object, Map, Set or instance. */
 export class Composite implements Canonical {
   #key: string | undefined
   #sortedKey: string | undefined
@@ -71,6 +105,7 @@ export class Composite implements Canonical {
     readonly b: number,
     /** Next value with the same hash. */
     readonly next: Composite | undefined,
+    readonly opaques: Opaques,
   ) {}
 
   get name(): string {
@@ -79,21 +114,27 @@ export class Composite implements Canonical {
 
   get key(): string {
     if (this.#key !== undefined) return this.#key
-    const key = textOf(this.value, this.isOrdered)
+    const key = textOf(this.value, this.isOrdered, this.opaques)
     if (key.length <= longestCachedText) this.#key = key
     return key
   }
 
   get sortedKey(): string {
     if (this.#sortedKey !== undefined) return this.#sortedKey
-    const key = textOf(this.value, false)
+    const key = textOf(this.value, false, this.opaques)
     if (key.length <= longestCachedText) this.#sortedKey = key
     return key
   }
 }
 
 /** Initial hash of each kind of composite value. */
-export const kinds = { array: 0x3c6ef372, map: 0x510e527f, set: 0x1f83d9ab, object: 0x5be0cd19 } as const
+export const kinds = {
+  array: 0x3c6ef372,
+  map: 0x510e527f,
+  set: 0x1f83d9ab,
+  object: 0x5be0cd19,
+  instance: 0x6a09e667,
+} as const
 
 /** Hash of a composite value, made from the hashes of its parts. */
 export class Hash {
@@ -121,7 +162,16 @@ export class Hash {
 }
 
 /** Text of a canonical value. @param isOrdered true if the text depends on the order of keys and items */
-function textOf(value: unknown, isOrdered: boolean): string {
+function textOf(value: unknown, isOrdered: boolean, opaques: Opaques): string {
+  if (typeof value === 'function' || typeof value === 'symbol') return opaques.of(value).key
+  if (typeof value !== 'object' || value === null) return primitiveText(value)
+  if (isOpaque(value)) return opaques.of(value).key
+  const instance = instanceOf(value)
+  const ofClass = instance ? opaques.classOf(value, instance.name).key : ''
+  return ofClass + textOfObject(instance?.fields ?? value, isOrdered, opaques)
+}
+
+function primitiveText(value: unknown): string {
   switch (typeof value) {
     case 'string':
       return JSON.stringify(value)
@@ -134,11 +184,11 @@ function textOf(value: unknown, isOrdered: boolean): string {
     case 'number':
       return Object.is(value, -0) ? '-0' : String(value)
   }
-  return value === null ? 'null' : textOfObject(value as object, isOrdered)
+  return 'null'
 }
 
-function textOfObject(value: object, isOrdered: boolean): string {
-  const text = (part: unknown) => textOf(part, isOrdered)
+function textOfObject(value: object, isOrdered: boolean, opaques: Opaques): string {
+  const text = (part: unknown) => textOf(part, isOrdered, opaques)
   const joined = (parts: string[]) => (isOrdered ? parts : parts.sort()).join()
   if (Array.isArray(value)) return `[${value.map(text).join()}]`
   if (value instanceof Map) return `M[${joined(Array.from(entriesIn(value), ([k, v]) => `${text(k)}:${text(v)}`))}]`

@@ -1,6 +1,7 @@
+import { isOpaque } from '../../wire/text/instances.js'
 import type { LastingObjects } from './identity/lasting.js'
+import { isPlainObject } from './identity/parts.js'
 import { entriesIn, itemsIn, keysIn } from './orders.js'
-import { isPlainObject } from './values.js'
 
 /**
  * Does a value equal a canonical one? `true` is certain, but some equal values are not recognised.
@@ -10,7 +11,7 @@ import { isPlainObject } from './values.js'
 export function isSame(value: unknown, canonical: unknown, lasting?: LastingObjects): boolean {
   if (Object.is(value, canonical)) return true
   if (typeof value !== 'object' || typeof canonical !== 'object' || value === null || canonical === null) return false
-  if (!hasSameParts(value, canonical, lasting)) return false
+  if (isOpaque(canonical) || isOpaque(value) || !hasSameParts(value, canonical, lasting)) return false
   lasting?.noteAgain(value, canonical)
   return true
 }

@@ -1,6 +1,7 @@
 /**
- * Canonical values. Contexts and messages are plain values: JSON, `undefined`, `bigint`, `Map` and `Set`. Equal values
- * share one frozen representative. As in JavaScript, the order in which an object, a `Map` or a `Set` was filled is
+ * Canonical values. Contexts and messages are plain values: JSON, `undefined`, `bigint`, `Map` and `Set`; or instances
+ * and opaque constants (see instances/). Equal values share one frozen representative.
+ * As in JavaScript, the order in which an object, a `Map` or a `Set` was filled is
  * part of the value, unless the search ignores it: see orders.ts.
  *
  * A representative is recognised by its identity. So a new context costs only what is new in it, because its other
@@ -8,6 +9,7 @@
  * for this, because the texts of long logs are long.
  */
 
+import { classNameOf, instanceOf, isOpaque } from '../../wire/text/instances.js'
 import { imul, mix } from '../interning/hash.js'
 import {
   type Canonical,
@@ -19,10 +21,14 @@ import {
   isUndefined,
   kinds,
   negativeZero,
+  Opaques,
   Primitive,
 } from './canonical.js'
 import type { NewObjects } from './identity/aliases.js'
 import type { LastingObjects } from './identity/lasting.js'
+import { isPlainObject } from './identity/parts.js'
+import { fieldsOf, isAlwaysValue, withFields } from './instances/classes.js'
+import { isConstant, meet } from './instances/opaque.js'
 import { frozenList, itemsOf } from './longLists.js'
 import { entriesIn, type ForgottenOrders, itemsIn, keysIn, OrderMatters, watched } from './orders.js'
 
@@ -59,6 +65,7 @@ export class CanonicalValues {
   readonly #found = new Map<number, Composite>()
   /** Composite values by their representatives. */
   readonly #known = new Map<object, Composite>()
+  readonly #opaques = new Opaques(() => {})
   readonly #strings = new Map<string, Canonical>()
   readonly #numbers = new Map<number, Canonical>()
   /** Latest long arrays. */
@@ -75,7 +82,7 @@ export class CanonicalValues {
    * Canonical form of a value.
    *
    * @param path name of the value in an error
-   * @throws NotPlainError if the value is not plain: for example, if it contains a function, a class instance or itself
+   * @throws NotPlainError if the value contains itself, or a function or a stateful object that is no constant
    */
   of(value: unknown, path = ''): Canonical {
     try {
@@ -162,8 +169,15 @@ export class CanonicalValues {
         if (value === null) return isNull
         return this.#known.get(value) ?? this.#composite(value)
       default:
-        throw new NotPlain(`is a ${typeof value}; keep plain values only (JSON, bigint, Map, Set)`)
+        return this.#constant(value as symbol, `is a new ${typeof value}`)
     }
+  }
+
+  /** @param fault says what the value is if it is no constant */
+  #constant(value: object | symbol, fault: string): Canonical {
+    if (isConstant(value)) return this.#opaques.of(value)
+    meet(value)
+    throw new NotPlain(`${fault}, which cannot be compared with another one; keep data in its place, or ${makeOnce}`)
   }
 
   #string(value: string): Canonical {
@@ -179,7 +193,11 @@ export class CanonicalValues {
   }
 
   #composite(value: object): Canonical {
-    if (this.#above.includes(value)) throw new NotPlain('contains itself; keep ids instead of references')
+    if (isOpaque(value)) return this.#opaques.of(value)
+    if (this.#above.includes(value)) {
+      meet(value)
+      throw new NotPlain('contains itself; keep ids instead of references')
+    }
     const depth = this.#above.push(value) - 1
     if (depth >= mostLevels) throw new NotPlain(tooDeep)
     const canonical = this.#represented(value, depth)
@@ -205,15 +223,36 @@ export class CanonicalValues {
       case '[object Set]':
         return this.#set(value as Set<unknown>, depth)
     }
-    if (!isPlainObject(value)) {
-      const name = value.constructor?.name || 'class'
-      throw new NotPlain(`is an instance of ${name}; keep plain values only (JSON, bigint, Map, Set)`)
-    }
-    return this.#plain(value, depth)
+    return isPlainObject(value) ? this.#plain(value, depth) : this.#instance(value, depth)
+  }
+
+  #instance(value: object, depth: number): Canonical {
+    const name = classNameOf(value)
+    const given = fieldsOf(value)
+    if (!given) return this.#constant(value, `is a new ${name} with hidden state`)
+    if (!instanceOf(value) && !isAlwaysValue(value)) meet(value)
+    const hash = new Hash(kinds.instance)
+    hash.take(this.#opaques.classOf(value, name))
+    const entries = Object.entries(given).map(([key, field]) => {
+      this.#places[depth] = key
+      const part = this.#visit(field)
+      hash.join(this.#visit(key), part)
+      return [key, part.value] as const
+    })
+    const isSame = (other: object) =>
+      Object.getPrototypeOf(other) === Object.getPrototypeOf(value) &&
+      areEqual(Object.entries(instanceOf(other)?.fields ?? {}).flat(), entries.flat()) &&
+      areEqual(Object.keys(other), Object.keys(value))
+    return (
+      this.#find(hash, isSame) ?? this.#keep(hash, 4 * entries.length, withFields(value, Object.fromEntries(entries)))
+    )
   }
 
   #plain(value: object, depth: number): Canonical {
-    if (Object.getOwnPropertySymbols(value).length) throw new NotPlain('has a symbol as a key; use strings')
+    if (Object.getOwnPropertySymbols(value).length) {
+      meet(value)
+      throw new NotPlain('has a symbol as a key; use strings')
+    }
     return this.#object(value as Record<string, unknown>, depth)
   }
 
@@ -392,6 +431,7 @@ export class CanonicalValues {
       a,
       b,
       this.#found.get(a),
+      this.#opaques,
     )
     this.#found.set(a, canonical)
     this.#known.set(value, canonical)
@@ -403,6 +443,7 @@ export class CanonicalValues {
 /** Internal error without a path. `CanonicalValues.of` adds the path. */
 class NotPlain extends Error {}
 
+const makeOnce = 'make it once: outside of the machine, in its input, or in its first context'
 const tooDeep = `is nested more than ${mostLevels} levels deep; keep a list of parts instead of one inside another`
 
 /** Text of a place in the value around it: `.log`, `[2]`, `.get("x")`. */
@@ -424,6 +465,9 @@ function isBeginning(items: readonly unknown[], of: readonly unknown[]): boolean
   return true
 }
 
+const areEqual = (one: readonly unknown[], other: readonly unknown[]): boolean =>
+  one.length === other.length && isBeginning(one, other)
+
 /** Sorts in place. Items of a representative are in order already, so this is tested first. */
 function sort<T>(items: T[], compare: (a: T, b: T) => number): T[] {
   for (let i = 1; i < items.length; i++) if (compare(items[i - 1], items[i]) > 0) return items.sort(compare)
@@ -433,10 +477,4 @@ function sort<T>(items: T[], compare: (a: T, b: T) => number): T[] {
 function refuse(this: object): never {
   const copy = this instanceof Map ? 'new Map(old).set(key, value)' : 'new Set(old).add(item)'
   throw new TypeError(`a Map or Set is changed in place, which other states share; use assign with a copy: ${copy}`)
-}
-
-/** Is this an object without a class? Objects of other realms, which have another `Object.prototype`, count too. */
-export function isPlainObject(value: object): boolean {
-  const prototype = Object.getPrototypeOf(value)
-  return prototype === null || Object.getPrototypeOf(prototype) === null
 }

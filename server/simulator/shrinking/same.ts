@@ -1,3 +1,5 @@
+import { instanceOf, isOpaque } from '../../wire/text/instances.js'
+
 /**
  * Compares plain values by their contents. Items of Maps and Sets are compared in order, because their order is
  * canonical here.
@@ -5,6 +7,9 @@
 export function same(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
+  if (isOpaque(a) || isOpaque(b)) return false
+  const instance = instanceOf(a)
+  if (instance) return a.constructor === b.constructor && same(instance.fields, instanceOf(b)?.fields)
   if (a instanceof Map || a instanceof Set) {
     return a.constructor === b.constructor && same([...a], [...(b as Iterable<unknown>)])
   }

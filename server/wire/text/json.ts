@@ -1,5 +1,6 @@
 /** Conversion between plain values and JSON. */
 import type { JsonValue } from '../trace/trace.js'
+import { opaqueName, shownInstance } from './instances.js'
 
 /** Converts a plain value to JSON. Values that JSON does not have are tagged, see {@link JsonValue}. */
 export function toJson(value: unknown): JsonValue {
@@ -15,13 +16,17 @@ export function toJson(value: unknown): JsonValue {
       return value
   }
   if (value === null) return null
+  const $opaque = opaqueName(value)
+  if ($opaque !== undefined) return { $opaque }
   if (Array.isArray(value)) return value.map(toJson)
   if (value instanceof Map) return { $map: [...value].map(([key, item]) => [toJson(key), toJson(item)]) }
   if (value instanceof Set) return { $set: [...value].map(toJson) }
+  const instance = shownInstance(value as object)
+  if (instance) return { $class: instance.name, ...(toJson(instance.fields) as object) }
   return Object.fromEntries(Object.entries(value as object).map(([key, item]) => [key, toJson(item)]))
 }
 
-/** The inverse of {@link toJson}. */
+/** The inverse of {@link toJson}. Instances and opaque constants keep their tags. */
 export function fromJson(value: JsonValue): unknown {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return value.map(fromJson)

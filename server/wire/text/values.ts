@@ -1,9 +1,12 @@
 /** Plain values in one line, in the notation of all reports: `{term: 1}`, `Set{a, b}`, `12n`. */
 import type { Change, JsonValue, NodeState, TraceStep, WatcherState } from '../trace/trace.js'
+import { opaqueName, shownInstance } from './instances.js'
 import { isTime, timeText } from './times.js'
 
 /** Formats a plain value, or its JSON, in one line. Strings have no quotes, because most of them are names. */
 export function valueText(value: unknown): string {
+  const special = specialText(value, valueText)
+  if (special !== undefined) return special
   if (Array.isArray(value)) return `[${value.map(valueText).join(', ')}]`
   if (value instanceof Set) return `Set{${[...value].map(valueText).join(', ')}}`
   if (value instanceof Map) return `Map{${[...value].map(mapEntry).join(', ')}}`
@@ -47,6 +50,8 @@ export function codeText(
   if (typeof value !== 'object' || value === null) return String(value)
   const name = nameOf(value, depth)
   if (name !== undefined) return name
+  const special = specialText(value, text)
+  if (special !== undefined) return special
   if (Array.isArray(value)) return `[${all(value)}]`
   if (value instanceof Set) return `Set {${all(value)}}`
   if (value instanceof Map) return `Map {${pairs(value)}}`
@@ -57,6 +62,34 @@ export function codeText(
   if (Array.isArray($map)) return `Map {${pairs($map)}}`
   const entries = Object.entries(value)
   return entries.length > 0 ? `{ ${entries.map(([key, part]) => `${key}: ${text(part)}`).join(', ')} }` : '{}'
+}
+
+/**
+ * Text of an opaque constant, an instance or an actor, or of its JSON: `[ApiClient]`, `Error("boom", code: 5)`,
+ * `actor job/step`. `undefined` for other values.
+ */
+function specialText(value: unknown, text: (part: unknown) => string): string | undefined {
+  const opaque = opaqueName(value)
+  if (opaque !== undefined) return `[${opaque}]`
+  if (!isObject(value)) return undefined
+  const instance = shownInstance(value)
+  if (instance) return instanceText(instance.name, instance.fields, text)
+  if (typeof value.$opaque === 'string') return `[${value.$opaque}]`
+  if (typeof value.$actor === 'string') return `actor ${value.$actor}`
+  if (typeof value.$class !== 'string') return undefined
+  const { $class, ...fields } = value
+  return instanceText($class, fields, text)
+}
+
+/** A first field that is called `message` or `value` is shown without its name. */
+function instanceText(name: string, fields: object, text: (part: unknown) => string): string {
+  const parts = Object.entries(fields).flatMap(([key, part], index) => {
+    if (key === 'constructor' || (key === 'name' && part === name)) return []
+    if (index > 0 || (key !== 'message' && key !== 'value')) return `${key}: ${text(part)}`
+    const shown = name === 'Date' && typeof part === 'number' && !isTime(part) ? new Date(part).toJSON() : part
+    return typeof shown === 'string' ? JSON.stringify(shown) : text(shown)
+  })
+  return `${name}(${parts.join(', ')})`
 }
 
 /** Formats XState's state value: `leader`, `up.leader`, `left.on | right.off`. Empty for a machine without states. */

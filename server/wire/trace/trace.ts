@@ -9,7 +9,8 @@ export type NodeId = string
 
 /**
  * A plain value as JSON. Values that JSON does not have are tagged: `{ $undefined: true }`, `{ $bigint: "12" }`,
- * `{ $map: [[key, value], ...] }`, `{ $set: [value, ...] }`.
+ * `{ $map: [[key, value], ...] }`, `{ $set: [value, ...] }`, an instance `{ $class: "Error", message: "boom" }`, and a
+ * function or a client `{ $opaque: "function save" }`.
  */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue }
 

@@ -249,7 +249,7 @@ const refused: readonly [name: string, machine: AnyStateMachine, message: RegExp
   [
     'a context that is not plain',
     createMachine({ context: {}, on: { entered: { actions: assign({ f: () => () => 0 }) } } }),
-    /monitor "one at a time".*: context\.f is a function/,
+    /monitor "one at a time".*: context\.f is a new function/,
   ],
   [
     'a Set changed in place',

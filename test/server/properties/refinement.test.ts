@@ -227,7 +227,7 @@ const faults: readonly [name: string, spec: AnyStateMachine, map: () => unknown,
     /its map returns no state of the abstract machine\. .*comitted/,
   ],
   ['no state at all', transaction, () => 'open', /its map must return \{ value, context \}/],
-  ['a context that is not plain', transaction, () => ({ value: 'open', context: { f: () => 0 } }), /is a function/],
+  ['a context that is not plain', transaction, () => ({ value: 'open', context: { f: () => 0 } }), /is a new function/],
   [
     'a map that fails',
     transaction,

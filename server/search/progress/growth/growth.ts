@@ -2,8 +2,10 @@
  * Finds a value of a model that may grow without end: a value whose largest size has increased many times and still
  * increases. This is a guess, but an infinite model shows such a value soon.
  */
+
 import type { Model } from '../../../semantics/index.js'
 import type { Growing } from '../../../wire/estimate.js'
+import { isOpaque } from '../../../wire/text/instances.js'
 import { clockStart, isTime } from '../../../wire/text/times.js'
 
 /**
@@ -134,7 +136,7 @@ export class Growth {
     else if (typeof value === 'number') note('value', Math.abs(value))
     else if (typeof value === 'bigint') note('value', Math.abs(Number(value)))
     else if (typeof value === 'string') note('characters', value.length)
-    else if (typeof value !== 'object' || value === null) return
+    else if (typeof value !== 'object' || value === null || isOpaque(value)) return
     else if (value instanceof Set || value instanceof Map) note('entries', value.size)
     else if (Array.isArray(value)) {
       note('entries', value.length)

@@ -5,7 +5,9 @@
  *
  * Lists of nodes in the initial context of a monitor are constants, like those of nodes; see `constants.ts`.
  */
+
 import { type Model, PairMemo } from '../../../semantics/index.js'
+import { instanceOf, isOpaque } from '../../../wire/text/instances.js'
 import { valueText } from '../../../wire/text/values.js'
 import { NumberedPairs, NumberedTexts } from '../numbered.js'
 import { ReductionRefused } from '../refusal.js'
@@ -263,7 +265,9 @@ const sortedLists = (value: unknown, isId: (text: string) => boolean): unknown =
     value === null ||
     Array.isArray(value) ||
     value instanceof Map ||
-    value instanceof Set
+    value instanceof Set ||
+    isOpaque(value) ||
+    instanceOf(value)
   )
     return sortIdLists(value, isId)
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, sortedLists(item, isId)]))

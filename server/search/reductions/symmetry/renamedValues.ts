@@ -1,9 +1,13 @@
 /** Functions for ids in plain values. Every string can be an id: a value, an item of a list, or a key. */
+import { withFields } from '../../../semantics/index.js'
+import { type Fields, instanceOf, isOpaque, opaqueName } from '../../../wire/text/instances.js'
 
 /** Returns a copy of the value in which `rename` has replaced every string. */
 export function renameIds(value: unknown, rename: (text: string) => string): unknown {
   if (typeof value === 'string') return rename(value)
-  if (typeof value !== 'object' || value === null) return value
+  if (typeof value !== 'object' || value === null || isOpaque(value)) return value
+  const instance = instanceOf(value)
+  if (instance) return withFields(value, renameIds(instance.fields, rename) as Fields)
   if (Array.isArray(value)) return value.map((item) => renameIds(item, rename))
   if (value instanceof Map) {
     return new Map([...value].map(([key, item]) => [renameIds(key, rename), renameIds(item, rename)]))
@@ -33,6 +37,10 @@ export function erasedKey(value: unknown, erase: (text: string) => string | unde
       return 'u'
   }
   if (value === null) return 'null'
+  const opaque = opaqueName(value)
+  if (opaque !== undefined) return `<${JSON.stringify(opaque)}${numberOf(value)}>`
+  const instance = instanceOf(value as object)
+  if (instance) return `<${numberOf(Object.getPrototypeOf(value))}>${erasedKey(instance.fields, erase)}`
   if (Array.isArray(value)) return `[${value.map((item) => erasedKey(item, erase)).join()}]`
   if (value instanceof Map) {
     const entries = [...value].map(([key, item]) => `${erasedKey(key, erase)}:${erasedKey(item, erase)}`)
@@ -47,9 +55,20 @@ export function erasedKey(value: unknown, erase: (text: string) => string | unde
   return `{${entries.sort().join()}}`
 }
 
+const numbers = new WeakMap<object, number>()
+const symbols: unknown[] = []
+let count = 0
+
+/** Number of something that is equal only to itself. */
+function numberOf(unique: unknown): number {
+  if (typeof unique === 'symbol') return symbols.includes(unique) ? symbols.indexOf(unique) : symbols.push(unique) - 1
+  if (!numbers.has(unique as object)) numbers.set(unique as object, count++)
+  return numbers.get(unique as object) as number
+}
+
 /** Returns a copy of the value in which lists that contain only ids are sorted, so that their order does not count. */
 export function sortIdLists(value: unknown, isId: (text: string) => boolean): unknown {
-  if (typeof value !== 'object' || value === null) return value
+  if (typeof value !== 'object' || value === null || isOpaque(value) || instanceOf(value)) return value
   if (Array.isArray(value)) {
     const items = value.map((item) => sortIdLists(item, isId))
     return items.every((item) => typeof item === 'string' && isId(item)) ? items.sort() : items

@@ -2,9 +2,10 @@
 import type { AnyStateMachine } from 'xstate'
 import * as xstate from 'xstate'
 import type { Canonical } from '../canonical.js'
+import { isAlwaysValue } from '../instances/classes.js'
 import { type AnyFunction, names, type Scopes, withScopes } from '../scopes.js'
-import { CanonicalValues, isPlainObject, NotPlainError } from '../values.js'
-import { isObject, partsOf } from './parts.js'
+import { CanonicalValues, NotPlainError } from '../values.js'
+import { isObject, isPlainObject, partsOf } from './parts.js'
 
 /** Limits on the walk, which may lead into a large package. The nearest functions and objects come first. */
 export const mostWalked = { functions: 1000, objects: 100_000 }
@@ -78,7 +79,7 @@ function namedIn(declaration: readonly object[], scopes: Scopes): { named: Set<o
       among.add(value)
       for (const part of partsOf(value)) meet(part, among)
       if ('params' in value) meet(value.params, named)
-    }
+    } else if (isObject(value) && isAlwaysValue(value)) among.add(value)
   }
   for (const part of [...declared].flatMap(partsOf)) meet(part, declared)
   for (const each of functions) {

@@ -1,4 +1,5 @@
 /** Finds the line at which a step compares objects by identity. JavaScript has no trap for `===`, but one for reading. */
+import { instanceOf } from '../../../wire/text/instances.js'
 import { keysIn } from '../orders.js'
 import { isObject } from './parts.js'
 
@@ -35,7 +36,7 @@ export function identityError(
   let swapped = -1
   let error = new IdentityError()
   const probe = (value: unknown, path: string): unknown => {
-    if (!isObject(value) || value instanceof Set || value instanceof Map) return value
+    if (!isObject(value) || value instanceof Set || value instanceof Map || instanceOf(value)) return value
     const made = Array.isArray(value) ? [] : {}
     for (const key of keysIn(value)) {
       const part = value[key as never] as unknown

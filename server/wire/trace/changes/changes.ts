@@ -49,7 +49,7 @@ function partsOf(value: JsonValue | undefined): Parts | undefined {
     // The number 1 and the text "1" are different keys of a Map but give the same place.
     return byPlace.size === entries.length ? { kind: 'map', items: [], byPlace } : undefined
   }
-  // Other tagged values (undefined, bigint) have no parts.
+  // Other tagged values (undefined, bigint, instances) change as a whole.
   if (Object.keys(value).some((key) => key.startsWith('$'))) return undefined
   return {
     kind: 'object',

@@ -169,9 +169,9 @@ test('what is no plain value is told with its place', () => {
   const cyclic: unknown[] = []
   cyclic.push({ again: cyclic })
   const cases: [unknown, string][] = [
-    [{ log: [0, { when: new Date(0) }] }, '.log[1].when is an instance of Date'],
-    [new Map([['k', () => 0]]), '.get("k") is a function'],
-    [{ s: new Set([Symbol('x')]) }, '.s<item> is a symbol'],
+    [{ log: [0, { when: new WeakMap() }] }, '.log[1].when is a new WeakMap with hidden state'],
+    [new Map([['k', () => 0]]), '.get("k") is a new function'],
+    [{ s: new Set([Symbol('x')]) }, '.s<item> is a new symbol'],
     [{ jobs: new Set([{ size: 1 }, { size: 1 }]) }, '.jobs has two equal objects as items'],
     [
       new Map([

@@ -1,0 +1,193 @@
+/** Classes whose instances are only data: how to take an instance apart, and how to make an equal one. */
+import { getEventListeners } from 'node:events'
+import { types } from 'node:util'
+import { classNameOf, type Fields, instanceOf, noteInstance } from '../../../wire/text/instances.js'
+
+interface DataClass<T extends object = object> {
+  /** `undefined` if this instance has more than data. */
+  fieldsOf(instance: T): Fields | undefined
+  make(like: T, fields: Fields): T
+  /** Prevents the changes that `Object.freeze` does not. */
+  lock?(instance: T): void
+}
+
+function refuseChange(this: object): never {
+  throw new TypeError(`a ${classNameOf(this)} is changed in place, which other states share; use assign with a copy`)
+}
+
+/** Replaces the setters of an instance, and the methods that change it. */
+function lock(instance: object, methods: RegExp): void {
+  const members = Object.getOwnPropertyDescriptors(Object.getPrototypeOf(instance))
+  for (const [name, { get, set }] of Object.entries(members)) {
+    if (set) Object.defineProperty(instance, name, { get, set: refuseChange })
+    else if (methods.test(name)) Object.defineProperty(instance, name, { value: refuseChange })
+  }
+}
+
+const lockQuery = (query: URLSearchParams): void => lock(query, /^(append|delete|set|sort)$/)
+
+const date: DataClass<Date> = {
+  fieldsOf: (instance) => ({ value: instance.getTime() }),
+  make: (_, { value }) => new Date(value as number),
+  lock: (instance) => lock(instance, /^set/),
+}
+
+const pattern: DataClass<RegExp> = {
+  fieldsOf: (instance) => ({
+    value: String(instance),
+    ...(instance.lastIndex > 0 && { lastIndex: instance.lastIndex }),
+  }),
+  make: (like, { lastIndex = 0 }) => Object.assign(new RegExp(like), { lastIndex }),
+}
+
+const url: DataClass<URL> = {
+  fieldsOf: ({ href }) => ({ value: href }),
+  make: (_, { value }) => new URL(value as string),
+  lock(instance) {
+    lockQuery(instance.searchParams)
+    lock(instance, /^$/)
+  },
+}
+
+const query: DataClass<URLSearchParams> = {
+  fieldsOf: (instance) => ({ value: String(instance) }),
+  make: (_, { value }) => new URLSearchParams(value as string),
+  lock: lockQuery,
+}
+
+/** Listeners are functions that would have to run when the signal is aborted. */
+const abortion = (signal: AbortSignal): Fields | undefined =>
+  getEventListeners(signal, 'abort').length > 0 ? undefined : signal.aborted ? { reason: signal.reason } : {}
+
+const controller: DataClass<AbortController> = {
+  fieldsOf: ({ signal }) => abortion(signal),
+  make(_, fields) {
+    const made = new AbortController()
+    if ('reason' in fields) made.abort(fields.reason)
+    return made
+  },
+  lock(instance) {
+    lock(instance, /^abort$/)
+    Object.defineProperty(instance.signal, 'addEventListener', { value: refuseChange })
+  },
+}
+
+const exception: DataClass<DOMException> = {
+  fieldsOf: ({ message, name }) => ({ message, name }),
+  make: (like, { message, name }) =>
+    Object.defineProperty(new DOMException(message as string, name as string), 'stack', { value: like.stack }),
+}
+
+type Bytes = Uint8Array | ArrayBuffer
+
+const bytes: DataClass<Bytes> = {
+  fieldsOf: (instance) => ({ value: Array.from(types.isArrayBuffer(instance) ? new Uint8Array(instance) : instance) }),
+  make(like, { value }) {
+    if (types.isArrayBuffer(like)) return Uint8Array.from(value as number[]).buffer
+    return (like.constructor as Uint8ArrayConstructor).from(value as number[])
+  },
+}
+
+/** Is this an object that JavaScript cannot freeze? */
+export const isBytes = (object: object): object is Bytes => types.isTypedArray(object) || types.isArrayBuffer(object)
+
+/** Errors, and instances whose own properties are all that they have. The stack of an error is kept, but is no field. */
+const record: DataClass = {
+  fieldsOf(instance) {
+    const isError = instance instanceof Error
+    const fields: Record<string, unknown> = isError ? { message: instance.message } : {}
+    for (const key of Reflect.ownKeys(instance)) {
+      if (isError && key === 'stack') continue
+      const property = Object.getOwnPropertyDescriptor(instance, key) as PropertyDescriptor
+      if (!('value' in property) || key === '__proto__') return undefined
+      if (typeof key === 'string') fields[key] = property.value
+      // A mark, such as `immerable`.
+      else if (property.value !== true) return undefined
+    }
+    return fields
+  },
+  make(like, fields) {
+    const isError = like instanceof Error
+    const made = Object.setPrototypeOf(isError ? new Error() : {}, Object.getPrototypeOf(like))
+    const define = (key: string | symbol, value: unknown, enumerable: boolean) =>
+      Object.defineProperty(made, key, { value, enumerable, writable: true, configurable: true })
+    if (isError) define('stack', like.stack, false)
+    const isListed = (key: string | symbol) => Object.prototype.propertyIsEnumerable.call(like, key)
+    for (const key of Object.keys(fields)) define(key, fields[key], isListed(key) || !(key in like))
+    for (const key of Object.getOwnPropertySymbols(like)) define(key, true, isListed(key))
+    return made
+  },
+}
+
+const ofHost = new Map<unknown, DataClass<never>>([
+  [Date.prototype, date],
+  [RegExp.prototype, pattern],
+] as [unknown, DataClass<never>][])
+
+/** By name, because Node loads these classes when they are first used. */
+const ofWeb = { URL: url, URLSearchParams: query, AbortController: controller, DOMException: exception }
+
+/** Matches private fields, also as compilers write them for older engines. */
+const hiddenState = /\.#[\w$]|[pP]rivate\w*\(this\b|\.set\(this\b(?!\.)/
+
+const known = new WeakMap<object, DataClass | undefined>()
+
+function classOf(instance: object): DataClass | undefined {
+  const prototype: object | null = Object.getPrototypeOf(instance)
+  if (prototype === null) return undefined
+  if (!known.has(prototype)) known.set(prototype, findClass(instance, prototype) as DataClass | undefined)
+  return known.get(prototype)
+}
+
+function findClass(instance: object, prototype: object): unknown {
+  if (ofHost.has(prototype)) return ofHost.get(prototype)
+  if (isBytes(instance)) return bytes
+  for (const [name, found] of Object.entries(ofWeb))
+    if (classNameOf(instance) === name && Reflect.get(globalThis, name).prototype === prototype) return found
+  if (instance instanceof Error) return instance instanceof DOMException || hidesState(prototype) ? undefined : record
+  // Objects of the host have tags, and state that no property shows.
+  const isOfHost = Object.prototype.toString.call(instance) !== '[object Object]' && isNative(prototype)
+  return isOfHost || hidesState(prototype) || prototype === Object.prototype ? undefined : record
+}
+
+const constructorsOf = (prototype: object | null): AnyClass[] =>
+  prototype === null || Object.getPrototypeOf(prototype) === null
+    ? []
+    : [
+        ...(Object.hasOwn(prototype, 'constructor') ? [prototype.constructor as AnyClass] : []),
+        ...constructorsOf(Object.getPrototypeOf(prototype)),
+      ]
+
+type AnyClass = { readonly name: string }
+
+/** Is this the prototype of a class of the host, or of an iterator? */
+function isNative(prototype: object): boolean {
+  const classes = constructorsOf(prototype)
+  return (
+    (classes.length === 0 && 'next' in prototype) ||
+    classes.some((each) => Reflect.get(globalThis, each.name) === each || String(each).includes('[native code]'))
+  )
+}
+
+const hidesState = (prototype: object): boolean =>
+  constructorsOf(prototype).some((each) => hiddenState.test(String(each)))
+
+/** Fields of an instance; `undefined` if it is more than data. */
+export const fieldsOf = (instance: object): Fields | undefined =>
+  instanceOf(instance)?.fields ?? classOf(instance)?.fieldsOf(instance)
+
+/** Is the instance a value wherever it comes from? Instances of other classes may be clients that happen to look like data. */
+export const isAlwaysValue = (instance: object): boolean =>
+  (instance instanceof Error || classOf(instance) !== record) && fieldsOf(instance) !== undefined
+
+/** An instance of the same class with other fields, which may be changed. */
+export const changeable = (like: object, fields: Fields): object => (classOf(like) as DataClass).make(like, fields)
+
+/** An instance of the same class with other fields, which cannot be changed. Only {@link isBytes bytes} can. */
+export function withFields(like: object, fields: Fields): object {
+  const made = changeable(like, fields)
+  classOf(like)?.lock?.(made)
+  noteInstance(made, { name: classNameOf(like), fields })
+  // Node's own classes keep caches in their properties.
+  return isBytes(made) || made instanceof URL || made instanceof URLSearchParams ? made : Object.freeze(made)
+}

@@ -1,0 +1,103 @@
+/**
+ * Opaque constants: functions, symbols, clients and other objects that are equal only to themselves. A state may hold
+ * those that exist before a step: the author gives them in options, or they come out of two runs of one step. What a
+ * step makes anew would make each state a new one, so it has to be data.
+ */
+import { classNameOf, instanceOf, isOpaque, noteOpaque } from '../../../wire/text/instances.js'
+import { isPlainObject, partsOf } from '../identity/parts.js'
+import { fieldsOf, isAlwaysValue } from './classes.js'
+
+/** Key of the name of an object that the engine gives to machines, such as `self`. */
+export const engineName = Symbol('name')
+
+type Unique = object | symbol
+
+const symbols = new Set<symbol>()
+
+export const isConstant = (value: Unique): boolean =>
+  typeof value === 'symbol' ? symbols.has(value) || Symbol.keyFor(value) !== undefined : isOpaque(value)
+
+function makeConstant(value: Unique): void {
+  if (typeof value === 'symbol') symbols.add(value)
+  else noteOpaque(value, Reflect.get(value, engineName) ?? classNameOf(value))
+}
+
+export const isCollection = (object: object): boolean =>
+  Array.isArray(object) || /^\[object (Map|Set)]$/.test(Object.prototype.toString.call(object))
+
+/** Is this an object without a class that is more than data, such as a store or a module? */
+function isService(object: object): boolean {
+  const properties = Object.values(Object.getOwnPropertyDescriptors(object))
+  const hasMethods = properties.some(({ value }) => typeof value === 'function')
+  if (!hasMethods) return false
+  return Object.getOwnPropertySymbols(object).length > 0 || properties.some(({ get }) => get) || leadsTo(object, object)
+}
+
+function leadsTo(from: object, to: object, seen = new Set<unknown>()): boolean {
+  if (seen.has(from) || !(isCollection(from) || isPlainObject(from))) return false
+  seen.add(from)
+  return partsOf(from).some((part) => part === to || (typeof part === 'object' && part && leadsTo(part, to, seen)))
+}
+
+/** The outermost parts of a value that are neither constants nor values for certain. */
+export function strangersIn(value: unknown, found = new Set<Unique>(), seen = new Set<unknown>()): Set<Unique> {
+  if (typeof value === 'function' || typeof value === 'symbol') return isConstant(value) ? found : found.add(value)
+  if (typeof value !== 'object' || value === null || seen.has(value) || isOpaque(value)) return found
+  seen.add(value)
+  const isPlain = isCollection(value) || (isPlainObject(value) && !isService(value))
+  if (!isPlain && !instanceOf(value) && !isAlwaysValue(value)) return found.add(value)
+  for (const part of isPlain ? partsOf(value) : Object.values(fieldsOf(value) ?? {})) strangersIn(part, found, seen)
+  return found
+}
+
+/** Makes constants of the functions and instances in a value that the author gives. @returns the value */
+export function given<T>(value: T): T {
+  for (const stranger of strangersIn(value)) makeConstant(stranger)
+  return value
+}
+
+/** What the current run has put into states, and may be a constant. `undefined` if nobody asks. */
+let met: Set<Unique> | undefined
+let isAsked = false
+
+/** Notes that a state holds something that is no constant so far. */
+export function meet(stranger: Unique): void {
+  if (!isAsked) return
+  met ??= new Set()
+  met.add(stranger)
+}
+
+function attempt<T>(run: () => T): { result: () => T; strangers: Set<Unique> | undefined } {
+  met = undefined
+  try {
+    const value = run()
+    return { result: () => value, strangers: met }
+  } catch (error) {
+    const result = () => {
+      throw error
+    }
+    return { result, strangers: met }
+  }
+}
+
+/**
+ * Runs a step and makes its result canonical. If the result has functions or instances, the step runs again: those that
+ * come out of both runs were made by neither, and are constants from then on.
+ */
+export function findingConstants<T>(run: () => T): T {
+  if (isAsked) return run()
+  isAsked = true
+  try {
+    for (;;) {
+      const first = attempt(run)
+      if (!first.strangers) return first.result()
+      const { result, strangers } = attempt(run)
+      const lasting = [...first.strangers].filter((stranger) => strangers?.has(stranger))
+      if (lasting.length === 0) return result()
+      lasting.forEach(makeConstant)
+    }
+  } finally {
+    isAsked = false
+    met = undefined
+  }
+}
