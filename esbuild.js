@@ -106,6 +106,20 @@ const shareTypeScript = {
   },
 }
 
+/** The kernel prefers the XState of the notebook's project to the one in its bundle. */
+const preferProjectXState = {
+  name: "prefer the project's XState",
+  setup({ initialOptions, onResolve, onLoad }) {
+    if (!initialOptions.outfile.endsWith('kernel.cjs')) return
+    onResolve({ filter: /^xstate(\/|$)/, namespace: 'file' }, ({ path }) => ({ path, namespace: 'preferred' }))
+    onLoad({ filter: /^/, namespace: 'preferred' }, ({ path }) => ({
+      contents: `const { projectXState } = require('./server/execution/modules/projectXState.ts')
+        module.exports = projectXState('${path}') ?? require('${path}')`,
+      resolveDir: root,
+    }))
+  },
+}
+
 /** The renderer fetches what draws plots when there is a plot to draw. */
 const plotsApart = {
   name: 'plots apart',
@@ -134,7 +148,7 @@ function optionsOf({ file, entry, options, names, startsQuickly }) {
     outfile: join(root, startsQuickly ? 'dist/code' : 'dist', file),
     absWorkingDir: root,
     bundle: true,
-    plugins: [shareTypeScript, quickerTypeScript, plotsApart],
+    plugins: [shareTypeScript, preferProjectXState, quickerTypeScript, plotsApart],
     metafile: true,
     // ours keep their names: users send us stacks
     minifyWhitespace: production,

@@ -151,6 +151,6 @@ function clientOptions(file: (name: string) => string): LanguageClientOptions {
         return lenses.filter(({ command }) => !command?.command || known.has(command.command))
       },
     },
-    synchronize: { fileEvents: workspace.createFileSystemWatcher('**/*.{ts,mts,cts,js,mjs,cjs,json,md}') },
+    synchronize: { fileEvents: workspace.createFileSystemWatcher('**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs,json,md}') },
   }
 }

@@ -1,4 +1,6 @@
 /** The public API: everything that notebooks and Node programs import from `protocol-notebook`. */
+import './execution/xstateVersion.js'
+
 export * from '../protocols/library/index.js'
 export * from '../protocols/model/index.js'
 export { type CheckOptions, check, type FrontierOptions, frontier, type UpTo } from './checker/index.js'

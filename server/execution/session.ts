@@ -13,7 +13,8 @@ import type { Progress } from '../wire/progress.js'
 import { plural } from '../wire/text/amounts.js'
 import { explainError, syntaxErrorOf } from './cellErrors.js'
 import { cellLabel } from './cellLabel.js'
-import { compileCell, compileFile } from './compile/compile.js'
+import { answerTo } from './compile/answers.js'
+import { compileCell } from './compile/compile.js'
 import { compileExpression } from './compile/expression.js'
 import { type CellRun, freshCells, neededCells, planRun } from './freshness.js'
 import type { CompiledCell, FromKernel, Outcome, ReadFile, StreamTail, Trial } from './kernel/kernelMessages.js'
@@ -313,7 +314,7 @@ export class NotebookSession {
         this.#walkRequests.answer(message.request, message.answer)
         break
       case 'source':
-        this.#kernel?.send({ type: 'source', request: message.request, ...compileFile(message.path, this.#path) })
+        this.#kernel?.send({ type: 'source', request: message.request, ...answerTo(message.question, this.#path) })
         break
       case 'inspected':
         if ('error' in message) this.#inquiries.fail(message.request, new Error(message.error))

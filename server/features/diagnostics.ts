@@ -57,6 +57,8 @@ export function register(
   })
 }
 
+const isLibrary = (specifier: string): boolean => /^(?:protocol-notebook$|xstate(?:\/|$)|node:)/.test(specifier)
+
 class NotebookCheck {
   readonly #connection: Connection
   readonly #notebooks: OpenNotebooks
@@ -85,9 +87,9 @@ class NotebookCheck {
     this.#notebook = notebook
   }
 
-  /** True if a cell imports a file that the author may edit. */
+  /** True if a cell imports a file that the author may edit. Any name may be an alias of one. */
   get readsFiles(): boolean {
-    return this.#cells.some(({ imports }) => imports.some(({ specifier }) => /^\.{0,2}\//.test(specifier)))
+    return this.#cells.some(({ imports }) => imports.some(({ specifier }) => !isLibrary(specifier)))
   }
 
   edited(): void {

@@ -14,7 +14,7 @@ import { filePath } from '../wire/editor/fileAddress.js'
 import type { FileTexts } from './fileTexts.js'
 
 /** This server only needs the texts of these files. Another server provides their language features. */
-const documentSelector: DocumentSelector = [{ scheme: 'file', pattern: '**/*.{ts,mts,cts,js,mjs,cjs,json}' }]
+const documentSelector: DocumentSelector = [{ scheme: 'file', pattern: '**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs,json}' }]
 
 /** @returns a function that asks the editor for the texts. To be called when the editor is ready for requests. */
 export function register(

@@ -1,4 +1,7 @@
 /** Indexes of the machines in open notebooks. They always match the current texts. */
+
+import { isBuiltin } from 'node:module'
+import ts from 'typescript'
 import type { Location, Range, TextDocumentPositionParams } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import { libraryFiles } from '../language/machines/libraryFiles.js'
@@ -6,7 +9,10 @@ import { indexMachines, type MachineIndex, ParsedTexts } from '../language/machi
 import { Occurrences } from '../language/machines/names/occurrences.js'
 import type { Place } from '../language/machines/reading/place.js'
 import { codeOf, isNotebook } from '../language/notebookFile.js'
-import { importedFiles } from '../language/types/importedFiles.js'
+import { findImport } from '../language/project/findImport.js'
+import { isCode } from '../language/project/importGraph.js'
+import { isInstalled } from '../language/project/tsconfigs.js'
+import { isXState } from '../language/project/xstateCopy.js'
 import { documentName, fileAddress, filePath } from '../wire/editor/fileAddress.js'
 import type { FileTexts } from './fileTexts.js'
 import { type OpenNotebooks, rangeOf } from './notebooks.js'
@@ -106,14 +112,19 @@ export class Machines {
   }
 
   #find(notebook: string, specifier: string, importer: string, files: Map<string, string>) {
-    if (!/^\.{1,2}\//.test(specifier)) return undefined
-    for (const address of importedFiles(specifier, filePath(importer) ?? this.notebooks.pathOf(notebook))) {
-      files.set(address, this.files.stampOf(address))
-      const document = this.files.documentOf(address)
-      if (!document) continue
-      const text = document.getText()
-      return { id: document.uri, text: isNotebook(specifier) ? codeOf(text) : text }
+    const from = filePath(importer) ?? this.notebooks.pathOf(notebook)
+    const consulted = new Set<string>()
+    const exists = (path: string) => ts.sys.fileExists(path) || this.files.isEdited(fileAddress(path))
+    const found = findImport(specifier, from, consulted, exists)
+    // Packages are not read. An import that finds nothing may find a file later.
+    const isMissing = (found.kind === 'package' ? found.otherwise : found).kind === 'refused'
+    if ((found.kind !== 'file' && !isMissing) || isXState(specifier) || isBuiltin(specifier)) return undefined
+    for (const path of found.kind === 'file' ? consulted.add(found.path) : consulted) {
+      if (!isInstalled(path)) files.set(fileAddress(path), this.files.stampOf(fileAddress(path)))
     }
-    return undefined
+    const document = found.kind === 'file' && isCode(found) && this.files.documentOf(fileAddress(found.path))
+    if (!document) return undefined
+    const text = document.getText()
+    return { id: document.uri, text: isNotebook(found.path) ? codeOf(text) : text }
   }
 }

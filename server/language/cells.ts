@@ -61,7 +61,8 @@ function parsed({ id, text }: CellSource): ParsedCell {
       setExternalModuleIndicator: (source) => Object.assign(source, { externalModuleIndicator: true }),
     },
     true,
-    ts.ScriptKind.TS,
+    // Files that cells import are read here, too.
+    /\.(?:[cm]?js|[jt]sx)$/.test(id) ? ts.ScriptKind.TSX : ts.ScriptKind.TS,
   ) as ts.SourceFile & { readonly parseDiagnostics: readonly ts.DiagnosticWithLocation[] }
   return {
     id,

@@ -7,11 +7,13 @@ import { basename, dirname, resolve } from 'node:path'
 import { readText } from '../../notebooks/format/index.js'
 import { isProtocol, type Protocol } from '../../protocols/model/index.js'
 import { type CellFunctions, cellFunctions } from '../execution/cellFunctions.js'
-import { compileFile } from '../execution/compile/compile.js'
+import { answerTo } from '../execution/compile/answers.js'
 import { cellsOfFile } from '../execution/compile/importedNotebook.js'
 import { librariesWith } from '../execution/kernel/libraries.js'
-import { type Exports, Modules } from '../execution/kernel/modules.js'
 import { SourceError } from '../execution/kernel/stacks.js'
+import { Modules } from '../execution/modules/modules.js'
+import type { Exports } from '../execution/modules/packages.js'
+import { localSources } from '../execution/modules/sources.js'
 import { isNotebook } from '../language/notebookFile.js'
 import { listed } from '../wire/text/amounts.js'
 
@@ -78,11 +80,12 @@ function modulesFor(path: string): Modules {
   const functions = Object.fromEntries(cellFunctions.map((name) => [name, () => blank]))
   const libraries = new Map(librariesWith(functions as unknown as CellFunctions))
   libraries.set('protocol-notebook', { ...libraries.get('protocol-notebook'), plot: blank })
-  return new Modules(dirname(path), libraries, libraries, async (source) => {
-    const result = compileFile(source, path)
+  const sources = localSources(async (question) => {
+    const result = answerTo(question, path)
     if ('error' in result) throw new SourceError(result.error)
-    return result.compiled
+    return result.answer
   })
+  return new Modules(dirname(path), libraries, libraries, sources)
 }
 
 /**

@@ -1,24 +1,22 @@
 /** Finds the notebooks whose results may differ since a commit. */
 import { spawnSync } from 'node:child_process'
+import { isBuiltin } from 'node:module'
 import { basename, dirname, resolve } from 'node:path'
-import ts from 'typescript'
-import { filePath } from '../wire/editor/fileAddress.js'
-import { machineIndexOf } from './machineIndexOf.js'
+import { importGraphOf } from '../language/project/importGraph.js'
 import { readNotebook } from './notebookFile.js'
 
 /**
  * Notebooks that a change may concern. Changes are those since the current branch left `since`, also those that are not
  * committed. A notebook is left out only if nothing in it refers to a changed file.
  *
- * @param parts folder with the sources of the library's machines
  * @returns the reason if Git cannot say what has changed
  */
-export function changedNotebooks(notebooks: readonly string[], since: string, parts: string): string[] | string {
+export function changedNotebooks(notebooks: readonly string[], since: string): string[] | string {
   const changed = changedFiles(since)
   if (typeof changed === 'string') return changed
   // Another version of a package may change every result.
   if (changed.some((file) => packageFiles.test(basename(file)))) return [...notebooks]
-  return notebooks.filter((notebook) => isConcerned(notebook, changed, parts))
+  return notebooks.filter((notebook) => isConcerned(notebook, changed))
 }
 
 const packageFiles = /^(?:package(?:-lock)?\.json|npm-shrinkwrap\.json|yarn\.lock|pnpm-lock\.yaml|bun\.lockb?)$/
@@ -45,13 +43,15 @@ function git(...args: string[]): string | undefined {
   return status === 0 ? stdout.replace(/\n$/, '') : undefined
 }
 
-function isConcerned(notebook: string, changed: readonly string[], parts: string): boolean {
+function isConcerned(notebook: string, changed: readonly string[]): boolean {
   const read = readNotebook(notebook)
   // The run explains why the notebook cannot be read.
   if (typeof read === 'string' || changed.includes(resolve(notebook))) return true
-  const { files } = machineIndexOf(read.cells, parts)
-  const texts = [...files].flatMap(([id, { text }]) => (filePath(id)?.startsWith(parts) ? [] : text))
-  if (texts.some(importsOtherPackage)) return true
+  const { files, others, consulted } = importGraphOf(resolve(notebook))
+  if (changed.some((file) => files.has(file) || consulted.has(file))) return true
+  // A package may be built from files of the same repository.
+  if (others.some(([specifier, { kind }]) => kind === 'package' && !isBuiltin(specifier))) return true
+  const texts = [...files.values()]
   // Code may also read a file while it runs, or all files of a folder. Then it has the name of the file or the folder.
   return changed.some((file) =>
     [basename(file).replace(/\..*$/s, ''), basename(dirname(file))].some((name) =>
@@ -59,9 +59,3 @@ function isConcerned(notebook: string, changed: readonly string[], parts: string
     ),
   )
 }
-
-/** True if a text imports a package that may belong to the same repository. */
-const importsOtherPackage = (text: string): boolean =>
-  ts
-    .preProcessFile(text)
-    .importedFiles.some(({ fileName }) => !/^(?:\.|node:|xstate(?:\/|$)|protocol-notebook(?:\/|$))/.test(fileName))

@@ -19,12 +19,11 @@ export interface NotebookChoice {
 
 /**
  * Paths of the notebooks. All shards together have each notebook once.
- * @param parts folder with the sources of the library's machines
  * @returns the reason if they cannot be chosen
  */
-export function chosenNotebooks({ files, changedSince, shard }: NotebookChoice, parts: string): string[] | string {
+export function chosenNotebooks({ files, changedSince, shard }: NotebookChoice): string[] | string {
   const all = notebookPaths(files)
-  const found = changedSince === undefined ? all : changedNotebooks(all, changedSince, parts)
+  const found = changedSince === undefined ? all : changedNotebooks(all, changedSince)
   if (!shard || typeof found === 'string') return found
   return found.filter((_, index) => index % shard.count === shard.number - 1)
 }

@@ -4,9 +4,10 @@ import { libraryFiles } from '../language/machines/libraryFiles.js'
 import { indexMachines, type MachineIndex } from '../language/machines/machineIndex.js'
 import type { Place } from '../language/machines/reading/place.js'
 import type { FindFile } from '../language/machines/reading/sources.js'
-import { codeOf, isNotebook, partOfNotebook } from '../language/notebookFile.js'
-import { importedFiles } from '../language/types/importedFiles.js'
-import { filePath } from '../wire/editor/fileAddress.js'
+import { codeOf, isNotebook } from '../language/notebookFile.js'
+import { findImport } from '../language/project/findImport.js'
+import { isCode } from '../language/project/importGraph.js'
+import { fileAddress, filePath } from '../wire/editor/fileAddress.js'
 import { type FileCell, placeOf } from './notebookFile.js'
 import type { FileRange } from './reporters/finding.js'
 
@@ -14,15 +15,13 @@ import type { FileRange } from './reporters/finding.js'
 export const machineIndexOf = (cells: readonly FileCell[], parts: string): MachineIndex =>
   indexMachines(cells, libraryFiles(parts, findFile))
 
-const findFile: FindFile = (imported, importer) => {
+const findFile: FindFile = (specifier, importer) => {
   const from = filePath(importer)
-  const specifier = partOfNotebook(imported)?.notebook ?? imported
-  if (!/^\.{1,2}\//.test(specifier) || from === undefined) return undefined
-  for (const id of importedFiles(specifier, from)) {
-    const text = ts.sys.readFile(filePath(id) ?? id)
-    if (text !== undefined) return { id, text: isNotebook(specifier) ? codeOf(text) : text }
-  }
-  return undefined
+  const found = from === undefined ? undefined : findImport(specifier, from)
+  if (found?.kind !== 'file' || !isCode(found)) return undefined
+  const text = ts.sys.readFile(found.path)
+  if (text === undefined) return undefined
+  return { id: fileAddress(found.path), text: isNotebook(found.path) ? codeOf(text) : text }
 }
 
 /**

@@ -8,21 +8,18 @@ import ts from 'typescript'
 import { EncodingError, readText } from '../../../notebooks/format/index.js'
 import { type LinkedCell, tooDeep } from '../../language/cells.js'
 import { partOfNotebook } from '../../language/notebookFile.js'
+import { withoutQuery } from '../../language/project/assets.js'
+import { tsconfigOf } from '../../language/project/tsconfigs.js'
 import { meansValue } from '../../language/types/declarations.js'
 import { declaringCells } from '../../language/types/importedNotebooks.js'
 import type { CellError } from '../../wire/output.js'
 import { syntaxErrorOfFile } from '../cellErrors.js'
 import { neededCells } from '../freshness.js'
 import type { CompiledCell, CompiledModule } from '../kernel/kernelMessages.js'
+import { assetCode } from './assetCode.js'
 import { cellSpecifier } from './cellSpecifier.js'
-import {
-  cellsOfFile,
-  NotebookImportError,
-  nameImports,
-  refuseCircles,
-  textOfNames,
-  withoutShows,
-} from './importedNotebook.js'
+import { CannotImport, cellsOfFile, nameImports, refuseCircles, textOfNames, withoutShows } from './importedNotebook.js'
+import { awaitRequires, type Requires } from './requires.js'
 import { addTwins } from './twins.js'
 
 /**
@@ -33,8 +30,8 @@ import { addTwins } from './twins.js'
 export function compileCell(cell: LinkedCell, label: string): CompiledCell {
   const { prefix, text } = moduleOf(cell, cellSpecifier)
   const declaredLast: string[] = []
-  const { code, map, requires } = compile(cell.id, text, (file) => showLast(file, declaredLast), prefix)
-  return { code, map, requires, prefix, id: cell.id, label, declaredLast }
+  const { diagnostics: _, ...module } = compile(text, asCell, (file) => showLast(file, declaredLast), prefix)
+  return { ...module, prefix, id: cell.id, label, declaredLast }
 }
 
 /** Text of a module that imports what the cell needs, and exports what it declares. `prefix` is the imports' length. */
@@ -50,15 +47,19 @@ function moduleOf(cell: LinkedCell, specifierOf: (id: string) => string): { pref
 }
 
 /**
- * Reads and compiles a TypeScript or JavaScript file that a cell imports, or a part of a notebook.
+ * Reads and compiles a file that a cell imports, or a part of a notebook.
  *
- * @param file path of the file; for a notebook followed by `#` and its part, see `importedNotebook.ts`
+ * @param file path of the file; for a notebook followed by `#` and its part, see `importedNotebook.ts`; or
+ *   followed by the query of the import
  * @param importer path of the notebook that runs
  */
 export function compileFile(file: string, importer: string): { compiled: CompiledModule } | { error: CellError } {
-  const wanted = partOfNotebook(file)
-  const path = wanted?.notebook ?? file
+  const { file: plain, query } = withoutQuery(file)
+  const wanted = partOfNotebook(plain)
+  const path = wanted?.notebook ?? plain
   try {
+    const code = assetCode(path, query)
+    if (code !== undefined) return { compiled: { code, map: '', prefix: 0, requires: [], nestedRequires: [] } }
     const { text, compiled } = wanted ? compilePart(path, wanted.part, importer) : compileText(path)
     const { diagnostics, ...module } = compiled
     const error = syntaxErrorOfFile(path, text, diagnostics)
@@ -68,7 +69,7 @@ export function compileFile(file: string, importer: string): { compiled: Compile
       return { error: { name: 'SyntaxError', message: `${path}: ${tooDeep}`, frames: [] } }
     }
     const { name, message } = error as Error
-    if (error instanceof NotebookImportError) return { error: { name, message, frames: [] } }
+    if (error instanceof CannotImport) return { error: { name, message, frames: [] } }
     if (!(error instanceof EncodingError) && !(error as NodeJS.ErrnoException).code) throw error
     return { error: { name: 'Error', message: `Cannot read ${path}: ${message}`, frames: [] } }
   }
@@ -81,7 +82,40 @@ interface Compiled {
 
 function compileText(path: string): Compiled {
   const text = readText(readFileSync(path), path)
-  return { text, compiled: compile(path, text) }
+  return { text, compiled: compile(text, dialectOf(path)) }
+}
+
+/** How a text is read and translated. */
+interface Dialect {
+  readonly fileName: string
+  readonly options: ts.CompilerOptions
+}
+
+/** Cells mean the same in every project. */
+const asCell: Dialect = { fileName: 'module.ts', options: {} }
+
+/** Options of a project that change what its code does. The others concern types, or the form of the output. */
+const meaningful = [
+  'emitDecoratorMetadata',
+  'experimentalDecorators',
+  'jsxFactory',
+  'jsxFragmentFactory',
+  'jsxImportSource',
+  'useDefineForClassFields',
+]
+
+function dialectOf(path: string): Dialect {
+  const project = tsconfigOf(path)?.options ?? {}
+  const isClassic = project.jsx === ts.JsxEmit.React || (project.jsxFactory !== undefined && !project.jsxImportSource)
+  const taken = meaningful.filter((name) => name in project).map((name) => [name, project[name]])
+  return {
+    fileName: `module.${/\.[cm]?(js|jsx|tsx)$/.exec(path)?.[1] ?? 'ts'}`,
+    options: {
+      jsx: isClassic ? ts.JsxEmit.React : ts.JsxEmit.ReactJSX,
+      useDefineForClassFields: (project.target ?? ts.ScriptTarget.ES2022) >= ts.ScriptTarget.ES2022,
+      ...Object.fromEntries(taken),
+    },
+  }
 }
 
 /** Compiles a cell of a notebook, given by its number, or the module that exports names of the notebook. */
@@ -91,23 +125,24 @@ function compilePart(path: string, part: string, importer: string): Compiled {
   if (!cell) {
     refuseCircles(path, importer)
     const text = textOfNames(path, cells, part === '' ? [] : part.split(','))
-    return { text, compiled: compile(path, text) }
+    return { text, compiled: compile(text, asCell) }
   }
   const { prefix, text } = moduleOf(cell, (id) => `./${basename(path)}#${id}`)
   const own = new Set(declaringCells(cells).keys())
-  return { text, compiled: compile(path, text, (file) => withoutShows(file, own), prefix) }
+  return { text, compiled: compile(text, asCell, (file) => withoutShows(file, own), prefix) }
 }
 
 function compile(
-  name: string,
   text: string,
+  { fileName, options }: Dialect,
   change = (file: ts.SourceFile) => file,
   prefix = 0,
 ): CompiledModule & { diagnostics: readonly ts.Diagnostic[] } {
-  const requires = new Set<string>()
+  const requires: Requires = { all: new Set(), nested: new Set() }
   const { outputText, sourceMapText, diagnostics } = ts.transpileModule(text, {
-    fileName: /\.[cm]?js$/.test(name) ? 'module.js' : 'module.ts',
+    fileName,
     compilerOptions: {
+      ...options,
       target: ts.ScriptTarget.ES2022,
       module: ts.ModuleKind.CommonJS,
       esModuleInterop: true,
@@ -120,15 +155,17 @@ function compile(
         (context) => (file) =>
           replaceImports(nameImports(addTwins(change(file), { file, prefix, context }), context), context),
       ],
-      after: [(context) => (file) => collectRequires(file, context, requires)],
+      after: [(context) => (file) => awaitRequires(file, context, requires)],
     },
   })
   return {
     code: outputText,
     map: sourceMapText ?? '',
     prefix: 0,
-    requires: [...requires],
-    diagnostics: diagnostics ?? [],
+    requires: [...requires.all],
+    nestedRequires: [...requires.nested],
+    // The others are about the options of the project.
+    diagnostics: (diagnostics ?? []).filter(({ file }) => file),
   }
 }
 
@@ -163,23 +200,6 @@ function replaceImports(file: ts.SourceFile, context: ts.TransformationContext):
     if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) {
       const args = ts.visitNodes(node.arguments, visit, ts.isExpression)
       return ts.setTextRange(factory.createCallExpression(factory.createIdentifier('__import'), undefined, args), node)
-    }
-    return ts.visitEachChild(node, visit, context)
-  }
-  return ts.visitEachChild(file, visit, context)
-}
-
-function collectRequires(file: ts.SourceFile, context: ts.TransformationContext, requires: Set<string>): ts.SourceFile {
-  const visit = (node: ts.Node): ts.Node => {
-    if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 'require') {
-      const [specifier] = node.arguments
-      if (specifier && ts.isStringLiteralLike(specifier)) requires.add(specifier.text)
-    }
-    // TypeScript copies the comment above an imported name into the function that exports the name. After `return`, the
-    // line break in it would end the statement.
-    if (ts.isReturnStatement(node) && node.pos < 0 && node.expression && ts.isIdentifier(node.expression)) {
-      const { text, end } = node.expression
-      ts.setTextRange(node.expression, { pos: end - text.length, end })
     }
     return ts.visitEachChild(node, visit, context)
   }

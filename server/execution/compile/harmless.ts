@@ -3,9 +3,12 @@
  * because the workspace is trusted. It prevents half-typed code from deleting files.
  */
 import { readFileSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { dirname, join } from 'node:path'
 import { analyseCells, type LinkedCell, type ParsedCell, parseCell } from '../../language/cells.js'
 import { codeCellsOf, isNotebook } from '../../language/notebookFile.js'
+import { findImport } from '../../language/project/findImport.js'
+import { isCode } from '../../language/project/importGraph.js'
+import { isXState } from '../../language/project/xstateCopy.js'
 
 /** Globals of JavaScript that only compute, and `console`. */
 const harmlessGlobals = new Set(
@@ -31,7 +34,8 @@ export function harmlessCells(
   for (const cell of cells) {
     const own = new Set(cell.uses.map(({ name }) => name))
     const needs = cell.uses.filter(({ typeOnly }) => !typeOnly).every(({ cell: from }) => harmless.has(from))
-    if (needs && cell.syntax.length === 0 && computesOnly(cell, own, folder, new Set(seen))) harmless.add(cell.id)
+    if (needs && cell.syntax.length === 0 && computesOnly(cell, own, join(folder, 'notebook'), new Set(seen)))
+      harmless.add(cell.id)
   }
   return harmless
 }
@@ -46,31 +50,27 @@ export const usesHarmlessNames = ({ references, reachesOut }: ParsedCell, known:
     ({ name, typeOnly, meaning }) => typeOnly || meaning === 'type' || known.has(name) || harmlessGlobals.has(name),
   )
 
-function computesOnly(text: ParsedCell, known: ReadonlySet<string>, folder: string, seen: Set<string>): boolean {
+function computesOnly(text: ParsedCell, known: ReadonlySet<string>, importer: string, seen: Set<string>): boolean {
   return (
     usesHarmlessNames(text, known) &&
     text.imports.every(
-      ({ specifier, typeOnly, dynamic }) => typeOnly || (!dynamic && isHarmless(specifier, folder, seen)),
+      ({ specifier, typeOnly, dynamic }) => typeOnly || (!dynamic && isHarmless(specifier, importer, seen)),
     )
   )
 }
 
-function isHarmless(specifier: string, folder: string, seen: Set<string>): boolean {
-  if (/^(protocol-notebook|xstate(\/.*)?)$/.test(specifier)) return true
-  if (!/^\.{1,2}\//.test(specifier)) return false
-  const base = resolve(folder, specifier)
-  for (const path of [base, `${base}.ts`, base.replace(/\.js$/, '.ts')]) {
-    if (seen.has(path)) return true
-    const text = textOf(path)
-    if (text === undefined) continue
-    seen.add(path)
-    if (isNotebook(path)) {
-      const cells = analyseCells(codeCellsOf(text))
-      return harmlessCells(cells, dirname(path), seen).size === cells.length
-    }
-    return path.endsWith('.json') || computesOnly(parseCell({ id: path, text }), new Set(), dirname(path), seen)
-  }
-  return false
+function isHarmless(specifier: string, importer: string, seen: Set<string>): boolean {
+  if (specifier === 'protocol-notebook' || isXState(specifier)) return true
+  const found = findImport(specifier, importer)
+  if (found.kind !== 'file') return false
+  const { path } = found
+  if (!isCode(found) || seen.has(path)) return true
+  const text = textOf(path)
+  if (text === undefined) return false
+  seen.add(path)
+  if (!isNotebook(path)) return computesOnly(parseCell({ id: path, text }), new Set(), path, seen)
+  const cells = analyseCells(codeCellsOf(text))
+  return harmlessCells(cells, dirname(path), seen).size === cells.length
 }
 
 function textOf(path: string): string | undefined {

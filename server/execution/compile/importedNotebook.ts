@@ -4,11 +4,12 @@
  * `./raft.protocol.md#3`.
  */
 import { readFileSync } from 'node:fs'
-import { basename, dirname, resolve } from 'node:path'
+import { basename } from 'node:path'
 import ts from 'typescript'
 import { readText } from '../../../notebooks/format/index.js'
 import { analyseCells, type LinkedCell } from '../../language/cells.js'
 import { codeCellsOf, isNotebook } from '../../language/notebookFile.js'
+import { findImport } from '../../language/project/findImport.js'
 import { declaringCells } from '../../language/types/importedNotebooks.js'
 import { cellFunctions } from '../cellFunctions.js'
 
@@ -17,7 +18,7 @@ export function textOfNames(path: string, cells: readonly LinkedCell[], names: r
   const declaring = declaringCells(cells)
   const unknown = names.find((name) => !declaring.has(name))
   if (unknown !== undefined) {
-    throw new NotebookImportError(
+    throw new CannotImport(
       `${basename(path)} declares no "${unknown}". It declares ${[...declaring.keys()].join(', ') || 'nothing'}.`,
     )
   }
@@ -28,8 +29,8 @@ export function textOfNames(path: string, cells: readonly LinkedCell[], names: r
   return wanted.map((name) => `export { ${name} } from './${basename(path)}#${declaring.get(name)}'`).join('\n')
 }
 
-/** A notebook cannot be imported, although its own code has no error. */
-export class NotebookImportError extends Error {
+/** A file cannot be imported, for a reason that has no place in its code. */
+export class CannotImport extends Error {
   override readonly name = 'ImportError'
 }
 
@@ -39,14 +40,14 @@ export const cellsOfFile = (path: string): LinkedCell[] => analyseCells(codeCell
 /**
  * @param path notebook that is imported
  * @param importer notebook that runs
- * @throws NotebookImportError if notebooks import each other in a circle
+ * @throws CannotImport if notebooks import each other in a circle
  */
 export function refuseCircles(path: string, importer: string): void {
   const follow = (at: string, way: readonly string[]): void => {
     const circle = way.indexOf(at)
     if (circle >= 0) {
       const names = [...way.slice(circle), at].map((each) => basename(each))
-      throw new NotebookImportError(
+      throw new CannotImport(
         `Notebooks import each other in a circle: ${names.join(' → ')}. Move what they share into a notebook or a .ts file ` +
           'that imports none of them.',
       )
@@ -61,7 +62,8 @@ function importsOf(path: string): string[] {
   try {
     const imports = cellsOfFile(path).flatMap((cell) => cell.imports)
     const specifiers = imports.filter(({ specifier, typeOnly }) => isNotebook(specifier) && !typeOnly)
-    return [...new Set(specifiers.map(({ specifier }) => resolve(dirname(path), specifier)))]
+    const found = specifiers.map(({ specifier }) => findImport(specifier, path))
+    return [...new Set(found.flatMap((each) => (each.kind === 'file' ? each.path : [])))]
   } catch {
     // The import itself reports a file that cannot be read.
     return []

@@ -8,11 +8,14 @@ import { type CellFunctions, cellFunctions } from '../cellFunctions.js'
 import { checkingMachines } from '../cluster/checkingMachines.js'
 import { otherMachines } from '../cluster/otherMachines.js'
 import { cellSpecifier } from '../compile/cellSpecifier.js'
+import { Modules } from '../modules/modules.js'
+import type { Exports } from '../modules/packages.js'
+import { localSources, type Sources } from '../modules/sources.js'
+import { xstateVersion } from '../xstateVersion.js'
 import { CellRun, Interrupted, type RunSink } from './cellRun.js'
 import { type Expression, Inspections } from './inspections.js'
-import type { CompiledCell, CompiledModule, FromKernel, Outcome, ReadFile, ToKernel, Trial } from './kernelMessages.js'
+import type { Answer, CompiledCell, FromKernel, Outcome, ReadFile, ToKernel, Trial } from './kernelMessages.js'
 import { librariesWith } from './libraries.js'
-import { type Exports, Modules } from './modules.js'
 import { cellErrorOf, SourceError } from './stacks.js'
 import { CellStream, type StreamSink } from './streams.js'
 import type { EvaluatedCell, ThreadStart } from './thread.js'
@@ -36,7 +39,8 @@ export class CellServer {
   readonly #memoryBytes: number
   readonly #send: Send
   readonly #modules: Modules
-  readonly #sources = new OpenRequests<CompiledModule>()
+  readonly #sources = new OpenRequests<Answer>()
+  readonly #record = new Map<string, Answer>()
   /** Cells by their specifiers. */
   readonly #cells = new Map<string, KnownCell>()
   readonly #walks = new Walks(() => Object.assign({}, ...[...this.#cells.values()].map(({ exports }) => exports)))
@@ -49,7 +53,12 @@ export class CellServer {
     this.#memoryBytes = Math.floor(memoryLimitBytes * tableShare)
     this.#send = send
     const quiet = librariesWith(this.#cellFunctions((run) => run.quiet))
-    this.#modules = new Modules(folder, librariesWith(this.#cellFunctions()), quiet, this.#compile)
+    this.#modules = new Modules(
+      folder,
+      librariesWith(this.#cellFunctions()),
+      quiet,
+      localSources(this.#ask, this.#record),
+    )
   }
 
   receive(message: ToKernel): void {
@@ -68,7 +77,7 @@ export class CellServer {
         void this.#inspect(message)
         break
       case 'source':
-        if ('compiled' in message) this.#sources.answer(message.request, message.compiled)
+        if ('answer' in message) this.#sources.answer(message.request, message.answer)
         else this.#sources.fail(message.request, new SourceError(message.error))
         break
     }
@@ -122,7 +131,7 @@ export class CellServer {
     }
     const sentStart = (call: number, point?: number): ThreadStart => ({
       ...this.#threadStart({ cell, answers: run.answers }, call, point),
-      files: this.#modules.loaded,
+      sent: { xstate: xstateVersion },
     })
     const run: CellRun = new CellRun(sink, {
       folder: this.#folder,
@@ -133,7 +142,6 @@ export class CellServer {
           DistantRunner,
           () => this.#threadStart({ cell, answers: run.answers }, call, point),
           this.#memoryBytes,
-          this.#compile,
         ),
       machines: (call, point) => otherMachines(this.#folder, label, () => sentStart(call, point)),
       cluster: (call) => checkingMachines(this.#folder, label, sentStart(call)),
@@ -142,7 +150,6 @@ export class CellServer {
           DistantHunter,
           () => this.#threadStart({ cell, answers: run.answers }, call, undefined),
           this.#memoryBytes,
-          this.#compile,
         ),
     })
     const printed: StreamSink = {
@@ -172,9 +179,9 @@ export class CellServer {
     return Object.fromEntries(cellFunctions.map((name) => [name, functionOf(name)])) as unknown as CellFunctions
   }
 
-  /** Asks the parent for compiled code, because only the parent has the compiler. */
-  readonly #compile = (path: string): Promise<CompiledModule> =>
-    this.#sources.ask((request) => this.#send({ type: 'source', request, path }))
+  /** Asks the parent, because only the parent has the compiler. */
+  readonly #ask: Sources['ask'] = (question) =>
+    this.#sources.ask((request) => this.#send({ type: 'source', request, question }))
 
   readonly #exportsOf = (specifier: string): Exports | undefined => this.#cells.get(specifier)?.exports
 
@@ -189,7 +196,7 @@ export class CellServer {
       cells.set(specifier, { cell, answers })
     }
     add(cellSpecifier(simulating.cell.id), simulating)
-    return { folder: this.#folder, cells: [...cells.values()], call, point }
+    return { folder: this.#folder, cells: [...cells.values()], call, point, record: this.#record }
   }
 
   async #walk(request: number, asked: WalkRequest): Promise<void> {

@@ -1,4 +1,5 @@
 /** Messages between the session of a notebook and its kernel process. */
+import type { Found } from '../../language/project/findImport.js'
 import type { WalkAnswer, WalkRequest } from '../../wire/exploring/exploring.js'
 import type { Answers, Inquiry } from '../../wire/exploring/inspection.js'
 import type { CellError, CellOutput } from '../../wire/output.js'
@@ -7,13 +8,26 @@ import type { Progress } from '../../wire/progress.js'
 /** A module as the kernel evaluates it: JavaScript in the CommonJS form, with its source map. */
 export interface CompiledModule {
   readonly code: string
-  /** Source map, version 3, as JSON. */
+  /** Source map, version 3, as JSON. Empty if the file is no code. */
   readonly map: string
   /** Number of generated columns before the author's text on the first line of the source. */
   readonly prefix: number
-  /** Specifiers in the calls of `require` with a literal. The kernel loads these modules before it runs the code. */
+  /** Specifiers in the calls of `require` with a literal. */
   readonly requires: readonly string[]
+  /** Those of them within functions. The kernel loads these modules before it runs the code. */
+  readonly nestedRequires: readonly string[]
 }
+
+/** Asks what an import means, or for the code of a file that was found. */
+export type Question = { readonly specifier: string; readonly importer: string } | { readonly source: string }
+
+export interface Meaning {
+  readonly found: Found
+  /** Paths of the files such as `tsconfig.json` that say how a file is found and compiled. */
+  readonly configs: readonly string[]
+}
+
+export type Answer = Meaning | CompiledModule
 
 /** A compiled cell. */
 export interface CompiledCell extends CompiledModule {
@@ -44,7 +58,7 @@ export type ToKernel =
       readonly inquiry: Inquiry
       readonly code?: CompiledCell
     }
-  | { readonly type: 'source'; readonly request: number; readonly compiled: CompiledModule }
+  | { readonly type: 'source'; readonly request: number; readonly answer: Answer }
   | { readonly type: 'source'; readonly request: number; readonly error: CellError }
 
 /**
@@ -75,8 +89,7 @@ export type FromKernel =
   | { readonly type: 'progress'; readonly cell: string; readonly progress: Progress }
   | { readonly type: 'ended'; readonly cell: string; readonly outcome: Outcome; readonly files: readonly ReadFile[] }
   | { readonly type: 'walked'; readonly request: number; readonly answer: WalkAnswer }
-  /** Asks for the compiled code of a TypeScript or JavaScript file. */
-  | { readonly type: 'source'; readonly request: number; readonly path: string }
+  | { readonly type: 'source'; readonly request: number; readonly question: Question }
   | { readonly type: 'inspected'; readonly request: number; readonly answer: Answers[keyof Answers] }
   | { readonly type: 'inspected'; readonly request: number; readonly error: string }
   /** The kernel ends because of an error that no cell caught. */

@@ -9,7 +9,7 @@ import * as model from '../../../protocols/model/index.js'
 import { checkHistory } from '../../history/index.js'
 import { plot } from '../../plots/index.js'
 import type { CellFunctions } from '../cellFunctions.js'
-import type { Exports } from './modules.js'
+import type { Exports } from '../modules/packages.js'
 
 /** @returns the modules by their specifiers */
 export function librariesWith(functions: CellFunctions): ReadonlyMap<string, Exports> {

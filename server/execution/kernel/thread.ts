@@ -8,14 +8,15 @@ import { parentPort, workerData } from 'node:worker_threads'
 import type { Protocol, SimulationOptions } from '../../../protocols/model/index.js'
 import { type CheckOptions, serveHunter } from '../../checker/index.js'
 import { pointOf, type SweepOptions, serve } from '../../simulator/index.js'
-import { OpenRequests } from '../../wire/openRequests.js'
 import { type CellFunctions, cellFunctions } from '../cellFunctions.js'
-import { type Disk, localDisk, type SentFile, sentCompiler, sentDisk } from '../cluster/disk.js'
 import { servePartition } from '../cluster/servePartition.js'
 import { cellSpecifier } from '../compile/cellSpecifier.js'
-import type { CompiledCell, CompiledModule } from './kernelMessages.js'
+import { Modules } from '../modules/modules.js'
+import type { Exports } from '../modules/packages.js'
+import { type Recorded, recordedSources, type Sources } from '../modules/sources.js'
+import { xstateVersion } from '../xstateVersion.js'
+import type { CompiledCell } from './kernelMessages.js'
 import { librariesWith } from './libraries.js'
-import { type Exports, Modules } from './modules.js'
 import { mapStackTraces } from './stacks.js'
 
 /** A cell, and the results of its calls in their order. A result is `undefined` if the call has not ended. */
@@ -33,51 +34,34 @@ export interface ThreadStart {
   readonly call: number
   /** Index of the point, if the call is `sweep`; else `undefined`. */
   readonly point: number | undefined
-  /** Files that the cells import, if they are on another machine. */
-  readonly files?: readonly SentFile[]
+  /** What the imports of the cells mean, and the code of their files. */
+  readonly record: Recorded
+  /** Present if the cells come from another machine, whose kernel has this version of XState. */
+  readonly sent?: { readonly xstate: string }
 }
 
 /** Messages between a thread and the kernel, in addition to those of a runner. */
 export type FromThread =
-  | { readonly type: 'source'; readonly path: string; readonly request: number }
   | { readonly type: 'ready' }
   /** The cells fail here, or never reach the call. */
   | { readonly type: 'failed'; readonly reason: string }
 
-export type ToThread = { readonly type: 'compiled'; readonly request: number } & (
-  | { readonly compiled: CompiledModule }
-  | { readonly failed: string }
-)
-
-/** Where the modules come from that cells import. */
-interface Sources {
-  readonly folder: string
-  readonly compile: (path: string) => Promise<CompiledModule>
-  readonly disk: Disk
-}
-
 /** Serves the kernel that started this thread. */
 export function startThread(): void {
-  const { folder, cells, call, point, files } = workerData as ThreadStart
+  const { folder, cells, call, point, record, sent } = workerData as ThreadStart
   const port = parentPort as NonNullable<typeof parentPort>
-  const sources = new OpenRequests<CompiledModule>()
   let work: (message: unknown) => void = () => {}
-  port.on('message', (message: ToThread | { readonly type?: undefined }) => {
-    if (message.type !== 'compiled') work(message)
-    else if ('compiled' in message) sources.answer(message.request, message.compiled)
-    else sources.fail(message.request, new Error(message.failed))
-  })
-  const ask = (path: string) =>
-    sources.ask((request) => port.postMessage({ type: 'source', path, request } satisfies FromThread))
-  const disk = files ? sentDisk(files, process.cwd()) : localDisk
-  const compile = files ? sentCompiler(files) : ask
+  port.on('message', (message) => work(message))
+  const sources = recordedSources(record, sent && process.cwd())
   mapStackTraces()
   // A cell that fails here, or never reaches the call, cannot help. The kernel notices the end of the thread.
   const end = (reason: unknown = 'The cells end without a simulation or a check.') => {
     port.postMessage({ type: 'failed', reason: String(reason) } satisfies FromThread)
     process.exit(1)
   }
-  evaluate(cells, { folder, compile, disk }, call, (name, protocol, options) => {
+  if (sent && sent.xstate !== xstateVersion)
+    end(`The notebook uses XState ${sent.xstate}. Install that version in ${process.cwd()}.`)
+  evaluate(cells, folder, sources, call, (name, protocol, options) => {
     if (name === 'check')
       work = (options.cluster ? servePartition : serveHunter)(protocol, options as CheckOptions, port)
     else {
@@ -94,7 +78,8 @@ export function startThread(): void {
  */
 async function evaluate(
   cells: readonly EvaluatedCell[],
-  { folder, compile, disk }: Sources,
+  folder: string,
+  sources: Sources,
   last: number,
   reached: (name: keyof CellFunctions, protocol: Protocol, options: SimulationOptions) => void,
 ): Promise<void> {
@@ -113,7 +98,7 @@ async function evaluate(
   const libraries = librariesWith({ ...functions, show: () => {} })
   // The results of an imported notebook are not known here. A thread that needs one never gets ready.
   const unknown = Object.fromEntries(cellFunctions.map((name) => [name, () => never])) as unknown as CellFunctions
-  const modules = new Modules(folder, libraries, librariesWith({ ...unknown, show: () => {} }), compile, disk)
+  const modules = new Modules(folder, libraries, librariesWith({ ...unknown, show: () => {} }), sources)
   const known = new Map<string, Exports>()
   for (const [index, { cell, answers }] of cells.entries()) {
     current = { answers, isLast: index === cells.length - 1, calls: 0 }

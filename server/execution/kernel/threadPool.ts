@@ -1,7 +1,6 @@
 /** Threads that help the kernel with a simulation or a hunt. See `thread.ts`. */
 import { Worker } from 'node:worker_threads'
-import type { CompiledModule } from './kernelMessages.js'
-import type { FromThread, ThreadStart, ToThread } from './thread.js'
+import type { FromThread, ThreadStart } from './thread.js'
 
 // While a machine runs, `setTimeout` is replaced by a function that throws. This is the original.
 const later = setTimeout
@@ -11,9 +10,6 @@ const patience = 30_000
 
 /** Memory of a thread with full tables, in bytes. */
 const threadBytes = 400 * 2 ** 20
-
-/** Returns the JavaScript of a file that cells import. */
-type Compile = (path: string) => Promise<CompiledModule>
 
 /** Represents the other thread in this one. */
 interface Helper {
@@ -37,7 +33,6 @@ export function threadPoolOf<H extends Helper>(
   Kind: new (port: Worker) => H,
   start: () => ThreadStart,
   memoryBytes: number,
-  compile: Compile,
 ): Pool<H> {
   const workers: Worker[] = []
   return {
@@ -49,7 +44,7 @@ export function threadPoolOf<H extends Helper>(
         // printed it already.
         const worker = new Worker(process.argv[1], { workerData, stdout: true, stderr: true })
         workers.push(worker)
-        return started(worker, new Kind(worker), compile)
+        return started(worker, new Kind(worker))
       })
     },
     end() {
@@ -59,28 +54,19 @@ export function threadPoolOf<H extends Helper>(
 }
 
 /** @returns the thread, as soon as it has reached the call that needs help */
-function started<H extends Helper>(worker: Worker, helper: H, compile: Compile): Promise<H> {
+function started<H extends Helper>(worker: Worker, helper: H): Promise<H> {
   return new Promise((resolve, reject) => {
     worker.stdout.resume()
     worker.stderr.resume()
     worker.unref()
     const timer = later(() => void worker.terminate(), patience)
     timer.unref()
-    const answer = (message: ToThread) => worker.postMessage(message)
     worker.on('message', (message: FromThread | { readonly type?: undefined }) => {
       switch (message.type) {
         case 'ready':
           clearTimeout(timer)
           resolve(helper)
           break
-        case 'source': {
-          const { request, path } = message
-          compile(path).then(
-            (compiled) => answer({ type: 'compiled', request, compiled }),
-            (error) => answer({ type: 'compiled', request, failed: String(error) }),
-          )
-          break
-        }
         case 'failed':
           break
         default:

@@ -2,7 +2,7 @@
 import { isProtocol, type Protocol } from '../../../protocols/model/index.js'
 import { readGoal, Walk } from '../../explorer/index.js'
 import type { WalkAnswer, WalkRequest } from '../../wire/exploring/exploring.js'
-import type { Exports } from './modules.js'
+import type { Exports } from '../modules/packages.js'
 
 /** Largest number of remembered protocols. The latest protocols of the notebook are among them. */
 const mostProtocols = 100

@@ -1,23 +1,31 @@
 /**
- * Finds the file of an import. Packages installed beside the notebook come before those of the extension.
+ * Finds the types of an import, by the options with which `findImport` finds its code. Packages installed beside the notebook come before those of the extension.
  * `protocol-notebook` itself always comes from the extension.
  */
 import { dirname, join } from 'node:path'
 import ts from 'typescript'
+import { isSupported } from '../../../protocols/model/validation/xstateVersions.js'
 import { fileKey } from '../fileKey.js'
+import { findImport, resolvingOptions } from '../project/findImport.js'
+import { tsconfigOf } from '../project/tsconfigs.js'
+import { isXState, xstateAt } from '../project/xstateCopy.js'
 import type { TypesLayout } from './typesLayout.js'
+
+interface Project {
+  readonly options: ts.CompilerOptions
+  readonly cache: ts.ModuleResolutionCache
+}
 
 export class ModuleResolver {
   readonly #notebook: string
   readonly #layout: TypesLayout
-  readonly #options: ts.CompilerOptions
-  #cache: ts.ModuleResolutionCache
+  /** Options and earlier results, by the path of the importing file. Files of one project share them. */
+  readonly #projects = new Map<string, Project>()
+  readonly #byConfig = new Map<string | undefined, Project>()
 
-  constructor(notebook: string, layout: TypesLayout, options: ts.CompilerOptions) {
+  constructor(notebook: string, layout: TypesLayout) {
     this.#notebook = notebook
     this.#layout = layout
-    this.#options = options
-    this.#cache = this.#freshCache()
   }
 
   resolve(specifier: string, from: string, mode: ts.ResolutionMode): ts.ResolvedModuleFull | undefined {
@@ -25,15 +33,14 @@ export class ModuleResolver {
       const { api } = this.#layout
       return ts.sys.fileExists(api) ? { resolvedFileName: api, extension: ts.Extension.Dts } : undefined
     }
-    const isXState = specifier === 'xstate' || specifier.startsWith('xstate/')
     // npm installs the kit itself into `node_modules`, too.
     const isOfPackage = () => from.includes('/node_modules/') && !this.isInside(fileKey(from))
-    if (!isXState || isOfPackage()) return this.#find(specifier, from, mode)
+    if (!isXState(specifier) || isOfPackage()) return this.#find(specifier, from, mode)
     // The kit's declarations import xstate, too. They must get the same xstate as the cells, because otherwise a
     // machine of a cell would have another type than a machine of the kit.
-    return (
-      this.#find(specifier, this.#notebook, mode) ?? this.#find(specifier, join(this.#layout.packages, 'x.ts'), mode)
-    )
+    const copy = xstateAt(dirname(this.#notebook))
+    const own = copy && isSupported(copy.version) ? this.#find(specifier, this.#notebook, mode) : undefined
+    return own ?? this.#find(specifier, join(this.#layout.packages, 'x.ts'), mode)
   }
 
   /** Main files of the libraries that every notebook has, by their import names. */
@@ -56,15 +63,33 @@ export class ModuleResolver {
 
   /** Forgets all results, so that the next import is looked up on disk. */
   forget(): void {
-    this.#cache = this.#freshCache()
+    this.#projects.clear()
+    this.#byConfig.clear()
   }
 
   #find(specifier: string, from: string, mode: ts.ResolutionMode): ts.ResolvedModuleFull | undefined {
-    return ts.resolveModuleName(specifier, from, this.#options, ts.sys, this.#cache, undefined, mode).resolvedModule
+    const { options, cache } = this.#projectOf(from)
+    const resolved = (name: string) =>
+      ts.resolveModuleName(name, from, options, ts.sys, cache, undefined, mode).resolvedModule
+    const typed = resolved(specifier)
+    if (typed || isXState(specifier)) return typed
+    // The kernel also tries the extensions that bundlers try.
+    const found = findImport(specifier, from)
+    return found.kind === 'file' && found.source === found.path ? resolved(found.path) : undefined
   }
 
-  #freshCache(): ts.ModuleResolutionCache {
-    const canonical = (path: string) => (ts.sys.useCaseSensitiveFileNames ? path : path.toLowerCase())
-    return ts.createModuleResolutionCache(ts.sys.getCurrentDirectory(), canonical, this.#options)
+  #projectOf(file: string): Project {
+    const known = this.#projects.get(file)
+    if (known) return known
+    const config = this.isInside(fileKey(file)) ? undefined : tsconfigOf(file)
+    const project = this.#byConfig.get(config?.path) ?? freshProject(resolvingOptions(config?.options))
+    this.#byConfig.set(config?.path, project)
+    this.#projects.set(file, project)
+    return project
   }
+}
+
+function freshProject(options: ts.CompilerOptions): Project {
+  const canonical = (path: string) => (ts.sys.useCaseSensitiveFileNames ? path : path.toLowerCase())
+  return { options, cache: ts.createModuleResolutionCache(ts.sys.getCurrentDirectory(), canonical, options) }
 }

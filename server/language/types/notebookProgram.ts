@@ -1,12 +1,13 @@
 /** A notebook as a TypeScript program. Each cell is a virtual module beside the notebook's file. */
 import { createHash } from 'node:crypto'
-import { posix, sep } from 'node:path'
+import { dirname, posix, resolve, sep } from 'node:path'
 import ts from 'typescript'
 import { analyseCells, type CellSource, type LinkedCell, moduleText } from '../cells.js'
 import { fileKey } from '../fileKey.js'
-import { ambientDeclarations } from './ambient.js'
+import { isNotebook } from '../notebookFile.js'
+import { findImport } from '../project/findImport.js'
+import { ambientDeclarations, bundlerDeclarations } from './ambient.js'
 import type { EditedFiles } from './editedFiles.js'
-import { pathFrom } from './importedFiles.js'
 import { type ImportedModule, ImportedNotebooks } from './importedNotebooks.js'
 import { ModuleResolver } from './moduleResolver.js'
 import type { TypesLayout } from './typesLayout.js'
@@ -29,6 +30,7 @@ export class NotebookProgram {
   readonly #modules = new Map<string, CellModule>()
   readonly #ids = new Map<string, string>()
   readonly #ambientPath: string
+  readonly #bundlerPath: string
   readonly #lib: string
   readonly #edited: EditedFiles
   readonly #libraries: readonly string[]
@@ -54,7 +56,8 @@ export class NotebookProgram {
     this.#edited = edited
     const options = optionsFor(this.#path)
     this.#ambientPath = posix.join(this.#lib, 'protocol-notebook.cells.d.ts')
-    this.#resolver = new ModuleResolver(this.#path, layout, options)
+    this.#bundlerPath = posix.join(this.#lib, 'protocol-notebook.bundlers.d.ts')
+    this.#resolver = new ModuleResolver(this.#path, layout)
     const libraries = this.#resolver.libraries()
     this.#libraries = Object.values(libraries)
     // If the libraries are not installed beside the notebook, TypeScript knows their import names only from `paths`.
@@ -125,7 +128,7 @@ export class NotebookProgram {
 
   /** True if a path leads to an inner file of the kit, which no author imports directly. */
   isInsideLibrary(path: string): boolean {
-    const file = fileKey(pathFrom(this.#path, path))
+    const file = fileKey(resolve(dirname(this.#path), path))
     return this.#resolver.isInside(file) && !this.#libraries.some((library) => fileKey(library) === file)
   }
 
@@ -138,7 +141,7 @@ export class NotebookProgram {
 
   /** True if a path is on disk or in an editor, so that an editor can show it. */
   isFile(path: string): boolean {
-    return path !== this.#ambientPath && !this.moduleAt(path) && !this.importedAt(path)
+    return path !== this.#ambientPath && path !== this.#bundlerPath && !this.moduleAt(path) && !this.importedAt(path)
   }
 
   /** Module of another notebook, which cells import. */
@@ -158,6 +161,7 @@ export class NotebookProgram {
   /** Text of a file from an editor, or else from the disk. */
   read(path: string): string | undefined {
     if (path === this.#ambientPath) return ambientDeclarations
+    if (path === this.#bundlerPath) return bundlerDeclarations
     return (this.moduleAt(path) ?? this.importedAt(path))?.text ?? this.#edited.textOf(path) ?? ts.sys.readFile(path)
   }
 
@@ -178,6 +182,7 @@ export class NotebookProgram {
       getProjectVersion: () => String(this.#version),
       getScriptFileNames: () => [
         ...(this.#hasNode ? [] : [this.#ambientPath]),
+        this.#bundlerPath,
         // The libraries are listed even if no cell imports them, so that completion proposes their exports.
         ...this.#libraries,
         ...this.#ids.keys(),
@@ -193,7 +198,7 @@ export class NotebookProgram {
         literals.map((literal) => {
           const path =
             this.moduleAt(posix.join(posix.dirname(this.#path), `${literal.text}.ts`))?.path ??
-            this.#imported.resolve(posix.join(posix.dirname(containingFile), literal.text))
+            this.#imported.resolve(notebookPath(literal.text, containingFile))
           if (path) return { resolvedModule: { resolvedFileName: path, extension: ts.Extension.Ts } }
           const mode = ts.getModeForUsageLocation(file, literal, options)
           return { resolvedModule: this.#resolver.resolve(literal.text, containingFile, mode) }
@@ -237,6 +242,7 @@ function optionsFor(path: string): ts.CompilerOptions {
     moduleDetection: ts.ModuleDetectionKind.Force,
     allowImportingTsExtensions: true,
     resolveJsonModule: true,
+    jsx: ts.JsxEmit.Preserve,
     noEmit: true,
     skipLibCheck: true,
     types: [],
@@ -244,6 +250,12 @@ function optionsFor(path: string): ts.CompilerOptions {
   const host = { ...ts.sys, getCurrentDirectory: () => posix.dirname(path) }
   const node = ts.resolveTypeReferenceDirective('node', path, options, host).resolvedTypeReferenceDirective
   return node ? { ...options, types: ['node'] } : options
+}
+
+/** Absolute path of an import, if it means a notebook or a part of one. */
+function notebookPath(specifier: string, importer: string): string {
+  const found = isNotebook(specifier) && !specifier.startsWith('.') ? findImport(specifier, importer) : undefined
+  return found?.kind === 'file' ? withSlashes(found.path) : posix.join(posix.dirname(importer), specifier)
 }
 
 /** Suffix of a cell's module path. It depends only on the cell's id, so that it stays the same when the cell moves. */

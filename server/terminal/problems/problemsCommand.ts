@@ -22,13 +22,13 @@ const failures = ['InputError', 'TypeScript']
 
 /** @returns the exit code: 0 without problems, 1 if there are too many, 2 if a notebook could not be examined */
 export async function findProblems(command: ProblemsCommand, options: CommandLineOptions): Promise<ExitCode> {
-  const { out, errors, colours, signal, parts, version, repository: root = process.cwd(), summaryFile } = options
+  const { out, errors, colours, signal, version, repository: root = process.cwd(), summaryFile } = options
   const { reporters, maxWarnings = Number.POSITIVE_INFINITY } = command
   const fail = (message: string): ExitCode => {
     errors.write(`protocol-notebook: ${message}\n`)
     return 2
   }
-  const files = chosenNotebooks(command, parts)
+  const files = chosenNotebooks(command)
   if (typeof files === 'string') return fail(files)
   const refusal = createReportFiles(reporters, files)
   if (refusal) return fail(refusal)

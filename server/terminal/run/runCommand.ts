@@ -18,7 +18,7 @@ export async function run(command: RunningCommand, options: CommandLineOptions):
     errors.write(`protocol-notebook: ${message}\n`)
     return 2
   }
-  const files = command.type === 'run' ? chosenNotebooks(command, options.parts) : [command.file]
+  const files = command.type === 'run' ? chosenNotebooks(command) : [command.file]
   if (typeof files === 'string') return fail(files)
   const refusal = createReportFiles(reporters, command.type === 'validate' ? [...files, command.log] : files)
   if (refusal) return fail(refusal)

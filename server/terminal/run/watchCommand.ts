@@ -10,12 +10,12 @@ import { WatchedFiles } from './watchedFiles.js'
 
 /** Runs until the user interrupts the program. A change interrupts a run, because its results are out of date. */
 export async function runAndWatch(command: RunCommand, options: CommandLineOptions): Promise<ExitCode> {
-  const { parts, signal, errors } = options
+  const { signal, errors } = options
   const { changedSince: _, shard: __, ...plain } = command
   let outdated = new AbortController()
-  const watched = new WatchedFiles(parts, () => outdated.abort())
+  const watched = new WatchedFiles(() => outdated.abort())
   try {
-    let due = chosenNotebooks(command, parts)
+    let due = chosenNotebooks(command)
     if (typeof due === 'string') return await run(command, options)
     while (!signal.aborted) {
       watched.watch(notebookPaths(command.files))
@@ -28,7 +28,7 @@ export async function runAndWatch(command: RunCommand, options: CommandLineOptio
         errors.write(isOutdated ? 'A file has changed.\n' : 'Waiting for changes. Ctrl+C ends the program.\n')
       const changed = await watched.changes(signal)
       const paths = new Set([...unfinished, ...changed].map((notebook) => resolve(notebook)))
-      const chosen = chosenNotebooks(command, parts)
+      const chosen = chosenNotebooks(command)
       due = typeof chosen === 'string' ? [] : chosen.filter((notebook) => paths.has(resolve(notebook)))
     }
     return 130

@@ -1,9 +1,8 @@
 /** Notices changes of notebooks, and of the files that they import. */
 import { type FSWatcher, watch } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { filePath } from '../../wire/editor/fileAddress.js'
-import { machineIndexOf } from '../machineIndexOf.js'
-import { readNotebook } from '../notebookFile.js'
+import { importGraphOf } from '../../language/project/importGraph.js'
+import { isInstalled } from '../../language/project/tsconfigs.js'
 
 /** Editors write a file in several steps, which together take less than this time, in milliseconds. */
 const settling = 100
@@ -15,21 +14,15 @@ export class WatchedFiles {
   readonly #changed = new Set<string>()
   #noticed: (() => void) | undefined
 
-  /**
-   * @param parts folder with the sources of the library's machines
-   * @param onChange called at each change
-   */
-  constructor(
-    readonly parts: string,
-    readonly onChange: () => void,
-  ) {}
+  /** @param onChange called at each change */
+  constructor(readonly onChange: () => void) {}
 
   /** Watches these notebooks instead of those before. Changes that were noticed before stay known. */
   watch(notebooks: readonly string[]): void {
     this.close()
     this.#notebooks = new Map()
     for (const notebook of notebooks) {
-      for (const file of filesOf(notebook, this.parts)) {
+      for (const file of filesOf(notebook)) {
         const dependent = this.#notebooks.get(file) ?? new Set()
         this.#notebooks.set(file, dependent.add(notebook))
       }
@@ -39,8 +32,8 @@ export class WatchedFiles {
       try {
         this.#watchers.push(watch(folder, (_, name) => name && this.#notice(join(folder, name))))
       } catch (error) {
-        // The run has said that the folder of this notebook does not exist.
-        if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+        // Imports are also looked for in folders that do not exist, and in those above the project.
+        if (!['ENOENT', 'ENOTDIR', 'EACCES', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
       }
     }
   }
@@ -73,9 +66,8 @@ export class WatchedFiles {
   }
 }
 
-/** Absolute paths of a notebook and of the files that it imports. */
-function filesOf(notebook: string, parts: string): string[] {
-  const read = readNotebook(notebook)
-  const imported = typeof read === 'string' ? [] : [...machineIndexOf(read.cells, parts).files.keys()]
-  return [notebook, ...imported.flatMap((id) => filePath(id) ?? [])].map((file) => resolve(file))
+/** Absolute paths of a notebook, of the files that it imports, and of those that would change what an import means. */
+function filesOf(notebook: string): string[] {
+  const { files, consulted } = importGraphOf(resolve(notebook))
+  return [...files.keys(), ...[...consulted].filter((path) => !isInstalled(path))]
 }

@@ -21,7 +21,10 @@ function write(file: string, text: string): string {
 test('where npm has installed the program, its declarations and the cells have the same XState', () => {
   const types = 'node_modules/protocol-notebook/dist/types'
   const xstate = (folder: string) => {
-    write(`${folder}/node_modules/xstate/package.json`, '{ "name": "xstate", "types": "./index.d.ts" }')
+    write(
+      `${folder}/node_modules/xstate/package.json`,
+      '{ "name": "xstate", "version": "5.31.0", "types": "./index.d.ts" }',
+    )
     return write(`${folder}/node_modules/xstate/index.d.ts`, 'export declare const version: string')
   }
   const [projects, ours] = [xstate('.'), xstate(types)]
@@ -29,8 +32,7 @@ test('where npm has installed the program, its declarations and the cells have t
   const layout = typesLayout(join(project, types))
   const kit = write(`${types}/protocol-notebook/server/api.d.ts`, "export * from 'xstate'")
   const notebook = join(project, 'my.protocol.md')
-  const options = { module: ts.ModuleKind.NodeNext, moduleResolution: ts.ModuleResolutionKind.NodeNext }
-  const resolver = new ModuleResolver(notebook, layout, options)
+  const resolver = new ModuleResolver(notebook, layout)
   const from = (file: string) => resolver.resolve('xstate', file, ts.ModuleKind.ESNext)?.resolvedFileName
   assert.deepEqual([from(notebook), from(kit), from(ours)], [projects, projects, ours])
 })

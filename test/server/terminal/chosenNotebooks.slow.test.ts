@@ -4,11 +4,9 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { after, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
 import { chosenNotebooks } from '../../../server/terminal/chosenNotebooks.js'
 import { notebookPaths } from '../../../server/terminal/notebookPaths.js'
 
-const parts = join(fileURLToPath(new URL('../../../..', import.meta.url)), 'protocols/library/parts')
 const before = process.cwd()
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'protocol-notebook-')))
 mkdirSync(join(folder, 'repository'))
@@ -46,27 +44,27 @@ git('commit', '--message=First')
 function afterChange(file: string, isCommitted = false) {
   write(file, `${notebook('const x = 2')}changed`)
   if (isCommitted) git('commit', '--all', '--message=Change')
-  const found = chosenNotebooks({ files: ['.'], changedSince: 'main' }, parts)
+  const found = chosenNotebooks({ files: ['.'], changedSince: 'main' })
   git('reset', '--hard')
   return found
 }
 
 test('changes concern the notebooks that refer to them, and those that may', () => {
   const always = 'workspace.protocol.md'
-  assert.deepEqual(chosenNotebooks({ files: ['.'], changedSince: 'main' }, parts), [always])
+  assert.deepEqual(chosenNotebooks({ files: ['.'], changedSince: 'main' }), [always])
   assert.deepEqual(afterChange('alone.protocol.md'), ['alone.protocol.md', always])
   assert.deepEqual(afterChange('kit/limits.ts'), ['imports.protocol.md', 'indirect.protocol.md', always])
   assert.deepEqual(afterChange('logs/monday.jsonl'), ['reads.protocol.md', always])
   assert.equal(afterChange('package.json').length, 5)
   git('checkout', '-b', 'topic')
   assert.deepEqual(afterChange('alone.protocol.md', true), ['alone.protocol.md', always])
-  assert.match(String(chosenNotebooks({ files: ['.'], changedSince: 'mian' }, parts)), /no common commit with "mian"/)
-  assert.match(String(chosenNotebooks({ files: ['.'], changedSince: '--help' }, parts)), /no common commit/)
+  assert.match(String(chosenNotebooks({ files: ['.'], changedSince: 'mian' })), /no common commit with "mian"/)
+  assert.match(String(chosenNotebooks({ files: ['.'], changedSince: '--help' })), /no common commit/)
 })
 
 test('shards have each notebook once', () => {
   const files = ['a.md', 'b.md', 'c.md', 'd.md', 'e.md']
-  const shards = [1, 2, 3].map((number) => chosenNotebooks({ files, shard: { number, count: 3 } }, parts))
+  const shards = [1, 2, 3].map((number) => chosenNotebooks({ files, shard: { number, count: 3 } }))
   assert.deepEqual(shards.flat().sort(), files)
   assert.ok(shards.every(({ length }) => length === 1 || length === 2))
 })

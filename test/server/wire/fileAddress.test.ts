@@ -3,7 +3,6 @@ import { test } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import fc from 'fast-check'
 import { fileKey } from '../../../server/language/fileKey.js'
-import { importedFiles } from '../../../server/language/types/importedFiles.js'
 import { documentName, fileAddress, filePath } from '../../../server/wire/editor/fileAddress.js'
 
 /** Paths, with the addresses that VS Code's `Uri.file(path).toString()` returns. */
@@ -59,24 +58,6 @@ test('addresses that are no files have no path', () => {
   ]) {
     assert.equal(filePath(uri), undefined)
   }
-})
-
-test('imports of cells are found beside the notebook, on every system', () => {
-  const found = (notebook: string, specifier: string) => importedFiles(specifier, notebook)
-  assert.deepEqual(found('C:\\project\\@acme\\lamp.protocol.md', './machine.ts'), [
-    'file:///c%3A/project/%40acme/machine.ts',
-  ])
-  assert.deepEqual(found('\\\\server\\share\\books\\a.protocol.md', '../machine.js'), [
-    'file://server/share/machine.ts',
-    'file://server/share/machine.js',
-  ])
-  assert.deepEqual(found('/project/a.protocol.md', './parts'), [
-    'file:///project/parts.ts',
-    'file:///project/parts.tsx',
-    'file:///project/parts.js',
-    'file:///project/parts/index.ts',
-    'file:///project/parts/index.js',
-  ])
 })
 
 test('a document is called by the name of its file', () => {

@@ -8,7 +8,13 @@ test('frames of a stack are in the files that they name, whatever these are call
   for (const path of paths) {
     registerScript(
       path,
-      { code: '', map: '{"version":3,"sources":[],"names":[],"mappings":""}', prefix: 0, requires: [] },
+      {
+        code: '',
+        map: '{"version":3,"sources":[],"names":[],"mappings":""}',
+        prefix: 0,
+        requires: [],
+        nestedRequires: [],
+      },
       fileAddress(path),
       path,
     )

@@ -1,0 +1,19 @@
+/** Answers the questions of a kernel about imports. The kernel itself has no compiler. */
+import { existsSync } from 'node:fs'
+import { findImport } from '../../language/project/findImport.js'
+import { tsconfigOf } from '../../language/project/tsconfigs.js'
+import type { CellError } from '../../wire/output.js'
+import type { Answer, Question } from '../kernel/kernelMessages.js'
+import { compileFile } from './compile.js'
+
+/** @param notebook path of the notebook that runs */
+export function answerTo(question: Question, notebook: string): { answer: Answer } | { error: CellError } {
+  if ('source' in question) {
+    const result = compileFile(question.source, notebook)
+    return 'error' in result ? result : { answer: result.compiled }
+  }
+  const found = findImport(question.specifier, question.importer)
+  const consulted = new Set<string>()
+  if (found.kind === 'file') for (const file of [question.importer, found.path]) tsconfigOf(file, consulted)
+  return { answer: { found, configs: [...consulted].filter((path) => existsSync(path)) } }
+}

@@ -1,0 +1,66 @@
+/** Code for imports of files that are no code. They give what bundlers such as Vite give, as far as a machine can tell. */
+import { readFileSync } from 'node:fs'
+import { basename, extname } from 'node:path'
+import { readText } from '../../../notebooks/format/index.js'
+import { assetKindOf } from '../../language/project/assets.js'
+import { CannotImport } from './importedNotebook.js'
+
+/**
+ * @param query what follows `?` in the import
+ * @returns CommonJS code; `undefined` if the file is code itself
+ */
+export function assetCode(path: string, query: string): string | undefined {
+  const text = () => readText(readFileSync(path), path)
+  const asked = new URLSearchParams(query)
+  const kind = assetKindOf(path)
+  const name = basename(path)
+  // The address is the same on every machine, so that states that contain it are the same, too.
+  const url = JSON.stringify(`/${name}`)
+  const nothing = 'function () { return null }'
+  if (asked.has('raw') || (asked.has('inline') && kind === 'style')) return exporting(JSON.stringify(text()))
+  if (asked.has('url')) return exporting(url)
+  if (asked.has('worker') || asked.has('sharedworker'))
+    return exporting(`function () { ${failure(`${name} is a web worker, which only a browser can start.`)} }`)
+  if (asked.has('react') || asked.has('component')) return exporting(nothing)
+  if (extname(path) === '.json') return `module.exports = JSON.parse(${JSON.stringify(json(path, text()))})`
+  if (/\.d\.[cm]?ts$/.test(path)) return ''
+  const needsBundler = failure(
+    `Only a bundler knows what ${name} exports. Move what the machine needs into a .ts file.`,
+  )
+  switch (kind) {
+    case 'style':
+      // Each class of a CSS module has its own name.
+      return `const classes = new Proxy({}, { get: (all, key) => typeof key === 'string' && !(key in all) ? key : all[key] })
+        ${exporting('classes', 'return classes[key]')}`
+    case 'url':
+      return `${exporting(url)}; exports.ReactComponent = ${nothing}`
+    case 'component':
+      return exporting(nothing, needsBundler)
+    case 'other':
+      return exporting(undefined, needsBundler)
+    default:
+      return undefined
+  }
+}
+
+/** @param others statement that runs when another export, `key`, is read */
+function exporting(value: string | undefined, others?: string): string {
+  const known = `exports.__esModule = true${value === undefined ? '' : `; exports.default = ${value}`}`
+  if (others === undefined) return known
+  // Promises ask each value for `then`.
+  return `${known}; module.exports = new Proxy(exports, { get(all, key) {
+    if (typeof key !== 'string' || key in all || key === 'then') return all[key]
+    ${others} } })`
+}
+
+const failure = (message: string): string => `throw new Error(${JSON.stringify(message)})`
+
+function json(path: string, text: string): string {
+  const plain = text.replace(/^\uFEFF/, '')
+  try {
+    JSON.parse(plain)
+    return plain
+  } catch (error) {
+    throw new CannotImport(`${path} is not JSON: ${(error as Error).message}`)
+  }
+}

@@ -1,0 +1,72 @@
+/** Loads installed packages with the loaders of Node.js. */
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { importerIn } from '../bundles/importerIn.js'
+
+/** Exports of a module, by name. */
+export type Exports = Record<string, unknown>
+
+/** Codes with which Node.js refuses what a bundler may accept. */
+const strictness = new Set([
+  'ERR_IMPORT_ASSERTION_TYPE_MISSING',
+  'ERR_IMPORT_ATTRIBUTE_MISSING',
+  'ERR_INVALID_MODULE_SPECIFIER',
+  'ERR_MODULE_NOT_FOUND',
+  'ERR_PACKAGE_IMPORT_NOT_DEFINED',
+  'ERR_PACKAGE_PATH_NOT_EXPORTED',
+  'ERR_UNKNOWN_FILE_EXTENSION',
+  'ERR_UNSUPPORTED_DIR_IMPORT',
+  'ERR_UNSUPPORTED_ESM_URL_SCHEME',
+  'ERR_UNSUPPORTED_NODE_MODULES_TYPE_STRIPPING',
+])
+
+const codeOf = (error: unknown): string => (error as { code?: string } | undefined)?.code ?? ''
+
+const isTooStrict = (error: unknown): boolean => error instanceof SyntaxError || strictness.has(codeOf(error))
+
+const importers = new Map<string, (specifier: string) => Promise<Exports>>()
+
+/** @returns `undefined` if Node.js does not find the package, or does not understand it */
+export async function loadPackage(specifier: string, folder: string): Promise<Exports | undefined> {
+  const importer = importers.get(folder) ?? importerIn(folder)
+  importers.set(folder, importer)
+  try {
+    return viewOf(await importer(specifier))
+  } catch (error) {
+    if (!isTooStrict(error)) throw error
+  }
+  // Only `require` adds extensions and `index.js`, as in `lodash/get`.
+  try {
+    return viewOf({ default: createRequire(join(folder, 'notebook'))(specifier) })
+  } catch (error) {
+    // Node.js has many codes for an ES module that it cannot require.
+    if (!isTooStrict(error) && !/^(?:ERR_|MODULE_NOT_FOUND)/.test(codeOf(error))) throw error
+    return undefined
+  }
+}
+
+/**
+ * Exports of a package for compiled code. Node.js imports a CommonJS package with `module.exports` as its default
+ * export. The view adds the names that Node.js did not detect there. If the package was compiled from an ES module, the
+ * default export is `exports.default`, as with TypeScript's `esModuleInterop`.
+ */
+export function viewOf(module: Exports): Exports {
+  const whole = (Object(module.default) === module.default ? module.default : {}) as Exports
+  const sources = new Map<string, Exports>()
+  for (const name of Object.keys(module)) sources.set(name, module)
+  for (const name of Object.keys(whole)) if (!sources.has(name)) sources.set(name, whole)
+  if ('__esModule' in whole && whole.__esModule && 'default' in whole) sources.set('default', whole)
+  sources.delete('__esModule')
+  const view = typeof whole === 'function' ? callable(whole) : {}
+  if (typeof view === 'function') sources.delete('prototype')
+  for (const [name, source] of sources) Object.defineProperty(view, name, { enumerable: true, get: () => source[name] })
+  return Object.defineProperty(view, '__esModule', { value: true }) as Exports
+}
+
+/** A package that is one function or class can be called: `require('debug')('door')`. */
+function callable(whole: (...args: unknown[]) => unknown): object {
+  function view(this: unknown, ...args: unknown[]): unknown {
+    return new.target ? Reflect.construct(whole, args, new.target) : whole.apply(this, args)
+  }
+  return Object.assign(view, { prototype: whole.prototype })
+}

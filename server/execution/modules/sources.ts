@@ -1,0 +1,39 @@
+/** Where modules get their code: from the parent of the kernel, which has the compiler, or from a record of its answers. */
+
+import type { Answer, Question } from '../kernel/kernelMessages.js'
+import { modifiedTime } from '../modifiedTime.js'
+
+export interface Sources {
+  ask(question: Question): Promise<Answer>
+  modified(path: string): number
+  /** Folder in which the packages are looked up that a file in `folder` imports. */
+  packagesFor(folder: string): string
+}
+
+/** The latest answer to each question. A thread loads exactly the code that the kernel has loaded. */
+export type Recorded = ReadonlyMap<string, Answer>
+
+const keyOf = (question: Question): string =>
+  'source' in question ? question.source : `${question.importer}\n${question.specifier}`
+
+/** @param record receives the answers */
+export const localSources = (ask: Sources['ask'], record?: Map<string, Answer>): Sources => ({
+  async ask(question) {
+    const answer = await ask(question)
+    record?.set(keyOf(question), answer)
+    return answer
+  },
+  modified: modifiedTime,
+  packagesFor: (folder) => folder,
+})
+
+/** @param packages folder with the packages, if this is another machine than that of the record */
+export const recordedSources = (record: Recorded, packages: string | undefined): Sources => ({
+  async ask(question) {
+    const answer = record.get(keyOf(question))
+    if (answer) return answer
+    throw new Error(`${'source' in question ? question.source : question.specifier} was not sent with the cells.`)
+  },
+  modified: () => 0,
+  packagesFor: (folder) => packages ?? folder,
+})

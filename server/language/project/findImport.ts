@@ -1,0 +1,130 @@
+/**
+ * Finds what an import means, with TypeScript's resolver and the `tsconfig.json` of the importing file. The kernel, the
+ * editor, the cache and the watcher all ask here, so that they see the same files.
+ */
+import { isBuiltin } from 'node:module'
+import { dirname, isAbsolute, resolve } from 'node:path'
+import ts from 'typescript'
+import { isSupported, unsupported } from '../../../protocols/model/validation/xstateVersions.js'
+import { filePath } from '../../wire/editor/fileAddress.js'
+import { isNotebook, partOfNotebook } from '../notebookFile.js'
+import { assetKindOf, withoutQuery } from './assets.js'
+import { missingImport } from './missingImport.js'
+import { isInstalled, tsconfigOf } from './tsconfigs.js'
+import { isXState, type XStateCopy, xstateAt } from './xstateCopy.js'
+
+/** A file that is compiled. */
+export interface FoundFile {
+  readonly kind: 'file'
+  readonly path: string
+  /** The path; followed by `#` and the imported part for a notebook, or by the query of the import, as `?raw`. */
+  readonly source: string
+}
+
+export type Found =
+  | FoundFile
+  /** Node.js loads it. If it cannot, `otherwise` counts, because many packages are written for bundlers. */
+  | { readonly kind: 'package'; readonly otherwise: FoundFile | Refused }
+  /** `copy` is `undefined` if the project has none. */
+  | { readonly kind: 'xstate'; readonly copy: XStateCopy | undefined }
+  | Refused
+
+interface Refused {
+  readonly kind: 'refused'
+  readonly message: string
+}
+
+/**
+ * @param importer path of the file or notebook with the import
+ * @param consulted receives the paths on whose existence or content the answer depends
+ * @param exists lets an editor add files that are not saved
+ */
+export function findImport(
+  specifier: string,
+  importer: string,
+  consulted = new Set<string>(),
+  exists: (path: string) => boolean = ts.sys.fileExists,
+): Found {
+  if (isXState(specifier)) {
+    const copy = xstateAt(dirname(importer), consulted)
+    if (!copy || isSupported(copy.version)) return { kind: 'xstate', copy }
+    return { kind: 'refused', message: unsupported(dirname(importer), copy.version) }
+  }
+  const { file, query } = withoutQuery(specifier)
+  const { notebook, part } = partOfNotebook(file) ?? { notebook: file, part: '' }
+  const name = filePath(notebook) ?? notebook
+  const config = tsconfigOf(importer, consulted)
+  const isThere = (path: string) => {
+    consulted.add(resolve(path))
+    return exists(path)
+  }
+  const pathWith = (options: ts.CompilerOptions | undefined) => pathOf(name, importer, options, isThere)
+  const path = name.startsWith('node:') ? undefined : pathWith(config?.options)
+  const suffix = query ? `?${query}` : path && isNotebook(path) ? `#${part}` : ''
+  const found: FoundFile | Refused =
+    path === undefined
+      ? { kind: 'refused', message: missingImport(name, importer, config) }
+      : { kind: 'file', path, source: path + suffix }
+  if (isPath(name)) return found
+  if (path === undefined) return { kind: 'package', otherwise: found }
+  const needsNoCompiler = isInstalled(path) ? !assetKindOf(path) : /\.[cm]?js$/.test(path)
+  const isAlias = () => (name.startsWith('#') ? !isInstalled(path) : config && pathWith(undefined) !== path)
+  // A file under `baseUrl` may be called `events` or `constants`, and an installed package does not replace Node's own.
+  const isPackage = !suffix && needsNoCompiler && ((isBuiltin(name) && isInstalled(path)) || !isAlias())
+  return isPackage ? { kind: 'package', otherwise: found } : found
+}
+
+const isPath = (specifier: string): boolean => /^\.{1,2}(?:[\\/]|$)/.test(specifier) || isAbsolute(specifier)
+
+/** Options with which imports are resolved: those of a bundler, which allow the most, and the aliases of a project. */
+export function resolvingOptions(project: ts.CompilerOptions = {}): ts.CompilerOptions {
+  const taken = ['baseUrl', 'paths', 'pathsBasePath', 'rootDirs', 'moduleSuffixes'].filter((name) => name in project)
+  return {
+    ...Object.fromEntries(taken.map((name) => [name, project[name]])),
+    module: ts.ModuleKind.ESNext,
+    moduleResolution: ts.ModuleResolutionKind.Bundler,
+    customConditions: ['node', ...(project.customConditions ?? [])],
+    resolveJsonModule: true,
+    allowJs: true,
+  }
+}
+
+function pathOf(
+  name: string,
+  importer: string,
+  project: ts.CompilerOptions | undefined,
+  exists: (path: string) => boolean,
+): string | undefined {
+  const options = resolvingOptions(project)
+  const { readFile, realpath = String } = ts.sys
+  const resolved = (specifier: string, more: ts.CompilerOptions, fileExists: (path: string) => boolean) => {
+    const host = { fileExists, readFile, realpath }
+    return ts.resolveModuleName(specifier, importer, { ...options, ...more }, host).resolvedModule?.resolvedFileName
+  }
+  // With this option TypeScript finds the code behind declarations, as for "Go to Source Definition".
+  const code = (specifier: string) => resolved(specifier, { noDtsResolution: true }, exists)
+  // TypeScript finds no `a.css`, but looks for its declarations in `a.d.css.ts`.
+  const described = (path: string) => path.replace(/\.d(\.[^./]+)\.ts$/, '$1')
+  const other = () => {
+    const path = resolved(name, {}, (each) => !/\.d\.[cm]?ts$/.test(each) && exists(described(each)))
+    return path && realpath(described(path))
+  }
+  // `export { Shape } from './types'` stays in the compiled code, even if there is only `types.d.ts`.
+  const declarations = () => resolved(name, {}, exists)
+  const exact = resolve(dirname(importer), name)
+  const isData = isNotebook(name) || assetKindOf(name) !== undefined
+  if (isData && isPath(name) && exists(exact)) return exact
+  const path =
+    code(name) ??
+    other() ??
+    // Bundlers try these extensions, too.
+    ['.mjs', '.mts', '.json'].reduce<string | undefined>((found, ending) => found ?? code(name + ending), undefined) ??
+    (isPath(name) && exists(exact) ? exact : declarations())
+  const isOnlyDeclared = path !== undefined && /\.d\.[cm]?ts$/.test(path)
+  // A package with declarations and without code is not built, or not installed beside its `@types`.
+  if (isOnlyDeclared && !isPath(name) && (isInstalled(path) || resolved(name, noAliases, exists) === path))
+    return undefined
+  return path && resolve(path)
+}
+
+const noAliases = { paths: undefined, baseUrl: undefined } as unknown as ts.CompilerOptions

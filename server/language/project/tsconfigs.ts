@@ -1,0 +1,116 @@
+/** Finds the `tsconfig.json` that counts for a file, with all that it extends. */
+import { statSync } from 'node:fs'
+import { basename, dirname, join, resolve, sep } from 'node:path'
+import ts from 'typescript'
+
+export interface Tsconfig {
+  readonly path: string
+  readonly options: ts.CompilerOptions
+  /** Why a file that it extends cannot be read; `undefined` if all can. */
+  readonly fault: string | undefined
+}
+
+interface Parsed extends Tsconfig {
+  /** Times of modification of the files that were read or looked for. */
+  readonly stamps: ReadonlyMap<string, number | undefined>
+  readonly references: readonly string[]
+  includes(file: string): boolean
+}
+
+const known = new Map<string, Parsed>()
+
+/**
+ * The nearest `tsconfig.json` or `jsconfig.json`. If it leaves the file to a project that it refers to, as in the
+ * templates of Vite, that project counts. Installed packages have none.
+ *
+ * @param consulted receives the paths on whose existence or content the answer depends
+ */
+export function tsconfigOf(file: string, consulted = new Set<string>()): Tsconfig | undefined {
+  const path = isInstalled(file) ? undefined : nearest(dirname(resolve(file)), consulted)
+  if (path === undefined) return undefined
+  // A notebook counts as a TypeScript file in its place.
+  const source = /\.[cm]?[jt]sx?$/.test(file) ? resolve(file) : `${resolve(file)}.ts`
+  const paths = new Set([path])
+  const projects: Parsed[] = []
+  for (const each of paths) {
+    const project = parsed(each)
+    for (const read of project.stamps.keys()) consulted.add(read)
+    if (project.references.length === 0 && each === path) return project
+    if (project.includes(source)) return project
+    projects.push(project)
+    for (const reference of project.references) paths.add(reference)
+  }
+  // A file beside the sources belongs to no project, and still expects their aliases.
+  const hasAliases = ({ options }: Parsed) => options.paths !== undefined || baseUrlOf(options) !== undefined
+  return projects.find((each) => dirname(each.path) === dirname(path) && hasAliases(each)) ?? projects[0]
+}
+
+export const isInstalled = (path: string): boolean => /[\\/]node_modules[\\/]/.test(path)
+
+export const baseUrlOf = (options: ts.CompilerOptions): string | undefined => options.baseUrl
+
+function nearest(folder: string, consulted: Set<string>): string | undefined {
+  for (const name of ['tsconfig.json', 'jsconfig.json']) {
+    const path = join(folder, name)
+    consulted.add(path)
+    if (ts.sys.fileExists(path)) return path
+  }
+  return dirname(folder) === folder ? undefined : nearest(dirname(folder), consulted)
+}
+
+function stampOf(path: string): number | undefined {
+  return ts.sys.fileExists(path) ? statSync(path).mtimeMs : undefined
+}
+
+function parsed(path: string): Parsed {
+  const before = known.get(path)
+  if (before && [...before.stamps].every(([file, stamp]) => stampOf(file) === stamp)) return before
+  const stamps = new Map<string, number | undefined>()
+  const noted = (file: string) => {
+    stamps.set(resolve(file), stampOf(file))
+    return file
+  }
+  let matches = (_file: string) => false
+  const result = ts.getParsedCommandLineOfConfigFile(path, undefined, {
+    ...ts.sys,
+    fileExists: (file) => ts.sys.fileExists(noted(file)),
+    readFile: (file) => ts.sys.readFile(noted(file)),
+    // Listing a large project takes long. Its patterns are kept instead, and asked about single files.
+    readDirectory(root, extensions, excludes, includes) {
+      matches = (file) => isMatched(file, root, extensions, excludes, includes)
+      return []
+    },
+    onUnRecoverableConfigFileDiagnostic() {},
+  })
+  const fault = result?.errors.find(({ code }) => unreadable.has(code))
+  const project: Parsed = {
+    path,
+    stamps,
+    options: result?.options ?? {},
+    fault: fault && ts.flattenDiagnosticMessageText(fault.messageText, ' '),
+    references: (result?.projectReferences ?? []).map((each) => resolve(ts.resolveProjectReferencePath(each))),
+    includes: (file) => result?.fileNames.some((name) => resolve(name) === file) || matches(file),
+  }
+  known.set(path, project)
+  return project
+}
+
+/** Codes of "Cannot read file" and "File not found". */
+const unreadable = new Set([5083, 6053])
+
+type Patterns = readonly string[] | undefined
+
+/** Lets TypeScript list a disk that has only this file. Its types do not declare the function that `ts.sys` uses. */
+function isMatched(file: string, root: string, extensions: Patterns, excludes: Patterns, includes: Patterns): boolean {
+  const entriesOf = (folder: string) => {
+    const start = join(resolve(folder), sep)
+    const isAbove = file.startsWith(start) && start !== join(dirname(file), sep)
+    return {
+      files: resolve(folder) === dirname(file) ? [basename(file)] : [],
+      directories: isAbove ? file.slice(start.length).split(sep, 1) : [],
+    }
+  }
+  const { matchFiles } = ts as unknown as { matchFiles(...args: unknown[]): string[] }
+  const { useCaseSensitiveFileNames: isExact } = ts.sys
+  return matchFiles(root, extensions, excludes, includes, isExact, root, undefined, entriesOf, String).length > 0
+}
