@@ -1,6 +1,8 @@
 /** The clock of a node: machines read it, and may turn it. How clocks go on is at {@link Timing}. */
+
 import { type EventObject, enqueueActions, type MachineContext, type ParameterizedObject } from 'xstate'
 import { type Args, type Expression, evaluated, type KitAction } from './actions/action.js'
+import { refusal } from './refusal.js'
 
 /**
  * Key of the global function that is the clock of the node whose machine runs. The function is global because a program
@@ -63,7 +65,7 @@ export function adjustClock<
       args as Args,
     )
     if (!Number.isFinite(distance)) {
-      throw new Error(`adjustClock() takes a number of milliseconds, not ${String(distance)}.`)
+      throw refusal(new Error(`adjustClock() takes a number of milliseconds, not ${String(distance)}.`))
     }
     clock(distance as number)
   })

@@ -1,4 +1,5 @@
 /** The argument of `protocol(...)`, and its types. */
+
 import type { AnyStateMachine, ContextFrom, EventFrom, InputFrom } from 'xstate'
 import type { NodeId } from './actions/messages.js'
 import type { Capacity } from './capacity.js'
@@ -7,6 +8,7 @@ import type { Fairness } from './fairness.js'
 import type { Membership } from './membership.js'
 import type { FigureKinds, Picture } from './pictures.js'
 import type { Observation, Property, PropertyKinds, View } from './properties.js'
+import type { ActorOptions } from './roles/actors.js'
 import type { OneOf } from './roles/oneOf.js'
 import type { Delay, Timing } from './timing.js'
 
@@ -30,6 +32,18 @@ export interface Role<M extends AnyStateMachine = AnyStateMachine> {
     peers: readonly NodeId[],
     nodes: { readonly [role: string]: readonly NodeId[] },
   ) => InputFrom<M> | OneOf<InputFrom<M>>
+  /**
+   * What the machine's promises, callbacks and observables may do, by their `src` or `id`. Actors of a child are named
+   * by their path, as in `'job.step'`. Default: a promise resolves with `undefined` or rejects with an `Error`.
+   *
+   * @example actors: { price: { resolves: [0, 100] }, charge: { calls: 'bank1' }, socket: { sends: [{ type: 'closed' }] } }
+   */
+  readonly actors?: { readonly [name: string]: ActorOptions | undefined }
+  /**
+   * Receiver of what the machine sends to its parent, or to another actor that is not part of the model: a node, or
+   * `'outside'`, which makes these events observations. Default: such a send is refused.
+   */
+  readonly parent?: NodeId
 }
 
 /** Name of a role or of a node. */

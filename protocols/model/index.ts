@@ -14,6 +14,7 @@ export type { Figure, FigureKinds, FigureRow, ItemOptions, Picture, Shown } from
 export type {
   AbstractState,
   Action,
+  ChildView,
   EnvelopeView,
   MonitorInput,
   NodeView,
@@ -26,6 +27,7 @@ export type {
   WeakPromise,
 } from './properties.js'
 export { isProtocol, type Protocol, protocol } from './protocol.js'
+export type { ActorOptions } from './roles/actors.js'
 export { idsByRole, type NodeOfRole, nodesOf } from './roles/nodes.js'
 export { choicesOf, type OneOf, oneOf } from './roles/oneOf.js'
 export { isProgramOnly, programOnly } from './roles/programOnly.js'

@@ -19,7 +19,25 @@ export type NodeView<M extends AnyStateMachine> = {
   readonly byzantine: boolean
   /** The time that `readClock()` returns to this node at this moment, in milliseconds. */
   readonly clock: number
+  /** What has given the machine the status `error`. */
+  readonly error: unknown
+  /** The actors that the machine has invoked or spawned, by id. An `invoke` without an id has the name of its `src`. */
+  readonly children: { readonly [id: string]: ChildView | undefined }
 } & Readonly<Pick<SnapshotFrom<M>, 'value' | 'context' | 'matches' | 'hasTag' | 'status'>>
+
+/** A child of a node's machine as a property sees it. Only a machine has states and tags. */
+export interface ChildView {
+  readonly id: string
+  readonly status: 'active' | 'done' | 'error' | 'stopped'
+  readonly value: StateValue
+  // biome-ignore lint/suspicious/noExplicitAny: ids of spawned children have no types.
+  readonly context: any
+  readonly output: unknown
+  readonly error: unknown
+  matches(state: StateValue): boolean
+  hasTag(tag: string): boolean
+  readonly children: { readonly [id: string]: ChildView | undefined }
+}
 
 /** A message in flight, with its sender and its receiver. */
 export interface EnvelopeView {

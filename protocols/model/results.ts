@@ -1,4 +1,5 @@
 /** Results of the author's functions that are judged. JavaScript takes every object for true, which hides slips. */
+import { refusal } from './refusal.js'
 
 /**
  * Refuses the result of an asynchronous function or a generator.
@@ -11,10 +12,12 @@ export function finished<T>(result: T): T {
   if (typeof then === 'function') {
     // The promise is refused, so its own error does not matter.
     if (result instanceof Promise) result.catch(() => {})
-    throw new TypeError('it returns a promise, and nothing waits for it. Remove `async`, and return the result itself.')
+    throw refusal(
+      new TypeError('it returns a promise, and nothing waits for it. Remove `async`, and return the result itself.'),
+    )
   }
   if (typeof next === 'function')
-    throw new TypeError('it returns a generator or an iterator, which nothing runs. Return the result itself.')
+    throw refusal(new TypeError('it returns a generator or an iterator, which nothing runs. Return the result itself.'))
   return result
 }
 

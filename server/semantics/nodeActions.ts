@@ -218,7 +218,8 @@ export class NodeActions extends LoadedState {
       for (let timer = 0; timer < steps.length; timer++) {
         const step = steps[timer]
         if (step === undefined) continue
-        this.progress = true
+        // An event of a callback that nobody takes is no progress, as such an input is none.
+        if (step.handled || step.next !== local || step.transitions.length > 0) this.progress = true
         if (!this.#stepped(sink, ActionKind.timer, node, timer, step, 0)) return false
       }
     }

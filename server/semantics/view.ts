@@ -2,6 +2,8 @@
 
 import type { AnyStateMachine, StateValue } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
+import { childViews } from './actors/childViews.js'
+import { treeOf } from './actors/tree.js'
 import { messagesView } from './environment/messagesView.js'
 import { heldIn } from './environment/midStep.js'
 import { slot } from './environment/surroundings.js'
@@ -152,6 +154,8 @@ export class Views {
         value: chart?.value ?? {},
         context,
         status: chart?.status ?? 'stopped',
+        error: chart?.error,
+        children: childViews(treeOf(chart)),
         matches: (value: StateValue) => {
           let result = matched?.get(value)
           if (result === undefined) {

@@ -2,6 +2,7 @@
  * Actions that send messages. They use XState's `sendTo`, so the same machines run unchanged under `createActor`, where
  * `system.get(id)` returns the actor of the other node.
  */
+
 import {
   type ActionArgs,
   type EventObject,
@@ -10,6 +11,7 @@ import {
   type ParameterizedObject,
   sendTo,
 } from 'xstate'
+import { refusal } from '../refusal.js'
 import { type Args, type Expression, evaluated, type KitAction } from './action.js'
 
 /** Name of a node: its role and a number from 1, such as `server2`. */
@@ -37,7 +39,7 @@ type Sent = EventObject | { readonly type: string; readonly [field: string]: unk
  */
 function peer(args: Args, to: NodeId) {
   const actor = args.system.get(to)
-  if (!actor) throw new Error(`There is no node "${to}" to send to.`)
+  if (!actor) throw refusal(new Error(`There is no node "${to}" to send to.`))
   return actor
 }
 
@@ -75,7 +77,8 @@ export function send<
 }
 
 /**
- * An action that sends a message to the sender of the current message.
+ * An action that sends a message to the sender of the current message. If a promise has sent that message (see
+ * `ActorOptions.calls`), the reply settles it.
  *
  * @param message the event to send (without `from`), or a function of `{ context, event }` that returns it
  * @throws when the action runs, if the current event is not a message (it has no `from`)
@@ -88,14 +91,21 @@ export function reply<
 >(message: Expression<C, X, E, Sent>): KitAction<C, X, P, E> {
   const sender = ({ event }: { event: { type: string; from?: NodeId } }): NodeId => {
     if (event.from === undefined) {
-      throw new Error(
-        `reply() cannot answer "${event.type}", because this event has no sender: only messages have one. (Under createActor, ` +
-          'only an actor with a systemId is named as the sender of its messages.)',
+      throw refusal(
+        new Error(
+          `reply() cannot answer "${event.type}", because this event has no sender: only messages have one. (Under createActor, ` +
+            'only an actor with a systemId is named as the sender of its messages.)',
+        ),
       )
     }
     return event.from
   }
-  return send<C, X, P, E>(sender as Expression<C, X, E, NodeId>, message)
+  const answer = (args: Args): Sent => {
+    const sent = evaluated(message as Expression<MachineContext, EventObject, EventObject, Sent>, args)
+    const { $call } = args.event as { $call?: number }
+    return $call === undefined ? sent : { ...sent, $answers: $call }
+  }
+  return send<C, X, P, E>(sender as Expression<C, X, E, NodeId>, answer as never)
 }
 
 /** A message to several nodes, or a function that makes the message for each receiver `to`. */
@@ -153,8 +163,10 @@ export function broadcast(
 function peersOf(context: MachineContext): readonly NodeId[] {
   const { peers } = context as { peers?: readonly NodeId[] }
   if (Array.isArray(peers)) return peers
-  throw new Error(
-    'broadcast() needs the receivers in context.peers, as in context: ({ input }) => ({ peers: input.peers }), or in { to: "server" }.',
+  throw refusal(
+    new Error(
+      'broadcast() needs the receivers in context.peers, as in context: ({ input }) => ({ peers: input.peers }), or in { to: "server" }.',
+    ),
   )
 }
 
@@ -166,7 +178,7 @@ function receiversOf(args: Args, names: Receivers): readonly NodeId[] {
     if (system.get(name)) return [name]
     const members: NodeId[] = []
     while (system.get(`${name}${members.length + 1}`)) members.push(`${name}${members.length + 1}`)
-    if (members.length === 0) throw new Error(`There is no node or role "${name}" to send to.`)
+    if (members.length === 0) throw refusal(new Error(`There is no node or role "${name}" to send to.`))
     return members
   })
   return [...new Set(ids)].filter((id) => id !== own)

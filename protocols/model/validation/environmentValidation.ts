@@ -7,7 +7,7 @@ import type { Fairness, FairnessLevel } from '../fairness.js'
 import type { Membership } from '../membership.js'
 import { nodesOf } from '../roles/nodes.js'
 import type { Delay, Range, Timing } from '../timing.js'
-import { delaysOf, eventsOf, timersOf } from './machineNames.js'
+import { delaysOf, eventsOf, timersOf, withDescendants } from './machineNames.js'
 import {
   byName,
   call,
@@ -46,7 +46,10 @@ export function environment(definition: Declared): Fields<Pick<Declared, Environ
     network: (value, path, fail) => object(network(targetsOf(definition)))(value as Network, path, fail),
     timing,
     delays: (value, path, fail) =>
-      byName({ known: union(machines().map(delaysOf)), lack: 'is not a delay of a machine' }, delay)(value, path, fail),
+      byName(
+        { known: union(machines().flatMap(withDescendants).map(delaysOf)), lack: 'is not a delay of a machine' },
+        delay,
+      )(value, path, fail),
     faults: (value, path, fail) => {
       object(faults(targetsOf(definition)))(value as Faults, path, fail)
       const isDurable = Object.values(nodes).some(({ durable }) => durable?.length)
@@ -171,7 +174,7 @@ export const range: Fields<Omit<Range, 'kind'>> = {
   max: needed(number('a number', () => true)),
 }
 
-const delay: Shape<Delay> = (value, path, fail) => {
+export const delay: Shape<Delay> = (value, path, fail) => {
   if (typeof value === 'number') return milliseconds(value, path, fail)
   kinds<'kind', Range>('kind', { uniform: range }, 'a number of milliseconds or uniform(min, max)')(value, path, fail)
   const { min, max } = value

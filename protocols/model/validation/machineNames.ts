@@ -9,6 +9,7 @@ interface BuiltIn {
   readonly type?: string
   readonly id?: string
   readonly delay?: unknown
+  readonly src?: unknown
   readonly event?: { readonly type: string } | ((...args: never[]) => unknown)
   readonly assignment?: object
   readonly collect?: (...args: never[]) => unknown
@@ -23,6 +24,19 @@ export function eventsOf(machine: AnyStateMachine): readonly string[] | undefine
   return events.filter((event) => !event.startsWith('xstate.'))
 }
 
+/** A machine, and the machines that it and its children may start, as far as their declarations show them. */
+export function withDescendants(machine: AnyStateMachine): readonly AnyStateMachine[] {
+  const all = new Set([machine])
+  for (const each of all) {
+    const inline = statesOf(each.root).flatMap(({ config }) => [config.invoke ?? []].flat().map(({ src }) => src))
+    const spawned = actionsOf(each).map(({ src }) => src)
+    for (const logic of [...Object.values(each.implementations.actors ?? {}), ...inline, ...spawned]) {
+      if (typeof logic === 'object' && logic !== null && 'root' in logic) all.add(logic as AnyStateMachine)
+    }
+  }
+  return [...all]
+}
+
 /** The names of a machine's delays. */
 export const delaysOf = (machine: AnyStateMachine): readonly string[] => [
   ...Object.keys(machine.implementations.delays ?? {}),
@@ -34,6 +48,8 @@ export const delaysOf = (machine: AnyStateMachine): readonly string[] => [
  * Returns the names of a machine's timers, as traces show them; `undefined` if its functions may start other timers.
  */
 export function timersOf(machine: AnyStateMachine): readonly string[] | undefined {
+  // Timers of children are named by their paths.
+  if (withDescendants(machine).length > 1) return undefined
   const timers = [...afterKeys(machine)]
   for (const { type, id, delay, event, collect } of actionsOf(machine)) {
     if (mentions(collect, 'delay')) return undefined

@@ -1,10 +1,12 @@
 /** Checks a declaration before anything runs, and reports its first fault. */
+
 import { type AnyStateMachine, StateMachine } from 'xstate'
 import type { Definition, Growing, Machines, Role } from '../definition.js'
 import type { PathOptions, Property } from '../properties.js'
+import type { ActorOptions, Possible } from '../roles/actors.js'
 import { mostNodes, nodesOf } from '../roles/nodes.js'
 import { choicesOf } from '../roles/oneOf.js'
-import { type Declared, environment } from './environmentValidation.js'
+import { type Declared, delay, environment } from './environmentValidation.js'
 import { contextKeysOf } from './machineNames.js'
 import {
   anything,
@@ -12,6 +14,7 @@ import {
   call,
   type Fail,
   type Fields,
+  flag,
   listOf,
   nameOf,
   needed,
@@ -19,6 +22,7 @@ import {
   type Shape,
   shown,
   text,
+  that,
   whole,
 } from './shape.js'
 
@@ -97,12 +101,41 @@ const roles =
     if (new Set(ids.map(({ id }) => id)).size < ids.length) {
       fail('nodes of two roles have the same id; rename one of the roles.')
     }
-    for (const [role, { machine, durable = [], input }] of Object.entries<Role>(nodes)) {
+    for (const [role, { machine, durable = [], input, actors = {}, parent }] of Object.entries<Role>(nodes)) {
+      const others = ids.map(({ id }) => id)
+      if (parent !== undefined && parent !== 'outside') {
+        nameOf({ known: others, lack: "is neither a node nor 'outside'" })(parent, `${path}.${role}.parent`, fail)
+      }
+      for (const [name, { calls } = {} as ActorOptions] of Object.entries(actors)) {
+        if (typeof calls !== 'string') continue
+        nameOf({ known: others, lack: 'is not a node' })(calls, `${path}.${role}.actors.${name}.calls`, fail)
+      }
       if (durable.length === 0) continue
       const known = contextKeysOf(machine, firstInput(definition, role, input), durable)
       listOf(nameOf({ known, lack: 'is not a key of the context' }))(durable, `${path}.${role}.durable`, fail)
     }
   }
+
+const possible = that<Possible>(
+  'a list of values, or a function that returns one',
+  (value) => Array.isArray(value) || typeof value === 'function',
+)
+
+const actorShape: Shape<ActorOptions> = (options, path, fail) => {
+  object<ActorOptions>({
+    resolves: possible,
+    rejects: possible,
+    hangs: flag,
+    takes: delay,
+    calls: that('a node, or a function that returns one', (value) => ['string', 'function'].includes(typeof value)),
+    sends: possible,
+    listens: flag,
+    max: whole(0),
+  })(options, path, fail)
+  if (options.calls !== undefined && (options.resolves !== undefined || options.hangs)) {
+    fail(`${path} calls a node, whose answer settles it: remove ${options.hangs ? 'hangs' : 'resolves'}.`)
+  }
+}
 
 const roleShape = object<Role>({
   machine: needed((value, path, fail) => {
@@ -111,6 +144,8 @@ const roleShape = object<Role>({
   count: whole(1),
   durable: listOf(anything),
   input: call,
+  actors: byName({ known: undefined, lack: '' }, actorShape),
+  parent: text,
 })
 
 /** Returns the input of the first node of a role; `undefined` if the author's function throws an error. */

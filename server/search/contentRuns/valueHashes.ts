@@ -2,7 +2,7 @@
  * Hashes of the contents of values. The numbers of values depend on the threads, and the hashes do not. They only put
  * states in an order, and never decide whether two are equal.
  */
-import { imul, type Model, mix, slot, snapshotKey } from '../../semantics/index.js'
+import { beyondContext, imul, type Model, mix, slot, snapshotKey, treeOf, withoutData } from '../../semantics/index.js'
 
 /** Hash of 64 bits. */
 type Hash = readonly [low: number, high: number]
@@ -38,10 +38,11 @@ export class ValueHashes {
     const { node, shape, chart, context, timers, survivors } = localStates.all[local]
     const hashes = (value: unknown) => [values.of(value).a, values.of(value).b]
     // The name of an output depends on the threads, so the key is that of a snapshot without one.
-    const key = chart && snapshotKey({ ...chart, context: undefined, output: undefined } as never, values).key
+    const key = chart && snapshotKey(withoutData(chart), values).key
+    const hasMore = chart?.error !== undefined || treeOf(chart) !== undefined
     return [
-      [node, shape.input, key, hashes(context), hashes(chart?.output)],
-      timers.map(({ id, to, forgotten, held, event, left }) => [
+      [node, shape.input, key, hashes(context), hashes(hasMore ? beyondContext(chart) : chart?.output)],
+      timers.map(({ id, to, forgotten, held, event, left, owner }) => [
         id,
         to,
         forgotten,
@@ -49,6 +50,7 @@ export class ValueHashes {
         // The runs that reports show depend on this form.
         hashes([event, undefined]),
         ...(left ? [left.earliest, left.latest, left.turn] : []),
+        ...(owner === undefined ? [] : [owner]),
       ]),
       survivors?.map(({ a, b }) => [a, b]),
     ]

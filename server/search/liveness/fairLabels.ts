@@ -1,6 +1,6 @@
 import type { EventObject } from 'xstate'
 import type { Fairness, FairnessLevel } from '../../../protocols/model/index.js'
-import { ActionKind, type Model, timerIdentity } from '../../semantics/index.js'
+import { ActionKind, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
 import { type Labels, Level } from './fairGraph.js'
 
 /** Default fairness of each kind of action. */
@@ -84,7 +84,9 @@ export class FairLabels implements Labels {
     const known = unshifted ? undefined : this.#ofTimers[key]
     if (known) return known
     const name = `timer ${node} ${timerIdentity({ ...timer, event: unshifted?.event ?? timer.event }, this.model.values)}`
-    const level = this.#level('timers', timer.name) === 'none' ? 'none' : 'weak'
+    // A promise settles whatever the fairness of timers is.
+    const isFair = timer.outcome ? isOwed(timer.outcome) : this.#level('timers', timer.name) !== 'none'
+    const level = isFair ? 'weak' : 'none'
     const labels = this.#timed(name, level, timer.left?.latest === 0, unshifted)
     if (!unshifted) this.#ofTimers[key] = labels
     return labels

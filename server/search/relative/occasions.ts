@@ -1,6 +1,7 @@
 /** The places at which the author's code sees times or growing numbers: steps of machines, and functions of states. */
 import { type Action, type Property, ProtocolError } from '../../../protocols/model/index.js'
 import {
+  beyondContext,
   type Cause,
   evaluate,
   type Model,
@@ -120,7 +121,7 @@ export class Occasions {
     if (number === undefined) {
       const { node, chart, context, timerList, shape } = this.model.localStates.all[local]
       const { values } = this.model
-      const states = chart && [statesText(chart._nodes), chart.status, values.of(chart.output).name]
+      const states = chart && [statesText(chart._nodes), chart.status, values.of(beyondContext(chart)).name]
       number = this.#texts.of(`${node} ${states} ${values.of(context).name} ${timerList.clock} ${shape.input}`)
       this.#machines[local] = number
     }

@@ -2,11 +2,11 @@
  * Steps of machines with other numbers: a local state and an event in which all times have moved. Nothing is entered
  * into the tables of the model, so that many steps can be tried.
  */
-import type { EventObject } from 'xstate'
+import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { LocalState } from '../locals/localStateTable.js'
 import { CourseCache } from '../machine/courses/courseCache.js'
 import type { LocalStep } from '../machine/localStep.js'
-import { statesText } from '../machine/snapshotKey.js'
+import { beyondContext, statesText } from '../machine/snapshotKey.js'
 import type { Model } from '../model.js'
 import { afterFiring, pendingBefore, type Timer } from '../timers/timers.js'
 import type { Displacement, MovableNumbers } from './movableNumbers.js'
@@ -54,7 +54,9 @@ export class DisplacedSteps {
         typeof cause === 'number'
           ? [timers[cause].event, afterFiring(timers, cause)]
           : [moved(cause), pendingBefore(timers)]
-      const there = new LocalState(before.node, shape, moved(context), timerList, undefined)
+      const rest = beyondContext(shape.snapshot)
+      const own = rest ? { ...shape, snapshot: { ...shape.snapshot, ...moved(rest) } as AnyMachineSnapshot } : shape
+      const there = new LocalState(before.node, own, moved(context), timerList, undefined)
       return this.#courses.step(node, there, event, pending)
     } catch {
       return undefined
@@ -69,7 +71,7 @@ function resultOf({ snapshot, sent, observed, timersSet, timers, handled, synced
     statesText(snapshot._nodes),
     history.map(([id, nodes]) => [id, nodes.map((child) => child.id)]),
     snapshot.context,
-    snapshot.output,
+    beyondContext(snapshot),
     sent.map(({ to, event }) => [to, event]),
     observed,
     timersSet.map(({ id, event, delay, to }) => [id, event, delay, to]),

@@ -1,9 +1,11 @@
 /**
  * The parts of a global state with other numbers: local states, mailboxes and observers in which all times have moved.
  */
+
 import { type Envelopes, emptyMailbox, type Mailboxes } from '../environment/network.js'
 import type { LocalStates } from '../locals/localStates.js'
 import type { Node } from '../locals/nodes.js'
+import { beyondContext } from '../machine/snapshotKey.js'
 import type { Observations } from '../observers/observations.js'
 import type { Observers } from '../observers/observers.js'
 import type { Displacement, MovableNumbers } from './movableNumbers.js'
@@ -160,7 +162,7 @@ export class MovedParts {
     if (!found) {
       const { up, context, survivors = [], timers, chart, timerList } = this.model.localStates.all[local]
       const kept = [...survivors.map(({ value }) => value), ...timers.map(({ event }) => event)]
-      const numbers = this.#in(up ? [context, chart?.output, ...kept] : kept)
+      const numbers = this.#in(up ? [context, beyondContext(chart), ...kept] : kept)
       found = this.hasClocks ? [timerList.clock / 1000, ...numbers] : numbers
       this.#ofLocals[local] = found
     }

@@ -5,6 +5,7 @@
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
+import { withoutFloors } from '../actors/names.js'
 import type { Coverage } from '../coverage.js'
 import type { Envelopes } from '../environment/network.js'
 import { inOrder } from '../environment/storage.js'
@@ -13,6 +14,7 @@ import type { CourseCache } from '../machine/courses/courseCache.js'
 import { ignores } from '../machine/descriptors.js'
 import { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
+import { beyondContext } from '../machine/snapshotKey.js'
 import type { Observations } from '../observers/observations.js'
 import type { Clock } from '../timers/clock.js'
 import { clockReads } from '../timers/nodeClock.js'
@@ -339,17 +341,20 @@ export class LocalStates {
   ): number {
     const { snapshot, timers, context, survivors, shape, timerList, isAbsent } = this.all[local]
     if (!snapshot) {
-      const isFresh = Object.keys(this.#maker.survived(local)).length === 0
+      const isFresh = Object.keys(withoutFloors(this.#maker.survived(local)) as object).length === 0
       const durable = isFresh ? this.values.of({}) : this.#maker.durableOf(node, renamed.context(context))
-      return this.#maker.down(node, durable, shape.input, clock, isAbsent)
+      return this.#maker.down(node, this.#maker.withFloorsOf(local, durable), shape.input, clock, isAbsent)
     }
-    if (timers.length === 0 && survivors === undefined && snapshot.output === undefined && clock === timerList)
+    const rest = beyondContext(snapshot)
+    if (timers.length === 0 && survivors === undefined && rest === undefined && clock === timerList)
       return this.table.withContext(local, node, this.values.of(renamed.context(context)))
-    const moved = { ...snapshot, context: renamed.context(context), output: renamed.value(snapshot.output) }
+    const moved = { ...snapshot, context: renamed.context(context), ...(renamed.value(rest) as object) }
     const surviving = survivors?.map(({ value }) => this.values.of(renamed.context(value as object)))
     const others = timers.map((timer): Timer => {
       const event = renamed.value(timer.event) as EventObject
-      return { ...timer, event, ...(timer.to !== undefined && { to: renamed.value(timer.to) as string }) }
+      // The name of an outcome shows its value.
+      const name = timer.outcome ? undefined : timer.name
+      return { ...timer, name, event, ...(timer.to !== undefined && { to: renamed.value(timer.to) as string }) }
     })
     const { list } = this.#maker.arranged(node, pendingBefore(others), clock)
     return this.table.up(node, moved as AnyMachineSnapshot, list, surviving && inOrder(surviving), shape.input)

@@ -8,11 +8,11 @@ import {
   nodesOf,
   type Protocol,
 } from '../../../protocols/model/index.js'
+import { Logics } from '../actors/logics.js'
 import type { Coverage } from '../coverage.js'
 import { Storage } from '../environment/storage.js'
 import { mayHit } from '../environment/targets.js'
 import { checkAfter } from '../machine/delays.js'
-import { refuseInvoke } from '../machine/invoked.js'
 import { LocalStepper } from '../machine/localStep.js'
 import { prepareMachine } from '../machine/preparedMachine.js'
 import { namedDelays } from '../timers/clock.js'
@@ -62,7 +62,6 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   const { membership } = protocol
   const delays = namedDelays(protocol)
   for (const [role, { machine }] of Object.entries((protocol as Protocol<Machines>).nodes)) {
-    refuseInvoke(role, machine)
     checkAfter(role, machine)
   }
   const byRole = idsByRole(protocol)
@@ -74,6 +73,12 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   )
   coverage.machines(machines)
   const aliases = Object.fromEntries(Object.keys(machines).map((role) => [role, new Aliases()]))
+  const logics = Object.fromEntries(
+    Object.entries((protocol as Protocol<Machines>).nodes).map(([role, { actors = {}, parent }]) => [
+      role,
+      new Logics(actors, parent, (machine) => prepareMachine(machine, delays)),
+    ]),
+  )
   return all.map((node) => {
     const { id, role } = node
     const peers = byRole[role].filter((peer) => peer !== id)
@@ -82,7 +87,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
     return {
       id,
       role,
-      stepper: new LocalStepper(machines[role], own, ids),
+      stepper: new LocalStepper(machines[role], own, ids, logics[role]),
       constants: constantsOf(protocol.nodes[role].machine),
       aliases: aliases[role],
       inputs: choicesOf(input ? input(id, peers, byRole) : own),

@@ -13,11 +13,12 @@ import {
   ProtocolError,
 } from '../../../protocols/model/index.js'
 import { stateText } from '../../wire/text/values.js'
+import type { Sending } from '../actors/system.js'
 import { mayHit } from '../environment/targets.js'
 import { checkAfter } from '../machine/delays.js'
 import { ignores } from '../machine/descriptors.js'
 import { refuseInvoke } from '../machine/invoked.js'
-import { type LocalStep, LocalStepper, type Sending } from '../machine/localStep.js'
+import { type LocalStep, LocalStepper } from '../machine/localStep.js'
 import { MachineError } from '../machine/machineError.js'
 import { prepareMachine } from '../machine/preparedMachine.js'
 import { snapshotKey } from '../machine/snapshotKey.js'

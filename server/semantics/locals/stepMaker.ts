@@ -2,10 +2,13 @@
  * Makes the steps of nodes: runs a machine, and enters its new state, its messages and its timers into the tables.
  * LocalStates remembers the steps.
  */
+
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { number } from '../../wire/text/amounts.js'
 import { clockStart, isTime } from '../../wire/text/times.js'
+import { floorsIn, withFloors } from '../actors/names.js'
+import { treeOf } from '../actors/tree.js'
 import type { Coverage } from '../coverage.js'
 import { heldBack } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
@@ -188,7 +191,7 @@ export class StepMaker {
     this.#checkDurable(node, context)
     const clock = this.#clockOf(local)
     return (survivors ?? [this.durableOf(node, context)]).map((survivor) =>
-      this.down(node, survivor, shape.input, clock),
+      this.down(node, this.withFloorsOf(local, survivor), shape.input, clock),
     )
   }
 
@@ -198,7 +201,14 @@ export class StepMaker {
     if (up) this.#checkDurable(node, context)
     const kept = up ? this.durableOf(node, context) : (survivors as readonly Canonical[])[0]
     const found = this.nodes[node].keepsStorage ? kept : this.values.of({})
-    return this.down(node, found, shape.input, this.#clockOf(local), true)
+    return this.down(node, this.withFloorsOf(local, found), shape.input, this.#clockOf(local), true)
+  }
+
+  /** Durable keys, together with what the node must remember of the names that it has given away: see names.ts. */
+  withFloorsOf(local: number, durable: Canonical): Canonical {
+    const { up, chart } = this.all[local]
+    const floors = up ? treeOf(chart)?.floors : floorsIn(this.survived(local))
+    return floors ? this.values.of(withFloors(durable.value as object, floors)) : durable
   }
 
   /** Step that starts a node that is down or absent. */

@@ -1,8 +1,11 @@
 /** Finds delays that XState silently treats as no delay: undeclared names, and values that are not numbers. */
+
 import type { AnyStateMachine, EventObject } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { withDescendants } from '../../../protocols/model/validation/machineNames.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
 import { isAfter, timerName } from '../timers/timerName.js'
+import { ImpureError } from '../values/purity.js'
 
 /** A named delay that neither a machine nor its protocol declares: the timer fires at once. */
 export interface UndeclaredDelay {
@@ -15,8 +18,10 @@ export interface UndeclaredDelay {
  * are known only when they run.
  */
 export function undeclaredDelays({ nodes, delays }: Protocol): UndeclaredDelay[] {
-  return Object.entries(nodes).flatMap(([role, { machine }]) => {
-    const { implementations, root } = machine as AnyStateMachine
+  const machines = Object.entries(nodes).flatMap(([role, { machine }]) =>
+    withDescendants(machine).map((each) => [role, each] as const),
+  )
+  return machines.flatMap(([role, { implementations, root }]) => {
     const actions = stateNodes(root).flatMap((node) => [
       ...node.entry,
       ...node.exit,
@@ -48,7 +53,7 @@ export function checkDelay(machine: AnyStateMachine, { event, delay }: Sent): vo
   const { kind, min, max } = (delay ?? {}) as { readonly kind?: string; readonly min?: number; readonly max?: number }
   const text =
     typeof delay === 'object' ? JSON.stringify(delay) : typeof delay === 'string' ? `"${delay}"` : String(delay)
-  throw new Error(
+  throw new ImpureError(
     kind === 'uniform'
       ? `the delay "${name}" is a range, uniform(${min}, ${max}). A machine's delay has to be a number of milliseconds. Declare the range ` +
           `in the protocol: delays: { ${name}: uniform(${min}, ${max}) }.`

@@ -2,27 +2,32 @@
  * The local step: everything that a node's machine does on one event until it has nothing more to do, with its effects
  * in order. XState's public function `transition()` builds a whole actor for each call. Here, one scope serves all
  * steps of a node. It does the same as XState's `Actor`: effects wait until the macrostep is over, and then the machine
- * takes the events that it has sent to itself.
+ * takes the events in its mailbox. Its children are real actors: see children.ts.
  */
 
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
-import { isSync, type NodeId, type NodeInput, orderOf } from '../../../protocols/model/index.js'
+import { isSync, type NodeId, type NodeInput } from '../../../protocols/model/index.js'
 import { number } from '../../wire/text/amounts.js'
 import { clockStart } from '../../wire/text/times.js'
+import type { Child, LiveActor } from '../actors/child.js'
+import { Logics } from '../actors/logics.js'
+import { floorsIn, Names, withoutFloors } from '../actors/names.js'
+import { asNode, misaddressed, standIn } from '../actors/peers.js'
+import { routed } from '../actors/routing.js'
+import { stored } from '../actors/storing.js'
+import { NodeSystem, type Sending } from '../actors/system.js'
+import { treeOf } from '../actors/tree.js'
 import { transitionText } from '../coverage.js'
 import { clockTurned, showClock } from '../timers/nodeClock.js'
-import { afterTheEnd, cancelTimer, type Pending, setTimer, type Timer } from '../timers/timers.js'
+import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
 import { nextRun } from '../values/identity/lasting.js'
 import { ImpureError } from '../values/purity.js'
 import { checkDelay } from './delays.js'
+import { origin } from './guardFaults.js'
+import { onlyNodes } from './invoked.js'
+import { isRefusal } from './refusals.js'
 import { type Action, runAction } from './runAction.js'
 import type { AnyTransition } from './stateNode.js'
-
-/** A message that a step sends. The network adds the sender. */
-export interface Sending {
-  readonly to: NodeId
-  readonly event: EventObject
-}
 
 /** Effects of a local step, apart from the new snapshot. All lists are in order. */
 export interface Effects {
@@ -46,6 +51,8 @@ export interface LocalStep extends Effects {
   readonly synced: object | undefined
   /** By how much the machine has turned its clock, in microseconds. */
   readonly turned: number
+  /** Path of the child whose error nobody has taken, if that has ended the machine. */
+  readonly failedChild?: string
 }
 
 /** Parts of a step that depend on the functions of the author. Its course determines the other parts. */
@@ -57,27 +64,28 @@ interface Self {
   system: unknown
   /** Durable keys that survived a crash. The machine starts with them. */
   durable: object | undefined
+  /** Receiver of `sendParent`. */
+  _parent: object | undefined
   getSnapshot(): AnyMachineSnapshot
   send(event: EventObject): void
 }
 
 /** Runs the steps of one node. It is not re-entrant, because no step runs inside another one. */
 export class LocalStepper {
+  readonly names: Names
   readonly #scope: AnyActorScope
   readonly #self: Self
+  readonly #system: NodeSystem
   /** Last complete snapshot. The machine can read it through `self`. */
   #snapshot: AnyMachineSnapshot | undefined
+  /** What the node held when the step began. */
+  #held: unknown
   /** Effects that wait for the end of the macrostep. */
   #deferred: (() => void)[] = []
-  /** Events that the machine has sent to itself. */
+  /** Events that wait for the machine: from itself, or from its children. */
   #mailbox: EventObject[] = []
-  #event: EventObject | undefined
-  #sent: Sending[] = []
-  #observed: EventObject[] = []
-  #timersSet: Timer[] = []
-  #timers: Pending[] = []
-  #transitions: AnyTransition[] = []
-  #handled: boolean | undefined
+  /** True while only children work. The machine then takes an event at once. */
+  #isIdle = false
   #synced: object | undefined
   /** Time on the clock of the node before a step; a text says why the machine has no clock. */
   time: number | string = clockStart
@@ -85,79 +93,53 @@ export class LocalStepper {
   /**
    * @param machine machine from `prepareMachine`
    * @param ids ids of all nodes of the protocol, which `system.get(id)` can find
+   * @param logics the actors of the node's role. Without them, the machine may have no children, and its errors are thrown.
    */
   constructor(
     readonly machine: AnyStateMachine,
     readonly node: NodeInput,
     readonly ids: readonly NodeId[],
+    readonly logics?: Logics,
   ) {
-    const peers = new Map<NodeId, object>()
-    const self: Self = {
+    const self: Self = asNode({
       ...standIn(node.id, 'a machine changes only by events, and ends in a final state'),
-      // XState reads the system from `self` when a machine spawns an actor. The system refuses it.
+      // XState reads the system from `self` when a machine spawns an actor.
       system: undefined,
       durable: undefined,
+      _parent: undefined,
       getSnapshot: () => {
         if (!this.#snapshot) throw new Error("Snapshot can't be read while the actor initializes itself")
         return this.#snapshot
       },
-      send: (event) => {
-        this.#mailbox.push(event)
-      },
-    }
-    standIns.add(self)
-    peers.set(node.id, self)
-    // Created on demand, because each node uses only a few of its peers.
-    const peer = (id: NodeId) => {
-      if (!peers.has(id) && ids.includes(id)) peers.set(id, standIn(id))
-      return peers.get(id)
-    }
-    const set = (_: unknown, target: { id: NodeId }, event: EventObject, delay: number, id?: string) => {
-      const to = target === self ? undefined : this.#receiver(target, event)
-      const timer = { id: id === undefined ? undefined : String(id), event, delay, ...(to && { to }) }
-      this.#timersSet.push(timer)
-      setTimer(this.#timers, timer, -this.#timersSet.length)
-    }
-    const system = {
-      get: peer,
-      getAll: () => Object.fromEntries(ids.map((id) => [id, peer(id)])),
-      scheduler: {
-        schedule: set,
-        cancel: (_: unknown, id: string) => cancelTimer(this.#timers, String(id)),
-        cancelAll() {},
-      },
-      _relay: (_: unknown, target: { id: NodeId }, event: EventObject) => {
-        const isOwn = target === self
-        if (isOwn && !orderOf(event)) {
-          this.#mailbox.push(event)
-          return
-        }
-        const to = this.#receiver(target, event)
-        const sent = isOwn ? { type: event.type } : event
-        this.#sent.push({ to, event: sent })
-      },
-      _sendInspectionEvent: (event: { type: string; _transitions?: AnyTransition[] }) => {
-        if (event.type !== '@xstate.microstep' || !event._transitions) return
-        this.#handled ??= event._transitions.some(({ target, actions }) => target !== undefined || actions.length > 0)
-        this.#transitions.push(...event._transitions)
-      },
-      _bookId: refuseActor,
-      _register: refuseActor,
-      _set: refuseActor,
-      _unregister() {},
-      _logger() {},
-    }
-    self.system = system
+      send: (event) => this.#receive(event),
+    })
+    const own = logics ?? new Logics({}, undefined, (child) => child)
     this.#self = self
+    this.names = new Names(own.prefixes, () => this.#held)
+    const root = {
+      self,
+      machine,
+      names: this.names,
+      // A child gets its ids when it is adopted.
+      bookId: logics ? () => '' : refuseActor,
+      execute: (action: Action, child: Child) => this.#executeIn(child, action),
+      refusalFor: (error: unknown) => this.#refusalFor(error),
+    }
+    this.#system = new NodeSystem(root, ids, own)
+    self.system = this.#system.system
+    self._parent = this.#system.parent
     this.#scope = {
       self,
       id: node.id,
       sessionId: node.id,
       logger() {},
       defer: (effect: () => void) => this.#deferred.push(effect),
-      emit: (event: EventObject) => this.#observed.push(event),
-      system,
-      stopChild: refuseActor,
+      emit: (event: EventObject) => this.#system.observed.push(event),
+      system: self.system,
+      stopChild: (child: LiveActor) => {
+        if (child._parent === self) child._stop()
+        else throw new Error(`Cannot stop child actor ${child.id} of ${node.id} because it is not a child`)
+      },
       actionExecutor: (action: Action) => {
         const { type, params } = action
         if (type === 'xstate.raise' || type === 'xstate.sendTo') checkDelay(this.machine, params as never)
@@ -169,27 +151,54 @@ export class LocalStepper {
   }
 
   /** Context with which the machine starts, before any entry action. */
-  freshContext(input: unknown, durable: object | undefined): object {
+  freshContext(input: unknown, survived: object | undefined): object {
     const { context } = this.machine.config
-    this.#self.durable = durable
+    this.#prepareStart(survived)
     showClock(this.time)
-    return typeof context === 'function' ? context({ input, self: this.#self, spawn: refuseActor } as never) : {}
+    // This context is only shown, or compared with the durable keys.
+    const spawn = (src: unknown, { id = typeof src === 'string' ? src : 'child' } = {}) => ({ $actor: id, id })
+    return typeof context === 'function' ? context({ input, self: this.#self, spawn } as never) : {}
   }
 
-  /** Starts the machine. @param durable the context keys that survived a crash */
-  start(input: unknown, durable?: object): LocalStep {
+  #prepareStart(survived: object | undefined): void {
+    this.#self.durable = withoutFloors(survived)
+    this.#held = this.#self.durable
+    this.names.begin(floorsIn(survived))
+  }
+
+  /** Starts the machine. @param survived the context keys that survived a crash */
+  start(input: unknown, survived?: object): LocalStep {
     this.#reset([])
-    this.#self.durable = durable
+    this.#prepareStart(survived)
     const snapshot = this.machine.getInitialSnapshot(this.#scope, input as never)
+    this.#snapshot = snapshot
     // XState keeps an error of the initial transition in the snapshot instead of throwing it.
-    if (snapshot.status === 'error') throw this.#fault(snapshot.error)
-    return this.#untilRest(snapshot)
+    if (snapshot.status === 'error') this.#fail(snapshot.error)
+    else {
+      if (snapshot.status === 'active') this.machine.start(snapshot)
+      this.#settle()
+      this.#flush()
+    }
+    return this.#end(false)
   }
 
   /** @param timers timers that are pending before the step */
   step(snapshot: AnyMachineSnapshot, event: EventObject, timers: readonly Pending[]): LocalStep {
     this.#reset(timers)
-    return this.#untilRest(this.#transition(snapshot, event))
+    const { children, logics } = this.#system
+    const tree = treeOf(snapshot)
+    this.#held = [snapshot.context, tree, event, timers]
+    this.names.begin(tree?.floors)
+    this.#snapshot = tree ? children.restore(snapshot, tree) : snapshot
+    this.#system.event = event
+    this.#isIdle = true
+    const isRouted = logics.areUsed && routed(children, event)
+    this.#isIdle = false
+    if (!isRouted) {
+      this.#take(tree ? children.live(event) : event)
+      this.#flush()
+    }
+    return this.#end(tree !== undefined)
   }
 
   /**
@@ -201,18 +210,20 @@ export class LocalStepper {
   perform<C extends object | undefined>(
     work: (scope: AnyActorScope) => C,
   ): Pick<Effects, 'sent' | 'observed'> & { readonly context: C } {
+    const system = this.#system
+    if (system.logics.areUsed) throw new Error('It has children.')
     // This runs often. So only the lists that are returned are always new.
-    this.#sent = []
-    this.#observed = []
+    system.sent = []
+    system.observed = []
     this.#snapshot = undefined
-    const left = [this.#timersSet, this.#transitions, this.#timers, this.#deferred, this.#mailbox]
+    const left = [system.timersSet, system.transitions, system.timers, this.#deferred, this.#mailbox]
     if (left.some(({ length }) => length > 0)) this.#reset([])
     showClock(this.time)
     const context = work(this.#scope)
     this.#runDeferred()
-    if (this.#timersSet.length > 0) throw new Error('A timer is set.')
-    if (this.#mailbox.length > 0) throw new Error('It has more to do.')
-    return { context, sent: this.#sent, observed: this.#observed }
+    if (system.timersSet.length > 0) throw new Error('A timer is set.')
+    if (this.#mailbox.length > 0 || system.logics.areUsed) throw new Error('It has more to do.')
+    return { context, sent: system.sent, observed: system.observed }
   }
 
   /**
@@ -227,21 +238,26 @@ export class LocalStepper {
     before: object,
     event: EventObject,
   ): (Pick<Effects, 'sent' | 'observed'> & { readonly context: object }) | undefined {
-    if (this.#hasMore()) this.#reset([])
-    if (this.#sent.length > 0) this.#sent = []
-    if (this.#observed.length > 0) this.#observed = []
+    const system = this.#system
+    if (this.#hasMore()) {
+      if (system.logics.areUsed) return undefined
+      this.#reset([])
+    }
+    if (system.sent.length > 0) system.sent = []
+    if (system.observed.length > 0) system.observed = []
     this.#snapshot = undefined
-    this.#event = event
+    system.event = event
     nextRun()
     showClock(this.time)
     const context = work(this.#scope, questions, before, event)
     if (!context) return undefined
     this.#runDeferred()
-    return this.#hasMore() ? undefined : { context, sent: this.#sent, observed: this.#observed }
+    return this.#hasMore() ? undefined : { context, sent: system.sent, observed: system.observed }
   }
 
   #hasMore(): boolean {
-    return this.#deferred.length > 0 || this.#mailbox.length > 0 || this.#timersSet.length > 0 || clockTurned() !== 0
+    const { timersSet, logics } = this.#system
+    return this.#deferred.length + this.#mailbox.length + timersSet.length > 0 || clockTurned() !== 0 || logics.areUsed
   }
 
   /**
@@ -257,70 +273,86 @@ export class LocalStepper {
     timers: readonly Pending[],
     work: (scope: AnyActorScope) => object | undefined,
   ): Retraced | undefined {
+    const system = this.#system
+    if (system.logics.areUsed) return undefined
     this.#reset(timers)
-    this.#event = event
+    system.event = event
     const context = work(this.#scope)
     if (!context) return undefined
     this.#runDeferred()
-    if (this.#mailbox.length > 0 || clockTurned() !== 0) return undefined
-    return {
-      context,
-      sent: this.#sent,
-      observed: this.#observed,
-      timersSet: this.#timersSet,
-      timers: this.#timers,
-    }
+    if (this.#mailbox.length > 0 || clockTurned() !== 0 || system.logics.areUsed) return undefined
+    return { context, sent: system.sent, observed: system.observed, timersSet: system.timersSet, timers: system.timers }
   }
 
   #reset(timers: readonly Pending[]) {
     nextRun()
     showClock(this.time)
+    this.#system.reset(timers)
     this.#snapshot = undefined
-    this.#event = undefined
+    this.#isIdle = false
     if (this.#deferred.length > 0) this.#deferred = []
     if (this.#mailbox.length > 0) this.#mailbox = []
-    this.#sent = []
-    this.#observed = []
-    this.#timersSet = []
-    this.#timers = timers.slice()
-    this.#transitions = []
-    this.#handled = undefined
     this.#synced = undefined
   }
 
-  #transition(snapshot: AnyMachineSnapshot, event: EventObject): AnyMachineSnapshot {
-    this.#snapshot = snapshot
-    this.#event = event
-    try {
-      return this.machine.transition(snapshot, event, this.#scope as never) as AnyMachineSnapshot
-    } catch (error) {
-      throw this.#fault(error)
-    }
+  #receive(event: EventObject): void {
+    this.#mailbox.push(event)
+    if (!this.#isIdle) return
+    this.#isIdle = false
+    this.#flush()
+    this.#isIdle = true
   }
 
-  /** Runs the effects of a macrostep, then the macrosteps on the events that the machine has sent to itself. */
-  #untilRest(first: AnyMachineSnapshot): LocalStep {
-    let snapshot = first
-    for (let taken = 0; ; taken++) {
-      this.#snapshot = snapshot
+  /** Runs the macrosteps on the events in the mailbox, also on those that come meanwhile. */
+  #flush(): void {
+    for (let taken = 0; taken < this.#mailbox.length && this.#snapshot?.status === 'active'; taken++) {
+      if (taken >= this.#most) this.#system.children.refuse(this.#endless())
+      this.#take(this.#mailbox[taken])
+    }
+    if (this.#mailbox.length > 0) this.#mailbox = []
+  }
+
+  /** Runs a macrostep and its effects. */
+  #take(event: EventObject): void {
+    this.#system.event = event
+    try {
+      this.#snapshot = this.machine.transition(this.#snapshot as never, event, this.#scope as never) as never
+    } catch (error) {
+      this.#fail(error)
+      return
+    }
+    this.#settle()
+  }
+
+  #settle(): void {
+    try {
       this.#runDeferred()
-      const event = this.#mailbox[taken]
-      if (event === undefined || snapshot.status !== 'active') break
-      if (taken >= this.#most) throw this.#endless()
-      snapshot = this.#transition(snapshot, event)
+    } catch (error) {
+      this.#fail(error)
     }
-    if (Object.keys(snapshot.children).length) refuseActor()
-    return {
-      snapshot,
-      sent: this.#sent,
-      observed: this.#observed,
-      timersSet: this.#timersSet,
-      timers: snapshot.status === 'active' ? this.#timers : afterTheEnd(this.#timers),
-      transitions: this.#transitions,
-      handled: this.#handled ?? false,
-      synced: this.#synced,
-      turned: clockTurned(),
-    }
+    if (this.#snapshot?.status !== 'active') this.#system.timers = afterTheEnd(this.#system.timers)
+  }
+
+  /** The machine has thrown an error. As in XState, it keeps its last complete snapshot, and its children go on. */
+  #fail(thrown: unknown): void {
+    const system = this.#system
+    const error = origin(thrown)
+    const refused = this.#refusalFor(error)
+    if (refused || !this.logics) system.children.refuse(refused ?? error)
+    this.#snapshot = { ...this.#snapshot, status: 'error', error } as AnyMachineSnapshot
+    this.#deferred = []
+    system.timers = afterTheEnd(system.timers)
+    system.handled = true
+  }
+
+  #end(hadTree: boolean): LocalStep {
+    const { children, logics, sent, observed, timersSet, timers, transitions, handled = false } = this.#system
+    children.throwRefusal()
+    const snapshot = this.#snapshot as AnyMachineSnapshot
+    const [synced, turned] = [this.#synced, clockTurned()]
+    const step: LocalStep = { snapshot, sent, observed, timersSet, timers, transitions, handled, synced, turned }
+    if (!logics.areUsed) return step
+    return { ...step, ...stored(children, step, hadTree), failedChild: children.sourceOf(snapshot) }
   }
 
   #runDeferred(): void {
@@ -334,73 +366,34 @@ export class LocalStepper {
     runAction(action)
   }
 
+  #executeIn({ logic }: Child, action: Action): void {
+    const { type, params, exec } = action
+    if (type === 'xstate.raise' || type === 'xstate.sendTo') checkDelay(logic.runs as AnyStateMachine, params as never)
+    if (isSync(exec)) throw new ImpureError("sync() writes the context of the node's own machine: call it there.")
+    runAction(action)
+  }
+
   get #most(): number {
     return this.machine.options.maxIterations as number
   }
 
-  /** Replaces errors of XState whose messages do not say what to do. */
-  #fault(error: unknown): unknown {
-    if (!(error instanceof Error)) return error
-    if (error.message.startsWith('Infinite loop detected')) return this.#endless()
-    const child = /^Unable to send event to actor '(.*?)'/.exec(error.message)?.[1]
-    if (child === undefined) return error
-    const node = this.ids.includes(child) ? child : 'server2'
-    return new Error(
-      `sendTo('${child}', ...) and sendParent reach only the children and the parent of an actor, and a node has ` +
-        `none. To send to a node, write send('${node}', ...).`,
-    )
+  /** What ends the check because of an error; `undefined` if the real program would have the error, too. */
+  #refusalFor(error: unknown): unknown {
+    if (isRefusal(error)) return error
+    if (!(error instanceof Error)) return undefined
+    return error.message.startsWith('Infinite loop detected') ? this.#endless() : misaddressed(error, this.ids)
   }
 
   #endless(): Error {
-    const last = this.#transitions.at(-1)
-    return new Error(
+    const last = this.#system.transitions.at(-1)
+    return new ImpureError(
       `it does not stop: one event caused more than ${number(this.#most)} microsteps` +
         `${last ? `, the last of them "${transitionText(last)}"` : ''}. ` +
         'If they do end, allow more microsteps in the machine: options: { maxIterations: 1_000_000 }.',
     )
   }
-
-  /**
-   * Id of the node that receives an event.
-   *
-   * @throws Error if the target is no node, or if the event names another sender
-   */
-  #receiver(target: { id: NodeId } | undefined, event: EventObject): NodeId {
-    if (typeof target?.id !== 'string' || !standIns.has(target)) {
-      throw new Error(
-        `"${event.type}" is sent to something that is not a node of the protocol; use system.get(id) or send(id, ...).`,
-      )
-    }
-    if ('from' in event && event.from !== this.node.id) this.#checkSender(event as EventObject & { from: unknown })
-    return target.id
-  }
-
-  /** Refuses a field `from` that the author wrote. A forwarded message may keep the `from` of its first sender. */
-  #checkSender(event: EventObject & { from: unknown }): void {
-    const isPassedOn = Object.isFrozen(event) || event.from === (this.#event as { from?: unknown } | undefined)?.from
-    if (event.from === undefined || (isPassedOn && this.ids.includes(event.from as NodeId))) return
-    throw new Error(
-      `the message "${event.type}" has its own field "from". The network writes the sender there: give your field another name.`,
-    )
-  }
-}
-
-const standIns = new WeakSet<object>()
-
-/** Object that stands for a node in machines. It can receive messages. Any other use of the node throws an error. */
-function standIn(id: NodeId, why = 'nodes can only send messages to each other (send, reply, sendTo)') {
-  const refuse = (use: string) => () => {
-    throw new ImpureError(`${use} of ${id} is not available: ${why}.`)
-  }
-  const uses = ['send', 'getSnapshot', 'getPersistedSnapshot', 'subscribe', 'select', 'on', 'start', 'stop']
-  const actor = { id, sessionId: id, ...Object.fromEntries(uses.map((use) => [use, refuse(`${use}()`)])) }
-  standIns.add(actor)
-  return Object.freeze(actor)
 }
 
 function refuseActor(): never {
-  throw new ImpureError(
-    'invoke and spawn start actors that cannot be checked. Make the actor a node of its own, ' +
-      'or turn its result into an event (an input, or a timer with after).',
-  )
+  throw new ImpureError(`it spawns an actor. ${onlyNodes}`)
 }

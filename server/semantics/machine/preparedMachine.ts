@@ -1,4 +1,5 @@
 import type { AnyStateMachine } from 'xstate'
+import { missingActors } from '../actors/kinds.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
 import { withNumbers } from '../timers/randomDelays.js'
 import { watched } from './guardFaults.js'
@@ -34,7 +35,12 @@ export function prepareMachine(
   const guards = Object.fromEntries(named.map(([name, guard]) => [name, watched(guard)]))
   const prepared = new StateMachine(
     { ...config, context, options: { ...config.options, maxIterations } },
-    { ...machine.implementations, guards, delays: { ...withNumbers(machine.implementations.delays), ...delays } },
+    {
+      ...machine.implementations,
+      actors: { ...machine.implementations.actors, ...missingActors(machine) },
+      guards,
+      delays: { ...withNumbers(machine.implementations.delays), ...delays },
+    },
   )
   for (const transition of stateNodes(prepared.root).flatMap(transitionsOf)) {
     transition.guard &&= watched(transition.guard)

@@ -1,4 +1,5 @@
 import type { AnyMachineSnapshot } from 'xstate'
+import { treeOf } from '../actors/tree.js'
 import type { Canonical } from '../values/canonical.js'
 import type { CanonicalValues } from '../values/values.js'
 import { regionOrder } from './regionOrder.js'
@@ -18,9 +19,27 @@ export function snapshotKey(
   const context = values.of(snapshot.context, 'context')
   const output = values.of(snapshot.output, 'output').name
   const before = `${snapshot.status}|${statesText(snapshot._nodes)}|`
-  const after = `|${historyText(snapshot.historyValue)}|${output}`
+  let after = `|${historyText(snapshot.historyValue)}|${output}`
+  const tree = treeOf(snapshot)
+  if (tree) after += `|${values.of(tree, 'children').name}`
+  if (snapshot.error !== undefined) after += `|error ${values.of(snapshot.error, 'error').name}`
   return { key: before + context.name + after, before, context, after }
 }
+
+/** The data of a snapshot apart from its context; `undefined` if it has none, which is the usual case. */
+export function beyondContext(snapshot: AnyMachineSnapshot | undefined): object | undefined {
+  const { output, error } = snapshot ?? {}
+  const tree = treeOf(snapshot)
+  return output === undefined && error === undefined && !tree ? undefined : { output, error, tree }
+}
+
+/** A snapshot with its status, its active states and its history alone. */
+export const withoutData = (snapshot: AnyMachineSnapshot): AnyMachineSnapshot =>
+  ({ ...snapshot, context: undefined, output: undefined, error: undefined, tree: undefined }) as never
+
+/** Text of the active states and of the history of a snapshot. */
+export const chartText = ({ _nodes, historyValue }: AnyMachineSnapshot): string =>
+  `${statesText(_nodes)}|${historyText(historyValue)}`
 
 function historyText(history: Record<string, readonly { id: string }[]>): string {
   const left = Object.keys(history)

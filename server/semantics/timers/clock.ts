@@ -9,6 +9,7 @@ import {
 import { defaultTick, tolerance } from './defaultTick.js'
 import { driftOf, type Range, realTimes } from './drift.js'
 import { computedRange } from './randomDelays.js'
+import { anyTime } from './timers.js'
 import { Ways } from './ways.js'
 
 /** Time that a pending timer has left, in ticks. If machines read clocks, it is time on the clock of its node. */
@@ -83,9 +84,11 @@ export class Clock {
    *
    * @param timer name of the timer, for the error
    * @param delay delay from XState: milliseconds, or a number that stands for a range
+   * @param isOutcome true for the outcome of an actor, which has no turn among the timers
    * @throws ProtocolError if the delay is negative, or no whole number of ticks
    */
-  left(node: NodeOfRole, timer: string, delay: number): Left {
+  left(node: NodeOfRole, timer: string, delay: number, isOutcome = false): Left {
+    if (delay === anyTime) return { earliest: 0, latest: anyTime }
     const declared = computedRange(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange] : delay)
     const { min, max } = typeof declared === 'number' ? { min: declared, max: declared } : declared
     for (const end of [min, max]) this.#check(node, timer, end)
@@ -94,7 +97,7 @@ export class Clock {
     const earliest = Math.floor(exact[0] / this.tick + tolerance)
     const latest = Math.ceil(exact[1] / this.tick - tolerance)
     this.#round({ delay: [min, max], exact, rounded: [earliest * this.tick, latest * this.tick] })
-    return { earliest, latest, ...(earliest === latest && { turn: lastTurn }) }
+    return { earliest, latest, ...(earliest === latest && !isOutcome && { turn: lastTurn }) }
   }
 
   #round(rounding: Rounding): void {

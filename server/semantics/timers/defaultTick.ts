@@ -1,5 +1,7 @@
 /** The tick of a timed model whose author has not chosen one, and finer ticks. */
+
 import type { Asynchronous, Machines, Protocol, Timing } from '../../../protocols/model/index.js'
+import { withDescendants } from '../../../protocols/model/validation/machineNames.js'
 import { stateNodes } from '../coverage.js'
 
 /** Tolerance for inexact products such as 100 * 1.1. Without it they would be rounded outward by a whole tick. */
@@ -45,8 +47,10 @@ export function withTick(protocol: Protocol, tick: number | undefined): Protocol
 
 /** Delays of timers that are known before machines run, in whole milliseconds. */
 function knownDelays(protocol: Protocol): number[] {
-  const machines = Object.values((protocol as Protocol<Machines>).nodes).map(({ machine }) => machine)
-  const declared = Object.values(protocol.delays).flatMap((delay) =>
+  const roles = Object.values((protocol as Protocol<Machines>).nodes)
+  const machines = roles.flatMap(({ machine }) => withDescendants(machine))
+  const taken = roles.flatMap(({ actors = {} }) => Object.values(actors).flatMap((options) => options?.takes ?? []))
+  const declared = [...Object.values(protocol.delays), ...taken].flatMap((delay) =>
     typeof delay === 'number' ? [delay] : [delay.min, delay.max],
   )
   const named = machines.flatMap((machine) =>

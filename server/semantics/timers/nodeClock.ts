@@ -1,4 +1,5 @@
 /** The clock that a machine reads and turns while it runs. Only one machine runs at a time. */
+import { refusal } from '../../../protocols/model/refusal.js'
 
 /** `undefined` while no machine runs. A text says why the machine that runs has no clock. */
 let shown: number | string | undefined
@@ -30,7 +31,9 @@ export function nodeClock(by = 0): number {
   uses++
   if (by !== 0) turns++
   if (typeof shown !== 'number') {
-    throw new Error(shown ?? 'readClock() is for machines. A property reads the clock of a node: `server[0].clock`.')
+    throw refusal(
+      new Error(shown ?? 'readClock() is for machines. A property reads the clock of a node: `server[0].clock`.'),
+    )
   }
   turned += Math.round(1000 * by)
   return Math.floor(shown + turned / 1000)

@@ -3,6 +3,7 @@
  * stands for the whole range.
  */
 import { type Range, rangeOf, uniform } from '../../../protocols/model/index.js'
+import { ImpureError } from '../values/purity.js'
 
 /** First number that stands for a range. Smaller numbers from {@link firstRange} on stand for named delays. */
 const first = 2 ** 52 + 2 ** 51
@@ -14,21 +15,22 @@ export const withNumbers = (delays: Readonly<Record<string, unknown>>): Record<s
   Object.fromEntries(
     Object.entries(delays).map(([name, delay]) => {
       const range = rangeOf(delay)
-      return [name, range ? (args: unknown) => numberOf(name, range(args)) : delay]
+      return [name, range ? (args: unknown) => numberOfRange(name, range(args)) : delay]
     }),
   )
 
 /** Range that a delay from XState stands for; `undefined` if it stands for none. */
 export function computedRange(delay: number): Range | undefined {
-  if (delay < first) return undefined
+  if (delay < first || !Number.isFinite(delay)) return undefined
   const both = delay - first
   return uniform(Math.floor(both / (longest + 1)), both % (longest + 1))
 }
 
-function numberOf(name: string, range: Range): number {
+/** Number that stands for a range. @param name of the delay, for the error */
+export function numberOfRange(name: string, range: Range): number {
   const [min, max] = [Math.round(range?.min), Math.round(range?.max)]
   if (!(min >= 0 && min <= max && max <= longest)) {
-    throw new Error(
+    throw new ImpureError(
       `the delay "${name}" is ${range?.kind === 'uniform' ? `uniform(${range.min}, ${range.max})` : String(range)}. It has to be a range of ` +
         'milliseconds, the smaller number first, of nine hours at most: randomDelay(({ context }) => uniform(0, 100 * 2 ** context.attempts)).',
     )

@@ -161,9 +161,9 @@ export class TimerLists {
     // A timer of another table has a number, too.
     if (known?.timer === timer) return known
     const { left: _, ...content } = timer
-    const { id = null, to = null, forgotten = false, held = -1 } = timer
+    const { id = null, to = null, forgotten = false, held = -1, owner } = timer
     const event = this.values.of(timer.event, `timer "${timer.event.type}"`)
-    const key = JSON.stringify([node.role, id, to, event.name, forgotten, held])
+    const key = JSON.stringify([node.role, id, to, event.name, forgotten, held, owner])
     const always =
       this.#byKey.get(key) ??
       this.#add(key, event, undefined, {
@@ -171,7 +171,7 @@ export class TimerLists {
         event: event.value as EventObject,
         name: timer.name ?? timerName(timer, node.stepper.machine),
       })
-    const left = timer.left ?? this.clock?.left(node, always.timer.name, timer.delay)
+    const left = timer.left ?? this.clock?.left(node, always.timer.name, timer.delay, timer.outcome !== undefined)
     return left ? this.#timed(always, this.#areTiesLoose && !timer.left ? loosened(left) : left) : always
   }
 
@@ -182,9 +182,9 @@ export class TimerLists {
   }
 
   #add(key: string, event: Canonical, content: Known | undefined, timer: Omit<NamedTimer, 'number'>): Known {
-    const { id, event: of, delay, to, forgotten, held, left, name } = timer
+    const { id, event: of, delay, to, forgotten, held, owner, outcome, left, name } = timer
     // All timers have the same keys in the same order, because V8 reads such objects fastest.
-    const own = { id, event: of, delay, to, forgotten, held, left, name, number: this.#all.length }
+    const own = { id, event: of, delay, to, forgotten, held, owner, outcome, left, name, number: this.#all.length }
     const known: Known = { timer: own, event, content }
     this.#all.push(known)
     this.#byKey.set(key, known)
@@ -239,9 +239,9 @@ function byContent(a: Known, b: Known): number {
 }
 
 function placeOf(known: Known): string {
-  const { id, to = '', forgotten } = known.timer
+  const { id, to = '', forgotten, owner = '' } = known.timer
   const { key } = known.event
-  known.place ??= `${id ?? `${to}:${key}`}\0${to} ${forgotten} ${key}`
+  known.place ??= `${id ?? `${to}:${key}`}\0${to} ${forgotten} ${key}${owner}`
   return known.place
 }
 

@@ -1,4 +1,5 @@
 import type { AnyStateMachine, EventObject } from 'xstate'
+import { isRelay, relayName } from '../actors/relays.js'
 import { stateNodes } from '../coverage.js'
 import type { CanonicalValues } from '../values/values.js'
 import type { Timer } from './timers.js'
@@ -8,6 +9,7 @@ import type { Timer } from './timers.js'
  * or `sendTo` it is the id, or the type of the event if there is no id.
  */
 export function timerName({ id, event }: Pick<Timer, 'id' | 'event'>, machine: AnyStateMachine): string {
+  if (isRelay(event)) return relayName(event)
   if (!isAfter(event)) return id ?? event.type
   // "<delay>.<id of the state>": both parts may contain dots, so look for a state that has such a delay.
   const after = event.type.slice(ofAfter.length)

@@ -4,6 +4,14 @@ import type { NodeId } from '../../../protocols/model/index.js'
 import type { Left } from './clock.js'
 import { inPresentPhase, phaseOf } from './ties.js'
 
+/** What may come of an actor whose body never runs. A promise owes one of the first three; the others need not happen. */
+export type Outcome = 'resolves' | 'rejects' | 'hangs' | 'sends' | 'completes' | 'fails'
+
+export const isOwed = (outcome: Outcome): boolean => ['resolves', 'rejects', 'hangs'].includes(outcome)
+
+/** Delay of an outcome that may come at any time. */
+export const anyTime = Number.POSITIVE_INFINITY
+
 /** A pending timer. When it fires its event goes to the node itself, or as a message to `to`. */
 export interface Timer {
   /** Id for `cancel`; `undefined` if the timer has none. Several timers may have the same id. */
@@ -24,6 +32,10 @@ export interface Timer {
   readonly forgotten?: true
   /** Index of the message in its step, if this timer is a message that waits to leave. See midStep.ts. */
   readonly held?: number
+  /** Path of the child that has set the timer. Default: the node's own machine. */
+  readonly owner?: string
+  /** Present if the timer stands for an outcome of its owner. See outcomes.ts. */
+  readonly outcome?: Outcome
 }
 
 /** A timer of a local state. */
@@ -127,6 +139,7 @@ export function areAlike(one: Timer, other: Timer): boolean {
     one.event === other.event &&
     one.id === other.id &&
     one.to === other.to &&
+    one.owner === other.owner &&
     one.forgotten === other.forgotten &&
     one.held === other.held
   )
@@ -156,9 +169,16 @@ export function cancelTimer(pending: Pending[], id: string): void {
   if (place >= 0) pending.splice(place, 1)
 }
 
-/** Timers that remain after the machine has ended: forgotten ones that send a message to another node. */
-export const afterTheEnd = (pending: readonly Pending[]): readonly Pending[] =>
-  pending.filter(({ timer }) => timer.forgotten && timer.to !== undefined)
+/**
+ * Timers that remain after an actor has ended: those of others, and forgotten ones whose event goes to another.
+ *
+ * @param owner see {@link Timer.owner}
+ */
+export const afterTheEnd = (pending: readonly Pending[], owner?: string): Pending[] =>
+  pending.filter(
+    ({ timer }) =>
+      timer.owner !== owner || (timer.forgotten && (timer.to !== undefined || timer.event.type === 'xstate.relay')),
+  )
 
 /** Index of the timer that XState remembers for an id; -1 if there is none. */
 const known = (pending: readonly Pending[], id: string): number =>

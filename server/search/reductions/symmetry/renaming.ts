@@ -3,7 +3,7 @@
  * messages, as a value and as a key. `renamedParts.ts` remembers the results. `constants.ts` describes the exceptions.
  */
 import type { EventObject } from 'xstate'
-import { type Model, mixPair, slot, snapshotKey } from '../../../semantics/index.js'
+import { beyondContext, type Model, mixPair, slot, snapshotKey, withoutData } from '../../../semantics/index.js'
 import { hashOf } from '../../contentRuns/valueHashes.js'
 import { NumberedPairs, NumberedTexts } from '../numbered.js'
 import { ReductionRefused } from '../refusal.js'
@@ -278,7 +278,7 @@ export class Renaming {
     const known = this.#contextOf[local]
     if (known !== undefined) return known
     const { node, context, snapshot, timers, survivors } = this.model.localStates.all[local]
-    const isMore = !snapshot || timers.length > 0 || survivors !== undefined || snapshot.output !== undefined
+    const isMore = !snapshot || timers.length > 0 || survivors !== undefined || beyondContext(snapshot) !== undefined
     this.#constants.verify(node, context as Context)
     const number = isMore ? -1 : this.#numberOfContext(node, context as Context)
     this.#contextOf[local] = number
@@ -353,13 +353,13 @@ export class Renaming {
     const own = (of: object) => this.#constants.without(node, of)
     const pending = timers.map(({ id, event, to, left }) => [id, event, to, left])
     const surviving = survivors?.map(({ value }) => own(value as object))
-    return [own(context), unordered(pending), snapshot?.output, surviving && unordered(surviving)]
+    return [own(context), unordered(pending), beyondContext(snapshot), surviving && unordered(surviving)]
   }
 
   #erasedLocal(local: number, marked: number): string {
     const { node, snapshot, isAbsent } = this.model.localStates.all[local]
     const chart = snapshot
-      ? snapshotKey({ ...snapshot, context: {}, output: undefined }, this.model.values).key
+      ? snapshotKey({ ...withoutData(snapshot), context: {} }, this.model.values).key
       : isAbsent
         ? 'absent'
         : ''

@@ -6,10 +6,11 @@
  * A course is known only for steps on a single event, with guards and actions of a few kinds.
  */
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
+import type { Sending } from '../../actors/system.js'
 import { stateNodes, transitionsOf } from '../../coverage.js'
 import type { Pending } from '../../timers/timers.js'
 import { checkDelay } from '../delays.js'
-import type { LocalStepper, Retraced, Sending } from '../localStep.js'
+import type { LocalStepper, Retraced } from '../localStep.js'
 
 /** Result of a course: the context after it, and its effects. */
 export interface End {

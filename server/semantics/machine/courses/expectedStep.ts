@@ -1,11 +1,12 @@
 /** Compares steps with an expected result. This is cheaper than a normal step, because it caches nothing. */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import type { Sending } from '../../actors/system.js'
 import type { Envelope } from '../../environment/network.js'
 import type { LocalState } from '../../locals/localStateTable.js'
 import type { Model } from '../../model.js'
 import { isSame } from '../../values/isSame.js'
-import type { LocalStep, Sending } from '../localStep.js'
+import type { LocalStep } from '../localStep.js'
 import { type Course, type End, follow } from './course.js'
 
 /** Result of a step. */

@@ -1,0 +1,54 @@
+/** A child while a step runs: an actor of XState, and what XState does not know about it. */
+import type { AnyActorScope, AnyMachineSnapshot, EventObject } from 'xstate'
+import type { Logic } from './logics.js'
+import type { ActorState, Call, StoredRef } from './tree.js'
+
+/** XState's `Actor`, with the private fields that restoring one needs. */
+export interface LiveActor {
+  id: string
+  sessionId: string
+  systemId: string | undefined
+  logic: object
+  readonly src: unknown
+  readonly options: { readonly id?: string; readonly input?: unknown }
+  readonly _parent: object
+  readonly _actorScope: { -readonly [K in keyof AnyActorScope]: AnyActorScope[K] }
+  readonly mailbox: { start(): void }
+  _snapshot: AnyMachineSnapshot
+  _syncSnapshot: boolean | undefined
+  /** Index in {@link phases}. */
+  _processingStatus: number
+  _send(event: EventObject): void
+  _stop(): void
+  subscribe(observer: object): unknown
+  on: unknown
+}
+
+export const phases = ['new', 'running', 'stopped'] as const satisfies readonly ActorState['phase'][]
+
+export interface Child {
+  readonly actor: LiveActor
+  readonly logic: Logic
+  /** `undefined` for a child of the node's own machine. */
+  readonly parent: Child | undefined
+  /** The path of a child that this step has made is provisional. */
+  ref: StoredRef
+  /** Last part of its path, unless that is taken; `undefined` if the child is older than this step. */
+  readonly label: string | undefined
+  readonly bound: number | undefined
+  readonly syncsSnapshot: boolean
+  /** Made when somebody asks for it. */
+  sessionId: string | undefined
+  call: Call | undefined
+  mayStillSend: number | undefined
+}
+
+export const phaseOf = ({ actor }: Child): ActorState['phase'] => phases[actor._processingStatus]
+
+/** The first path for a child that is not taken. */
+export function freePath(parent: Child | undefined, label: string, isTaken: (path: string) => boolean): string {
+  const plain = parent ? `${parent.ref.$actor}/${label}` : label
+  let path = plain
+  for (let number = 2; path === '' || isTaken(path); number++) path = `${plain} (${number})`
+  return path
+}

@@ -1,0 +1,321 @@
+/**
+ * The children of a node while a step runs. They are real actors of XState, so that their order is XState's own. A step
+ * restores them from the local state, runs until all mailboxes are empty, and stores them again (storing.ts).
+ */
+
+import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
+import type { NodeId } from '../../../protocols/model/index.js'
+import { stateNodes } from '../coverage.js'
+import { origin } from '../machine/guardFaults.js'
+import { withStackOf } from '../machine/machineError.js'
+import type { Action } from '../machine/runAction.js'
+import { timerName } from '../timers/timerName.js'
+import type { Timer } from '../timers/timers.js'
+import { ImpureError } from '../values/purity.js'
+import { type Child, freePath, type LiveActor, phaseOf, phases } from './child.js'
+import type { Logic, Logics, Origin } from './logics.js'
+import type { Names } from './names.js'
+import { declaredBy, delayOf, type OutcomeEvent, outcomesOf, standInLogic, withGuardedOutput } from './outcomes.js'
+import { exchanged } from './refs.js'
+import { idAmongAll, type Relay } from './relays.js'
+import { type ActorState, isStoredRef, type StoredChildren, type Tree } from './tree.js'
+
+/** The node, as its children use it. */
+export interface Host {
+  /** The node's own machine as an actor. */
+  readonly self: object
+  readonly machine: AnyStateMachine
+  readonly names: Names
+  /** Passes an event to the node's own machine, to a child, or into the network. */
+  relay(source: object, target: object, event: EventObject): void
+  send(to: NodeId, event: EventObject): void
+  observe(event: EventObject): void
+  setTimer(timer: Timer): void
+  /** Removes pending timers, and returns them. */
+  takeTimers(which: (timer: Timer) => boolean): Timer[]
+  /** Notes that the event of the step has an effect. */
+  handle(): void
+  hasHandled(): boolean
+  execute(action: Action, child: Child): void
+  /** What ends the check because of an error; `undefined` if the real program would have the error, too. */
+  refusalFor(error: unknown): unknown
+}
+
+/** Default of `ActorOptions.max` for spawned actors. */
+const mostSpawned = 3
+/** Limit on the events between the actors of a node in one step. */
+const mostRelays = 100_000
+
+export class Children {
+  /** Parents come before their children. */
+  readonly all: Child[] = []
+  /** By `systemId`. */
+  readonly registered = new Map<string, object>()
+  readonly #byActor = new Map<object, Child>()
+  readonly #byPath = new Map<string, Child>()
+  /** The stored child whose actor is being made. */
+  #restoring: ActorState | undefined
+  /** True if the event of the step has gone to a child. */
+  isRouting = false
+  /** XState catches every error of an actor, so the first refusal waits here for the end of the step. */
+  #refused: { readonly error: unknown } | undefined
+  /** The children that have failed in this step, with their errors. */
+  #failed: (readonly [Child, unknown])[] = []
+  #relays = 0
+
+  constructor(
+    readonly host: Host,
+    readonly logics: Logics,
+  ) {}
+
+  clear(): void {
+    this.#refused = undefined
+    this.isRouting = false
+    if (this.all.length === 0) return
+    this.#failed = []
+    this.#relays = 0
+    this.all.length = 0
+    this.registered.clear()
+    this.#byActor.clear()
+    this.#byPath.clear()
+  }
+
+  of(actor: unknown): Child | undefined {
+    return this.#byActor.get(actor as object)
+  }
+
+  /** The child that a stored ref or a path names. */
+  at(path: string): Child | undefined {
+    return this.#byPath.get(path)
+  }
+
+  /** Ends the step with an error, even if a machine catches it. */
+  refuse(error: unknown): never {
+    this.#refused ??= { error }
+    throw this.#refused.error
+  }
+
+  throwRefusal(): void {
+    if (this.#refused) throw this.#refused.error
+  }
+
+  #examine(error: unknown): void {
+    const cause = origin(error)
+    // XState's own error for a guard does not say where the guard failed.
+    if (cause !== error) (error as Error).stack = withStackOf(cause as Error, String(error))
+    const refused = this.host.refusalFor(cause)
+    if (refused) this.#refused ??= { error: refused }
+  }
+
+  /** Path of the child from which the error of the node's own machine has risen. */
+  sourceOf({ status, error }: AnyMachineSnapshot): string | undefined {
+    return status === 'error' ? this.#failed.find(([, own]) => own === error)?.[0].ref.$actor : undefined
+  }
+
+  /**
+   * Passes an event on if it goes to a child.
+   *
+   * @returns the event as it goes on to the node's own machine or to others; `undefined` if nothing is left to do
+   */
+  relayed(source: object | undefined, target: object, given: EventObject): EventObject | undefined {
+    const sender = this.of(source)
+    if (sender && given.type.startsWith('xstate.error.actor.')) {
+      const { error } = given as EventObject & { readonly error: unknown }
+      this.#examine(error)
+      this.#failed.push([sender, error])
+    }
+    if (++this.#relays > mostRelays) {
+      this.#refused ??= { error: new ImpureError(`it does not stop: its actors go on sending "${given.type}".`) }
+    }
+    if (this.#refused) return undefined
+    const event = sender ? withGuardedOutput(sender.logic, given, (error) => this.refuse(error)) : given
+    const receiver = this.of(target)
+    if (!receiver) return event
+    if (phaseOf(receiver) !== 'stopped') receiver.actor._send(event)
+    return undefined
+  }
+
+  /** Makes the actors of a tree. @returns the snapshot of the node's own machine, with these actors */
+  restore(snapshot: AnyMachineSnapshot, { actors, children }: Tree): AnyMachineSnapshot {
+    const Actor = this.logics.Actor as NonNullable<Logics['Actor']>
+    for (const state of actors) {
+      this.#restoring = state
+      const { source } = this.logics.at(state.logic)
+      // Its constructor calls `adopt`. The snapshot follows when all refs can be resolved.
+      new Actor(source, { id: state.ref.id, parent: this.at(state.parent)?.actor ?? this.host.self, snapshot: {} })
+    }
+    this.#restoring = undefined
+    const byId = (stored: StoredChildren) => Object.fromEntries(this.live(stored))
+    for (const { ref, snapshot, chart, phase, systemId } of actors) {
+      const { actor, logic } = this.at(ref.$actor) as Child
+      const own = this.live(snapshot) as AnyMachineSnapshot
+      actor._snapshot = chart ? { ...logic.charts.get(chart.key), ...own, children: byId(chart.children) } : own
+      actor._processingStatus = phases.indexOf(phase)
+      if (phase === 'running') actor.mailbox.start()
+      actor.systemId = systemId
+      if (systemId !== undefined) this.registered.set(systemId, actor)
+    }
+    const { context, output, error } = snapshot
+    return { ...snapshot, ...this.live({ context, output, error }), children: byId(children) } as AnyMachineSnapshot
+  }
+
+  /** A stored value with actors in the place of its refs. */
+  live<T>(value: T): T {
+    return exchanged(value, (part) => {
+      if (!isStoredRef(part)) return undefined
+      const actor = part.$actor === '' ? this.host.self : this.at(part.$actor)?.actor
+      if (actor) return actor
+      throw new ImpureError(
+        `the ref of the actor "${part.$actor}" has left its node, or has outlived a crash: keep its id.`,
+      )
+    })
+  }
+
+  /** Takes over an actor that is being constructed, before its logic has done anything. */
+  adopt(actor: LiveActor): void {
+    this.logics.Actor ??= actor.constructor as Logics['Actor']
+    const parent = this.of(actor._parent)
+    const child = this.#restoring ? this.#restored(actor, parent, this.#restoring) : this.#made(actor, parent)
+    this.all.push(child)
+    this.#byActor.set(actor, child)
+    this.#byPath.set(child.ref.$actor, child)
+    actor.logic = this.#runnable(child)
+    this.#connect(child)
+  }
+
+  #restored(actor: LiveActor, parent: Child | undefined, state: ActorState): Child {
+    const { ref, bound, sessionId, call, mayStillSend, syncsSnapshot = false } = state
+    const logic = this.logics.at(state.logic)
+    return { actor, logic, parent, ref, label: undefined, bound, syncsSnapshot, sessionId, call, mayStillSend }
+  }
+
+  #made(actor: LiveActor, parent: Child | undefined): Child {
+    const started = originOf(actor, parent ? (parent.logic.runs as AnyStateMachine) : this.host.machine)
+    const logic = this.logics.of(started, parent?.logic)
+    const { max, sends } = logic.options ?? {}
+    const sessionId = actor.options.id === undefined ? this.host.names.next('x:') : undefined
+    if (sessionId !== undefined) actor.id = sessionId
+    const name = logic.name.slice(parent ? parent.logic.name.length + 1 : 0)
+    const label = started.id ?? (started.state === undefined ? `${name} ${actor.id}` : name)
+    return {
+      actor,
+      logic,
+      parent,
+      ref: { $actor: freePath(parent, label, (path) => this.#byPath.has(path)), id: actor.id },
+      label,
+      bound: started.state === undefined ? ((sends ? undefined : max) ?? mostSpawned) : undefined,
+      syncsSnapshot: Boolean(actor._syncSnapshot),
+      sessionId,
+      call: undefined,
+      mayStillSend: sends ? max : undefined,
+    }
+  }
+
+  #runnable(child: Child): object {
+    const { runs } = child.logic
+    if (!runs) return standInLogic(child.logic, { start: () => this.#start(child), receive: this.host.observe })
+    return {
+      config: runs.config,
+      start: runs.start?.bind(runs),
+      transition: runs.transition.bind(runs),
+      getInitialSnapshot: (...args: Parameters<AnyActorLogic['getInitialSnapshot']>) => {
+        const snapshot = runs.getInitialSnapshot(...args)
+        if (snapshot.status === 'error') this.#examine(snapshot.error)
+        return snapshot
+      },
+    }
+  }
+
+  /** Leads what an actor does to the node. */
+  #connect(child: Child): void {
+    const { host } = this
+    const { actor, ref } = child
+    const scope = actor._actorScope
+    const sessionId = { get: () => (child.sessionId ??= host.names.next('x:')), enumerable: true }
+    Object.defineProperty(actor, 'sessionId', sessionId)
+    Object.defineProperty(scope, 'sessionId', sessionId)
+    scope.id = actor.id
+    scope.emit = host.observe
+    scope.actionExecutor = (action) => {
+      const execute = () => host.execute(action as Action, child)
+      if (phaseOf(child) === 'running') execute()
+      else scope.defer(execute)
+    }
+    // XState would subscribe when it starts the actor, and a restored one is not started again.
+    actor._syncSnapshot = false
+    if (child.syncsSnapshot) {
+      const next = (snapshot: AnyMachineSnapshot) => {
+        const event = { type: `xstate.snapshot.${actor.id}`, snapshot }
+        if (snapshot.status === 'active') host.relay(actor, actor._parent, event)
+      }
+      actor.subscribe({ next, error() {} })
+    }
+    actor.subscribe = actor.on = () => {
+      throw new ImpureError(
+        `a listener on the actor "${ref.$actor}" cannot be part of a state. Use onSnapshot, or let the actor send events.`,
+      )
+    }
+  }
+
+  /** Starts an actor whose body never runs. */
+  #start(child: Child): void {
+    const { actor, logic } = child
+    const { input } = actor.options
+    const calls = logic.options?.calls
+    if (calls !== undefined) {
+      const to = typeof calls === 'function' ? declaredBy(`actors.${logic.name}.calls`, () => calls({ input })) : calls
+      child.call = { to, number: this.host.names.count('$call') }
+      this.host.send(to, requestOf(logic, input, child.call.number))
+    }
+    outcomesOf(logic, input).forEach((event, index) => {
+      this.setOutcome(child, { type: 'xstate.relay', source: actor, target: actor, event, index })
+    })
+  }
+
+  /** Sets the timer of an outcome. */
+  setOutcome({ ref: { $actor: owner }, logic }: Child, event: Relay<object>): void {
+    const { outcome } = event.event as OutcomeEvent
+    this.host.setTimer({
+      id: idAmongAll(owner, `${event.index}`),
+      owner,
+      outcome,
+      event,
+      delay: delayOf(logic, outcome),
+    })
+  }
+
+  /**
+   * Timer for a delayed event that a child sends, or that goes to a child.
+   *
+   * @param target `undefined` for the parent outside of the model
+   */
+  timerOf(source: object, target: object | undefined, timer: Timer): Timer {
+    const child = this.of(source)
+    const name = timerName(timer, (child?.logic.runs as AnyStateMachine | undefined) ?? this.host.machine)
+    const owner = child?.ref.$actor
+    const id = owner === undefined || timer.id === undefined ? timer.id : idAmongAll(owner, timer.id)
+    if (timer.to !== undefined) return { ...timer, id, owner, name: `${child?.logic.name}: ${name}` }
+    const event: Relay<object> = { type: 'xstate.relay', source, target, event: timer.event, name }
+    return { ...timer, id, owner, event }
+  }
+}
+
+/** @param machine machine of the actor's parent */
+function originOf({ logic, src, options }: LiveActor, machine: AnyStateMachine): Origin {
+  const invokes = ({ src: invoked, id }: { src: unknown; id: string }) => invoked === src && id === options.id
+  const state = stateNodes(machine.root).find(({ invoke }) => invoke.some(invokes))
+  const isGenerated = state !== undefined && options.id === `${state.invoke.findIndex(invokes)}.${state.id}`
+  return {
+    logic: logic as AnyActorLogic,
+    src: typeof src === 'string' && !src.startsWith('xstate.invoke.') ? src : undefined,
+    id: isGenerated || options.id === undefined ? undefined : String(options.id),
+    state: state?.key,
+  }
+}
+
+/** The message with which a promise calls another node. */
+function requestOf({ name }: Logic, input: unknown, $call: number): EventObject {
+  const isRecord = typeof input === 'object' && input !== null && Object.getPrototypeOf(input) === Object.prototype
+  const fields = isRecord ? input : input === undefined ? {} : { input }
+  return { type: name.slice(name.lastIndexOf('.') + 1), ...fields, $call } as EventObject
+}

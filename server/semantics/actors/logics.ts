@@ -1,0 +1,143 @@
+/** The logics of a role's actors: their kinds, their names, and what the protocol declares about them. */
+
+import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine } from 'xstate'
+import type { ActorOptions } from '../../../protocols/model/index.js'
+import { stateNodes } from '../coverage.js'
+import { checkAfter } from '../machine/delays.js'
+import { given } from '../values/instances/opaque.js'
+import { ImpureError } from '../values/purity.js'
+import { isMachine, kindOf } from './kinds.js'
+import type { ActorKind } from './tree.js'
+
+/** A logic in one place of the tree. */
+export interface Logic {
+  /** The same for the same logic in every thread. */
+  readonly key: string
+  /** Name under which `actors` declares it, such as `job.step`. */
+  readonly name: string
+  readonly kind: ActorKind
+  /** `undefined` if the protocol declares nothing about it. */
+  readonly options: ActorOptions | undefined
+  /** What runs; `undefined` if it is a logic whose body never runs. Machines are prepared. */
+  readonly runs: AnyActorLogic | undefined
+  /** The author's logic. */
+  readonly source: AnyActorLogic
+  /** Snapshots of a machine by `ChartState.key`. Only their active states and their history count. */
+  readonly charts: Map<string, AnyMachineSnapshot>
+}
+
+/** How an actor is started. */
+export interface Origin {
+  readonly logic: AnyActorLogic
+  /** Its name in the `actors` of its parent's machine. */
+  readonly src: string | undefined
+  /** The id that the author has given it. */
+  readonly id: string | undefined
+  /** Key of the state that invokes it; `undefined` if it is spawned. */
+  readonly state: string | undefined
+}
+
+/** What tells a logic without a name from others, without depending on the order in which they are met. */
+const outlineOf = (logic: AnyActorLogic): string =>
+  isMachine(logic)
+    ? stateNodes(logic.root)
+        .map(({ id, transitions }) => `${id} ${[...transitions.keys()]}`)
+        .join()
+    : String(logic.config ?? logic.transition)
+
+/** Kind of a logic that does not run. The options decide it for one that is not known to be a promise or a stream. */
+function declaredKind(kind: ActorKind, { resolves, calls, sends }: ActorOptions = {}): ActorKind {
+  if (kind === 'promise' || kind.endsWith('observable')) return kind
+  const settles = kind !== 'callback' || resolves !== undefined || calls !== undefined
+  return settles && !sends ? 'promise' : 'callback'
+}
+
+const namesOfMachines = new WeakMap<object, string>()
+
+/** Name of the child that runs a prepared machine, such as `job`; `undefined` for the machine of a node. */
+export const childNameOf = (machine: object): string | undefined => namesOfMachines.get(machine)
+
+export class Logics {
+  readonly #byKey = new Map<string, Logic>()
+  /** Prefixes of the fresh names that nodes of the role have used: see names.ts. */
+  readonly prefixes = new Set<string>()
+  /** Do messages reach the nodes only through an actor? */
+  readonly listens: boolean
+  /** Class of XState's actors, known once a child has been made. */
+  Actor: (new (logic: object, options: object) => object) | undefined
+
+  /**
+   * @param parent where `sendParent` of the node's own machine goes
+   * @param prepare prepares the machine of a child. @param name as in {@link Logic}
+   */
+  constructor(
+    readonly declared: Readonly<Record<string, ActorOptions | undefined>>,
+    readonly parent: string | undefined,
+    readonly prepare: (machine: AnyStateMachine, name: string) => AnyStateMachine,
+  ) {
+    for (const options of Object.values(declared))
+      given([options?.resolves, options?.rejects, options?.sends].filter(Array.isArray))
+    this.listens = Object.values(declared).some((options) => options?.listens)
+  }
+
+  /** Has a node of the role had a child, or made a name? Then its steps depend on more than their courses. */
+  get areUsed(): boolean {
+    return this.Actor !== undefined || this.listens || this.prefixes.size > 0
+  }
+
+  /** The logics that have been met. */
+  get all(): readonly Logic[] {
+    return [...this.#byKey.values()]
+  }
+
+  at(key: string): Logic {
+    return this.#byKey.get(key) as Logic
+  }
+
+  /**
+   * @param parent `undefined` for a child of the node's own machine
+   * @throws ImpureError if a step has made the machine
+   */
+  of(origin: Origin, parent: Logic | undefined): Logic {
+    const { logic: source, src, id, state } = origin
+    const kind = kindOf(source)
+    const machineId = isMachine(source) && !state ? source.config.id : undefined
+    const names = [src, machineId, id, state, 'anonymous'].flatMap((name) =>
+      name === undefined ? [] : [parent ? `${parent.name}.${name}` : name],
+    )
+    // An id is more particular than a src.
+    const byId = id !== undefined && (parent ? `${parent.name}.${id}` : id)
+    const name = [byId || names[0], ...names].find((name) => Object.hasOwn(this.declared, name)) ?? names[0]
+    const options = this.declared[name]
+    const isStub = [options?.resolves, options?.rejects, options?.calls, options?.sends].some(Boolean)
+    const runs = (kind === 'machine' || kind === 'transition') && !isStub
+    const key = JSON.stringify([parent?.key, name, kind, runs ? (src ?? outlineOf(source)) : ''])
+    const known = this.#byKey.get(key)
+    if (known && (!runs || known.source === source)) return known
+    if (known) {
+      throw new ImpureError(
+        `the logic of the actor "${name}" is made anew in a step, or two different ones have this name. Make it once, ` +
+          'give it a name in setup({ actors }), and pass its data as input.',
+      )
+    }
+    const logic: Logic = {
+      key,
+      name,
+      kind: runs ? kind : declaredKind(kind, options),
+      options,
+      runs: runs ? this.#runnable(source, name) : undefined,
+      source,
+      charts: new Map(),
+    }
+    this.#byKey.set(key, logic)
+    return logic
+  }
+
+  #runnable(source: AnyActorLogic, name: string): AnyActorLogic {
+    if (!isMachine(source)) return source
+    checkAfter(name, source)
+    const prepared = this.prepare(source, name)
+    namesOfMachines.set(prepared, name)
+    return prepared
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * Fresh names of a node, such as the ids of spawned actors. A counter would make every loop endless, so a name is used
+ * again once nothing in the node holds it. A name that has left the node may come back at any time: the floor of its
+ * prefix then rises above it, and survives crashes.
+ */
+import { keysIn } from '../values/orders.js'
+import { walk } from './refs.js'
+import type { Floors } from './tree.js'
+
+/** Key under which the floors stand among the durable keys of a node that is down. */
+const floorsKey = '$names'
+
+const noFloors: Floors = Object.freeze({})
+
+/** Durable keys together with the floors, which survive a crash, too. */
+export const withFloors = (durable: object, floors: Floors | undefined): object =>
+  floors && Object.keys(floors).length > 0 ? { ...durable, [floorsKey]: floors } : durable
+
+export const floorsIn = (survived: object | undefined): Floors | undefined => survived?.[floorsKey as never]
+
+export function withoutFloors(survived: object | undefined): object | undefined {
+  if (!floorsIn(survived)) return survived
+  const { [floorsKey]: _, ...durable } = survived as Record<string, unknown>
+  return durable
+}
+
+export class Names {
+  #floors = noFloors
+  /** Texts that the node holds, and the names that this step has made. Made on demand. */
+  #held: string[] | undefined
+
+  /**
+   * @param prefixes prefixes that the nodes of the role have used
+   * @param values everything that the node holds at the beginning of the step
+   */
+  constructor(
+    readonly prefixes: Set<string>,
+    readonly values: () => unknown,
+  ) {}
+
+  get floors(): Floors {
+    return this.#floors
+  }
+
+  /** Begins a step. */
+  begin(floors: Floors = noFloors): void {
+    this.#floors = floors
+    this.#held = undefined
+  }
+
+  /** A name that no other object of the node has: the prefix and a number. */
+  next(prefix: string): string {
+    this.prefixes.add(prefix)
+    this.#held ??= textsIn(this.values())
+    const taken = numbersAfter(prefix, this.#held)
+    let number = this.#floors[prefix] ?? 1
+    while (taken.includes(number)) number++
+    this.#held.push(prefix + number)
+    return prefix + number
+  }
+
+  /** A number that the node has never used under this name. */
+  count(name: string): number {
+    const number = this.#floors[name] ?? 1
+    this.#raise(name, number + 1)
+    return number
+  }
+
+  /** Notes what leaves the node in this step. */
+  giveAway(values: unknown): void {
+    if (this.prefixes.size === 0) return
+    const texts = textsIn(values)
+    for (const prefix of this.prefixes)
+      for (const number of numbersAfter(prefix, texts)) this.#raise(prefix, number + 1)
+  }
+
+  #raise(prefix: string, floor: number): void {
+    if (floor <= (this.#floors[prefix] ?? 1)) return
+    const entries = Object.entries({ ...this.#floors, [prefix]: floor })
+    this.#floors = Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)))
+  }
+}
+
+/** Does a name occur in one of the texts, and not only as the beginning of a longer one? */
+export function occursIn(texts: readonly string[], name: string): boolean {
+  const prefix = name.replace(/\d+$/, '')
+  return numbersAfter(prefix, texts).includes(Number(name.slice(prefix.length)))
+}
+
+/** All strings in a value, the keys of objects included. */
+export function textsIn(value: unknown): string[] {
+  const texts: string[] = []
+  walk(value, (part) => {
+    if (typeof part === 'string') texts.push(part)
+    else if (part instanceof Error) texts.push(part.message)
+    else if (typeof part === 'object' && part !== null && !Array.isArray(part)) texts.push(...keysIn(part))
+    return false
+  })
+  return texts
+}
+
+function numbersAfter(prefix: string, texts: readonly string[]): number[] {
+  return texts
+    .filter((text) => text.includes(prefix))
+    .flatMap((text) => text.split(prefix).slice(1))
+    .map((rest) => Number.parseInt(rest, 10))
+    .filter((number) => number > 0)
+}

@@ -1,0 +1,116 @@
+/**
+ * What may come of an actor whose body never runs. Each outcome is a pending timer of its own, and the one that fires
+ * ends the actor and so cancels the others. Searches, reductions and traces therefore need not know about promises.
+ */
+import type { AnyActorLogic, EventObject } from 'xstate'
+import type { ActorOptions } from '../../../protocols/model/index.js'
+import { refusal } from '../../../protocols/model/refusal.js'
+import { numberOfRange } from '../timers/randomDelays.js'
+import { anyTime, type Outcome } from '../timers/timers.js'
+import type { Logic } from './logics.js'
+
+/** The event that the timer of an outcome brings to its actor. */
+export interface OutcomeEvent extends EventObject {
+  readonly type: 'xstate.outcome'
+  readonly outcome: Outcome
+  readonly value: unknown
+}
+
+export const outcomeEvent = (outcome: Outcome, value?: unknown): OutcomeEvent => ({
+  type: 'xstate.outcome',
+  outcome,
+  value,
+})
+
+export const isOutcomeEvent = (event: EventObject): event is OutcomeEvent => event.type === 'xstate.outcome'
+
+/** All outcomes of an actor that starts. */
+export function outcomesOf({ name, kind, options = {} }: Logic, input: unknown): OutcomeEvent[] {
+  const listed = (option: 'resolves' | 'rejects' | 'sends', usual: readonly unknown[]) =>
+    valuesOf(name, option, options, input) ?? usual
+  const endsByItself = kind !== 'callback' && options.calls === undefined
+  const outputs = listed('resolves', endsByItself ? [undefined] : [])
+  const errors = listed('rejects', endsByItself ? [new Error(`${name} failed`)] : [])
+  const events = listed('sends', [])
+  if (kind !== 'observable' && events.some((event) => typeof (event as EventObject | null)?.type !== 'string')) {
+    throw refusal(new Error(`actors.${name}.sends must list events, as in [{ type: 'closed' }].`))
+  }
+  // A call settles when its answer comes, and a stream need not end.
+  const mustEnd = kind === 'promise' && options.calls === undefined
+  return [
+    ...outputs.map((value) => outcomeEvent(mustEnd ? 'resolves' : 'completes', value)),
+    ...errors.map((value) => outcomeEvent(mustEnd ? 'rejects' : 'fails', value)),
+    ...(mustEnd && options.hangs ? [outcomeEvent('hangs')] : []),
+    ...(options.max === 0 ? [] : events.map((value) => outcomeEvent('sends', value))),
+  ]
+}
+
+function valuesOf(name: string, option: 'resolves' | 'rejects' | 'sends', options: ActorOptions, input: unknown) {
+  const given = options[option]
+  if (typeof given !== 'function') return given
+  const values = declaredBy(`actors.${name}.${option}`, () => given({ input }))
+  if (Array.isArray(values)) return values
+  throw refusal(new Error(`actors.${name}.${option} must return a list of all values that are possible.`))
+}
+
+/** Calls a function of the options. Its errors are faults of the model, not of the program. */
+export function declaredBy<T>(option: string, call: () => T): T {
+  try {
+    return call()
+  } catch (error) {
+    throw error instanceof Error ? refusal(error) : refusal(new Error(`${option} throws ${String(error)}.`))
+  }
+}
+
+/** Delay of an outcome, as a timer holds it. */
+export function delayOf({ name, kind, options }: Logic, outcome: Outcome): number {
+  const takes = (kind === 'promise' || outcome === 'sends' ? options?.takes : undefined) ?? anyTime
+  return typeof takes === 'number' ? takes : numberOfRange(`actors.${name}.takes`, takes)
+}
+
+/** Logic in place of one whose body never runs. */
+export function standInLogic(
+  { kind }: Logic,
+  own: { start(): void; receive(event: EventObject): void },
+): Pick<AnyActorLogic, 'getInitialSnapshot' | 'start' | 'transition'> {
+  return {
+    getInitialSnapshot: () => ({
+      status: 'active',
+      output: undefined,
+      error: undefined,
+      ...(kind.endsWith('observable') && { context: undefined }),
+    }),
+    start: own.start,
+    transition: (snapshot, event) => {
+      if (snapshot.status !== 'active') return snapshot
+      if (event.type === 'xstate.stop') return { ...snapshot, status: 'stopped' }
+      if (!isOutcomeEvent(event)) {
+        if (kind === 'callback') own.receive(event)
+        return snapshot
+      }
+      const { outcome, value } = event
+      if (outcome === 'sends') return { ...snapshot, context: value }
+      const fails = outcome === 'rejects' || outcome === 'fails'
+      return fails ? { ...snapshot, status: 'error', error: value } : { ...snapshot, status: 'done', output: value }
+    },
+  }
+}
+
+/**
+ * An event from an actor. The output of a promise that nobody has declared cannot be read, because `undefined` would
+ * hide what the real one leads to.
+ */
+export function withGuardedOutput(
+  { name, kind, options }: Logic,
+  event: EventObject,
+  refuse: (error: Error) => never,
+): EventObject {
+  const isDeclared = options?.resolves !== undefined || options?.calls !== undefined
+  if (kind !== 'promise' || isDeclared || !event.type.startsWith('xstate.done.actor.')) return event
+  const key = /^[\w$]+$/.test(name) ? name : `'${name}'`
+  const message =
+    `it reads the output of the promise "${name}", whose body a check never runs. List the outputs that matter ` +
+    `beside the machine: actors: { ${key}: { resolves: [...] } }.`
+  const get = () => refuse(refusal(new Error(message)))
+  return Object.defineProperty({ ...event }, 'output', { enumerable: true, get })
+}

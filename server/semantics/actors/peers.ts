@@ -1,0 +1,81 @@
+/** Other nodes, as a machine sees them. */
+
+import type { EventObject } from 'xstate'
+import type { NodeId } from '../../../protocols/model/index.js'
+import { refusal } from '../../../protocols/model/refusal.js'
+import { engineName } from '../values/instances/opaque.js'
+import { ImpureError } from '../values/purity.js'
+
+const standIns = new WeakSet<object>()
+
+/** Object that stands for a node in machines. It can receive messages. Any other use of the node throws an error. */
+export function standIn(id: NodeId, why = 'nodes can only send messages to each other (send, reply, sendTo)') {
+  const refuse = (use: string) => () => {
+    throw new ImpureError(`${use} of ${id} is not available: ${why}.`)
+  }
+  const uses = ['send', 'getSnapshot', 'getPersistedSnapshot', 'subscribe', 'select', 'on', 'start', 'stop']
+  return {
+    id,
+    sessionId: id,
+    [engineName]: `node ${id}`,
+    ...Object.fromEntries(uses.map((use) => [use, refuse(`${use}()`)])),
+  }
+}
+
+/** Makes an object a node to which messages can be sent. */
+export function asNode<T extends object>(actor: T): T {
+  standIns.add(actor)
+  return actor
+}
+
+export const isNode = (target: unknown): target is { readonly id: NodeId } => standIns.has(target as object)
+
+export const noNode = ({ type }: EventObject): Error =>
+  refusal(
+    new Error(
+      `"${type}" is sent to something that is not a node of the protocol; use system.get(id) or send(id, ...). If it ` +
+        "is an actor outside of the model, declare the role with parent: 'outside'.",
+    ),
+  )
+
+/**
+ * Refuses a field `from` that the author wrote. A forwarded message may keep the `from` of its first sender.
+ *
+ * @param cause the event on which the message is sent
+ */
+export function checkSender(
+  message: EventObject & { from: unknown },
+  cause: object | undefined,
+  ids: readonly NodeId[],
+): void {
+  const isPassedOn = Object.isFrozen(message) || message.from === (cause as { from?: unknown } | undefined)?.from
+  if (message.from === undefined || (isPassedOn && ids.includes(message.from as NodeId))) return
+  throw refusal(
+    new Error(
+      `the message "${message.type}" has its own field "from". The network writes the sender there: give your field another name.`,
+    ),
+  )
+}
+
+/**
+ * Says what to do if XState has not found a receiver that is no child: a node, or the parent of the node's own machine.
+ *
+ * @returns `undefined` for other errors
+ */
+export function misaddressed({ message }: Error, ids: readonly NodeId[]): Error | undefined {
+  const receiver = /^Unable to send event to actor '(.*?)'/.exec(message)?.[1]
+  if (receiver === '#_parent') {
+    return refusal(
+      new Error(
+        "sendParent needs a parent, and a node has none. Declare the role with parent: 'outside', which makes these " +
+          "events observations, or with a node, as in parent: 'server1'.",
+      ),
+    )
+  }
+  if (receiver === undefined || !ids.includes(receiver)) return undefined
+  return refusal(
+    new Error(
+      `sendTo('${receiver}', ...) reaches only the children of an actor. To send to a node, write send('${receiver}', ...).`,
+    ),
+  )
+}

@@ -1,0 +1,37 @@
+/** Timers of a node that belong to one of its children, or whose event goes to one. */
+import type { EventObject } from 'xstate'
+import { toJson } from '../../wire/text/json.js'
+import { eventText, valueText } from '../../wire/text/values.js'
+import { isOutcomeEvent } from './outcomes.js'
+import type { StoredRef } from './tree.js'
+
+/** Event of such a timer. */
+export interface Relay<Ref = StoredRef> extends EventObject {
+  readonly type: 'xstate.relay'
+  readonly source: Ref
+  /** `undefined` for the parent outside of the model. */
+  readonly target: Ref | undefined
+  readonly event: EventObject
+  /** Name of the timer in the machine that has set it. Outcomes have none. */
+  readonly name?: string
+  /** Place of an outcome among those of its actor. */
+  readonly index?: number
+}
+
+export const isRelay = (event: EventObject): event is Relay => event.type === 'xstate.relay'
+
+/** Id of a child's timer among all timers of its node. */
+export const idAmongAll = (owner: string, id: string): string => JSON.stringify([owner, id])
+
+/** Name of such a timer: "job: 100", "price resolves with 5", "socket sends closed". */
+export function relayName({ source, event, name }: Relay): string {
+  const { $actor: path } = source
+  if (!isOutcomeEvent(event)) return path ? `${path}: ${name}` : (name as string)
+  const { outcome, value } = event
+  if (outcome === 'sends') {
+    const isEvent = typeof (value as EventObject | null | undefined)?.type === 'string'
+    return `${path} sends ${(isEvent ? eventText : valueText)(toJson(value))}`
+  }
+  const isUsual = value === undefined || (value instanceof Error && / failed$/.test(value.message))
+  return `${path} ${outcome}${isUsual ? '' : ` with ${valueText(toJson(value))}`}`
+}

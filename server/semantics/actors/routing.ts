@@ -1,0 +1,90 @@
+/** Events on their way to a child of a node, or from one: what messages, timers and outcomes do in the tree. */
+import type { AnyStateMachine, EventObject } from 'xstate'
+import { refusal } from '../../../protocols/model/refusal.js'
+import { stateNodes } from '../coverage.js'
+import { matches } from '../machine/descriptors.js'
+import { type Child, phaseOf } from './child.js'
+import type { Children } from './children.js'
+import { isOutcomeEvent, outcomeEvent } from './outcomes.js'
+import { isRelay, type Relay } from './relays.js'
+
+type Message = EventObject & { readonly from?: string; readonly $answers?: unknown; readonly error?: unknown }
+
+/**
+ * Passes the event of a step to the child that it concerns.
+ *
+ * @returns false if it is for the node's own machine
+ */
+export function routed(children: Children, event: EventObject): boolean {
+  children.isRouting = true
+  if (isRelay(event)) fire(children, children.live(event) as Relay<object>)
+  else children.isRouting = routedMessage(children, event)
+  return children.isRouting
+}
+
+/** A message goes to the promise that it answers, or to the actors that listen. Without them, it is dropped. */
+function routedMessage(children: Children, message: Message): boolean {
+  const { from, $answers, ...answer } = message
+  if (from === undefined) return false
+  const running = children.all.filter((child) => phaseOf(child) === 'running')
+  const callers = running.filter(({ call }) => call?.to === from)
+  if ($answers !== undefined) {
+    const caller = callers.find(({ call }) => call?.number === $answers)
+    if (!caller) return true
+    children.host.handle()
+    caller.actor._send(answer.error == null ? outcomeEvent('resolves', answer) : outcomeEvent('rejects', answer.error))
+    return true
+  }
+  if (children.logics.listens) {
+    for (const child of running) {
+      if (child.logic.options?.listens && phaseOf(child) === 'running') passOn(children, child, message)
+    }
+    return true
+  }
+  if (callers.length === 0 || knows(children.host.machine, message.type)) return false
+  throw refusal(
+    new Error(
+      `"${callers[0].ref.$actor}" waits for an answer of ${from}, but "${message.type}" answers no call, and no state ` +
+        'takes it. Answer with reply(...). To answer in a later step, keep event.$call, and send it back as $answers.',
+    ),
+  )
+}
+
+const knows = ({ root }: AnyStateMachine, type: string): boolean =>
+  stateNodes(root).some(({ transitions }) => [...transitions.keys()].some((own) => matches(own, type)))
+
+function fire(children: Children, relay: Relay<object>): void {
+  const { host } = children
+  const { source, target, event } = relay
+  const child = children.of(target)
+  if (!target) host.observe(event)
+  else if (!child || !isOutcomeEvent(event)) host.relay(source, target, event)
+  else if (event.outcome === 'sends') send(children, child, relay, event.value)
+  else {
+    host.handle()
+    if (event.outcome === 'hangs') host.takeTimers(({ owner }) => owner === child.ref.$actor)
+    else child.actor._send(event)
+  }
+}
+
+/** An actor sends one of its events, and the time until the next one begins. An event without an effect is free. */
+function send(children: Children, child: Child, fired: Relay<object>, value: unknown): void {
+  const { host } = children
+  const take = () => host.takeTimers(({ owner, outcome }) => owner === child.ref.$actor && outcome === 'sends')
+  const others = take().map(({ event }) => children.live(event) as Relay<object>)
+  for (const relay of [fired, ...others].sort((a, b) => (a.index as number) - (b.index as number))) {
+    children.setOutcome(child, relay)
+  }
+  passOn(children, child, value)
+  if (child.mayStillSend !== undefined && host.hasHandled() && --child.mayStillSend === 0) take()
+}
+
+/** Lets an actor that stands for a source of events give one. A child machine takes the event itself. */
+function passOn({ host }: Children, { actor, logic }: Child, value: unknown): void {
+  if (logic.runs) host.relay(actor._parent, actor, value as EventObject)
+  else if (logic.kind !== 'observable') host.relay(actor, actor._parent, value as EventObject)
+  else {
+    host.handle()
+    actor._send(outcomeEvent('sends', value))
+  }
+}

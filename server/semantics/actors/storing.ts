@@ -1,0 +1,172 @@
+/** Turns the children of a node into plain data at the end of a step. */
+import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import { chartText } from '../machine/snapshotKey.js'
+import type { Pending, Timer } from '../timers/timers.js'
+import { isObject } from '../values/identity/parts.js'
+import { ImpureError } from '../values/purity.js'
+import { type Child, freePath, phaseOf } from './child.js'
+import type { Children } from './children.js'
+import { occursIn, textsIn } from './names.js'
+import { exchanged, walk } from './refs.js'
+import { idAmongAll, isRelay } from './relays.js'
+import { type ActorState, type ChartState, isStoredRef, type StoredChildren, type Tree } from './tree.js'
+
+/** Everything of a step that may hold refs. */
+export interface WithRefs {
+  readonly snapshot: AnyMachineSnapshot
+  readonly timers: readonly Pending[]
+  readonly sent: readonly { readonly event: EventObject }[]
+  readonly observed: EventObject[]
+  readonly synced: object | undefined
+}
+
+/** The result of a step with stored refs in the place of actors, and with the tree in its snapshot. */
+export function stored(children: Children, step: WithRefs, hadTree: boolean): Omit<WithRefs, 'sent'> {
+  const { names } = children.host
+  // A node that only makes names keeps `self` as a node without any does.
+  const self = hadTree || children.all.length > 0 ? children.host.self : undefined
+  const timers = step.timers.filter(({ timer }) => mayArrive(children, timer, step.snapshot))
+  const kept = reachable(children, step.snapshot, timers)
+  const paths = settlePaths(kept)
+  let holdsRefs = false
+  const store = <T>(value: T): T =>
+    exchanged(value, (part) => {
+      const ref = part === self ? { $actor: '', id: (self as { id: string }).id } : children.of(part)?.ref
+      holdsRefs ||= ref !== undefined
+      return ref
+    })
+  const own = store(dataOf(step.snapshot))
+  const pending = timers.map(({ timer, from }) => ({ timer: from < 0 ? moved(timer, paths, store) : timer, from }))
+  const actors = kept.map((child) => stateOf(children, child, store)).sort((a, b) => byPath(a, b))
+  const observed = store(step.observed)
+  const held = [own, pending.map(({ timer }) => timer.event), actors.map(({ snapshot }) => snapshot)]
+  const texts = textsIn(held)
+  for (const [index, state] of actors.entries()) {
+    const { sessionId } = kept.find(({ ref }) => ref === state.ref) as Child
+    const isHeld = sessionId !== undefined && (sessionId === state.ref.id || occursIn(texts, sessionId))
+    if (isHeld) actors[index] = { ...state, sessionId }
+  }
+  const leaving = [...step.sent, ...pending.flatMap(({ timer }) => (timer.to === undefined ? [] : [timer]))]
+  for (const { event } of leaving) refuseRefs(children, event)
+  names.giveAway([leaving.map(({ event }) => event), observed])
+  const tree: Tree = { actors, children: childrenOf(step.snapshot, store), floors: names.floors }
+  const isEmpty = !holdsRefs && actors.length + tree.children.length + Object.keys(tree.floors).length === 0
+  const needsTree = !isEmpty || pending.some(({ timer }) => isRelay(timer.event))
+  const snapshot = { ...step.snapshot, ...own, children: {}, tree: needsTree ? tree : undefined }
+  return { snapshot: snapshot as AnyMachineSnapshot, timers: pending, observed, synced: store(step.synced) }
+}
+
+const byPath = (a: ActorState, b: ActorState): number => (a.ref.$actor < b.ref.$actor ? -1 : 1)
+
+/** The child that a live or a stored ref names. */
+const childOf = (children: Children, ref: object): Child | undefined =>
+  children.of(ref) ?? (isStoredRef(ref) ? children.at(ref.$actor) : undefined)
+
+/** Is the receiver of a timer's event still there? */
+function mayArrive(children: Children, { event, to }: Timer, own: AnyMachineSnapshot): boolean {
+  if (to !== undefined || (isRelay(event) && !event.target)) return true
+  const child = isRelay(event) ? childOf(children, event.target as object) : undefined
+  return child ? phaseOf(child) === 'running' : own.status === 'active'
+}
+
+const dataOf = ({ status, context, output, error }: AnyMachineSnapshot): ActorState['snapshot'] => ({
+  status,
+  context,
+  output,
+  error,
+})
+
+/** Children that run, or that something refers to, in their order. */
+function reachable(children: Children, own: AnyMachineSnapshot, timers: readonly Pending[]): Child[] {
+  const found = new Set<Child>()
+  const seen = new Set<object>()
+  const keep = (child: Child | undefined): void => {
+    if (!child || found.has(child)) return
+    found.add(child)
+    keep(child.parent)
+    const { _snapshot: snapshot } = child.actor
+    search(child.logic.kind === 'machine' ? [dataOf(snapshot), snapshot.children] : snapshot)
+  }
+  const search = (value: unknown): void => {
+    const visit = (part: unknown): boolean => {
+      const child = isObject(part) ? childOf(children, part) : undefined
+      keep(child)
+      return child !== undefined || part === children.host.self
+    }
+    walk(value, visit, seen)
+  }
+  search([dataOf(own), own.children, [...children.registered.values()], timers.map(({ timer }) => timer.event)])
+  for (const { timer } of timers) if (timer.owner !== undefined) keep(children.at(timer.owner))
+  for (const child of children.all) if (phaseOf(child) === 'running') keep(child)
+  return children.all.filter((child) => found.has(child))
+}
+
+/**
+ * Gives new children the first paths that are free, now that those which have gone take none.
+ *
+ * @returns the new paths by the provisional ones
+ */
+function settlePaths(kept: readonly Child[]): ReadonlyMap<string, string> {
+  const paths = new Map<string, string>()
+  const taken = new Set(kept.flatMap(({ label, ref }) => (label === undefined ? [ref.$actor] : [])))
+  for (const child of kept) {
+    if (child.label === undefined) continue
+    const path = freePath(child.parent, child.label, (path) => taken.has(path))
+    taken.add(path)
+    paths.set(child.ref.$actor, path)
+    child.ref = { $actor: path, id: child.ref.id }
+  }
+  return paths
+}
+
+type Store = <T>(value: T) => T
+
+/** A timer that the step has set, with the final path of its owner. */
+function moved(timer: Timer, paths: ReadonlyMap<string, string>, store: Store): Timer {
+  const event = timer.to === undefined ? store(timer.event) : timer.event
+  const owner = timer.owner === undefined ? undefined : paths.get(timer.owner)
+  if (owner === undefined) return { ...timer, event }
+  return { ...timer, event, owner, id: timer.id && idAmongAll(owner, JSON.parse(timer.id)[1]) }
+}
+
+const childrenOf = ({ children }: AnyMachineSnapshot, store: Store): StoredChildren =>
+  store(Object.entries(children ?? {})) as StoredChildren
+
+function stateOf({ registered }: Children, child: Child, store: Store): ActorState {
+  const { actor, logic, parent, ref, bound, syncsSnapshot, call, mayStillSend } = child
+  const { _snapshot: snapshot, systemId } = actor
+  const phase = phaseOf(child)
+  // A machine that fails at its start may have no states.
+  const chart = logic.kind === 'machine' && snapshot._nodes ? chartOf(child, store) : undefined
+  return {
+    ref,
+    parent: parent?.ref.$actor ?? '',
+    name: logic.name,
+    logic: logic.key,
+    phase,
+    snapshot: store(chart ? dataOf(snapshot) : snapshot),
+    ...(chart && { chart }),
+    ...(bound !== undefined && { bound }),
+    ...(systemId !== undefined && registered.get(systemId) === actor && { systemId }),
+    ...(syncsSnapshot && { syncsSnapshot }),
+    ...(phase === 'running' && call && { call }),
+    ...(phase === 'running' && mayStillSend !== undefined && { mayStillSend }),
+  }
+}
+
+function chartOf({ actor: { _snapshot: snapshot }, logic: { charts } }: Child, store: Store): ChartState {
+  const key = chartText(snapshot)
+  if (!charts.has(key)) charts.set(key, { ...snapshot, context: undefined, children: {} })
+  const { value, tags } = charts.get(key) as AnyMachineSnapshot
+  return { key, value, tags: [...tags], children: childrenOf(snapshot, store) }
+}
+
+function refuseRefs(children: Children, message: EventObject): void {
+  walk(message, (part) => {
+    const child = children.of(part)
+    if (!child) return part === children.host.self
+    throw new ImpureError(
+      `the message "${message.type}" holds the actor "${child.ref.$actor}", which cannot cross the network. Send its id.`,
+    )
+  })
+}

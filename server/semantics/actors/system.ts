@@ -1,0 +1,191 @@
+/**
+ * XState's actor system for one node, and the record of what a step does through it: messages, observations, timers and
+ * transitions.
+ */
+import type { AnyStateMachine, EventObject } from 'xstate'
+import { type NodeId, orderOf } from '../../../protocols/model/index.js'
+import type { AnyTransition } from '../machine/stateNode.js'
+import { afterTheEnd, cancelTimer, type Pending, setTimer, type Timer } from '../timers/timers.js'
+import { ImpureError } from '../values/purity.js'
+import type { LiveActor } from './child.js'
+import { Children, type Host } from './children.js'
+import type { Logics } from './logics.js'
+import type { Names } from './names.js'
+import { asNode, checkSender, isNode, noNode, standIn } from './peers.js'
+import { idAmongAll } from './relays.js'
+
+/** A message that a step sends. The network adds the sender. */
+export interface Sending {
+  readonly to: NodeId
+  readonly event: EventObject
+}
+
+/** The node's own machine, as its system uses it. */
+interface Root extends Pick<Host, 'execute' | 'refusalFor'> {
+  readonly self: { readonly id: NodeId; send(event: EventObject): void }
+  readonly machine: AnyStateMachine
+  readonly names: Names
+  /** Called when a machine is about to make a child. */
+  bookId(): string
+}
+
+/** `Role.parent` if what goes to the parent is only observed. */
+const outside = 'outside'
+
+export class NodeSystem {
+  readonly children: Children
+  /** What XState gets as `system`. */
+  readonly system: object
+  /** Receiver of `sendParent`; `undefined` if the role declares none. */
+  readonly parent: object | undefined
+  sent: Sending[] = []
+  observed: EventObject[] = []
+  timersSet: Timer[] = []
+  timers: Pending[] = []
+  transitions: AnyTransition[] = []
+  handled: boolean | undefined
+  /** The event that the node's own machine is taking. */
+  event: EventObject | undefined
+
+  /** @param ids ids of all nodes of the protocol, which `system.get(id)` can find */
+  constructor(
+    readonly root: Root,
+    readonly ids: readonly NodeId[],
+    readonly logics: Logics,
+  ) {
+    this.children = new Children(this.#host(), logics)
+    this.system = this.#system()
+    const send = (event: EventObject) => this.#relay(root.self, this.parent as object, event)
+    this.parent = logics.parent === undefined ? undefined : Object.freeze({ ...standIn(logics.parent), send })
+  }
+
+  /** Begins a step. @param timers timers that are pending before it */
+  reset(timers: readonly Pending[]): void {
+    this.event = undefined
+    this.sent = []
+    this.observed = []
+    this.timersSet = []
+    this.timers = timers.slice()
+    this.transitions = []
+    this.handled = undefined
+    this.children.clear()
+  }
+
+  #system(): object {
+    const { children, root } = this
+    const { self } = root
+    const peers = new Map<NodeId, object>([[self.id, self]])
+    // Created on demand, because each node uses only a few of its peers.
+    const peer = (id: NodeId) => {
+      if (!peers.has(id) && this.ids.includes(id)) peers.set(id, Object.freeze(asNode(standIn(id))))
+      return peers.get(id)
+    }
+    const get = (id: string) => peer(id) ?? children.registered.get(id)
+    return {
+      get,
+      getAll: () => Object.fromEntries([...this.ids, ...children.registered.keys()].map((id) => [id, get(id)])),
+      scheduler: {
+        schedule: (source: object, target: object, event: EventObject, delay: number, id?: string) =>
+          this.#schedule(source, target, { id: id === undefined ? undefined : String(id), event, delay }),
+        cancel: (source: object, id: string) => {
+          const owner = source === self ? undefined : children.of(source)?.ref.$actor
+          cancelTimer(this.timers, owner === undefined ? String(id) : idAmongAll(owner, String(id)))
+        },
+        cancelAll: (source: object) => {
+          this.timers = afterTheEnd(this.timers, children.of(source)?.ref.$actor)
+        },
+      },
+      _relay: (source: object, target: object, event: EventObject) => this.#relay(source, target, event),
+      _sendInspectionEvent: (event: { type: string; actorRef: object; _transitions?: AnyTransition[] }) => {
+        if (event.type === '@xstate.actor') children.adopt(event.actorRef as LiveActor)
+        if (event.type !== '@xstate.microstep' || !event._transitions) return
+        const isHandled = event._transitions.some(({ target, actions }) => target !== undefined || actions.length > 0)
+        if (children.isRouting) this.handled ||= isHandled
+        else if (event.actorRef === self) this.handled ??= isHandled
+        this.transitions.push(...event._transitions)
+      },
+      _bookId: root.bookId,
+      _register() {},
+      _set: (systemId: string, actor: object) => {
+        if ((get(systemId) ?? actor) !== actor) throw new Error(`Actor with system ID '${systemId}' already exists.`)
+        children.registered.set(systemId, actor)
+      },
+      _unregister: (actor: object) => {
+        for (const [systemId, own] of children.registered) if (own === actor) children.registered.delete(systemId)
+      },
+      _logger() {},
+    }
+  }
+
+  #host(): Host {
+    return {
+      ...this.root,
+      relay: (source, target, event) => this.#relay(source, target, event),
+      send: (to, event) => {
+        if (!this.ids.includes(to)) throw new ImpureError(`"${event.type}" calls "${to}", but there is no such node.`)
+        this.#send(to, event)
+      },
+      observe: (event) => this.observed.push(event),
+      setTimer: (timer) => this.#setTimer(timer),
+      takeTimers: (which) => {
+        const taken = this.timers.map(({ timer }) => timer).filter(which)
+        this.timers = this.timers.filter(({ timer }) => !which(timer))
+        return taken
+      },
+      handle: () => {
+        this.handled = true
+      },
+      hasHandled: () => this.handled === true,
+    }
+  }
+
+  #relay(source: object | undefined, target: object, given: EventObject): void {
+    const { children, root } = this
+    const event = children.all.length > 0 ? children.relayed(source, target, given) : given
+    if (!event) return
+    if (target !== root.self) {
+      const to = this.#receiver(target, event)
+      if (to === outside) this.observed.push(event)
+      else this.#send(to, event)
+    } else if (orderOf(event)) this.#send(root.self.id, { type: event.type })
+    else root.self.send(event)
+  }
+
+  #send(to: NodeId, event: EventObject): void {
+    this.sent.push({ to, event: this.#outgoing(event) })
+  }
+
+  /** A message as it enters the network. The kit names a child's `systemId` as the sender, which is no node. */
+  #outgoing(event: EventObject): EventObject {
+    if (!('from' in event) || event.from === this.root.self.id) return event
+    const { from, ...rest } = event
+    if (from !== undefined && this.children.all.some(({ actor }) => actor.systemId === from)) return rest
+    checkSender(event, this.event, this.ids)
+    return event
+  }
+
+  /** The node that receives an event, or `outside`. Any actor that is no part of the model counts as the parent. */
+  #receiver(target: object, event: EventObject): NodeId {
+    if (isNode(target)) return target.id
+    if (this.logics.parent === undefined) throw noNode(event)
+    return this.logics.parent
+  }
+
+  #schedule(source: object, target: object, timer: Timer): void {
+    const { children } = this
+    const { self } = this.root
+    const to = target === self || children.of(target) ? undefined : this.#receiver(target, timer.event)
+    if (to === outside) this.#setTimer(children.timerOf(source, undefined, timer))
+    else {
+      const own = to === undefined ? timer : { ...timer, event: this.#outgoing(timer.event), to }
+      // Where messages reach the node only through an actor, the event of a timer must not be taken for one.
+      const isPlain = source === self && (to !== undefined || (target === self && !this.logics.listens))
+      this.#setTimer(isPlain ? own : children.timerOf(source, target, own))
+    }
+  }
+
+  #setTimer(timer: Timer): void {
+    this.timersSet.push(timer)
+    setTimer(this.timers, timer, -this.timersSet.length)
+  }
+}

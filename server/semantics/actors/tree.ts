@@ -1,0 +1,94 @@
+/**
+ * The children of a node's machine, as a local state holds them. The tree is plain data, so that it is compared, renamed
+ * and displaced like a context.
+ */
+import type { AnyMachineSnapshot, StateValue } from 'xstate'
+
+/** A ref in a stored context or event. */
+export interface StoredRef {
+  /** Path of the actor, such as `job/step`: unique in its node. Empty for the node's own machine. */
+  readonly $actor: string
+  readonly id: string
+}
+
+export type ActorKind = 'machine' | 'transition' | 'promise' | 'callback' | 'observable' | 'event observable'
+
+/** `children` of a snapshot, in their order. */
+export type StoredChildren = readonly (readonly [id: string, ref: StoredRef | undefined])[]
+
+/** What a machine's snapshot has beyond that of any actor. */
+export interface ChartState {
+  /** Identifies its active states and its history among the snapshots of its logic. */
+  readonly key: string
+  readonly value: StateValue
+  readonly tags: readonly string[]
+  readonly children: StoredChildren
+}
+
+/** A promise that waits for the answer of another node. */
+export interface Call {
+  readonly to: string
+  readonly number: number
+}
+
+/** One child, or a descendant. An actor that has ended stays only while something refers to it. */
+export interface ActorState {
+  readonly ref: StoredRef
+  /** Path of its parent. */
+  readonly parent: string
+  /** Name under which `actors` declares it, such as `job.step`. */
+  readonly name: string
+  /** Identifies its logic: see logics.ts. */
+  readonly logic: string
+  readonly phase: 'new' | 'running' | 'stopped'
+  /** Its snapshot; of a machine, only status, context, output and error. */
+  readonly snapshot: {
+    readonly status: 'active' | 'done' | 'error' | 'stopped'
+    readonly context?: unknown
+    readonly output?: unknown
+    readonly error?: unknown
+  }
+  readonly chart?: ChartState
+  /** How many spawned actors of its logic may live at once. Invoked actors have no bound. */
+  readonly bound?: number
+  /** Present while `system.get` finds the actor. */
+  readonly systemId?: string
+  /** Present only if a value of the node holds it. */
+  readonly sessionId?: string
+  readonly syncsSnapshot?: true
+  readonly call?: Call
+  /** Number of events that it may still send; absent if there is no limit. */
+  readonly mayStillSend?: number
+}
+
+export interface Tree {
+  /** Sorted by path. */
+  readonly actors: readonly ActorState[]
+  /** Children of the node's own machine. */
+  readonly children: StoredChildren
+  /** See names.ts. */
+  readonly floors: Floors
+}
+
+/** By prefix: the least number that a fresh name may have. */
+export type Floors = Readonly<Record<string, number>>
+
+/** `undefined` if the node has no children, holds no refs, and has given away no names. */
+export const treeOf = (snapshot: AnyMachineSnapshot | undefined): Tree | undefined =>
+  (snapshot as { readonly tree?: Tree } | undefined)?.tree
+
+export const actorsOf = (snapshot: AnyMachineSnapshot | undefined): readonly ActorState[] =>
+  treeOf(snapshot)?.actors ?? []
+
+/** The kind of spawned actor of which too many live; `undefined` if the state is within all bounds. */
+export function actorsBeyondBound(snapshot: AnyMachineSnapshot | undefined): { name: string; max: number } | undefined {
+  const live = actorsOf(snapshot).filter(({ phase, bound }) => phase === 'running' && bound !== undefined)
+  // A machine that spawns itself has a longer name at each level.
+  const lastOf = (name: string) => name.slice(name.lastIndexOf('.') + 1)
+  const beyond = live.find(
+    ({ name, bound = 0 }) => live.filter((it) => lastOf(it.name) === lastOf(name)).length > bound,
+  )
+  return beyond && { name: beyond.name, max: beyond.bound as number }
+}
+
+export const isStoredRef = (value: object): value is StoredRef => typeof (value as StoredRef).$actor === 'string'
