@@ -9,6 +9,7 @@ import type { Membership } from './membership.js'
 import type { FigureKinds, Picture } from './pictures.js'
 import type { Observation, Property, PropertyKinds, View } from './properties.js'
 import type { ActorOptions } from './roles/actors.js'
+import type { Meaning } from './roles/meaning.js'
 import type { OneOf } from './roles/oneOf.js'
 import type { Delay, Timing } from './timing.js'
 
@@ -44,6 +45,18 @@ export interface Role<M extends AnyStateMachine = AnyStateMachine> {
    * `'outside'`, which makes these events observations. Default: such a send is refused.
    */
   readonly parent?: NodeId
+  /**
+   * What actions mean for the model, by name: another action, a list of actions, or `null` for nothing. An action that
+   * may touch the world is never run. It needs a meaning if it may also send or change the context.
+   *
+   * An inline function is named by its place, such as `paying.entry` or `idle.on.PAY`. A name also counts in child
+   * machines; `job.notify` counts only in the child `job`.
+   *
+   * @example effects: { charge: send('bank1', { type: 'charge' }), toast: null }
+   */
+  readonly effects?: { readonly [name: string]: Meaning<NoInfer<M>> | undefined }
+  /** Actions that really run although they may touch the world, any number of times. Named as in `effects`. */
+  readonly runs?: readonly string[]
 }
 
 /** Name of a role or of a node. */

@@ -16,6 +16,7 @@ import {
   type ShownRun,
   secondsOf,
 } from '../search/index.js'
+import { skippedText } from '../semantics/index.js'
 import { isMinimal, machinesOf, neverTrueConditions, traceOf } from '../traces/index.js'
 import { coveredText } from '../wire/hunt.js'
 import {
@@ -89,7 +90,7 @@ export function reportOf(
     type: 'check',
     version: 1,
     protocol: protocol.name,
-    assumptions: assumptionsOf(protocol, search.stepFacts.sendsSeveral, impossible),
+    assumptions: [...assumptionsOf(protocol, search.stepFacts.sendsSeveral, impossible), ...skippedText(model.nodes)],
     ...(impossible.length > 0 && { impossibleFaults: impossible }),
     verdict: overall(verdicts, complete),
     asExpected: verdicts.length ? Object.values(properties).every((property) => property.asExpected) : complete,

@@ -6,6 +6,7 @@ import { l10n } from '../wire/text/l10n.js'
 import { codeText, eventText, nodeText, stateText } from '../wire/text/values.js'
 import type { ExplainedExpression } from '../wire/trace/explanation.js'
 import { happeningText } from '../wire/trace/happening.js'
+import { emittedIn, skippedIn } from '../wire/trace/skippedActions.js'
 import type { JsonValue, NodeId } from '../wire/trace/trace.js'
 import { type Run, stepLine } from './run.js'
 import { isSame, partAt, shown } from './values.js'
@@ -158,11 +159,19 @@ function stepVariables(run: Run, number: number): Variable[] {
           ),
         ]
       : []),
-    ...(step.observed.length
+    ...(skippedIn(step).length
+      ? [
+          listed(
+            l10n.t('effects (not run)'),
+            skippedIn(step).map(({ text, params }) => ({ ...shown(params), text })),
+          ),
+        ]
+      : []),
+    ...(emittedIn(step).length
       ? [
           listed(
             l10n.t('observed'),
-            step.observed.map((event) => ({ ...shown(event), text: eventText(event) })),
+            emittedIn(step).map((event) => ({ ...shown(event), text: eventText(event) })),
           ),
         ]
       : []),

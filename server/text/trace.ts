@@ -7,6 +7,7 @@ import { loopTexts } from '../wire/trace/loopTexts.js'
 import { lengthText, mergedTicks, numbersText, type ShownStep } from '../wire/trace/mergedTicks.js'
 import { pictureAfter } from '../wire/trace/presentState.js'
 import { shortestText } from '../wire/trace/shortest.js'
+import { skippedIn } from '../wire/trace/skippedActions.js'
 import type { JsonValue, Trace, TraceMessage } from '../wire/trace/trace.js'
 import { columnsOf, cut, toLeft } from './columns.js'
 import { explanationLines } from './explanation.js'
@@ -107,10 +108,11 @@ function stepLines({ first, last, step }: ShownStep, margin: number, { style, wi
     .map(([label, to]) => `sends ${label} to ${to.join(', ')}`)
     // The text of a program's step may say it already.
     .filter((line) => !step.text.endsWith(line))
+  const skipped = skippedIn(step).map(({ text }) => `effect (not run): ${cut(text, valueWidth)}`)
   const at = step.time === undefined ? '' : ` (at ${moment(step.time)})`
   return [
     ...wrap(`${step.text}${at}`, width, `${numbersText(first, last).padStart(margin)}  `, hang),
-    ...[...changes, ...sent].flatMap((line) => wrap(line, width, hang, `${hang}  `)).map(style.dim),
+    ...[...changes, ...skipped, ...sent].flatMap((line) => wrap(line, width, hang, `${hang}  `)).map(style.dim),
   ]
 }
 

@@ -13,13 +13,13 @@ export type KitAction<
 > = ActionFunction<C, X, E, P, never, never, never, never, never>
 
 /** A value, or a function that computes it from the action's arguments. */
-export type Expression<C extends MachineContext, X extends EventObject, E extends EventObject, R> =
+export type Expression<C extends MachineContext, X extends EventObject, E extends EventObject, R, P = unknown> =
   | R
-  | ((args: ActionArgs<C, X, E>) => R)
+  | ((args: ActionArgs<C, X, E>, params: P) => R)
 
 /** Arguments of an action without XState's generic types, which only type inference needs. */
 export type Args = ActionArgs<MachineContext, EventObject, EventObject>
 
 /** Returns the value of an expression. */
-export const evaluated = <R>(expression: R | ((args: Args) => R), args: Args): R =>
-  typeof expression === 'function' ? (expression as (args: Args) => R)(args) : expression
+export const evaluated = <R>(expression: R | ((args: Args, params: unknown) => R), args: Args, params?: unknown): R =>
+  typeof expression === 'function' ? (expression as (args: Args, params: unknown) => R)(args, params) : expression

@@ -57,6 +57,7 @@ function unstamped({ self }: Args, to: NodeId): { readonly from?: NodeId } {
  *
  * @param to name of the receiver, or a function of `{ context, event }` that returns it
  * @param message the event to send (without `from`), or a function of `{ context, event }` that returns it
+ *   Both functions get the parameters of the action as their second argument.
  * @throws when the action runs, if there is no such node
  */
 export function send<
@@ -64,13 +65,14 @@ export function send<
   X extends EventObject,
   P extends ParameterizedObject['params'] | undefined,
   E extends EventObject,
->(to: Expression<C, X, E, NodeId>, message: Expression<C, X, E, Sent>): KitAction<C, X, P, E> {
-  const receiver = (args: Args) => evaluated(to as Expression<MachineContext, EventObject, EventObject, NodeId>, args)
+>(to: Expression<C, X, E, NodeId, P>, message: Expression<C, X, E, Sent, P>): KitAction<C, X, P, E> {
+  const receiver = (args: Args, params: unknown) =>
+    evaluated(to as Expression<MachineContext, EventObject, EventObject, NodeId>, args, params)
   const action = sendTo(
-    (args: Args) => peer(args, receiver(args)),
-    (args: Args) => ({
-      ...evaluated(message as Expression<MachineContext, EventObject, EventObject, Sent>, args),
-      ...unstamped(args, receiver(args)),
+    (args: Args, params: unknown) => peer(args, receiver(args, params)),
+    (args: Args, params: unknown) => ({
+      ...evaluated(message as Expression<MachineContext, EventObject, EventObject, Sent>, args, params),
+      ...unstamped(args, receiver(args, params)),
     }),
   )
   return action as unknown as KitAction<C, X, P, E>
@@ -88,7 +90,7 @@ export function reply<
   X extends EventObject & { from: NodeId },
   P extends ParameterizedObject['params'] | undefined,
   E extends EventObject,
->(message: Expression<C, X, E, Sent>): KitAction<C, X, P, E> {
+>(message: Expression<C, X, E, Sent, P>): KitAction<C, X, P, E> {
   const sender = ({ event }: { event: { type: string; from?: NodeId } }): NodeId => {
     if (event.from === undefined) {
       throw refusal(

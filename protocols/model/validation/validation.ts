@@ -6,6 +6,7 @@ import type { PathOptions, Property } from '../properties.js'
 import type { ActorOptions, Possible } from '../roles/actors.js'
 import { mostNodes, nodesOf } from '../roles/nodes.js'
 import { choicesOf } from '../roles/oneOf.js'
+import { effectsOfRole } from './effectsValidation.js'
 import { type Declared, delay, environment } from './environmentValidation.js'
 import { contextKeysOf } from './machineNames.js'
 import {
@@ -110,6 +111,7 @@ const roles =
         if (typeof calls !== 'string') continue
         nameOf({ known: others, lack: 'is not a node' })(calls, `${path}.${role}.actors.${name}.calls`, fail)
       }
+      effectsOfRole(nodes[role], `${path}.${role}`, fail)
       if (durable.length === 0) continue
       const known = contextKeysOf(machine, firstInput(definition, role, input), durable)
       listOf(nameOf({ known, lack: 'is not a key of the context' }))(durable, `${path}.${role}.durable`, fail)
@@ -146,6 +148,8 @@ const roleShape = object<Role>({
   input: call,
   actors: byName({ known: undefined, lack: '' }, actorShape),
   parent: text,
+  effects: anything,
+  runs: anything,
 })
 
 /** Returns the input of the first node of a role; `undefined` if the author's function throws an error. */

@@ -2,6 +2,7 @@
  * Threads that expand states together with the first one. They share the core's memory, and work one round at a time.
  */
 import { Worker } from 'node:worker_threads'
+import { unguarded } from '../../semantics/index.js'
 import { type CoreMemory, field, isOutOfMemory } from './coreMemory.js'
 import { mostStatesOfRound } from './roundSize.js'
 
@@ -62,7 +63,7 @@ export class Threads {
     this.#words = new Int32Array(memory.shared.buffer, header, 256)
     this.#workers = Array.from({ length: count }, (_, number) => {
       const workerData = { module: memory.module, memory: memory.shared, number }
-      const worker = new Worker(thread, { eval: true, workerData, stdout: false, stderr: false })
+      const worker = unguarded(() => new Worker(thread, { eval: true, workerData, stdout: false, stderr: false }))
       worker.unref()
       return worker
     })

@@ -1,5 +1,6 @@
 /** Files of the core: it moves records between them and its memory; see core/assembly/storage/disk.ts. */
 import { closeSync, openSync, readSync, rmSync, writeSync } from 'node:fs'
+import { unguarded } from '../../semantics/index.js'
 import { TemporaryFolder } from './temporaryFolder.js'
 
 interface OpenFile {
@@ -25,7 +26,7 @@ export class RecordFiles {
       const open = this.#open(file)
       const more = Math.max(0, position + record.length - open.bytes)
       if (this.#bytes + more > RecordFiles.roomBytes) return false
-      if (writeSync(open.descriptor, record, 0, record.length, position) < record.length) return false
+      if (unguarded(() => writeSync(open.descriptor, record, 0, record.length, position)) < record.length) return false
       open.bytes += more
       this.#bytes += more
       this.mostBytes = Math.max(this.mostBytes, this.#bytes)
@@ -52,7 +53,7 @@ export class RecordFiles {
     for (const [file, { descriptor, path, bytes }] of this.#files) {
       if (kept.includes(file)) continue
       closeSync(descriptor)
-      rmSync(path, { force: true })
+      unguarded(() => rmSync(path, { force: true }))
       this.#files.delete(file)
       this.#bytes -= bytes
     }
@@ -68,7 +69,7 @@ export class RecordFiles {
     let open = this.#files.get(file)
     if (!open) {
       const path = this.#folder.file(`records-${file}`)
-      open = { descriptor: openSync(path, 'w+'), path, bytes: 0 }
+      open = { descriptor: unguarded(() => openSync(path, 'w+')), path, bytes: 0 }
       this.#files.set(file, open)
     }
     return open

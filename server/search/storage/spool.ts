@@ -1,5 +1,6 @@
 /** Sequence of records in memory and on disk. Records are added at its end, and read nearly in order. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { unguarded } from '../../semantics/index.js'
 import type { TemporaryFolder } from './temporaryFolder.js'
 
 /** Approximate size of a chunk, in words of 4 bytes. */
@@ -59,7 +60,7 @@ export class Spool {
     for (let chunk = Math.floor(this.first / this.#perChunk); (chunk + 1) * this.#perChunk <= before; chunk++) {
       this.#inMemory.delete(chunk)
       if (this.#onDisk.delete(chunk)) {
-        rmSync(this.#file(chunk), { force: true })
+        unguarded(() => rmSync(this.#file(chunk), { force: true }))
         this.diskBytes -= 4 * this.#perChunk * this.width
       }
       if (this.#read?.chunk === chunk) this.#read = undefined
@@ -71,7 +72,7 @@ export class Spool {
   spill(): void {
     for (const [chunk, words] of this.#inMemory) {
       if ((chunk + 1) * this.#perChunk > this.size) continue
-      writeFileSync(this.#file(chunk), words)
+      unguarded(() => writeFileSync(this.#file(chunk), words))
       this.#inMemory.delete(chunk)
       this.#onDisk.add(chunk)
       this.diskBytes += words.byteLength

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { unguarded } from '../../semantics/index.js'
 
 /** Temporary folder of a search, in the system's folder for temporary files. */
 export class TemporaryFolder {
@@ -24,15 +25,16 @@ export class TemporaryFolder {
 
   /** Removes the folder and its files. */
   remove(): void {
-    if (this.#path === undefined) return
-    rmSync(this.#path, { recursive: true, force: true })
+    const path = this.#path
+    if (path === undefined) return
+    unguarded(() => rmSync(path, { recursive: true, force: true }))
     process.off('exit', this.#remove)
     this.#path = undefined
   }
 
   #created(): string {
     if (this.#path === undefined) {
-      this.#path = mkdtempSync(join(tmpdir(), 'protocol-notebook-search-'))
+      this.#path = unguarded(() => mkdtempSync(join(tmpdir(), 'protocol-notebook-search-')))
       process.once('exit', this.#remove)
     }
     return this.#path

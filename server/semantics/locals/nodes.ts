@@ -10,6 +10,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { Logics } from '../actors/logics.js'
 import type { Coverage } from '../coverage.js'
+import { EffectRules, rulesOf } from '../effects/effectRules.js'
 import { Storage } from '../environment/storage.js'
 import { mayHit } from '../environment/targets.js'
 import { checkAfter } from '../machine/delays.js'
@@ -68,7 +69,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   const machines = Object.fromEntries(
     Object.entries((protocol as Protocol<Machines>).nodes).map(([role, { machine }]) => [
       role,
-      prepareMachine(coverage.watch(role, machine), delays),
+      prepareMachine(coverage.watch(role, machine), delays, new EffectRules(role, protocol.nodes[role])),
     ]),
   )
   coverage.machines(machines)
@@ -76,7 +77,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   const logics = Object.fromEntries(
     Object.entries((protocol as Protocol<Machines>).nodes).map(([role, { actors = {}, parent }]) => [
       role,
-      new Logics(actors, parent, (machine) => prepareMachine(machine, delays)),
+      new Logics(actors, parent, (machine, name) => prepareMachine(machine, delays, rulesOf(machines[role]), name)),
     ]),
   )
   return all.map((node) => {

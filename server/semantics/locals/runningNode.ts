@@ -14,6 +14,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { stateText } from '../../wire/text/values.js'
 import type { Sending } from '../actors/system.js'
+import { EffectRules } from '../effects/effectRules.js'
 import { mayHit } from '../environment/targets.js'
 import { checkAfter } from '../machine/delays.js'
 import { ignores } from '../machine/descriptors.js'
@@ -31,7 +32,7 @@ import { Aliases } from '../values/identity/aliases.js'
 import { constantsOf } from '../values/identity/constants.js'
 import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
 import { findingConstants, given } from '../values/instances/opaque.js'
-import { pure } from '../values/purity.js'
+import { pure, unguarded } from '../values/purity.js'
 import { CanonicalValues } from '../values/values.js'
 
 /** Content of the node's disk. */
@@ -104,7 +105,8 @@ export class RunningNode {
     refuseInvoke(role, machine)
     checkAfter(role, machine)
     this.#ids = Object.values(own.nodes).flat()
-    this.#stepper = new LocalStepper(prepareMachine(machine, namedDelays(protocol)), own, this.#ids)
+    const effects = new EffectRules(role, protocol.nodes[role], true)
+    this.#stepper = new LocalStepper(prepareMachine(machine, namedDelays(protocol), effects), own, this.#ids)
     this.#delays = Object.values(protocol.delays)
     this.#durable = durable
     this.#identities = new Identities(constantsOf(machine), new Aliases(), this.#values)
@@ -240,7 +242,7 @@ export class RunningNode {
     const state = this.#snapshot && stateText(this.#snapshot.value)
     this.#stepper.time = this.clock ? this.clock() + (this.#disk?.turned ?? 0) / 1000 : withoutClocks
     try {
-      const step = pure(() => findingConstants(work))
+      const step = pure(() => unguarded(() => findingConstants(work)))
       const context = this.#values.of(step.snapshot.context, 'context').value
       this.#snapshot = { ...step.snapshot, context } as AnyMachineSnapshot
       this.#arrange(step.timers)

@@ -18,6 +18,7 @@ import { stored } from '../actors/storing.js'
 import { NodeSystem, type Sending } from '../actors/system.js'
 import { treeOf } from '../actors/tree.js'
 import { transitionText } from '../coverage.js'
+import { type EffectRules, rulesOf } from '../effects/effectRules.js'
 import { clockTurned, showClock } from '../timers/nodeClock.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
 import { nextRun } from '../values/identity/lasting.js'
@@ -76,6 +77,7 @@ export class LocalStepper {
   readonly #scope: AnyActorScope
   readonly #self: Self
   readonly #system: NodeSystem
+  readonly #rules: EffectRules
   /** Last complete snapshot. The machine can read it through `self`. */
   #snapshot: AnyMachineSnapshot | undefined
   /** What the node held when the step began. */
@@ -128,6 +130,7 @@ export class LocalStepper {
     this.#system = new NodeSystem(root, ids, own)
     self.system = this.#system.system
     self._parent = this.#system.parent
+    this.#rules = rulesOf(machine)
     this.#scope = {
       self,
       id: node.id,
@@ -363,14 +366,14 @@ export class LocalStepper {
 
   #execute(action: Action): void {
     if (isSync(action.exec)) this.#synced = action.info.context
-    runAction(action)
+    runAction(action, this.#rules, this.#system.observed)
   }
 
   #executeIn({ logic }: Child, action: Action): void {
     const { type, params, exec } = action
     if (type === 'xstate.raise' || type === 'xstate.sendTo') checkDelay(logic.runs as AnyStateMachine, params as never)
     if (isSync(exec)) throw new ImpureError("sync() writes the context of the node's own machine: call it there.")
-    runAction(action)
+    runAction(action, this.#rules, this.#system.observed)
   }
 
   get #most(): number {

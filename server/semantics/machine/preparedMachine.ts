@@ -1,6 +1,7 @@
 import type { AnyStateMachine } from 'xstate'
 import { missingActors } from '../actors/kinds.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
+import { EffectRules } from '../effects/effectRules.js'
 import { withNumbers } from '../timers/randomDelays.js'
 import { watched } from './guardFaults.js'
 
@@ -15,12 +16,16 @@ const maxMicrosteps = 100_000
  * durable keys, and an endless macrostep ends with an error.
  *
  * @param delays named delays that replace those of the machine
+ * @param effects says which of its plain actions run
+ * @param path names of the actors from the node down to a child machine, joined by dots
  */
 export function prepareMachine(
   machine: AnyStateMachine,
   delays: Readonly<Record<string, number>> = {},
+  effects = new EffectRules(),
+  path = '',
 ): AnyStateMachine {
-  const { config } = machine
+  const { config, actions } = effects.applyTo(machine, path)
   const declared = config.context
   // biome-ignore lint/suspicious/noExplicitAny: the arguments are handed on as they come.
   const context = (args: any) => {
@@ -38,6 +43,7 @@ export function prepareMachine(
     {
       ...machine.implementations,
       actors: { ...machine.implementations.actors, ...missingActors(machine) },
+      actions,
       guards,
       delays: { ...withNumbers(machine.implementations.delays), ...delays },
     },
@@ -45,5 +51,6 @@ export function prepareMachine(
   for (const transition of stateNodes(prepared.root).flatMap(transitionsOf)) {
     transition.guard &&= watched(transition.guard)
   }
+  effects.adopt(prepared)
   return prepared
 }

@@ -1,5 +1,8 @@
 /** The one place where the actions of machines run. */
 
+import type { EventObject } from 'xstate'
+import { type EffectRules, Skip } from '../effects/effectRules.js'
+import { skippedName } from '../effects/skipped.js'
 import { ImpureError } from '../values/purity.js'
 
 /** An action as XState passes it to `actionExecutor`. */
@@ -10,9 +13,15 @@ export interface Action {
   readonly type: string
 }
 
-export function runAction({ exec, info, params, type }: Action): void {
-  const result = exec?.(info, params)
-  if (result instanceof Promise) {
+/** @param observed observations of the step. An action that is skipped is added to them. */
+export function runAction({ exec, info, params, type }: Action, rules: EffectRules, observed: EventObject[]): void {
+  const result = exec && type.startsWith('xstate.') ? exec(info, params) : rules.run(exec, type, info, params)
+  if (result === undefined) return
+  if (result instanceof Skip) {
+    // Nobody observes the machine of a property.
+    if (rules.role !== undefined) observed.push(result.observation)
+    rules.skipped.add(skippedName(result.observation))
+  } else if (result instanceof Promise) {
     result.catch(() => {}) // The promise is refused below, so its own error does not matter.
     throw new ImpureError(`The action "${type}" is asynchronous: nothing waits for it. Send a message instead.`)
   }

@@ -13,6 +13,7 @@
 import type { EventObject } from 'xstate'
 import { type NodeId, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
+import { isSkipped } from '../effects/skipped.js'
 import type { Envelopes } from '../environment/network.js'
 import type { Canonical } from '../values/canonical.js'
 import { evaluate } from '../values/evaluate.js'
@@ -91,6 +92,7 @@ export class Causality implements Observer {
   }
 
   after(state: number, node: number, observation: EventObject): number {
+    if (isSkipped(observation)) return state
     const { pasts, flights } = this.#all[state]
     const later = this.#numberOf(this.values.of({ ...observation, from: this.ids[node] }))
     const wrong = pasts[node].filter((earlier) => !this.#isRelated(earlier, later))

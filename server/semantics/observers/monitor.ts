@@ -1,6 +1,7 @@
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import type { MonitorInput, NodeId } from '../../../protocols/model/index.js'
 import { type Coverage, stateNodes } from '../coverage.js'
+import { isAskedFor, isSkipped } from '../effects/skipped.js'
 import { snapshotKey } from '../machine/snapshotKey.js'
 import type { CanonicalValues } from '../values/values.js'
 import type { Observer, ObserverContent } from './observer.js'
@@ -16,7 +17,7 @@ export const saidByMonitor = ({ output }: AnyMachineSnapshot): string | undefine
 /**
  * Observer of a `monitor(machine)` property. The machine receives every observation in order, with the id of the
  * observing node in `from`. A state tagged `violation` must not be reached; one tagged `pending` must not last for
- * ever.
+ * ever. It receives a skipped action only if it has a transition on `effect.NAME` or `effect.*`.
  */
 export class Monitor implements Observer {
   readonly initial: number
@@ -44,6 +45,7 @@ export class Monitor implements Observer {
   }
 
   after(state: number, node: number, observation: EventObject): number {
+    if (isSkipped(observation) && !isAskedFor(observation, this.#machine.machine.events)) return state
     const { snapshot } = this.#states[state]
     if (snapshot.status !== 'active') {
       this.coverage.observed(observation.type, [])

@@ -4,6 +4,7 @@
  */
 
 import { clockOfNode } from '../../../protocols/model/index.js'
+import { WorldGuard } from '../effects/worldGuard.js'
 import { nodeClock } from '../timers/nodeClock.js'
 
 /** A machine did something that cannot be explored. The message says what to write instead. */
@@ -49,6 +50,17 @@ const replacements: Replacement[] = [
 ].filter(({ owner, key }) => key in owner)
 replacements.push({ owner: globalThis, key: clockOfNode, value: nodeClock })
 
+const guard = new WorldGuard(
+  (what) =>
+    new ImpureError(
+      `${what} is not allowed in a machine or a property that is checked: move it into a plain action of its own, ` +
+        'which a check records and does not run, or replace the action with the option effects of its role.',
+    ),
+)
+
+/** Runs work that may use files, connections and processes although {@link pure} has called it. */
+export const unguarded = <T>(work: () => T): T => guard.unguarded(work)
+
 /** Runs synchronous work that evaluates machines and properties. While it runs, everything impure throws an error. */
 export function pure<T>(work: () => T): T {
   const originals = replacements.map(({ owner, key }) => Object.getOwnPropertyDescriptor(owner, key))
@@ -56,7 +68,7 @@ export function pure<T>(work: () => T): T {
     Object.defineProperty(owner, key, { value, configurable: true, writable: true, enumerable: true })
   }
   try {
-    return work()
+    return guard.guarded(work)
   } finally {
     replacements.forEach(({ owner, key }, index) => {
       const original = originals[index]

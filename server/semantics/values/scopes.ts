@@ -44,6 +44,19 @@ interface WithPrivateFields {
   readonly privateProperties?: readonly { readonly name: string; readonly value?: Runtime.RemoteObject }[]
 }
 
+/** What a function consists of, apart from its source. */
+export interface Inside {
+  /** Variables of the scopes around it, the innermost scope first. */
+  readonly variables: readonly Readonly<Record<string, unknown>>[]
+  /** Of a bound function: its target, its `this` and its bound arguments. */
+  readonly bound: readonly unknown[] | undefined
+  /** Id of its script; `undefined` for a native or bound function. */
+  readonly script: string | undefined
+}
+
+/** Addresses of the scripts of this thread, by their ids. */
+const urls = new Map<string, string>()
+
 export class Scopes {
   constructor(readonly session: Session) {}
 
@@ -73,17 +86,51 @@ export class Scopes {
     return [...bound, ...[...used].flat()]
   }
 
+  of(value: AnyFunction): Inside {
+    const internal = this.#internal(value)
+    const part = (name: string) => internal.has(name) && this.#local(internal.get(name)!)
+    const scopes = Object.values<Scope>((part('[[Scopes]]') || {}) as { [index: string]: Scope })
+    return {
+      variables: scopes.filter(({ description }) => description !== 'Global').map(({ object }) => object),
+      bound: internal.has('[[TargetFunction]]')
+        ? [part('[[TargetFunction]]'), part('[[BoundThis]]'), ...((part('[[BoundArgs]]') || []) as unknown[])]
+        : undefined,
+      script: internal.get('[[FunctionLocation]]')?.value?.scriptId,
+    }
+  }
+
+  /** Address of a script, with `/` between folders. The first call takes some tens of milliseconds. */
+  urlOf(script: string): string {
+    if (!urls.has(script)) {
+      urls.set(script, '')
+      this.session.on('Debugger.scriptParsed', ({ params }) =>
+        urls.set(params.scriptId, params.url.replaceAll('\\', '/')),
+      )
+      this.#post('Debugger.enable', {})
+      this.#post('Debugger.disable', {})
+      this.session.removeAllListeners('Debugger.scriptParsed')
+    }
+    return urls.get(script)!
+  }
+
   /** Values of an object's private fields, each after its name. */
   privateFields(value: object): unknown[] {
     const { privateProperties = [] } = this.#properties(this.#remote(value).objectId!) as WithPrivateFields
     return privateProperties.flatMap(({ name, value }) => (value ? [name, this.#local(value)] : []))
   }
 
+  /** An object's private methods, each after its name. */
+  privateMethods(value: object): unknown[] {
+    const list = this.#internal(value).get('[[PrivateMethods]]')
+    const methods = (list ? this.#local(list) : []) as { readonly name: string; readonly value: unknown }[]
+    return Array.from(methods, ({ name, value }) => [name, value]).flat()
+  }
+
   #local({ objectId, unserializableValue, value }: Runtime.RemoteObject): unknown {
     return objectId ? this.#object(objectId) : (unserializableValue ?? value)
   }
 
-  #internal(value: AnyFunction): ReadonlyMap<string, Runtime.RemoteObject | undefined> {
+  #internal(value: object): ReadonlyMap<string, Runtime.RemoteObject | undefined> {
     const { objectId } = this.#remote(value)
     const { internalProperties = [] } = this.#properties(objectId!)
     return new Map(internalProperties.map(({ name, value }) => [name, value]))
@@ -138,7 +185,7 @@ export class Scopes {
 }
 
 /** Is the value a module? Of a module, only the members that the function names are visited. */
-const isModule = (name: string, value: unknown): value is Readonly<Record<string, unknown>> =>
+export const isModule = (name: string, value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' &&
   value !== null &&
   (name === 'exports' || '__esModule' in value || Object.prototype.toString.call(value) === '[object Module]')

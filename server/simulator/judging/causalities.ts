@@ -8,7 +8,7 @@ import type { EventObject } from 'xstate'
 import type { Property } from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
 import { brokenText } from '../../properties/index.js'
-import { evaluate, type Seen } from '../../semantics/index.js'
+import { evaluate, isSkipped, type Seen } from '../../semantics/index.js'
 
 /** Reports a violation: the name of the property, and the reason in a sentence. */
 export type Violated = (property: string, text: string) => void
@@ -54,6 +54,7 @@ export class Causalities {
   /** Judges the observations of a step, before its messages are sent. */
   observed(node: number, events: readonly EventObject[], violated: Violated): void {
     for (const event of events) {
+      if (isSkipped(event)) continue
       const later = { ...event, from: this.ids[node] }
       for (const { name, property } of this.properties) {
         if (this.#decided.has(name)) continue

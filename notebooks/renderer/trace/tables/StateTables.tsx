@@ -3,6 +3,7 @@
 import { useMemo, useRef } from 'preact/hooks'
 import { number } from '../../../../server/wire/text/amounts.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
+import { emittedIn, skippedIn } from '../../../../server/wire/trace/skippedActions.js'
 import { numberOf, startOf } from '../../../../server/wire/trace/stepNumbers.js'
 import type { NodeId, NodeState, Trace, WatcherState } from '../../../../server/wire/trace/trace.js'
 import { useColumnStops } from '../../useColumnStops.js'
@@ -44,9 +45,19 @@ export function StateTables({ trace, states, selected }: Props) {
           {l10n.t('Transitions taken:')} <span class="pn-code">{step.transitions.join('; ')}</span>
         </p>
       )}
-      {step && step.observed.length > 0 && (
+      {step && skippedIn(step).length > 0 && (
         <p class="pn-muted">
-          {l10n.t('Observed:')} <span class="pn-code">{step.observed.map(valueText).join('; ')}</span>
+          {l10n.t('Effects (not run):')}{' '}
+          <span class="pn-code">
+            {skippedIn(step)
+              .map(({ text }) => text)
+              .join('; ')}
+          </span>
+        </p>
+      )}
+      {step && emittedIn(step).length > 0 && (
+        <p class="pn-muted">
+          {l10n.t('Observed:')} <span class="pn-code">{emittedIn(step).map(valueText).join('; ')}</span>
         </p>
       )}
     </section>

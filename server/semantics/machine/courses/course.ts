@@ -177,10 +177,12 @@ export class Courses {
     if (typeof action !== 'function') return unknownKind
     if (!('resolve' in action)) {
       const run = action as unknown as (info: { event: unknown }, params: undefined) => unknown
-      return (info: { event: unknown }, params: undefined) => {
+      const noting = (info: { event: unknown }, params: undefined) => {
         this.#note(info.event, { action: run as Acting['action'], snapshot: undefined })
         return run(info, params)
       }
+      // The marks of the action say that it may be called.
+      return Object.assign(noting, run)
     }
     const builtin = action as unknown as Builtin
     if (!kinds[this.kind].has(builtin.type)) return unknownKind

@@ -1,0 +1,120 @@
+/** What a plain function would do with the arguments that it has got. */
+import { instanceOf, isOpaque } from '../../wire/text/instances.js'
+import type { AnyFunction } from '../values/scopes.js'
+import { isBuiltinMethod, mutators } from './reading/builtins.js'
+import { hasBuiltinMethods, isActorOf, isData, isObject, itemsOf, propertyOf } from './reading/objects.js'
+import { type Reading, readMethod } from './reading/reader.js'
+import { anyKey, type Key, type Path, pathText, type Use } from './reading/things.js'
+
+export interface Info {
+  readonly context: object
+  readonly event?: object
+  readonly system?: unknown
+}
+
+export interface Conduct {
+  /** How it may touch the world, in words; `undefined` if it does not. */
+  touches: string | undefined
+  sends: boolean
+  changesContext: boolean
+}
+
+export function conductOf(reading: Reading, { context, event, system }: Info, params: unknown): Conduct {
+  const uses = new Uses({ context, event, params }, system)
+  uses.add(reading)
+  const { conduct } = uses
+  // Such as a line of a log with the time in it.
+  if (reading.varies && !conduct.sends && !conduct.changesContext && !reading.asserts) {
+    conduct.touches ??= 'reads the clock or draws a random number'
+  }
+  return conduct
+}
+
+/** Readings of the methods of objects in arguments, by the path of the object. */
+const methods = new WeakMap<object, Map<string, Reading>>()
+
+/** Follows the paths that a function uses into its arguments. */
+class Uses {
+  readonly conduct: Conduct = { touches: undefined, sends: false, changesContext: false }
+  readonly #added: Reading[] = []
+
+  constructor(
+    readonly given: object,
+    readonly system: unknown,
+  ) {}
+
+  add(reading: Reading): void {
+    if (this.#added.includes(reading)) return
+    this.#added.push(reading)
+    this.conduct.touches ??= reading.touches
+    this.conduct.sends ||= reading.sends
+    this.conduct.changesContext ||= reading.changesContext
+    for (const use of reading.uses.values()) this.#follow(use, this.given, 0, false)
+  }
+
+  /**
+   * @param at number of keys that have led to the value
+   * @param isInClient true inside of an object that is no part of the state
+   */
+  #follow(use: Use, value: unknown, at: number, isInClient: boolean): void {
+    const { how, path } = use
+    const last = path.at(-1)
+    if (isActorOf(this.system, value)) {
+      this.conduct.sends ||= how === 'hands over' ? at === path.length : last === 'send'
+      return
+    }
+    if (value === undefined || value === null) {
+      // The model has left out a client or a callback that the app provides.
+      const isOfApp = last !== 'send' && last !== anyKey && !isBuiltinMethod(last)
+      if (how === 'calls for its effect' && isOfApp) this.#touch('calls', path)
+      return
+    }
+    const isForeign = isInClient || (isObject(value) && (isOpaque(value) || !(isData(value) || instanceOf(value))))
+    if (at === path.length) {
+      if (how === 'assigns') this.#change(isForeign, path)
+      return
+    }
+    const key = path[at]
+    if (isObject(value) && key !== anyKey && isForeign && !hasBuiltinMethods(value)) {
+      const getter = propertyOf(value, key)?.get
+      if (getter && how !== 'hands over') this.#read(getter, path.slice(0, at))
+      if (getter && (how === 'hands over' || this.conduct.touches)) return
+    }
+    if (at < path.length - 1 || how === 'assigns' || how === 'hands over') {
+      for (const part of partsAt(value, key)) this.#follow(use, part, at + 1, isForeign)
+    } else if (hasBuiltinMethods(value) && isBuiltinMethod(key)) {
+      if (mutators.has(key as string)) this.#change(isForeign, path.slice(0, -1))
+    } else if (key === anyKey && isForeign) this.#touch('calls', path)
+    else {
+      const isOfValue = !isForeign && instanceOf(value as object) !== undefined
+      for (const part of partsAt(value, key)) {
+        if (typeof part !== 'function') this.#follow(use, part, at + 1, isForeign)
+        else if (isOfValue && value instanceof AbortController) this.#change(false, path)
+        // A stand-in for a client may do nothing, but the real one would.
+        else if (how === 'calls for its effect' && !isOfValue) this.#touch('calls', path)
+        else this.#read(part as AnyFunction, path.slice(0, -1))
+      }
+    }
+  }
+
+  #read(method: AnyFunction, owner: Path): void {
+    const byOwner = methods.get(method) ?? new Map<string, Reading>()
+    const reading = byOwner.get(pathText(owner)) ?? readMethod(method, owner, this.system)
+    methods.set(method, byOwner.set(pathText(owner), reading))
+    this.add(reading)
+  }
+
+  #change(isForeign: boolean, path: Path): void {
+    if (isForeign) this.#touch('changes', path)
+    else this.conduct.changesContext = true
+  }
+
+  #touch(verb: string, path: Path): void {
+    this.conduct.touches ??= `${verb} ${pathText(path)}`
+  }
+}
+
+function partsAt(value: unknown, key: Key): unknown[] {
+  if (key !== anyKey) return [(value as Record<string, unknown>)[key]]
+  return isObject(value) ? itemsOf(value) : typeof value === 'string' ? [value] : []
+}

@@ -1,0 +1,200 @@
+/**
+ * Decides which plain actions run. One that only computes, prints, asserts or sends does. One that may touch the world
+ * is skipped, and becomes an observation. The options `effects` and `runs` of a role overrule this.
+ */
+import { type AnyStateMachine, enqueueActions } from 'xstate'
+import { isSync, type Role } from '../../../protocols/model/index.js'
+import { anonymous, type WrittenAction, withActions } from '../../../protocols/model/roles/actionNames.js'
+import { ImpureError, unguarded } from '../values/purity.js'
+import type { AnyFunction } from '../values/scopes.js'
+import { conductOf, type Info } from './conduct.js'
+import { type Reading, readAction } from './reading/reader.js'
+import { readBy } from './sharedState.js'
+import { type Skipped, skipped } from './skipped.js'
+
+type Plain = (info: Info, params: unknown) => unknown
+
+/** What an action returns instead of running. */
+export class Skip {
+  constructor(readonly observation: Skipped) {}
+}
+
+/** Marks a function that has the rules built in. */
+const ruled = Symbol('ruled')
+
+/** Names of an action, the most exact one first: with the path of its machine, with the end of that path, and alone. */
+function namesOf(path: string, name: string): string[] {
+  const parts = path ? path.split('.') : []
+  return [...parts.map((_, i) => [...parts.slice(i), name].join('.')), name]
+}
+
+const applied = new WeakMap<AnyStateMachine, EffectRules>()
+
+/** @param machine machine from `prepareMachine` */
+export const rulesOf = (machine: AnyStateMachine): EffectRules => applied.get(machine)!
+
+export class EffectRules {
+  /** Names of the actions that were skipped so far. */
+  readonly skipped = new Set<string>()
+  /** Variables that the functions of each machine read. */
+  readonly #read = new Map<AnyStateMachine, ReturnType<typeof readBy>>()
+  /** Readings of enqueued functions by their source, because each step makes new ones, and reading takes time. */
+  readonly #general = new Map<string, Reading>()
+
+  /**
+   * @param role name of the role; `undefined` for the machine of a property, which has no options
+   * @param isProgram true if the machine runs as a program, whose actions are to have their effects
+   */
+  constructor(
+    readonly role?: string,
+    readonly options: Pick<Role, 'effects' | 'runs'> = {},
+    readonly isProgram = false,
+  ) {}
+
+  /**
+   * The configuration and the named actions of a machine, with the rules built into them.
+   *
+   * @param path names of the actors from the node down to this machine, joined by dots; empty for the node's own machine
+   */
+  applyTo(
+    machine: AnyStateMachine,
+    path: string,
+  ): { config: AnyStateMachine['config']; actions: Record<string, unknown> } {
+    const named = machine.implementations.actions as Record<string, Plain | undefined>
+    const actions: Record<string, unknown> = {}
+    const ruledAction = (action: Plain | undefined, name: string): unknown => {
+      const names = namesOf(path, name)
+      const meaning = this.#meaningOf(names)
+      if (meaning === undefined || (meaning === null && this.isProgram))
+        return action && this.#guarded(action, names, machine)
+      const record = recording(names[0])
+      if (meaning === null) return record
+      const parts = [meaning].flat().map((part: WrittenAction, i) => {
+        if (typeof part !== 'function') return () => part
+        // Only an action with a name gets parameters.
+        const type = `meaning ${i + 1} of ${name}`
+        actions[type] = this.#guarded(part as Plain, [type], machine)
+        return (params: unknown) => ({ type, params: () => params })
+      })
+      return enqueueActions(({ enqueue }, params) => {
+        if (!this.isProgram) enqueue(Object.assign((info: Info) => record(info, params), record) as never)
+        for (const part of parts) enqueue(part(params) as never)
+      })
+    }
+    const names = new Set(Object.keys(named))
+    const config = withActions(machine.config, (action, name) => {
+      if (typeof action === 'function') return ruledAction(action as Plain, name)
+      names.add(name)
+      return action
+    })
+    // `enqueue` may name an action that the machine neither implements nor lists.
+    for (const name of Object.keys(this.options.effects ?? {})) names.add(name.slice(name.lastIndexOf('.') + 1))
+    for (const name of names) {
+      const action = ruledAction(named[name], name)
+      if (action || !this.isProgram) actions[name] = action ?? recording(namesOf(path, name)[0])
+    }
+    return { config, actions }
+  }
+
+  /** Makes these the rules of a machine that was built from the result of {@link applyTo}. */
+  adopt(prepared: AnyStateMachine): void {
+    applied.set(prepared, this)
+  }
+
+  /** Runs or skips an action that is not XState's own. @param name `type` by which XState reports it */
+  run(action: Plain | undefined, name: string, info: Info, params: unknown): unknown {
+    if (this.isProgram || (action && (ruled in action || isSync(action)))) return action?.(info, params)
+    // The action was enqueued.
+    const own = name === '' || name === '(anonymous)' ? action?.name || anonymous : name
+    if (!action || this.#meaningOf([own]) === null) return new Skip(skipped(own, params))
+    return this.#decide(action, this.#enqueuedReading(action, info), [own], undefined, info, params)
+  }
+
+  #enqueuedReading(action: Plain, info: Info): Reading {
+    const source = String(action)
+    const reading = this.#general.get(source) ?? readingOf(action, info)
+    if (reading.isGeneral) this.#general.set(source, reading)
+    return reading
+  }
+
+  #meaningOf(names: readonly string[]): WrittenAction | readonly WrittenAction[] | null | undefined {
+    const { effects = {}, runs = [] } = this.options
+    const name = names.find(
+      (each) => runs.includes(each) || (Object.hasOwn(effects, each) && effects[each] !== undefined),
+    )
+    return name === undefined || !Object.hasOwn(effects, name) ? undefined : (effects[name] as WrittenAction | null)
+  }
+
+  #guarded(action: Plain, names: readonly string[], machine: AnyStateMachine): unknown {
+    if (this.isProgram || typeof action !== 'function' || 'resolve' in action || isSync(action)) return action
+    const guarded: Plain = (info, params) => this.#decide(action, readingOf(action, info), names, machine, info, params)
+    return Object.assign(Object.defineProperty(guarded, 'name', { value: action.name }), { [ruled]: true })
+  }
+
+  #decide(
+    action: Plain,
+    reading: Reading,
+    names: readonly string[],
+    machine: AnyStateMachine | undefined,
+    info: Info,
+    params: unknown,
+  ): unknown {
+    const [name] = names
+    if (reading.drops) throw dropped(name, reading.drops)
+    if (this.options.runs?.some((each) => names.includes(each))) return unguarded(() => action(info, params))
+    const { touches, sends, changesContext } = conductOf(reading, info, params)
+    if (touches === undefined) return action(info, params)
+    if (sends) throw this.#unclear(name, touches, 'send an event', "raise({ type: '...' })")
+    if (changesContext) throw this.#unclear(name, touches, 'change the context', 'assign({ ... })')
+    const shared = machine && this.#sharedBy(machine, reading)
+    if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
+    return new Skip(skipped(name, params))
+  }
+
+  /** Name of a variable that an action changes, and that guards or assigners read. */
+  #sharedBy(machine: AnyStateMachine, { written }: Reading): string | undefined {
+    if (written.size === 0) return undefined
+    const read = this.#read.get(machine) ?? readBy(machine)
+    this.#read.set(machine, read)
+    const short = (name: string) => name.replace(/^(exports|\w+_\d+)\./, '')
+    const found = read.find(
+      ([name, value]) => written.has(short(name)) || (typeof value === 'object' && written.has(value!)),
+    )
+    return found && short(found[0])
+  }
+
+  #unclear(name: string, touches: string, might: string, example: string): ImpureError {
+    const key = /^[\p{L}_$][\p{L}\p{N}_$]*$/u.test(name) ? name : `'${name}'`
+    const meaning =
+      name === anonymous ? 'give the action around it a meaning in effects' : `effects: { ${key}: ${example} }`
+    const advice =
+      this.role === undefined
+        ? 'Split it into two actions.'
+        : `Say what it means in nodes.${this.role}: ${meaning}, or effects: { ${key}: null } if it means nothing ` +
+          `for the model. If it is safe to run, write runs: ['${name}'].`
+    return new ImpureError(
+      `The action "${name}" ${touches}, so it is not run. But it may also ${might}, and skipping that could hide a violation. ${advice}`,
+    )
+  }
+}
+
+const recording = (name: string): Plain =>
+  Object.assign((_: Info, params: unknown) => new Skip(skipped(name, params)), { [ruled]: true })
+
+const dropped = (name: string, creator: string): ImpureError =>
+  new ImpureError(
+    `The action "${name}" calls ${creator}(...) inside a plain function, where it does nothing: ${creator}(...) only ` +
+      `returns an action. Use ${creator}(...) as the action itself, or write ` +
+      `enqueueActions(({ enqueue }) => { enqueue(${creator}(...)) }).`,
+  )
+
+const readings = new WeakMap<AnyFunction, Reading>()
+
+function readingOf(action: Plain, { system }: Info): Reading {
+  let reading = readings.get(action)
+  if (!reading) {
+    reading = readAction(action, system)
+    readings.set(action, reading)
+  }
+  return reading
+}

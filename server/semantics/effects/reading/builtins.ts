@@ -1,0 +1,107 @@
+/** What the functions of JavaScript, Node.js, XState and the library do, as far as it matters to a check. */
+import * as xstate from 'xstate'
+import * as kit from '../../../../protocols/model/index.js'
+
+const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
+
+/** Globals whose functions can be told by their names. All others belong to the world. */
+export const knownGlobals =
+  words(`Object Function Array String Number Boolean BigInt Symbol Math JSON Reflect RegExp Date
+  Set Map WeakSet WeakMap WeakRef Proxy Promise Iterator Intl Error TypeError RangeError SyntaxError ReferenceError EvalError
+  URIError AggregateError DOMException ArrayBuffer DataView Int8Array Uint8Array Uint8ClampedArray Int16Array Uint16Array
+  Int32Array Uint32Array Float32Array Float64Array BigInt64Array BigUint64Array Buffer URL URLSearchParams TextEncoder
+  TextDecoder parseInt parseFloat isNaN isFinite encodeURI encodeURIComponent decodeURI decodeURIComponent atob btoa
+  structuredClone console process performance crypto globalThis global`)
+
+/** Functions of the known globals that do more than compute or print. */
+export const isOfHost = (name: string): boolean =>
+  /^(Function$|Promise\b|crypto\.subtle|performance\.|process\.(?!env\b|std(out|err)\.write$|cwd$))/.test(name)
+
+/** Functions whose results differ from call to call. */
+export const isVarying = (name: string): boolean =>
+  /^(Date|Date\.now|Math\.random|performance\.now|process\.hrtime.*|crypto\.(randomUUID|getRandomValues))$/.test(name)
+
+/** Functions that change their first argument. */
+export const isWriting = (name: string): boolean =>
+  /^(Object|Reflect)\.(assign|set|definePropert(y|ies)|deleteProperty|setPrototypeOf)$/.test(name)
+
+/** Methods that change their collection. */
+export const mutators = words('push pop shift unshift splice sort reverse fill copyWithin add set delete clear')
+
+/** Methods that call a function for each item. */
+export const iterators = words(`forEach map flatMap filter find findLast findIndex findLastIndex some every reduce
+  reduceRight sort toSorted replace replaceAll`)
+
+/** Methods that return an item. */
+export const pickers = words('get at find findLast pop shift deref')
+
+/** Methods of promises. */
+export const continuations = words('then catch finally')
+
+/** Files of Node.js whose functions only compute, print or assert. */
+export const isHarmlessInNode = (url: string): boolean =>
+  /^node:(assert|util|path|url|querystring|buffer|crypto|internal\/(assert|console|url|buffer|encoding|errors|crypto\/hash|util\/(inspect|comparisons|types)))\b/.test(
+    url,
+  )
+
+/** Packages of assertions. They keep state and answer through proxies, so reading would take them for clients. */
+export const isOfAssertions = (url: string): boolean =>
+  /node_modules\/(chai|expect|should|vitest|@vitest\/expect|@jest\/expect)\//.test(url)
+
+/** Functions that return an action, and do nothing themselves. `log` is left out, because a check ignores it anyway. */
+export const creators =
+  words(`assign raise sendTo sendParent forwardTo emit cancel enqueueActions spawnChild stopChild stop
+  send reply broadcast boot retire sync invoke respond adjustClock measure`)
+
+/** Functions of XState that run actors. */
+export const starters = words('createActor interpret Actor waitFor toPromise')
+
+let ours: ReadonlyMap<unknown, string> | undefined
+
+/** Name of a function that XState or the library exports. */
+export function exportedName(value: object): string | undefined {
+  ours ??= new Map([...Object.entries(xstate), ...Object.entries(kit)].map(([name, each]) => [each, name]))
+  return ours.get(value)
+}
+
+let table: { readonly names: Map<unknown, string>; readonly methods: Set<string> } | undefined
+
+/** Globals that Node.js loads when they are first read, or whose members have getters with effects. */
+const lazy = words('process performance crypto globalThis global DOMException Buffer')
+
+function tableOfBuiltins(): NonNullable<typeof table> {
+  const names = new Map<unknown, string>([
+    [globalThis, 'globalThis'],
+    [process, 'process'],
+  ])
+  const methods = new Set(['next', 'toArray'])
+  for (const name of knownGlobals) {
+    const owner = lazy.has(name) ? undefined : (globalThis as Record<string, unknown>)[name]
+    if (!owner) continue
+    names.set(owner, name)
+    const { prototype = {} } = owner as { prototype?: object }
+    for (const [prefix, object] of [
+      [name, owner],
+      [`${name}.prototype`, prototype],
+    ] as const) {
+      for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(object))) {
+        if (typeof value !== 'function' || key === 'constructor') continue
+        names.set(value, `${prefix}.${key}`)
+        if (object === prototype && name !== 'Promise') methods.add(key)
+      }
+    }
+  }
+  return { names, methods }
+}
+
+/** Name of a global or of one of its functions: `Array.prototype.map`. */
+export function builtinName(value: unknown): string | undefined {
+  table ??= tableOfBuiltins()
+  return table.names.get(value)
+}
+
+/** Do strings, arrays or other values of JavaScript have a method of this name? */
+export function isBuiltinMethod(key: unknown): boolean {
+  table ??= tableOfBuiltins()
+  return table.methods.has(key as string)
+}

@@ -1,0 +1,136 @@
+/** Variables and members of abstract values. */
+import { types } from 'node:util'
+import { type AnyFunction, isModule, type Scopes } from '../../values/scopes.js'
+import { builtinName, knownGlobals } from './builtins.js'
+import { isActorOf, isData, isObject, itemsOf, propertyOf } from './objects.js'
+import {
+  actor,
+  anyKey,
+  type Key,
+  listOf,
+  made,
+  nothing,
+  type Path,
+  pathText,
+  type Thing,
+  type Things,
+  union,
+  unknown,
+  world,
+} from './things.js'
+
+/** Longest path into the arguments that is followed. */
+const longestPath = 8
+/** Number of items of a collection that are followed. */
+const mostItems = 200
+
+export class Members {
+  /** Equal things are one object, so that their lists stay short. */
+  readonly #outer = new Map<unknown, Things>()
+  readonly #named = new Map<string, Things>()
+
+  /** @param system the `system` that the action gets */
+  constructor(
+    readonly scopes: Scopes,
+    readonly system: unknown,
+  ) {}
+
+  of(value: unknown): Things {
+    if (typeof value !== 'string' && !isObject(value)) return nothing
+    const things = this.#outer.get(value) ?? this.#classified(value)
+    this.#outer.set(value, things)
+    return things
+  }
+
+  #classified(value: object | string): Things {
+    const name = builtinName(value)
+    if (name) return this.#builtin(name)
+    // A proxy may do anything on any access. The engine's own ones are frozen data.
+    if (types.isProxy(value) && !Object.isFrozen(value)) return world('a proxy')
+    return isActorOf(this.system, value) ? actor : [{ kind: 'outer', value }]
+  }
+
+  given(path: Path): Things {
+    return path.length > longestPath ? nothing : this.#once(`given ${pathText(path)}`, { kind: 'given', path })
+  }
+
+  /** What `getSnapshot()` of an actor returns. */
+  snapshot(): Things {
+    return [made(Object.entries({ context: this.given(['context']), children: listOf(actor) }))]
+  }
+
+  /** The variables that a function closes over, and the globals. */
+  around(scopes: readonly Readonly<Record<string, unknown>>[]): (name: string) => Things {
+    return (name) => {
+      const scope = scopes.find((each) => Object.hasOwn(each, name))
+      if (!scope) return this.#global(name)
+      // The app sets such a variable when it starts.
+      return scope[name] === undefined || scope[name] === null ? world(name) : this.of(scope[name])
+    }
+  }
+
+  /** @param get reads a getter */
+  member(thing: Thing, key: Key, get: (getter: Things, self: Things) => Things, seen = new Set<Thing>()): Things {
+    switch (thing.kind) {
+      case 'made': {
+        if (seen.has(thing)) return nothing
+        seen.add(thing)
+        const { fields, bases } = thing
+        const own = key === anyKey ? [...fields.values()] : [fields.get(key) ?? nothing]
+        const inherited =
+          key !== anyKey && fields.has(key) ? [] : bases.map((base) => this.member(base, key, get, seen))
+        // `next().value` of an iterator is an item, and so is what was stored under a computed key.
+        return union(...own, ...inherited, key === 'length' ? nothing : (fields.get(anyKey) ?? nothing))
+      }
+      case 'outer':
+        return typeof thing.value === 'string'
+          ? nothing
+          : this.#ofObject(thing.value, key, (getter) => get(getter, [thing]))
+      case 'given':
+        return this.given([...thing.path, key])
+      case 'builtin':
+        if (key === anyKey) return thing.name === 'console' ? this.#builtin('console.log') : unknown
+        return /^global(This)?$/.test(thing.name) ? this.#global(key) : this.#builtin(`${thing.name}.${key}`)
+      case 'actor':
+        if (key === 'send') return this.#builtin('send')
+        return key === 'id' || key === 'sessionId' || key === 'systemId' ? nothing : actor
+      case 'world':
+        return [thing]
+      case 'unknown':
+        return unknown
+      default:
+        return nothing
+    }
+  }
+
+  #ofObject(object: object, key: Key, get: (getter: Things) => Things): Things {
+    if (key === anyKey) {
+      const items = isModule('', object) ? Object.values(object) : itemsOf(object)
+      const followed = items.filter(isObject).sort((a, b) => Number(isData(a)) - Number(isData(b)))
+      return union(...followed.slice(0, mostItems).map((item) => this.of(item)))
+    }
+    if (key.startsWith('#')) {
+      const fields = [...this.scopes.privateFields(object), ...this.scopes.privateMethods(object)]
+      return fields.includes(key) ? this.of(fields[fields.indexOf(key) + 1]) : world(key)
+    }
+    const property = propertyOf(object, key)
+    if (!property?.get) return property && property.value == null ? world(key) : this.of(property?.value)
+    if (isModule('', object)) return this.of(object[key])
+    return isData(object) && key === 'size' ? nothing : get(this.of(property.get as AnyFunction))
+  }
+
+  #global(name: string): Things {
+    if (name === 'undefined' || name === 'NaN' || name === 'Infinity') return nothing
+    return knownGlobals.has(name) ? this.#builtin(name) : this.#once(`world ${name}`, { kind: 'world', name })
+  }
+
+  #builtin(name: string): Things {
+    return this.#once(`builtin ${name}`, { kind: 'builtin', name })
+  }
+
+  #once(key: string, thing: Thing): Things {
+    const things = this.#named.get(key) ?? [thing]
+    this.#named.set(key, things)
+    return things
+  }
+}

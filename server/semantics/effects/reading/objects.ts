@@ -1,0 +1,43 @@
+/** Looks into objects that exist, without running their code. */
+import { types } from 'node:util'
+import { isPlainObject } from '../../values/identity/parts.js'
+
+export const isObject = (value: unknown): value is object => Object(value) === value
+
+/** Is it an array, a Set or a Map? */
+export const isCollection = (value: unknown): value is Iterable<unknown> =>
+  Array.isArray(value) || types.isSet(value) || types.isMap(value)
+
+/** Is it a value whose methods are those of JavaScript? */
+export const hasBuiltinMethods = (value: unknown): boolean =>
+  !isObject(value) ||
+  isCollection(value) ||
+  ArrayBuffer.isView(value) ||
+  types.isDate(value) ||
+  value instanceof RegExp ||
+  value instanceof Error
+
+/** Is it data, and no function, client or the like? */
+export const isData = (value: unknown): boolean => hasBuiltinMethods(value) || isPlainObject(value as object)
+
+/** A property of an object or of its prototypes. */
+export function propertyOf(object: object, key: string): PropertyDescriptor | undefined {
+  for (let at: object | null = object; at; at = Object.getPrototypeOf(at)) {
+    const found = Object.getOwnPropertyDescriptor(at, key)
+    if (found) return found
+  }
+  return undefined
+}
+
+/** Items of a collection, or the values of an object's own fields. */
+export function itemsOf(object: object): unknown[] {
+  if (isCollection(object)) return types.isMap(object) ? [...object.values()] : [...object]
+  return Object.keys(object).map((key) => Object.getOwnPropertyDescriptor(object, key)?.value)
+}
+
+/** Is it the system of a node, or an actor in it? An actor of the app, which a context may hold, has another system. */
+export function isActorOf(system: unknown, value: unknown): boolean {
+  if (value === system) return true
+  if (!isObject(value) || !('sessionId' in value) || !('getSnapshot' in value)) return false
+  return !('system' in value) || value.system === system
+}

@@ -1,0 +1,448 @@
+/**
+ * Finds out what a plain function may do, without running it. It reads the function's source, and follows its calls
+ * into helpers, methods and packages, whose values the inspector gives.
+ */
+import type { Class, Function as FunctionNode } from 'acorn'
+import { unguarded } from '../../values/purity.js'
+import { type AnyFunction, type Inside, type Scopes, withScopes } from '../../values/scopes.js'
+import {
+  continuations,
+  creators,
+  exportedName,
+  isBuiltinMethod,
+  isHarmlessInNode,
+  isOfAssertions,
+  isOfHost,
+  isVarying,
+  iterators,
+  starters,
+} from './builtins.js'
+import { throughFunction, throughMethod } from './flows.js'
+import { Members } from './members.js'
+import { hasBuiltinMethods, isActorOf, isData } from './objects.js'
+import { syntaxOf } from './syntax.js'
+import {
+  actor,
+  anyKey,
+  argumentsOf,
+  type Call,
+  type Findings,
+  type Frame,
+  type Key,
+  listOf,
+  made,
+  noFindings,
+  nothing,
+  type Path,
+  pathText,
+  promise,
+  type Scope,
+  type Thing,
+  type Things,
+  type Use,
+  union,
+  unknown,
+  world,
+} from './things.js'
+import { type Meaning, Walker } from './walker.js'
+
+/** Limits on one reading: nodes of syntax in all, and nested calls into packages that are made for their results. */
+const most = { nodes: 200_000, computing: 4 }
+
+const engine: Frame = { isOfPackage: false, isEntry: false, isUsed: false, computing: 0, result: nothing }
+
+export interface Reading extends Readonly<Findings> {
+  /** True if the reading fits every function with the same source that the same code makes. */
+  readonly isGeneral: boolean
+}
+
+/** @param system the `system` that the action gets */
+export const readAction = (action: AnyFunction, system: unknown): Reading =>
+  read(system, (reader) => reader.action(action))
+
+/** Reads a function that an action finds in its arguments. @param owner path of the object that has it */
+export const readMethod = (method: AnyFunction, owner: Path, system: unknown): Reading =>
+  read(system, (reader) => reader.method(method, owner))
+
+function read(system: unknown, work: (reader: Reader) => Reading): Reading {
+  try {
+    return unguarded(() => withScopes((scopes) => work(new Reader(scopes, system))))
+  } catch (error) {
+    // Such as a getter of a module that throws. It is no error of the machine, but the function may do anything.
+    return { ...noFindings(), touches: `cannot be read (${String(error)})`, sends: true, isGeneral: false }
+  }
+}
+
+class Reader implements Meaning {
+  readonly #found = noFindings()
+  readonly #members: Members
+  readonly #walker = new Walker(this)
+  readonly #insides = new Map<AnyFunction, Inside & { readonly node: FunctionNode | Class | undefined }>()
+  /** Calls that are being read, each with the functions among its arguments. */
+  readonly #stack: { readonly node: object; readonly callbacks: readonly unknown[] }[] = []
+  /** The call in the action itself that has led to the present place. */
+  #through = ''
+  /** Number of functions that are being read, apart from those that they make. */
+  #depth = 0
+  /** Counts what a call may be made for, other than an effect: to throw, to print, or to call the author back. */
+  #purposes = 0
+  #script: string | undefined
+
+  constructor(
+    readonly scopes: Scopes,
+    readonly system: unknown,
+  ) {
+    this.#members = new Members(scopes, system)
+  }
+
+  action(action: AnyFunction): Reading {
+    const members = this.#members
+    const { variables, script } = this.#inside(action)
+    // The script of an action is the author's, even if a package has the machine.
+    this.#script = script
+    const [context, event, params] = ['context', 'event', 'params'].map((name) => members.given([name]))
+    const info = [made(Object.entries({ context, event, self: actor, system: actor }))]
+    this.call(members.of(action), {
+      self: nothing,
+      args: [info, params],
+      isUsed: false,
+      from: engine,
+      text: action.name,
+    })
+    const words = new Set(String(action).split(/[^\p{ID_Continue}$]+/u))
+    const captured = variables.slice(0, -1).flatMap(Object.entries)
+    const isGeneral =
+      script !== undefined &&
+      captured.every(
+        ([name, value]) => !words.has(name) || (value != null && isData(value)) || isActorOf(this.system, value),
+      )
+    return { ...this.#found, isGeneral }
+  }
+
+  method(method: AnyFunction, owner: Path): Reading {
+    const call = { self: this.#members.given(owner), args: [], isUsed: false, from: engine }
+    this.call(this.#members.of(method), { ...call, text: pathText([...owner, method.name]) })
+    return { ...this.#found, isGeneral: false }
+  }
+
+  text(value: string): Things {
+    return this.#members.of(value)
+  }
+
+  member(of: Things, key: Key, from: Frame): Things {
+    const get = (getter: Things, self: Things) => {
+      const [thing] = getter
+      // A getter of Node.js may load a module, but it has no effect.
+      if (thing?.kind !== 'outer' || this.#urlOf(thing.value as AnyFunction)?.startsWith('node:') !== false)
+        return unknown
+      return this.call(getter, { self, args: [], isUsed: true, from, text: String(key) })
+    }
+    return union(...of.map((thing) => this.#members.member(thing, key, get)))
+  }
+
+  read(name: string, [thing]: Things, from: Frame): void {
+    const isMissing = thing?.kind === 'world' && !(name in globalThis) && !this.#isVariable(name)
+    if (isMissing && !from.isOfPackage) this.#touch(`uses ${name}`, from)
+  }
+
+  #isVariable(name: string): boolean {
+    return [...this.#insides.values()].some(({ variables }) => variables.some((each) => Object.hasOwn(each, name)))
+  }
+
+  throws(from: Frame): void {
+    if (!from.isOfPackage) this.#found.asserts = true
+    if (from.computing === 0) this.#purposes++
+  }
+
+  assign(name: string, value: Things, from: Frame): void {
+    // A store keeps its state in such a variable. Caches lie deeper.
+    if (from.computing > 0 && !from.isEntry) return
+    if (!from.isOfPackage) this.#found.written.add(name)
+    this.#touch(`changes ${name}`, from)
+    this.#handOver(value, from)
+  }
+
+  write(target: Things, key: Key, value: Things, from: Frame, text: string): void {
+    for (const thing of target) {
+      if (thing.kind === 'made') thing.fields.set(key, union(thing.fields.get(key) ?? nothing, value))
+      else if (from.computing > 0 || thing.kind === 'closure' || thing.kind === 'actor') continue
+      else if (thing.kind === 'given') this.#use('assigns', thing.path)
+      else if (thing.kind === 'outer' && typeof thing.value === 'string') continue
+      else if (thing.kind === 'outer' && Object.isFrozen(thing.value)) this.#found.changesContext = true
+      else if (thing.kind !== 'unknown' || !from.isOfPackage) {
+        if (thing.kind === 'outer') this.#found.written.add(thing.value)
+        if (!from.isOfPackage) this.#found.written.add(text)
+        this.#touch(`changes ${text}`, from)
+        this.#handOver(value, from)
+      }
+    }
+  }
+
+  callMethod(key: Key, call: Call): Things {
+    if (continuations.has(key as string)) {
+      if (call.from.computing === 0) this.#touch(`waits for ${call.text.replace(/\.\w+$/, '')}`, call.from)
+      this.#unread(call)
+      return promise
+    }
+    const isBuiltin = isBuiltinMethod(key) && !/^(call|apply|bind)$/.test(key as string)
+    const data: Thing[] = []
+    const results: Things[] = []
+    for (const thing of call.self) {
+      const own = { ...call, self: [thing] }
+      if (thing.kind === 'actor') results.push(this.#onActor(key, call))
+      else if (thing.kind === 'given') {
+        if (isBuiltin) data.push(thing)
+        results.push(this.#onGiven([...thing.path, key], own))
+      } else if (isFunction(thing) && (key === 'call' || key === 'apply' || key === 'bind')) {
+        results.push(this.#indirect(key, own))
+      } else if (key === anyKey && thing.kind === 'outer' && !isData(thing.value) && call.from.computing === 0) {
+        results.push(this.call(world('a client'), own))
+      } else if (isBuiltin && this.#lacks(thing, key as string, call.from)) data.push(thing)
+      else {
+        // Nothing tells whether it is an actor.
+        if (thing.kind === 'unknown' && key === 'send' && !call.from.isOfPackage) this.#found.sends = true
+        results.push(this.call(this.member([thing], key, call.from), own))
+      }
+    }
+    if (isBuiltin && (data.length > 0 || call.self.length === 0)) {
+      results.push(throughMethod(this, key as string, { ...call, self: data }))
+    }
+    return union(...results)
+  }
+
+  /** Is the method of this name that of JavaScript? */
+  #lacks(thing: Thing, key: string, from: Frame): boolean {
+    if (thing.kind === 'outer') return hasBuiltinMethods(thing.value)
+    if (thing.kind === 'builtin') return thing.name.startsWith('process.env.')
+    if (thing.kind !== 'made') return thing.kind === 'unknown' && (from.isOfPackage || iterators.has(key))
+    return !thing.fields.has(key) && !this.member(thing.bases, key, from).some(isFunction)
+  }
+
+  #onActor(key: Key, call: Call): Things {
+    if (key === 'send' || key === anyKey) return this.#callBuiltin('send', call)
+    if (key === 'getSnapshot') return this.#members.snapshot()
+    return key === 'get' || key === 'getAll' ? actor : nothing
+  }
+
+  #onGiven(path: Path, call: Call): Things {
+    const key = path.at(-1)
+    if (call.from.computing === 0)
+      this.#use(call.isUsed || call.from.isOfPackage ? 'calls' : 'calls for its effect', path)
+    if (key === 'getSnapshot') return this.#members.snapshot()
+    if (iterators.has(key as string)) return nothing
+    this.#handOver(argumentsOf(call), call.from)
+    return nothing
+  }
+
+  /** `call`, `apply` or `bind` of a function. */
+  #indirect(key: string, call: Call): Things {
+    const [self = call.rest ?? nothing, ...args] = call.args
+    if (key === 'bind') return [{ kind: 'bound', target: call.self, self, args }]
+    if (key === 'call') return this.call(call.self, { ...call, self, args })
+    return this.call(call.self, { ...call, self, args: [], rest: this.member(args[0] ?? nothing, anyKey, call.from) })
+  }
+
+  call(callee: Things, call: Call): Things {
+    if (this.#depth <= 1) this.#through = call.text
+    return union(...callee.map((thing) => this.#callOne(thing, call)))
+  }
+
+  #callOne(thing: Thing, call: Call): Things {
+    const { from } = call
+    switch (thing.kind) {
+      case 'closure': {
+        const { isOfPackage } = thing.scope.frame
+        if (isOfPackage || !from.isOfPackage) return this.#enter(thing.node, thing.scope, isOfPackage, call)
+        this.#purposes++
+        // What a package makes for a callback, such as a draft, is for the callback to change.
+        const known = (things: Things) => things.filter(({ kind }) => kind !== 'unknown' && kind !== 'world')
+        return this.#enter(thing.node, thing.scope, false, {
+          ...call,
+          args: call.args.map(known),
+          rest: known(call.rest ?? nothing),
+        })
+      }
+      case 'bound':
+        return this.call(thing.target, { ...call, self: thing.self, args: [...thing.args, ...call.args] })
+      case 'outer':
+        return typeof thing.value === 'function' ? this.#callOuter(thing.value as AnyFunction, call) : nothing
+      case 'given':
+        return this.#onGiven(thing.path, call)
+      case 'builtin':
+        return this.#callBuiltin(thing.name, call)
+      case 'actor':
+        return actor
+      case 'made':
+        return nothing
+      case 'world':
+        // A package that computes also calls hooks that nobody has set, and what it finds of a browser.
+        if (from.computing === 0 || /^(fetch|set(Timeout|Interval)|WebSocket)$/.test(thing.name))
+          this.#touch(`calls ${call.text}`, from)
+        return this.#unread(call)
+      case 'unknown':
+        if (!call.isUsed && from.computing === 0 && (!from.isOfPackage || call.self.length > 0))
+          this.#touch(`calls ${call.text}`, from)
+        return this.#unread(call)
+    }
+  }
+
+  #callBuiltin(name: string, call: Call): Things {
+    const method = /\.prototype\.(\w+)$/.exec(name)?.[1]
+    if (/^(console|process\.std|send$)/.test(name)) this.#purposes++
+    if (name === 'send') this.#found.sends = true
+    else if (isVarying(name)) this.#found.varies ||= name !== 'Date' || call.args.length === 0
+    else if (isOfHost(name)) {
+      if (call.from.computing === 0 || name.startsWith('process.')) this.#touch(`calls ${call.text}`, call.from)
+      this.#unread(call)
+      return name.startsWith('Promise') ? promise : unknown
+    } else if (method === 'call' || method === 'apply' || method === 'bind') return this.#indirect(method, call)
+    else return method ? throughMethod(this, method, call) : throughFunction(this, name, call)
+    return nothing
+  }
+
+  #callOuter(callee: AnyFunction, call: Call): Things {
+    const known = exportedName(callee)
+    const url = known ? '' : this.#urlOf(callee)
+    const exported =
+      known ?? (url?.includes('/node_modules/xstate/') && call.self.every(isModuleOrNothing) ? callee.name : undefined)
+    if (exported !== undefined && !starters.has(exported)) {
+      if (creators.has(exported) && !call.isUsed) this.#found.drops ??= exported
+      if (exported === 'assertEvent') this.#found.asserts = true
+      return creators.has(exported) ? nothing : listOf(argumentsOf(call))
+    }
+    const { node, bound, variables } = this.#inside(callee)
+    if (bound) {
+      const [target, self, ...args] = bound.map((value) => this.#members.of(value))
+      return this.#callOne({ kind: 'bound', target, self, args }, call)
+    }
+    if (url && (isHarmlessInNode(url) || isOfAssertions(url))) {
+      if (/assert|expect|chai|should/.test(url)) this.throws(call.from)
+      this.#unread(call)
+      return nothing
+    }
+    if (url?.startsWith('node:internal/crypto/random')) return this.#callBuiltin('crypto.randomUUID', call)
+    if (!node && /^is[A-Z]/.test(callee.name)) return nothing
+    if (!node || known || url?.startsWith('node:')) {
+      this.#touch(`calls ${call.text}`, call.from)
+      return this.#unread(call)
+    }
+    const isOfPackage = url?.includes('/node_modules/') ?? false
+    // Once it is an effect, only the author's code can tell whether it also sends.
+    if (isOfPackage && this.#found.touches) return this.#unread(call)
+    const around = this.#members.around(variables)
+    const isConstructed = call.isNew === true
+    const self = isConstructed ? [made([], this.#members.of(callee.prototype))] : call.self
+    const base = this.#members.of(Object.getPrototypeOf(callee))
+    const before = this.#outcome(call)
+    this.#depth++
+    const result = this.#enter(node, around, isOfPackage, { ...call, self, isNew: false }, base)
+    this.#depth--
+    if (isOfPackage && !call.from.isOfPackage) {
+      // An emitter without listeners, or a logger that is turned off, does nothing here. In the app it does.
+      const isIdle = !call.isUsed && this.#outcome(call) === before
+      if (isIdle || (result.length === 1 && result[0] === promise[0])) this.#touch(`calls ${call.text}`, call.from)
+    }
+    return isConstructed ? union(self, result) : result
+  }
+
+  /** A number that grows when a call does something that the action can notice. */
+  #outcome(call: Call): number {
+    const fields = argumentsOf(call).flatMap((thing) => (thing.kind === 'made' ? [...thing.fields.values()] : []))
+    const changes = [...this.#found.uses.values()].filter(({ how }) => how !== 'hands over')
+    return this.#purposes + fields.length + fields.flat().length + changes.length
+  }
+
+  /** @param base what a class extends */
+  #enter(
+    node: FunctionNode | Class,
+    parent: Scope['parent'],
+    isOfPackage: boolean,
+    call: Call,
+    base = nothing,
+  ): Things {
+    const { from, isUsed } = call
+    const inherited = Math.max(from.computing, typeof parent === 'function' ? 0 : Math.min(1, parent.frame.computing))
+    const computing = isOfPackage ? inherited + Number(isUsed) : 0
+    if (computing > most.computing) return this.#unread(call)
+    const callbacks = argumentsOf(call)
+      .filter(isFunction)
+      .map((each) => (each.kind === 'closure' ? each.node : each))
+    if (this.#stack.some((each) => each.node === node && callbacks.every((one) => each.callbacks.includes(one))))
+      return nothing
+    if (this.#walker.visited > most.nodes) {
+      if (computing === 0) this.#touch(`calls ${call.text}, which is too large to read`, from)
+      this.#found.sends ||= !isOfPackage
+      return unknown
+    }
+    const frame: Frame = { isOfPackage, isEntry: !from.isOfPackage, isUsed, computing, result: nothing }
+    this.#stack.push({ node, callbacks })
+    try {
+      if (!('params' in node)) {
+        this.#walker.construct(node, parent, frame, call, base)
+        return nothing
+      }
+      if (node.async && from.computing === 0) {
+        this.#touch('is asynchronous', from)
+      }
+      const result = this.#walker.enter(node, parent, frame, call)
+      return node.async ? promise : result
+    } finally {
+      this.#stack.pop()
+    }
+  }
+
+  /** A call of a function that is not read. It may call the functions that it gets, and send to the actors. */
+  #unread(call: Call): Things {
+    this.#handOver(argumentsOf(call), call.from)
+    return unknown
+  }
+
+  #handOver(things: Things, from: Frame, seen = new Set<Thing>()): void {
+    for (const thing of things) {
+      if (seen.has(thing)) continue
+      seen.add(thing)
+      if (thing.kind === 'given') this.#use('hands over', thing.path)
+      else if (thing.kind === 'actor' || (thing.kind === 'builtin' && thing.name === 'send')) this.#found.sends = true
+      else if (thing.kind === 'bound') this.#handOver(union(thing.target, thing.self, ...thing.args), from, seen)
+      else if (thing.kind === 'closure' && !thing.scope.frame.isOfPackage) {
+        this.#callOne(thing, { self: nothing, args: [], isUsed: false, from, text: 'a callback' })
+      }
+      // The whole argument of an action goes to many functions that only read its context or event.
+      else if (thing.kind === 'made' && !(thing.fields.has('system') && thing.fields.has('event'))) {
+        this.#handOver(union(...thing.fields.values()), from, seen)
+      }
+    }
+  }
+
+  #touch(what: string, from: Frame): void {
+    const helper = `calls ${this.#through}`
+    this.#found.touches ??= from.isOfPackage ? helper : this.#depth > 1 ? `${helper} (which ${what})` : what
+  }
+
+  #use(how: Use['how'], path: Path): void {
+    this.#found.uses.set(`${how} ${pathText(path)}`, { how, path })
+  }
+
+  #inside(value: AnyFunction): Inside & { readonly node: FunctionNode | Class | undefined } {
+    const inside = this.#insides.get(value) ?? {
+      ...this.scopes.of(value),
+      node: syntaxOf(Function.prototype.toString.call(value)),
+    }
+    this.#insides.set(value, inside)
+    return inside
+  }
+
+  /** @returns `undefined` for a native function; '' for one in the script of the action */
+  #urlOf(value: AnyFunction): string | undefined {
+    const { script } = this.#inside(value)
+    if (script === undefined) return undefined
+    return script === this.#script ? '' : this.scopes.urlOf(script)
+  }
+}
+
+const isFunction = (thing: Thing): boolean =>
+  thing.kind === 'outer' ? typeof thing.value === 'function' : ['closure', 'bound', 'builtin'].includes(thing.kind)
+
+/** A function that is called as a member of a module is no method. */
+const isModuleOrNothing = (thing: Thing): boolean =>
+  thing.kind === 'outer' && typeof thing.value === 'object' && 'createMachine' in thing.value

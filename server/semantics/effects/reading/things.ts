@@ -1,0 +1,123 @@
+/**
+ * Abstract values: what an expression may stand for while a function is read. Values outside of the function are known,
+ * values in its arguments are named by their paths, and numbers and the like are left out.
+ */
+import type { Function as FunctionNode } from 'acorn'
+
+/** Stands for every key of an object, and every item of a collection. */
+export const anyKey = Symbol('any key')
+export type Key = string | typeof anyKey
+
+/** Path into the arguments of an action. It begins with `context`, `event` or `params`. */
+export type Path = readonly Key[]
+
+/** An object that the function makes. */
+export interface Made {
+  readonly kind: 'made'
+  readonly fields: Map<Key, Things>
+  /** Objects whose members it has, too: its prototype, and those that were spread into it. */
+  readonly bases: Things
+}
+
+export type Thing =
+  | Made
+  /** An object, a function or a string that exists before the action runs. */
+  | { readonly kind: 'outer'; readonly value: object | string }
+  | { readonly kind: 'given'; readonly path: Path }
+  | { readonly kind: 'closure'; readonly node: FunctionNode; readonly scope: Scope }
+  | { readonly kind: 'bound'; readonly target: Things; readonly self: Things; readonly args: readonly Things[] }
+  /** A part of JavaScript itself, by its name: `Object.keys`. */
+  | { readonly kind: 'builtin'; readonly name: string }
+  /** `self`, `system`, or an actor that they lead to. */
+  | { readonly kind: 'actor' }
+  /** Something of the host or the app, which cannot be read. */
+  | { readonly kind: 'world'; readonly name: string }
+  /** A value that the reading has not followed. */
+  | { readonly kind: 'unknown' }
+
+export type Things = readonly Thing[]
+
+export const nothing: Things = []
+export const actor: Things = [{ kind: 'actor' }]
+export const unknown: Things = [{ kind: 'unknown' }]
+/** What an `async` function of a package returns. */
+export const promise: Things = [{ kind: 'unknown' }]
+export const world = (name: string): Things => [{ kind: 'world', name }]
+
+export const union = (...all: Things[]): Things => [...new Set(all.flat())]
+
+export const made = (fields: Iterable<readonly [Key, Things]> = [], bases = nothing): Made => ({
+  kind: 'made',
+  fields: new Map(fields),
+  bases,
+})
+
+export const listOf = (...items: Things[]): Things => [made([[anyKey, union(...items)]])]
+
+/** One call of a function that is being read. */
+export interface Frame {
+  /** True if the function belongs to a package, and not to the author. */
+  readonly isOfPackage: boolean
+  /** True if the author's code has called it. */
+  readonly isEntry: boolean
+  /** Does the caller use the result? */
+  readonly isUsed: boolean
+  /**
+   * Number of calls into packages that were made for their results and have led here. Such a call computes: what it
+   * changes inside of its package is a cache.
+   */
+  readonly computing: number
+  result: Things
+}
+
+export interface Scope {
+  readonly variables: Map<string, Things>
+  /** The scope around this one; or, around a function that exists already, the values that it closes over. */
+  readonly parent: Scope | ((name: string) => Things)
+  readonly frame: Frame
+}
+
+/** A call, apart from the function that is called. */
+export interface Call {
+  readonly self: Things
+  readonly args: readonly Things[]
+  /** What arguments after `args` may be, if there is a spread. */
+  readonly rest?: Things
+  readonly isUsed: boolean
+  readonly isNew?: boolean
+  readonly from: Frame
+  /** The called expression, for messages. */
+  readonly text: string
+}
+
+export const argumentsOf = ({ args, rest = nothing }: Call): Things => union(...args, rest)
+
+/** What a function may do. */
+export interface Findings {
+  /** Its first contact with the world, in words: "calls fetch". */
+  touches: string | undefined
+  sends: boolean
+  changesContext: boolean
+  asserts: boolean
+  /** True if it reads the clock or draws a random number. */
+  varies: boolean
+  /** Name of an action creator whose result it drops. */
+  drops: string | undefined
+  /** Objects outside of the machine that it changes, and the names of variables there that it assigns. */
+  readonly written: Set<object | string>
+  /** What it does with parts of its arguments. Only their values tell what that means. */
+  readonly uses: Map<string, Use>
+}
+
+export const noFindings = (): Findings => ({
+  ...{ touches: undefined, drops: undefined, sends: false, changesContext: false, asserts: false, varies: false },
+  written: new Set(),
+  uses: new Map(),
+})
+
+export interface Use {
+  readonly how: 'calls' | 'calls for its effect' | 'assigns' | 'hands over'
+  readonly path: Path
+}
+
+export const pathText = (path: Path): string => path.map((key) => (key === anyKey ? '*' : key)).join('.')

@@ -1,0 +1,49 @@
+/** An action that was not run, as an observation. */
+import type { EventObject } from 'xstate'
+import { isPlainObject } from '../values/identity/parts.js'
+
+const prefix = 'effect.'
+
+export interface Skipped extends EventObject {
+  readonly params?: unknown
+  /** Tells it from an event of the same type that a machine emits. */
+  readonly $effect: true
+}
+
+export const skipped = (name: string, params: unknown): Skipped => ({
+  type: `${prefix}${name}`,
+  ...(params !== undefined && { params: plain(params, []) }),
+  $effect: true,
+})
+
+export const isSkipped = (observation: object): observation is Skipped => '$effect' in observation
+
+export const skippedName = ({ type }: Skipped): string => type.slice(prefix.length)
+
+/** Does a monitor with transitions on these events ask for the observation? `*` does not: it is about emitted events. */
+export const isAskedFor = ({ type }: Skipped, events: readonly string[]): boolean =>
+  events.some(
+    (each) => each === type || (each.startsWith(prefix) && each.endsWith('.*') && type.startsWith(each.slice(0, -1))),
+  )
+
+/** Copy of a value in which a text stands for each part that is not plain. */
+function plain(value: unknown, above: readonly object[]): unknown {
+  if (typeof value === 'function') return '[function]'
+  if (typeof value === 'symbol') return String(value)
+  if (typeof value !== 'object' || value === null) return value
+  if (above.includes(value)) return '[circular]'
+  const inner = (part: unknown) => plain(part, [...above, value])
+  const isKey = (part: unknown) => typeof part !== 'object' || part === null
+  if (Array.isArray(value)) return Array.from(value, inner)
+  // Equal objects cannot be items of one Set, nor keys of one Map.
+  if (value instanceof Set) return [...value].every(isKey) ? new Set([...value].map(inner)) : [...value].map(inner)
+  if (value instanceof Map) {
+    const entries = [...value].map(([key, part]) => [inner(key), inner(part)] as const)
+    return entries.every(([key]) => isKey(key)) ? new Map(entries) : entries
+  }
+  if (value instanceof Error) return { name: value.name, message: value.message }
+  if (value instanceof Date) return value.toJSON()
+  if ('sessionId' in value && 'getSnapshot' in value && 'id' in value) return value.id
+  if (!isPlainObject(value)) return `[${value.constructor?.name || 'object'}]`
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, inner(part)]))
+}

@@ -1,0 +1,161 @@
+/**
+ * The second line of defence: Node's functions that write files, open connections or start processes refuse while the
+ * code of a machine or a property runs, and in everything that this code has scheduled.
+ *
+ * They are replaced once, and below the names that modules export, because a program may have imported those earlier.
+ */
+import { createHook, executionAsyncResource } from 'node:async_hooks'
+import { ChildProcess } from 'node:child_process'
+import { Socket as DatagramSocket } from 'node:dgram'
+import { constants, WriteStream } from 'node:fs'
+import { Server, Socket } from 'node:net'
+import { Worker } from 'node:worker_threads'
+
+type Method = (this: unknown, ...args: unknown[]) => unknown
+
+const soon = queueMicrotask
+const { nextTick } = process
+
+export class WorldGuard {
+  /** Whose code runs; `undefined` if that depends on who has scheduled it. */
+  #running: 'machine' | 'engine' | undefined
+  /** Promises, timers and requests that the code of a machine has made. */
+  #scheduled: WeakSet<object> | undefined
+  /** First refusal in the present work. */
+  #refused: Error | undefined
+  #isInstalled = false
+  #isWatching = false
+  readonly #hook = createHook({ init: (_id, type, _trigger, resource) => this.#made(type, resource) })
+
+  /** @param refusal makes the error for an attempt, such as "Writing a file" */
+  constructor(readonly refusal: (what: string) => Error) {}
+
+  /** Runs the code of machines and properties. A refusal ends it, even if that code catches the error. */
+  guarded<T>(work: () => T): T {
+    if (!this.#isWatching) this.#watch()
+    try {
+      const result = this.#as('machine', work)
+      if (this.#refused) throw this.#refused
+      return result
+    } finally {
+      this.#refused = undefined
+    }
+  }
+
+  unguarded<T>(work: () => T): T {
+    return this.#as('engine', work)
+  }
+
+  #as<T>(whose: 'machine' | 'engine', work: () => T): T {
+    const before = this.#running
+    this.#running = whose
+    try {
+      return work()
+    } finally {
+      this.#running = before
+    }
+  }
+
+  get #isOfMachine(): boolean {
+    return this.#running ? this.#running === 'machine' : (this.#scheduled?.has(executionAsyncResource()) ?? false)
+  }
+
+  #watch(): void {
+    if (!this.#isInstalled) this.#install()
+    this.#isWatching = true
+    // The hook slows all promises down, so it stays only if a machine has scheduled something.
+    soon(() => {
+      if (this.#scheduled) return
+      this.#hook.disable()
+      this.#isWatching = false
+    })
+    this.#hook.enable()
+  }
+
+  #made(type: string, resource: object): void {
+    if (!this.#isOfMachine || type === 'INSPECTORJSBINDING') return
+    this.#scheduled ??= new WeakSet()
+    this.#scheduled.add(resource)
+    // Nobody waits for it, and an unhandled rejection would end the process.
+    if (resource instanceof Promise) this.unguarded(() => Promise.prototype.then.call(resource, undefined, () => {}))
+  }
+
+  #check(what: string): void {
+    if (!this.#isOfMachine) return
+    const error = this.refusal(what)
+    if (this.#running) this.#refused ??= error
+    else this.unguarded(() => survive(error))
+    throw error
+  }
+
+  #install(): void {
+    this.#isInstalled = true
+    const guard = (owner: object, keys: readonly string[], what: string, isHarmless?: Method) => {
+      const check = () => this.#check(what)
+      for (const key of keys) {
+        const real = (owner as Record<string, Method | undefined>)[key]
+        if (typeof real !== 'function') continue
+        const value = new Proxy(real, {
+          apply(target, self, args) {
+            if (!isHarmless?.apply(self, args)) check()
+            return Reflect.apply(target, self, args)
+          },
+        })
+        Reflect.defineProperty(owner, key, { value, configurable: true, writable: true })
+      }
+    }
+    const files = bindingOf('fs')
+    const named = (pattern: RegExp) => Object.keys(files).filter((key) => pattern.test(key))
+    const [writing, connecting, starting] = ['Writing a file', 'Using the network', 'Starting a process']
+    guard(
+      files,
+      named(/^(rename|unlink|rm|mk|copyFile|cpSync|ftruncate|(sym)?link$|[fl]?(chmod|chown|utimes))/),
+      writing,
+    )
+    guard(files, named(/^write/), writing, (descriptor) => descriptor === 1 || descriptor === 2)
+    guard(files, named(/^open/), writing, (_, flags) => ((flags as number) & changing) === 0)
+    guard(WriteStream.prototype, ['write', 'end'], writing)
+    guard(Socket.prototype, ['connect', 'write', 'end'], connecting, isOutput)
+    guard(Server.prototype, ['listen'], connecting)
+    guard(DatagramSocket.prototype, ['bind', 'connect', 'send'], connecting)
+    guard(ChildProcess.prototype, ['spawn'], starting)
+    guard(bindingOf('spawn_sync'), ['spawn'], starting)
+    guard(process, ['exit', 'abort', 'kill'], 'Ending a process')
+    // A class cannot be replaced, but the class that it extends can.
+    const construct = (target: new () => object, args: unknown[], newTarget: new () => object) => {
+      this.#check('Starting a worker')
+      return Reflect.construct(target, args, newTarget)
+    }
+    Object.setPrototypeOf(Worker, new Proxy(Object.getPrototypeOf(Worker), { construct }))
+  }
+}
+
+const changing = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC
+
+function isOutput(this: unknown): boolean {
+  const { fd } = this as { fd?: number }
+  return fd === 1 || fd === 2
+}
+
+/** The native functions that a module of Node.js calls. Its permission model hides them, and guards them itself. */
+function bindingOf(name: string): object {
+  try {
+    return (process as unknown as { binding(name: string): object }).binding(name)
+  } catch {
+    return {}
+  }
+}
+
+/** Keeps the process alive if the callback that runs does not catch this error. */
+function survive(error: Error): void {
+  if (process.hasUncaughtExceptionCaptureCallback()) return
+  const stop = () => process.setUncaughtExceptionCaptureCallback(null)
+  process.setUncaughtExceptionCaptureCallback((thrown) => {
+    if (thrown === error || thrown?.name === error.name) return
+    stop()
+    nextTick(() => {
+      throw thrown
+    })
+  })
+  nextTick(stop)
+}

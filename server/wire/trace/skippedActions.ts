@@ -1,0 +1,27 @@
+/** The observations of a step: events that its machine emitted, and actions that were recorded and not run. */
+import { eventText, valueText } from '../text/values.js'
+import type { JsonValue, TraceStep } from './trace.js'
+
+interface SkippedAction {
+  readonly type: string
+  readonly params?: JsonValue
+}
+
+const isSkipped = (observation: JsonValue): boolean => '$effect' in Object(observation)
+
+export const emittedIn = ({ observed }: TraceStep): JsonValue[] => observed.filter((each) => !isSkipped(each))
+
+/** Each with its text: `charge(amount 5)`. */
+export function skippedIn({ observed }: TraceStep): { readonly text: string; readonly params: JsonValue }[] {
+  return (observed.filter(isSkipped) as unknown as SkippedAction[]).map(({ type, params }) => {
+    const name = type.slice('effect.'.length)
+    if (params === undefined) return { text: name, params: {} }
+    const keys =
+      typeof params === 'object' && params !== null && !Array.isArray(params) ? Object.keys(params) : ['type']
+    const hasFields = !keys.some((key) => key === 'type' || key.startsWith('$'))
+    return {
+      text: hasFields ? eventText({ type: name, ...(params as object) }) : `${name}(${valueText(params)})`,
+      params,
+    }
+  })
+}

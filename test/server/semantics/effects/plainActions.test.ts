@@ -1,0 +1,226 @@
+/** Which plain actions run, which are skipped, and which are refused. */
+import assert from 'node:assert/strict'
+import { createHash } from 'node:crypto'
+import { EventEmitter } from 'node:events'
+import { appendFileSync, existsSync, promises } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { suite, test } from 'node:test'
+import { format, isDeepStrictEqual } from 'node:util'
+import { bisectLeft, group, max } from 'd3-array'
+import { assertEvent, assign, createActor, createMachine, enqueueActions, raise, sendTo } from 'xstate'
+import { z } from 'zod'
+import { reply, send } from '../../../../protocols/model/index.js'
+import { type Any, checked, doing, type Plain, skippedBy } from './doing.js'
+
+declare const window: Any
+declare const localStorage: Any
+declare const document: Any
+
+const ping = { type: 'ping' }
+const file = join(tmpdir(), `protocol-notebook-never-written-${process.pid}`)
+
+/** Everything that an effect would change. */
+const touched: unknown[] = []
+let count = 0
+let lateClient: { charge(): void } | undefined
+const emitter = new EventEmitter().on('paid', () => touched.push('paid'))
+const app = createActor(createMachine({ on: { ping: { actions: () => touched.push('app') } } })).start()
+
+class Client {
+  readonly #calls = touched
+  charge(): string {
+    return this.#note('charge')
+  }
+  #note(what: string): string {
+    this.#calls.push(what)
+    return 'ok'
+  }
+  get(): void {
+    this.#calls.push('get')
+  }
+  send(): void {
+    this.#calls.push('send')
+  }
+  readonly twice = (n: number) => 2 * n
+}
+const client = new Client()
+
+function storeOf<S>(state: S) {
+  const set = (next: S) => {
+    state = next
+  }
+  return { getState: () => ({ state, set }) }
+}
+const store = storeOf(0)
+
+class Tally {
+  sum = 0
+  add(n: number): this {
+    this.sum += n
+    return this
+  }
+}
+
+const tell = (to: { send(event: object): void }, event: object) => to.send(event)
+const each = <T>(items: readonly T[], work: (item: T) => void) => {
+  for (const item of items) work(item)
+}
+const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1))
+const handlers: Record<string, Plain> = { go: ({ self }) => self.send(ping) }
+const schema = z.object({ pings: z.number().min(0) })
+const table = new Map([['a', [1, 2]]])
+const pay = async () => touched.push(await 'pay')
+
+suite('an action that computes and sends runs', () => {
+  const running: Record<string, Plain> = {
+    'through self': ({ self }) => self.send(ping),
+    'through system': (args) => args.system.get('p1').send(ping),
+    'through a helper': ({ self }) => tell(self, ping),
+    'through callbacks': ({ self }) => each([1], () => each([self], (to) => tell(to, ping))),
+    'through a table of functions': (args) => handlers[args.event.type](args, undefined),
+    'through a bound function': ({ self }) => tell.bind(null, self)(ping),
+    'after changing its own objects': ({ context, self }) => {
+      const touched = [...context.list].sort()
+      const copy = { ...context, seen: new Set() }
+      touched.push(factorial(3))
+      copy.seen.add(new Tally().add(1).sum)
+      copy.pings++
+      Object.assign(copy, { list: touched })
+      self.send(ping)
+    },
+    'after reading constants': ({ context, self }) => {
+      if (table.get('a')?.includes(context.list[0]) && process.env.NODE_ENV !== 'never') self.send(ping)
+    },
+    'after assertions': ({ context, event, self }) => {
+      assertEvent(event, 'go')
+      assert.deepEqual(context.list, [2, 1])
+      assert(isDeepStrictEqual(self.getSnapshot().context, context), format('%d', 1))
+      if (typeof window !== 'undefined') throw new Error('A browser.')
+      self.send(ping)
+    },
+    'after printing': ({ self }) => {
+      if (count < 0) console.log(JSON.stringify({ count }), createHash('md5').update('a').digest('hex'))
+      if (count < 0) process.stdout.write('never')
+      self.send(ping)
+    },
+    'with packages': ({ context, self }) => {
+      schema.parse(context)
+      const groups = group(context.list as number[], (n) => n % 2)
+      if (schema.safeParse(context).success && max(groups.keys())! + bisectLeft([1], 0) === 1) self.send(ping)
+    },
+    'with a function of a client that only computes': ({ context, self }) => {
+      if (context.client.twice(1) === 2) self.send(ping)
+    },
+  }
+  for (const [name, action] of Object.entries(running)) {
+    test(name, async () => {
+      const report = await checked(doing(action, { list: [2, 1], client }))
+      assert.deepEqual([report.verdict, skippedBy(report)], ['violated', []])
+    })
+  }
+})
+
+suite('an action that may touch the world is skipped', () => {
+  const skipped: Record<string, Plain | undefined> = {
+    'without an implementation': undefined,
+    'a file': () => appendFileSync(file, 'x'),
+    'a file, by a promise': () => void promises.writeFile(file, 'x').catch(() => {}),
+    'a function of Node.js itself': appendFileSync as Any,
+    'a variable': () => count++,
+    'a list': ({ event }) => touched.push(event),
+    'a store': () => store.getState().set(1),
+    'an emitter': () => emitter.emit('paid'),
+    'an actor of the app': () => app.send(ping),
+    'an actor of the app in the context': ({ context }) => context.app.send(ping),
+    'a client': () => client.charge(),
+    'a bound method': client.charge.bind(client),
+    'a client whose answer is used': ({ context }) => assert.equal(context.client.charge(), 'ok'),
+    'a client that the app sets later': () => lateClient?.charge(),
+    'a client in the context': ({ context: { client } }) => client.charge(),
+    'a client with the method of a Map': ({ context }) => context.client.get(),
+    'a client with the method of an actor': ({ context }) => context.client.send(ping),
+    'clients in a list': ({ context }) => context.all.forEach((one: Client) => void one.send()),
+    'a field of a client': ({ context }) => {
+      context.client.volume = 1
+    },
+    'a client that the model leaves out': ({ context }) => context.missing.charge(),
+    'a callback in the context': ({ context }) => context.onDone(),
+    'a method of the event': ({ event }) => event.preventDefault(),
+    window: () => {
+      window.location.href = '/paid'
+    },
+    localStorage: ({ context }) => localStorage.setItem('pings', context.pings),
+    'a look at the document': () => console.log(document.title),
+    'a global of the app': () => (globalThis as Any).analytics?.track('paid'),
+    'a timer': () => setTimeout(() => touched.push('timer')),
+    'an async function': async () => touched.push(await 1),
+    'a promise that nobody waits for': () => void pay().catch(() => {}),
+    'what follows a promise': () => Promise.resolve().then(() => touched.push('then')),
+    'a line with the time': () => console.log(new Date().toISOString()),
+    'a package that changes its settings': () => void z.globalRegistry.add(schema, { id: 'pings' }),
+  }
+  const context = { client, app, all: [client], onDone: () => touched.push('done') }
+  for (const [name, action] of Object.entries(skipped)) {
+    test(name, async () => {
+      const report = await checked(doing(action, context))
+      assert.deepEqual([report.verdict, skippedBy(report)], ['holds', ['act']])
+      assert.deepEqual([touched, count, store.getState().state, existsSync(file)], [[], 0, 0, false])
+    })
+  }
+
+  test('a function that is enqueued, but not the one beside it', async () => {
+    const act = enqueueActions(({ context, enqueue, self }: Any) => {
+      for (const work of [() => context.client.charge(), () => self.send(ping)]) enqueue(() => work())
+    })
+    const report = await checked(doing(act, context))
+    assert.deepEqual([report.verdict, skippedBy(report), touched], ['violated', ['anonymous'], []])
+  })
+})
+
+suite('an action is refused', () => {
+  const refused: Record<string, [Plain, RegExp]> = {
+    'if it has an effect and sends': [
+      ({ self }) => {
+        client.charge()
+        self.send(ping)
+      },
+      /"act" calls client\.charge \(which changes this\.#calls\).*may also send.*nodes\.p: effects: { act: .*runs: \['act'\]/,
+    ],
+    'if it sends after an await': [async ({ self }) => self.send(await ping), /"act" is asynchronous.*may also send/],
+    'if it sends in a then': [({ self }) => pay().then(() => tell(self, ping)), /may also send/],
+    'if it gives a client a callback that sends': [
+      ({ context, self }) => context.client.charge({ onDone: () => self.send(ping) }),
+      /calls context\.client\.charge.*may also send/,
+    ],
+    'if it gives itself away': [({ self }) => window.register(self), /uses window.*may also send/],
+    'if it has an effect and changes the context': [
+      ({ context }) => context.list.push(localStorage.getItem('a')),
+      /may also change the context/,
+    ],
+    'if it returns an assign': [() => assign({ pings: 1 }), /"act" calls assign\(\.\.\.\) inside a plain function/],
+    'if it calls raise': [({ context }) => void (context.pings < 0 && raise(ping)), /calls raise\(/],
+    'if it returns a list of actions': [() => [sendTo('p1', ping)], /calls sendTo\(/],
+    'if it calls send in a loop': [({ context }) => context.list.map(() => send('p1', ping)), /calls send\(/],
+    'if its helper calls reply': [() => each([1], () => reply(ping)), /calls reply\(/],
+  }
+  for (const [name, [action, message]] of Object.entries(refused)) {
+    test(name, async () => {
+      await assert.rejects(checked(doing(action, { client, list: [1] })), message)
+      assert.deepEqual(touched, [])
+    })
+  }
+
+  test('if it changes a variable that a guard reads', async () => {
+    let isOpen = false
+    const open = () => {
+      isOpen = true
+    }
+    const machine = createMachine({
+      context: { pings: 0 },
+      entry: open,
+      on: { go: { guard: () => isOpen, actions: assign({ pings: 1 }) } },
+    })
+    await assert.rejects(checked(machine), /"open" changes isOpen.*which the machine reads/)
+  })
+})
