@@ -1,5 +1,6 @@
 /** Markdown text for the hover of a step: its action, and the state of the node before and after. */
 
+import { childRows } from '../../server/wire/text/children.js'
 import { l10n } from '../../server/wire/text/l10n.js'
 import { eventText, nodeText, valueText } from '../../server/wire/text/values.js'
 import { happeningText } from '../../server/wire/trace/happening.js'
@@ -44,6 +45,7 @@ function partsOf(state: NodeState): [string, string][] {
   return [
     [l10n.t('state'), nodeText(state)],
     ...fields.map(([name, field]): [string, string] => [name, valueText(field)]),
+    ...childRows(state),
     [l10n.t('timers'), timers.join(', ') || l10n.t('none')],
   ]
 }

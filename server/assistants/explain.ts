@@ -1,4 +1,5 @@
 /** `explain_protocol_trace`: a trace in detail, page by page. */
+import { childRows } from '../wire/text/children.js'
 import { explanationLines } from '../text/explanation.js'
 import { plain } from '../text/style.js'
 import { shortText } from '../text/trace.js'
@@ -48,6 +49,7 @@ export const nodesText = (trace: Trace, steps: number): { readonly [node: string
       [
         nodeText(node),
         shortText(node.context),
+        ...childRows(node).map((row) => row.join(': ')),
         ...(node.timers.length > 0 ? [`timers ${node.timers.join(', ')}`] : []),
       ].join(' '),
     ]),

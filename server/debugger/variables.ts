@@ -1,5 +1,6 @@
 /** Scopes and variables that the debugger shows for a state. */
 
+import { childText } from '../wire/text/children.js'
 import type { DebugProtocol } from '@vscode/debugprotocol'
 import type { InspectedProperty, ShownMember, ShownValue } from '../wire/exploring/inspection.js'
 import { l10n } from '../wire/text/l10n.js'
@@ -104,8 +105,15 @@ function nodeVariables(run: Run, step: number, id: NodeId): Variable[] {
       return { name: key, expression, watched: watched('context', key), ...shownChange(value, was) }
     }),
     ...(isObject(context) ? [] : [{ name: 'context', watched: watched('context'), ...shown(context) }]),
+    ...Object.entries(now.children ?? {}).map(([path, child]): Variable => {
+      const was = before?.children?.[path]
+      const members = child.context === undefined ? undefined : shown(child.context).members
+      const text = changed(childText(child), was && childText(was))
+      return { name: l10n.t('actor {0}', path), text, watched: watched('children', path), ...(members && { members }) }
+    }),
     { name: l10n.t('timers'), text: changed(timers(now), before && timers(before)), watched: watched('timers') },
     ...(now.status === 'active' || !now.up ? [] : [{ name: l10n.t('status'), text: now.status }]),
+    ...(now.error === undefined ? [] : [{ name: l10n.t('error'), expression: `${id}.error`, ...shown(now.error) }]),
     ...durableVariables(run, step, id),
   ]
 }

@@ -170,8 +170,9 @@ class Drawing {
         if (this.#isProgram(event.node)) return this.#programTimer(event)
         const { timers, chart } = localStates.all[at(event.node)]
         const index = timers.findIndex(({ name }) => name === event.timer)
-        const text = stepText({ timer: event.timer, at: id(event.node) }, { state: stateText(chart?.value) })
-        const action = { type: 'timer', node: id(event.node), timer: event.timer } as const
+        const outcome = timers[index].outcome && ({ isOutcome: true } as const)
+        const text = stepText({ timer: event.timer, at: id(event.node) }, { state: stateText(chart?.value), ...outcome })
+        const action = { type: 'timer', node: id(event.node), timer: event.timer, ...outcome } as const
         return this.#moved(event, action, text, event.node, localStates.onTimer(at(event.node), index))
       }
       case 'input': {

@@ -14,7 +14,7 @@ import {
   type TimedFault,
 } from '../../protocols/model/index.js'
 import { propertiesOf } from '../properties/index.js'
-import { computedRange, firstRange } from '../semantics/index.js'
+import { anyTime, computedRange, firstRange } from '../semantics/index.js'
 import { type Sampler, samplerOf } from './chance/sampling.js'
 import { Deadlines, limitOf } from './judging/deadlines.js'
 import { Watchers } from './judging/watchers.js'
@@ -125,13 +125,14 @@ export class Setting {
    * @param delay as XState reports it: from `firstRange` on, the number stands for a named delay or a range
    */
   delay(delay: number): Sampler | number {
-    if (delay < firstRange) return delay
+    if (delay < firstRange || delay === anyTime) return delay
     const range = computedRange(delay)
     return range ? samplerOf(range) : this.#delays[delay - firstRange].sampler
   }
 
   /** Distribution of a timer's delay. @param delay as XState reports it */
   delayRule(delay: number): Distribution {
+    if (delay === anyTime) return delay
     return computedRange(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange].distribution : delay)
   }
 

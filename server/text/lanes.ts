@@ -94,7 +94,7 @@ function shapeOf(action: TraceAction, messages: ReadonlyMap<string, TraceMessage
     case 'lose':
       return arrow(action.message, 'node' in action ? ' turned away' : ' lost', '✗')
     case 'timer':
-      return mark(action.node, `◷ ${action.timer}`)
+      return mark(action.node, `${action.isOutcome ? '▷' : '◷'} ${action.timer}`)
     case 'input':
       return mark(action.node, `▷ ${(action.event as { type?: string }).type ?? 'input'}`)
     case 'crash':

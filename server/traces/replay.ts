@@ -362,6 +362,7 @@ export class Replay implements Replayed {
     }
     if (kind === ActionKind.partition) return { type: 'partition', blocked: blockedLinks(model, a) }
     const action = actionOf(model, coded, was[a])
+    if (action.type === 'timer' && model.localStates.all[was[a]].timers[b].outcome) return { ...action, isOutcome: true }
     if (action.type === 'input') return { type: 'input', node: action.node, event: toJson(action.event) }
     if (action.type === 'byzantine') return { type: 'byzantine', node: action.node, to: action.to }
     if (action.type === 'leave') return { type: 'crash', node: action.node, leaves: true }
@@ -395,7 +396,7 @@ export class Replay implements Replayed {
         const { held, event, to } = model.localStates.all[was[coded.a]].timers[coded.b]
         if (held !== undefined) return `${action.node} sends ${eventText(event)} to ${to}`
         const state = stateText(model.localStates.all[was[coded.a]].chart?.value)
-        return stepText({ timer: action.timer, at: action.node }, { state })
+        return stepText({ timer: action.timer, at: action.node }, { state, isOutcome: action.isOutcome })
       }
       case 'input':
         return stepText({ input: model.inputs[coded.b].event, at: action.node })

@@ -1,4 +1,5 @@
 /** A card for each node with its current state. Changes of the last step are marked. */
+import { childRows } from '../../../server/wire/text/children.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import type { NodeState, Trace } from '../../../server/wire/trace/trace.js'
 import { contextOf, type TraceState } from '../trace/reading/states.js'
@@ -45,6 +46,7 @@ function NodeCard({ id, role, now, before }: CardProps) {
     </div>
   )
   const text = (value: (typeof context)[string] | undefined) => (value === undefined ? '–' : valueText(value))
+  const [children, lived] = [new Map(childRows(now)), new Map(childRows(before))]
   const [place, wasAt] = [nodeText(now), nodeText(before)]
   return (
     <article class={`pn-nodecard ${now === before ? '' : 'pn-hasmoved'}`} aria-label={`${id}, ${role}`}>
@@ -61,6 +63,7 @@ function NodeCard({ id, role, now, before }: CardProps) {
       </header>
       <dl>
         {keys.map((key) => row(key, text(context[key]), text(earlier[key])))}
+        {[...new Set([...lived.keys(), ...children.keys()])].map((name) => row(name, children.get(name) ?? '–', lived.get(name) ?? '–'))}
         {(now.timers.length > 0 || before.timers.length > 0) &&
           row(l10n.t('timers'), now.timers.join(', ') || '–', before.timers.join(', ') || '–')}
       </dl>

@@ -20,7 +20,7 @@ import {
   MovableNumbers,
   MovedParts,
   pure,
-  statesText,
+  beyondContext, statesText,
   type VectorPair,
   Views,
 } from '../../semantics/index.js'
@@ -108,7 +108,7 @@ export class Grain {
     }
     const outlineOf = (local: number) => {
       const { node, chart, context } = localStates.all[local]
-      return `${node} ${chart && statesText(chart._nodes)} ${values.of(erased(context)).key}`
+      return `${node} ${chart && statesText(chart._nodes)} ${values.of(erased([context, beyondContext(chart)])).key}`
     }
     return new Set(pure(() => [...locals].map(outlineOf)))
   }

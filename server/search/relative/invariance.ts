@@ -13,7 +13,7 @@ import {
   type MovableNumbers,
   PairMemo,
   type Relative,
-  statesText,
+  beyondContext, statesText,
   type VectorPair,
   Views,
 } from '../../semantics/index.js'
@@ -135,7 +135,7 @@ export class Invariance {
     if (text === undefined) {
       const { node, chart, context } = this.model.localStates.all[local]
       const { role } = this.model.nodes[node]
-      text = `${role} ${chart && statesText(chart._nodes)} ${this.#erasedText(context)}`
+      text = `${role} ${chart && statesText(chart._nodes)} ${this.#erasedText([context, beyondContext(chart)])}`
       this.#erasedLocals[local] = text
     }
     return text

@@ -14,6 +14,8 @@ export interface OutcomeEvent extends EventObject {
   readonly type: 'xstate.outcome'
   readonly outcome: Outcome
   readonly value: unknown
+  /** Present if the author has not declared the value. */
+  readonly isDefault?: true
 }
 
 export const outcomeEvent = (outcome: Outcome, value?: unknown): OutcomeEvent => ({
@@ -39,7 +41,10 @@ export function outcomesOf({ name, kind, options = {} }: Logic, input: unknown):
   const mustEnd = kind === 'promise' && options.calls === undefined
   return [
     ...outputs.map((value) => outcomeEvent(mustEnd ? 'resolves' : 'completes', value)),
-    ...errors.map((value) => outcomeEvent(mustEnd ? 'rejects' : 'fails', value)),
+    ...errors.map((value) => ({
+      ...outcomeEvent(mustEnd ? 'rejects' : 'fails', value),
+      ...(!options.rejects && { isDefault: true as const }),
+    })),
     ...(mustEnd && options.hangs ? [outcomeEvent('hangs')] : []),
     ...(options.max === 0 ? [] : events.map((value) => outcomeEvent('sends', value))),
   ]

@@ -1,7 +1,7 @@
 /** Timers of a node that belong to one of its children, or whose event goes to one. */
 import type { EventObject } from 'xstate'
 import { toJson } from '../../wire/text/json.js'
-import { eventText, valueText } from '../../wire/text/values.js'
+import { codeText, eventText } from '../../wire/text/values.js'
 import { isOutcomeEvent } from './outcomes.js'
 import type { StoredRef } from './tree.js'
 
@@ -24,14 +24,16 @@ export const isRelay = (event: EventObject): event is Relay => event.type === 'x
 export const idAmongAll = (owner: string, id: string): string => JSON.stringify([owner, id])
 
 /** Name of such a timer: "job: 100", "price resolves with 5", "socket sends closed". */
-export function relayName({ source, event, name }: Relay): string {
+export function relayName({ source, event, name, index = 0 }: Relay): string {
   const { $actor: path } = source
   if (!isOutcomeEvent(event)) return path ? `${path}: ${name}` : (name as string)
-  const { outcome, value } = event
-  if (outcome === 'sends') {
-    const isEvent = typeof (value as EventObject | null | undefined)?.type === 'string'
-    return `${path} sends ${(isEvent ? eventText : valueText)(toJson(value))}`
-  }
-  const isUsual = value === undefined || (value instanceof Error && / failed$/.test(value.message))
-  return `${path} ${outcome}${isUsual ? '' : ` with ${valueText(toJson(value))}`}`
+  const { outcome, value, isDefault } = event
+  if (isDefault || (value === undefined && outcome !== 'sends')) return `${path} ${outcome}`
+  const isEvent = outcome === 'sends' && typeof (value as EventObject | null | undefined)?.type === 'string'
+  const whole = isEvent ? eventText(toJson(value)) : codeText(toJson(value))
+  // Written runs name a timer by this text, so a short one still has to tell the outcomes apart.
+  const text = whole.length > longestValue ? `${whole.slice(0, longestValue)}… (${index + 1})` : whole
+  return `${path} ${outcome}${outcome === 'sends' ? '' : ' with'} ${text}`
 }
+
+const longestValue = 60

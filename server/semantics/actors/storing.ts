@@ -143,6 +143,7 @@ function stateOf({ registered }: Children, child: Child, store: Store): ActorSta
     parent: parent?.ref.$actor ?? '',
     name: logic.name,
     logic: logic.key,
+    kind: logic.kind,
     phase,
     snapshot: store(chart ? dataOf(snapshot) : snapshot),
     ...(chart && { chart }),

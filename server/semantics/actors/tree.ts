@@ -3,6 +3,7 @@
  * and displaced like a context.
  */
 import type { AnyMachineSnapshot, StateValue } from 'xstate'
+import type { ChildState } from '../../wire/trace/trace.js'
 
 /** A ref in a stored context or event. */
 export interface StoredRef {
@@ -11,7 +12,7 @@ export interface StoredRef {
   readonly id: string
 }
 
-export type ActorKind = 'machine' | 'transition' | 'promise' | 'callback' | 'observable' | 'event observable'
+export type ActorKind = ChildState['kind']
 
 /** `children` of a snapshot, in their order. */
 export type StoredChildren = readonly (readonly [id: string, ref: StoredRef | undefined])[]
@@ -40,6 +41,7 @@ export interface ActorState {
   readonly name: string
   /** Identifies its logic: see logics.ts. */
   readonly logic: string
+  readonly kind: ActorKind
   readonly phase: 'new' | 'running' | 'stopped'
   /** Its snapshot; of a machine, only status, context, output and error. */
   readonly snapshot: {

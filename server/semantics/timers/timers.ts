@@ -1,6 +1,7 @@
 /** Pending timers of a node. They follow the rules of XState's scheduler, which remembers one timer for each id. */
 import type { EventObject } from 'xstate'
-import type { NodeId } from '../../../protocols/model/index.js'
+import { type NodeId, uniform } from '../../../protocols/model/index.js'
+import { numberOfRange } from './randomDelays.js'
 import type { Left } from './clock.js'
 import { inPresentPhase, phaseOf } from './ties.js'
 
@@ -65,7 +66,7 @@ export interface PutTimer {
   readonly place: number
   /** See {@link Pending}. */
   readonly from: number
-  /** Delay of a new timer, in milliseconds; 0 for a moved timer. */
+  /** Delay of a new timer in a simulation, in milliseconds; 0 for a moved timer. */
   readonly delay: number
 }
 
@@ -88,7 +89,7 @@ export function timerChange(before: number, after: readonly Pending[]): TimerCha
   }
   for (let place = 0; place < after.length; place++) {
     const { from, timer } = after[place]
-    if (from < next) put.push({ place, from, delay: from < 0 ? timer.delay : 0 })
+    if (from < next) put.push({ place, from, delay: from >= 0 ? 0 : timer.outcome ? drawnDelay(after, place) : timer.delay })
     else {
       takeUpTo(from)
       next++
@@ -96,6 +97,22 @@ export function timerChange(before: number, after: readonly Pending[]): TimerCha
   }
   takeUpTo(before)
   return taken.length + put.length > 0 ? { taken, put } : noChange
+}
+
+/** Are two timers outcomes of which only one happens: the ways in which an actor may end, or the events it may send next? */
+export const areRivals = (one: Timer, other: Timer): boolean =>
+  one.outcome !== undefined &&
+  other.outcome !== undefined &&
+  one.owner === other.owner &&
+  (one.outcome === 'sends') === (other.outcome === 'sends')
+
+/** A simulation draws one moment for rival outcomes, and then one of them. So only the first has a delay there. */
+function drawnDelay(after: readonly Pending[], place: number): number {
+  const { timer } = after[place]
+  if (after.findIndex((other) => areRivals(timer, other.timer)) < place) return anyTime
+  if (timer.delay !== anyTime) return timer.delay
+  const longest = timer.outcome === 'sends' ? 1000 : isOwed(timer.outcome as Outcome) ? 100 : 10_000
+  return numberOfRange('takes', uniform(0, longest))
 }
 
 /**

@@ -6,7 +6,7 @@
 import type { EventObject } from 'xstate'
 import type { Fault, TimedFault } from '../../../protocols/model/index.js'
 import { Random } from '../../search/index.js'
-import { ActionKind, type Step } from '../../semantics/index.js'
+import { ActionKind, areRivals, type Step } from '../../semantics/index.js'
 import type { Span } from '../../wire/simulation/spans.js'
 import type { RunCoverage } from '../campaign/runCoverage.js'
 import { absentNodes } from '../faults/absentNodes.js'
@@ -148,7 +148,8 @@ export class Run {
           break
         case EntryKind.timer:
           if (this.#timers.version[queue.a] === queue.b) {
-            this.fire(this.#timers.node[queue.a], this.#timers.placeOf(queue.a))
+            const node = this.#timers.node[queue.a]
+            this.fire(node, this.#drawnOutcome(node, this.#timers.placeOf(queue.a)))
           }
           break
         default: {
@@ -392,6 +393,14 @@ export class Run {
   #due(node: number, delay: number): number {
     const sampler = this.setting.delay(delay)
     return toMicros(typeof sampler === 'number' ? sampler : sampler(this.#delays[node]))
+  }
+
+  /** The timer that fires when one is due: itself, or any of the outcomes that it stands for. */
+  #drawnOutcome(node: number, due: number): number {
+    const { timers } = this.memory.model.localStates.all[this.state[node]]
+    if (!timers[due].outcome) return due
+    const rivals = [...timers.keys()].filter((place) => areRivals(timers[due], timers[place]))
+    return rivals[Math.floor(this.#delays[node].unit() * rivals.length)]
   }
 
   #moved(node: number, local: number): void {

@@ -6,7 +6,7 @@
  */
 import type { EventObject } from 'xstate'
 import type { ClosedWorkload, Distribution, OpenWorkload, Workload } from '../../../protocols/model/index.js'
-import { ActionKind, follow, type Step } from '../../semantics/index.js'
+import { ActionKind, anyTime, follow, type Step } from '../../semantics/index.js'
 import { type Span, spanOf } from '../chance/sampling.js'
 import { mostDown } from '../faults/chaos.js'
 import type { Happening } from '../record/eventLog.js'
@@ -146,6 +146,8 @@ class Claim {
       }
       case ActionKind.timer: {
         const { since, span } = clear(this.#timers[a][b])
+        // The moment of an outcome is drawn for one of its rivals.
+        demand(span.least !== anyTime)
         this.#within(since, at, span)
         this.#timers[a][b] = undefined
         return
@@ -241,7 +243,7 @@ class Claim {
   }
 
   #notYet(timer: Pending | undefined): void {
-    if (timer) this.#before(timer.since, this.#at, timer.span.most)
+    if (timer && timer.span.most !== anyTime) this.#before(timer.since, this.#at, timer.span.most)
   }
 
   #within(from: number, to: number, { least, most }: Span): void {

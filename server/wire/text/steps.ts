@@ -34,12 +34,14 @@ export interface StepDetails {
   readonly isIgnored?: boolean
   /** State in which a timer fires, in words. */
   readonly state?: string
+  /** Is the timer the outcome of an actor, whose name says what happens? Default: no. */
+  readonly isOutcome?: boolean | undefined
   /** Length of a tick. */
   readonly milliseconds?: number | undefined
 }
 
 /** Describes a step in one sentence, without a full stop: `server2 receives vote(term 1) from server1`. */
-export function stepText(step: StepWords, { isIgnored, state, milliseconds }: StepDetails = {}): string {
+export function stepText(step: StepWords, { isIgnored, isOutcome, state, milliseconds }: StepDetails = {}): string {
   const { deliver, duplicate, lose, timer, input, crash, restart, join, leave, partition, byzantine, seen, to, at } =
     step
   const { from } = step
@@ -50,6 +52,7 @@ export function stepText(step: StepWords, { isIgnored, state, milliseconds }: St
     return l10n.t('{0} from {1} to {2} is lost', eventText(lose), String(from), String(to))
   }
   if (timer !== undefined) {
+    if (isOutcome) return `${String(at)}'s ${String(timer)}`
     if (!state) return l10n.t("{0}'s timer {1} fires", String(at), String(timer))
     return l10n.t("{0}'s timer {1} fires in {2}", String(at), String(timer), state)
   }

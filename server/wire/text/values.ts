@@ -129,7 +129,7 @@ export const isStateless = ({ up, value }: NodeState): boolean => up && stateTex
  */
 export function changesText(changes: readonly Change[], textOf: (value: JsonValue) => string = valueText): string {
   const down = changes.some(({ path, after }) => path === 'up' && after === false)
-  const relevant = down ? changes.filter(({ path }) => path !== 'value' && path !== 'timers') : changes
+  const relevant = down ? changes.filter(({ path }) => !/^(value$|timers$|error$|actor )/.test(path)) : changes
   return relevant.map((change) => changeText(change, textOf)).join(', ')
 }
 
@@ -170,6 +170,10 @@ function changeText(change: Change, textOf: (value: JsonValue) => string): strin
   if (path === 'value' && after !== undefined) {
     return before === undefined ? stateText(after) : placeChangeText(before, after)
   }
+  if (path === 'error' && after !== undefined) return `fails with ${textOf(after)}`
+  const [, child, inner] = /^actor (.*?)(?:: ((?:value|context|kind).*))?$/s.exec(path) ?? []
+  if (inner) return `${child}: ${changeText({ ...change, path: inner }, textOf)}`
+  if (child) return `${child} ${after === undefined ? 'ends' : 'starts'}`
   const name = path.replace(/^context\./, '')
   const moved = movedText(change, textOf)
   if (moved) return `${name}: ${moved}`

@@ -46,7 +46,7 @@ function wordsOf(trace: Trace, { action, sent }: TraceStep): StepWords | undefin
 }
 
 function detailsOf({ action, text }: TraceStep): StepDetails {
-  if (action.type === 'tick') return action
+  if (action.type === 'tick' || (action.type === 'timer' && action.isOutcome)) return action
   const state = action.type === 'timer' ? / fires in (.+)$/s.exec(text)?.[1] : undefined
   return { isIgnored: 'handled' in action && !action.handled, ...(state !== undefined && { state }) }
 }

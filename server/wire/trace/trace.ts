@@ -25,6 +25,18 @@ export interface NodeState {
   readonly status: 'active' | 'done' | 'error' | 'stopped'
   /** Names of the pending timers, sorted. */
   readonly timers: readonly string[]
+  /** The children that live, and theirs, by path: `job`, `job/step`. `undefined` if there are none. */
+  readonly children?: { readonly [path: string]: ChildState }
+  /** What has given the machine the status `error`. */
+  readonly error?: JsonValue
+}
+
+/** An actor that a node's machine, or another child, has invoked or spawned. */
+export interface ChildState {
+  readonly kind: 'machine' | 'transition' | 'promise' | 'callback' | 'observable' | 'event observable'
+  /** State value of a machine. */
+  readonly value?: JsonValue
+  readonly context?: JsonValue
 }
 
 /** A message of the trace. Its id is unique in the trace: "m1", "m2", ... in the order of sending. */
@@ -46,7 +58,8 @@ export type TraceAction =
   | { readonly type: 'lose'; readonly message: string }
   /** The node turns the message away, because its queue is full. */
   | { readonly type: 'lose'; readonly message: string; readonly node: NodeId }
-  | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
+  /** `isOutcome`: a promise settles, or a callback sends an event. `timer` then says so: "charge rejects". */
+  | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string; readonly isOutcome?: true }
   | { readonly type: 'input'; readonly node: NodeId; readonly event: JsonValue }
   /** `leaves`: the node leaves by itself. This is not a failure. */
   | { readonly type: 'crash'; readonly node: NodeId; readonly leaves?: true }
@@ -69,7 +82,7 @@ export type TraceAction =
 
 /**
  * One change in a node's state. `path` is its place, such as `value`, `context.term`, `context.log[2].term` or
- * `timers`.
+ * `timers`. Those of a child are `actor job`, `actor job: value` and `actor job: context.attempts`.
  */
 export interface Change {
   readonly path: string

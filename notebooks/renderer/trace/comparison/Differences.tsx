@@ -1,4 +1,5 @@
 /** Table of what differs between the nodes of two states. */
+import { childRows } from '../../../../server/wire/text/children.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
 import type { NodeState } from '../../../../server/wire/trace/trace.js'
 import { nodeText, valueText } from '../../values.js'
@@ -46,7 +47,7 @@ function factsOf(node: NodeState): Facts {
   const values = Object.entries(contextOf(node)).map(([key, value]) => [key, valueText(value)] as const)
   return {
     [l10n.t('state')]: nodeText(node),
-    ...Object.fromEntries(values),
+    ...Object.fromEntries([...values, ...childRows(node)]),
     [l10n.t('timers')]: node.timers.join(', ') || '–',
   }
 }

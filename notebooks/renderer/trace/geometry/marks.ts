@@ -91,7 +91,9 @@ function kindOf(action: TraceAction): MarkKind {
     // This entry of a log only has a text, so it is drawn as a plain mark.
     case 'event':
       return 'delivery'
+    // An outcome comes from outside the model, as an input does.
     case 'timer':
+      return action.isOutcome ? 'input' : 'timer'
     case 'input':
     case 'crash':
     case 'restart':
@@ -110,7 +112,7 @@ const keysOf = (changes: readonly Change[]): string[] => [
 function captionOf(kind: MarkKind, action: TraceAction | undefined): string {
   if (kind === 'ignored') return 'ignored'
   if (action?.type === 'event') return action.label ?? ''
-  if (kind === 'timer' && action?.type === 'timer') return action.timer
+  if ((kind === 'timer' || kind === 'input') && action?.type === 'timer') return action.timer
   if (kind === 'input' && action?.type === 'input') return eventText(action.event)
   if (kind === 'crash' && action?.type === 'crash') return action.leaves ? 'leaves' : 'crash'
   if (kind === 'restart' && action?.type === 'restart') return action.joins ? 'joins' : 'restart'

@@ -1,5 +1,6 @@
 /** Tables of all nodes' states after the selected step. Changes of that step are marked. */
 
+import { childRows } from '../../../../server/wire/text/children.js'
 import { useMemo, useRef } from 'preact/hooks'
 import { number } from '../../../../server/wire/text/amounts.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
@@ -98,6 +99,7 @@ function RoleTable({ role, ids, keys, now, before }: RoleProps) {
     const value = contextOf(node)[key]
     return value === undefined ? '–' : valueText(value)
   }
+  const children = new Set(ids.flatMap((id) => [before, now].flatMap(({ nodes }) => childRows(nodes[id]).map(([name]) => name))))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard
     <section class="pn-scroll pn-stops" tabIndex={0} ref={box} aria-label={l10n.t('States of role {0}', role)}>
@@ -119,6 +121,7 @@ function RoleTable({ role, ids, keys, now, before }: RoleProps) {
             node.status === 'error' ? `${nodeText(node)} (${l10n.t('error')})` : nodeText(node),
           )}
           {keys.changing.map((key) => row(key, keyed(key), 'pn-code'))}
+          {[...children].map((name) => row(name, (node) => new Map(childRows(node)).get(name) ?? '–', 'pn-code'))}
           {row(l10n.t('timers'), ({ timers }) => timers.join(', ') || '–')}
           {keys.constant.map((key) => row(key, keyed(key), 'pn-code pn-constant'))}
         </tbody>

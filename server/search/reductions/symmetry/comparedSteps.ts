@@ -94,7 +94,7 @@ export class ComparedSteps {
       const only = { ...timers[index] }
       const name = this.model.values.of(this.renaming.value([only.event, only.to, only.left], to)).name
       return all[other].timers.findIndex(
-        (timer) => timer.name === only.name && this.model.values.of([timer.event, timer.to, timer.left]).name === name,
+        (timer) => (only.outcome ? timer.id === only.id : timer.name === only.name) && this.model.values.of([timer.event, timer.to, timer.left]).name === name,
       )
     }
     const firing = (of: number) => (isTimed ? localStates.onRipeTimers(of) : localStates.onTimers(of))

@@ -1,5 +1,6 @@
 /** Compares steps with an expected result. This is cheaper than a normal step, because it caches nothing. */
 
+import { beyondContext } from '../snapshotKey.js'
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Sending } from '../../actors/system.js'
 import type { Envelope } from '../../environment/network.js'
@@ -73,7 +74,7 @@ export function leadsAsExpected(
 /** Is the context the only part of a local state that a renaming of ids can change? */
 export function isPlain({ localStates }: Model, local: number): boolean {
   const { snapshot, timers, survivors } = localStates.all[local]
-  return snapshot?.status === 'active' && timers.length === 0 && !survivors && !hasHistory(snapshot)
+  return snapshot?.status === 'active' && timers.length === 0 && !survivors && !hasHistory(snapshot) && !beyondContext(snapshot)
 }
 
 function endsAsExpected(model: Model, local: number, expected: Outcome, { sent, observed }: End): boolean {
@@ -87,7 +88,7 @@ function endsAsExpected(model: Model, local: number, expected: Outcome, { sent, 
 }
 
 function isSameSnapshot(snapshot: AnyMachineSnapshot, { chart: known, context }: LocalState): boolean {
-  if (!known || snapshot.status !== known.status || !isSame(snapshot.output, known.output)) return false
+  if (!known || snapshot.status !== known.status || !isSame(beyondContext(snapshot), beyondContext(known))) return false
   if (hasHistory(snapshot) || hasHistory(known)) return false
   const nodes: readonly object[] = snapshot._nodes
   const others: readonly object[] = known._nodes

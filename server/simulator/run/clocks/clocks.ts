@@ -1,5 +1,5 @@
 /** The nodes' clocks, and the timers that run on them. */
-import { follow, noChange, type TimerChange } from '../../../semantics/index.js'
+import { anyTime, follow, noChange, type TimerChange } from '../../../semantics/index.js'
 import { clockStart } from '../../../wire/text/times.js'
 import { toMicros } from '../time.js'
 import type { World } from '../world.js'
@@ -86,6 +86,7 @@ export class Timers {
   }
 
   #alarm(record: number, now: number): void {
+    if (this.#due[record] === anyTime) return
     const time = this.clocks.when(this.node[record], this.#due[record], now)
     this.alarm(time, record, this.version[record])
   }
