@@ -18,8 +18,10 @@ export interface SeenAfterwards {
  *
  * @example { deliver: { type: 'vote', term: 2 }, from: 'server2', to: 'server1', state: 'leader' }
  */
-export type RunStep = SeenAfterwards &
-  (
+export type RunStep = SeenAfterwards & {
+  /** Results of the step's calls of `choose()` and `toss()`, in order. Default: any. */
+  readonly chosen?: readonly unknown[]
+} & (
     | { readonly deliver: EventPattern; readonly to: NodeId; readonly from?: NodeId }
     /** A delivery that leaves a copy of the message in the network. */
     | { readonly duplicate: EventPattern; readonly to: NodeId; readonly from?: NodeId }

@@ -1,7 +1,7 @@
 /** Output of a cell that declares a protocol. */
 import type { AnyStateMachine } from 'xstate'
 import { choicesOf, idsByRole, type Protocol } from '../../protocols/model/index.js'
-import { LocalStepper, prepareMachine, pure } from '../semantics/index.js'
+import { firstOutcome, LocalStepper, prepareMachine, pure } from '../semantics/index.js'
 import { outlineOf } from '../traces/index.js'
 import type { ProtocolCard } from '../wire/output.js'
 import { toJson } from '../wire/text/json.js'
@@ -20,7 +20,7 @@ export function protocolCard(protocol: Protocol): ProtocolCard {
       const own = { id: nodes[0], peers: nodes.slice(1), nodes: byRole }
       const stepper = new LocalStepper(prepareMachine(machine as AnyStateMachine), own, Object.values(byRole).flat())
       const [given] = choicesOf(input ? input(own.id, own.peers, byRole) : own)
-      const context = pure(() => stepper.freshContext(given, undefined))
+      const context = pure(() => firstOutcome(() => stepper.freshContext(given, undefined)))
       return { role, nodes, durable, machine: outlineOf(machine as AnyStateMachine), context: toJson(context) }
     }),
     properties: Object.entries(protocol.properties).map(([name, { kind }]) => ({ name, kind })),

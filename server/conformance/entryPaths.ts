@@ -2,8 +2,8 @@
 import type { StateValue } from 'xstate'
 import type { RunStep, RunStepKind } from '../../protocols/model/index.js'
 import type { StateSpace } from '../properties/index.js'
-import { ActionKind, actionOf, actorOf, type CodedAction, type Model } from '../semantics/index.js'
-import { fitsAction, fitsMessage, fitsState, kindOf, nodeOf } from './fits.js'
+import { ActionKind, actionOf, actorOf, type CodedAction, type Model, type Step } from '../semantics/index.js'
+import { fitsAction, fitsChoices, fitsMessage, fitsState, kindOf, nodeOf } from './fits.js'
 import type { HiddenSteps } from './log/hiddenSteps.js'
 
 /** One step, with the number of the state after it. */
@@ -21,7 +21,7 @@ export type Path = readonly PathStep[]
  * Receives an action while the vectors hold the state after it.
  * @param was local state of the acting node before the action
  */
-type Receive = (action: CodedAction, was: number | undefined, acting: number) => void
+type Receive = (action: CodedAction, was: number | undefined, acting: number, step: Step | undefined) => void
 
 export class EntryPaths {
   /**
@@ -78,10 +78,10 @@ export class EntryPaths {
     return found
   }
 
-  /** The actions of a state that fit an entry, except for the state in which it says that the node is afterwards. */
+  /** The actions of a state that fit an entry, except for what it says of the node's choices and state afterwards. */
   almost(state: number, entry: RunStep, receive: Receive): void {
-    this.expand(state, this.#nodeWith(entry), (action, was, acting) => {
-      if (this.#fits(entry, action, was)) receive(action, was, acting)
+    this.expand(state, this.#nodeWith(entry), (action, was, acting, step) => {
+      if (this.#fits(entry, action, was)) receive(action, was, acting, step)
     })
   }
 
@@ -102,9 +102,9 @@ export class EntryPaths {
     states.load(state)
     const before = states.successors.configuration.slice(0, model.nodes.length)
     const sink = {
-      successor: (kind: number, a: number, b: number) => {
+      successor: (kind: number, a: number, b: number, step: Step | undefined) => {
         const acting = actorOf(model, kind, a)
-        receive({ kind, a, b }, acting < 0 ? undefined : before[acting], acting)
+        receive({ kind, a, b }, acting < 0 ? undefined : before[acting], acting, step)
         return true
       },
     }
@@ -123,8 +123,8 @@ export class EntryPaths {
       const { from, sent } = envelopes.all[mailboxes.at(mailbox, position)]
       if (!mailboxes.losable(mailbox, position) || !fitsMessage(entry, nodes[from].id, sent)) continue
       states.successors.expandMessage(node, position, {
-        successor: (kind, a, b) => {
-          receive({ kind, a, b }, local, node)
+        successor: (kind, a, b, step) => {
+          receive({ kind, a, b }, local, node, step)
           return true
         },
       })
@@ -137,9 +137,9 @@ export class EntryPaths {
     const isDelivery = 'deliver' in entry || 'duplicate' in entry
     const expand = (receive: Receive) =>
       isDelivery && node !== undefined ? this.#deliver(state, entry, node, receive) : this.expand(state, node, receive)
-    expand((action, was, acting) => {
+    expand((action, was, acting, step) => {
       if (sender !== undefined && !this.#isDeliveryFrom(sender, action)) return
-      if (!this.#fits(entry, action, was) || !this.#fitsNode(entry, acting)) return
+      if (!this.#fits(entry, action, was) || !fitsChoices(entry, step) || !this.#fitsNode(entry, acting)) return
       const end = this.states.add(state)
       if (!found.has(end)) found.set(end, [...before, { action, end, isEntry: true }])
     })

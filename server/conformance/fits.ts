@@ -8,6 +8,7 @@ import {
   runStepKinds,
   type SeenAfterwards,
 } from '../../protocols/model/index.js'
+import { chosenIn, type Step } from '../semantics/index.js'
 import { instanceOf, opaqueName, shownInstance } from '../wire/text/instances.js'
 import { fromJson, toJson } from '../wire/text/json.js'
 import { valueText } from '../wire/text/values.js'
@@ -65,6 +66,10 @@ export function fitsAction(step: RunStep, action: Action, ignoresCopies: boolean
       return kind === action.type
   }
 }
+
+/** Has a node chosen what a written step says? @param taken step of the node; `undefined` if no machine takes part */
+export const fitsChoices = ({ chosen }: RunStep, taken: Step | undefined): boolean =>
+  chosen === undefined || fitsValue(chosen, fromJson(taken ? chosenIn(taken) : []))
 
 /** Can a step at the receiver be about this message? */
 export function fitsMessage(step: RunStep, from: string, message: { readonly type: string }): boolean {

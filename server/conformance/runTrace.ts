@@ -94,12 +94,14 @@ class Part {
   readonly #inFlight: Map<string, TraceMessage>
   #watcher: Trace['initial']['watcher']
   #picture: Trace['initial']['picture']
+  #chosen: Trace['initial']['chosen']
 
-  constructor({ nodes, sent, watcher, picture }: Trace['initial']) {
+  constructor({ nodes, sent, chosen, watcher, picture }: Trace['initial']) {
     this.#nodes = { ...nodes }
     this.#inFlight = new Map(sent.map((message) => [message.id, message]))
     this.#watcher = watcher
     this.#picture = picture
+    this.#chosen = chosen
   }
 
   pass({ action, nodes, sent, watcher, picture }: TraceStep): void {
@@ -108,11 +110,18 @@ class Part {
     this.#nodes = { ...this.#nodes, ...nodes }
     this.#watcher = watcher ?? this.#watcher
     this.#picture = picture ?? this.#picture
+    this.#chosen = undefined
   }
 
   initial(): Trace['initial'] {
-    const [watcher, picture] = [this.#watcher, this.#picture]
+    const [chosen, watcher, picture] = [this.#chosen, this.#watcher, this.#picture]
     const sent = [...this.#inFlight.values()]
-    return { nodes: this.#nodes, sent, ...(watcher && { watcher }), ...(picture && { picture }) }
+    return {
+      nodes: this.#nodes,
+      sent,
+      ...(chosen && { chosen }),
+      ...(watcher && { watcher }),
+      ...(picture && { picture }),
+    }
   }
 }

@@ -5,6 +5,7 @@ import { stateText, valueText } from '../wire/text/values.js'
 
 export function writtenStepText(step: RunStep): string {
   const after = [
+    ...(step.chosen === undefined ? [] : [`chosen ${valueText(step.chosen)}`]),
     ...(step.state === undefined ? [] : [stateText(step.state)]),
     ...Object.entries(step.context ?? {}).map(([key, value]) => `${key} ${valueText(value)}`),
   ]

@@ -30,7 +30,7 @@ const expect: Shape<{ readonly [name: string]: Verdict | undefined }> = byName(a
 export const runStep: Shape<RunStep> = (value, path, fail) => byName(stepKeys, anything)(value as never, path, fail)
 
 const stepKeys: Names = {
-  known: [...runStepKinds, 'at', 'to', 'from', 'seen', 'state', 'context'],
+  known: [...runStepKinds, 'at', 'to', 'from', 'seen', 'state', 'context', 'chosen'],
   lack: 'is unknown',
 }
 

@@ -95,7 +95,7 @@ function shownBy(
     const step = taken
     open = open.flatMap((each) => {
       if (each.node !== node) return [each]
-      const other = twins.step(each.twin, before[node], action)
+      const other = twins.step(each.twin, before[node], action, step)
       if (tells(step, other)) shown.add(each.goal)
       const twin = other?.next ?? each.twin
       return shown.has(each.goal) || twin === step.next ? [] : [{ ...each, twin }]

@@ -2,6 +2,7 @@
 import {
   type AnyTransition,
   type Model,
+  outcomesOf,
   stateNodes,
   transitionId,
   transitionsOf,
@@ -46,7 +47,9 @@ export const goalsOf = (model: Model, guards: ReadonlyMap<string, readonly strin
     // What every node does at the start needs no trace.
     const first = new Set(
       nodes.flatMap(({ number, inputs }) =>
-        inputs.flatMap((_, input) => model.localStates.initial(number, input).transitions),
+        inputs.flatMap((_, input) =>
+          outcomesOf(model.localStates.initial(number, input)).flatMap(({ transitions }) => transitions),
+        ),
       ),
     )
     const transitions = stateNodes(stepper.machine.root)

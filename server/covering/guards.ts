@@ -4,7 +4,16 @@
  */
 import type { AnyStateMachine } from 'xstate'
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { ActionKind, type CodedAction, Model, type Step } from '../semantics/index.js'
+import {
+  ActionKind,
+  type CodedAction,
+  indexIn,
+  Model,
+  outcomeOf,
+  pickerOf,
+  picksOf,
+  type Step,
+} from '../semantics/index.js'
 
 type Guard = (...args: unknown[]) => unknown
 
@@ -49,6 +58,7 @@ export class Guards {
    * Step that a node would take if a guard were true when it is first false. `undefined` if it would do nothing, or fail.
    *
    * @param model the model of {@link protocol} that has the local state
+   * @param own step of the node with the guard. The other step makes the same choices.
    */
   without(
     role: string,
@@ -56,15 +66,20 @@ export class Guards {
     model: Model,
     local: number,
     { kind, a, b }: CodedAction,
+    own: Step,
   ): Pick<Step, 'next' | 'sent'> | undefined {
     const name = `${role} ${guard}`
     const other = this.#models.get(name) ?? new Model(this.protocol, model)
     this.#models.set(name, other)
     const { localStates, envelopes } = other
+    localStates.isSampled = true
     const before = localStates.adopted(model.localStates, local)
     this.#open = name
     try {
-      const step = localStates.runs.once(stepOf)
+      const found = localStates.runs.once(stepOf)
+      // The run that has come to a choice may have passed the guard already.
+      this.#open = name
+      const step = found && localStates.runs.once(() => outcomeOf(found, pickerOf(picksOf(own))))
       return (
         step && {
           next: model.localStates.adopted(localStates, step.next),
@@ -86,9 +101,9 @@ export class Guards {
         const { from, to, sent } = model.envelopes.all[a]
         return localStates.onMessage(before, envelopes.intern(from, to, sent))
       }
-      if (kind === ActionKind.input) return localStates.onEvent(before, model.inputs[b].event)
+      if (kind === ActionKind.input) return localStates.onEvent(before, model.inputs[indexIn(b)].event)
       if (kind !== ActionKind.timer) return undefined
-      const { id } = model.localStates.all[local].timers[b]
+      const { id } = model.localStates.all[local].timers[indexIn(b)]
       const timer = localStates.all[before].timers.findIndex((each) => each.id === id)
       return timer < 0 ? undefined : localStates.onTimer(before, timer)
     }

@@ -3,7 +3,17 @@
  * step, has lost a value in a crash, or does not check a guard: as soon as the twin would send something else, everybody can see it.
  */
 import type { CodedStep } from '../search/index.js'
-import { ActionKind, actorOf, type CodedAction, findStep, type Step } from '../semantics/index.js'
+import {
+  ActionKind,
+  actorOf,
+  type CodedAction,
+  findStep,
+  indexIn,
+  outcomeOf,
+  pickerOf,
+  picksOf,
+  type Step,
+} from '../semantics/index.js'
 import type { CoveringSearch, Occurrence } from './coveringSearch.js'
 import type { Goal } from './goals.js'
 import type { Guards } from './guards.js'
@@ -56,27 +66,34 @@ export class Twins {
       case 'transition':
         return !isRestart && step.transitions.includes(goal.transition) ? { next: before, sent: [] } : undefined
       case 'durable':
-        return isRestart ? { next: this.#without(goal.key, node, step.next), sent: step.sent } : undefined
+        return isRestart ? { next: this.#without(goal.key, node, step), sent: step.sent } : undefined
       case 'guard':
-        return isRestart ? undefined : this.guards.without(goal.role, goal.guard, model, before, action)
+        return isRestart ? undefined : this.guards.without(goal.role, goal.guard, model, before, action, step)
     }
   }
 
-  /** Local state of a node that has the first value of a key. */
-  #without(key: string, node: number, local: number): number {
+  /** Local state of a node that has the first value of a key after a restart. */
+  #without(key: string, node: number, restart: Step): number {
+    const local = restart.next
     const { localStates } = this.search.model
-    const { context } = localStates.all[localStates.initial(node, localStates.all[local].shape.input).next]
+    const start = localStates.initial(node, localStates.all[local].shape.input)
+    const { context } = localStates.all[outcomeOf(start, pickerOf(picksOf(restart))).next]
     const lost = { [key]: (context as Record<string, unknown>)[key] }
     return localStates.renamed(local, node, { context: (own) => ({ ...own, ...lost }), value: (value) => value })
   }
 
-  /** Step of a twin where the node takes one. `undefined` if the twin does nothing. */
-  step(twin: number, local: number, { kind, a, b }: CodedAction): Step | undefined {
+  /** Step of a twin where the node takes one, with the same choices. `undefined` if the twin does nothing. */
+  step(twin: number, local: number, action: CodedAction, own: Step): Step | undefined {
+    const step = this.#step(twin, local, action)
+    return step && outcomeOf(step, pickerOf(picksOf(own)))
+  }
+
+  #step(twin: number, local: number, { kind, a, b }: CodedAction): Step | undefined {
     const { localStates, inputs } = this.search.model
     if (kind === ActionKind.deliver || kind === ActionKind.duplicate) return localStates.onMessage(twin, a)
-    if (kind === ActionKind.input) return localStates.onEvent(twin, inputs[b].event)
+    if (kind === ActionKind.input) return localStates.onEvent(twin, inputs[indexIn(b)].event)
     if (kind !== ActionKind.timer) return undefined
-    const { id } = localStates.all[local].timers[b]
+    const { id } = localStates.all[local].timers[indexIn(b)]
     const timer = localStates.all[twin].timers.findIndex((each) => each.id === id)
     return timer < 0 ? undefined : localStates.onTimer(twin, timer)
   }
@@ -136,7 +153,7 @@ export class Twins {
         this.#tried++
         const action = { kind, a, b }
         const isOwn = step !== undefined && actorOf(model, kind, a) === node
-        const other = isOwn ? this.step(twin, local, action) : undefined
+        const other = isOwn ? this.step(twin, local, action, step) : undefined
         const after = search.find()
         if (after < 0) return true
         const last = { from: state, action }

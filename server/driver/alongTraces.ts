@@ -164,6 +164,7 @@ async function judged(
     const why = `Its machine could do so, too, if a timer fires earlier. So let ${own.id} set its timers at the notebook.`
     return { judgement: 'not judged', text: `${departure.text} ${why}` }
   }
+  if (departure?.isByChoice && !difference) return { judgement: 'not judged', text: departure.text }
   if (departure) {
     run.violations.push({ property: name, at: run.now, text: departure.text, actions: undefined })
     return { judgement: 'violated', text: departure.text }

@@ -1,7 +1,7 @@
 /** The trace that programs are to follow, and the answer: does the program have the bug that the trace shows? */
 import { nodesOf, type Protocol } from '../../protocols/model/index.js'
 import type { Fail, Shape } from '../../protocols/model/validation/shape.js'
-import { Model, nodeStateOf, pure } from '../semantics/index.js'
+import { Model, nodeStateOf, outcomesOf, pure } from '../semantics/index.js'
 import { type Run, startingWith } from '../simulator/index.js'
 import type { Judgement } from '../wire/simulation/simulation.js'
 import { plural } from '../wire/text/amounts.js'
@@ -59,7 +59,9 @@ export function startingLike(protocol: Protocol, { initial }: Trace): Protocol {
     const inputs = model.nodes.map(({ id }, node) => {
       const wanted = wordOf(initial.nodes[id])
       const isWanted = (_: unknown, input: number) =>
-        wordOf(nodeStateOf(localStates.all[localStates.initial(node, input).next])) === wanted
+        outcomesOf(localStates.initial(node, input)).some(
+          ({ next }) => wordOf(nodeStateOf(localStates.all[next])) === wanted,
+        )
       return Math.max(0, localStates.nodes[node].inputs.findIndex(isWanted))
     })
     return startingWith(protocol, inputs)

@@ -151,7 +151,7 @@ class DrivenRun {
     signal?.addEventListener('abort', stop)
     const measuring = setInterval(() => void this.#measure(), measureInterval)
     try {
-      const run = this.paced.begin(seed)
+      const run = this.paced.begin(seed, this.place.pace.trace?.initial.chosen)
       // The programs of absent nodes start when their nodes join.
       const present = this.#programs.flatMap((program, node) => (program && run.isUp(node) ? [program] : []))
       await Promise.all(present.map((program) => program.start()))

@@ -4,7 +4,7 @@
  * followed.
  */
 import type { EventObject } from 'xstate'
-import type { Model, Step } from '../semantics/index.js'
+import { type Model, outcomesOf, type Step } from '../semantics/index.js'
 import { eventText } from '../wire/text/values.js'
 import { wordOf, wordsOf } from './bodies.js'
 
@@ -120,7 +120,7 @@ class Comparing {
       }
     }
     const { localStates } = model
-    const starts = localStates.nodes[node].inputs.map((_, input) => localStates.initial(node, input))
+    const starts = localStates.nodes[node].inputs.flatMap((_, input) => outcomesOf(localStates.initial(node, input)))
     this.#places = starts.map(({ next, sent }) => ({ local: next, waiting: [], owed: this.#owing([], sent) }))
   }
 
@@ -153,7 +153,7 @@ class Comparing {
     for (let place = left.pop(); place; place = left.pop()) {
       const handled = [...this.#handled(place)]
       if (handled.length === 0 || ++this.#visited > mostPlaces) return true
-      const timers = this.model.localStates.onTimers(place.local).flatMap((step) => step ?? [])
+      const timers = this.#onTimers(place.local)
       for (const { index, step } of [...timers.map((step) => ({ index: -1, step })), ...handled]) {
         if (step.sent.length > 0) continue
         const after = this.#afterHandling(place, { index, step })
@@ -172,16 +172,15 @@ class Comparing {
       case 'received':
         return this.#received(at)
       case 'restarted':
-        return this.#places.map(({ local }) => {
-          const { next, sent } = localStates.restart(local)
-          return { local: next, waiting: [], owed: this.#owing([], sent) }
-        })
+        return this.#places
+          .flatMap(({ local }) => outcomesOf(localStates.restart(local)))
+          .map(({ next, sent }) => ({ local: next, waiting: [], owed: this.#owing([], sent) }))
       case 'crashed': {
         // Nobody knows how much the program has done since its last message. A timer may have fired just before the
         // crash.
         const before = this.#reached(() => undefined)?.all.flatMap(({ local }) => [
           local,
-          ...localStates.onTimers(local).flatMap((step) => step?.next ?? []),
+          ...this.#onTimers(local).map(({ next }) => next),
         ])
         const locals = before && new Set(before.flatMap((local) => localStates.crashes(local)))
         return locals && [...locals].map((local) => ({ local, waiting: [], owed: [] }))
@@ -241,14 +240,17 @@ class Comparing {
   *#steps(place: Place): Iterable<Place> {
     const { local, waiting, owed } = place
     for (const handled of this.#handled(place)) yield this.#afterHandling(place, handled)
-    for (const step of this.model.localStates.onTimers(local)) {
-      if (!step) continue
+    for (const step of this.#onTimers(local)) {
       const after = this.#owing(owed, step.sent)
       // If the timer had fired, the program would have sent something.
       if (step.sent.length === 0 ? step.next !== local : after.length > owed.length) {
         yield { local: step.next, waiting, owed: after }
       }
     }
+  }
+
+  #onTimers(local: number): readonly Step[] {
+    return this.model.localStates.onTimers(local).flatMap((step) => (step ? outcomesOf(step) : []))
   }
 
   #afterHandling({ waiting, owed }: Place, { index, step }: Handled): Place {
@@ -274,7 +276,7 @@ class Comparing {
           : localStates.onMessage(local, envelopes.intern(from, this.node, message))
       const waits = protocol.network.unhandled === 'keep' && step?.silent
       if (waits) continue
-      yield { index, step: step ?? { next: local, sent: [] } }
+      for (const outcome of step ? outcomesOf(step) : [{ next: local, sent: [] }]) yield { index, step: outcome }
       if (this.inOrder) return
     }
   }
@@ -297,10 +299,10 @@ class Comparing {
 
   /** Texts of messages that the machine could have sent in place of the impossible one. */
   #instead(): readonly string[] {
-    const { localStates, envelopes, nodes } = this.model
+    const { envelopes, nodes } = this.model
     const texts = new Set<string>()
     for (const place of this.#places) {
-      const timers = localStates.onTimers(place.local).flatMap((step) => step ?? [])
+      const timers = this.#onTimers(place.local)
       for (const { sent } of [...[...this.#handled(place)].map(({ step }) => step), ...timers]) {
         for (const envelope of sent) {
           const { to, sent: message } = envelopes.all[envelope]

@@ -4,11 +4,23 @@
  */
 import type { EventObject } from 'xstate'
 import { judgedHistory } from '../properties/index.js'
-import { type Model, nodeStateOf, pure, type Step, transitionId, transitionText } from '../semantics/index.js'
+import {
+  chosenAtStart,
+  chosenIn,
+  type Model,
+  nodeStateOf,
+  outcomeOf,
+  pickerOf,
+  picksOf,
+  pure,
+  type Step,
+  transitionId,
+  transitionText,
+} from '../semantics/index.js'
 import type { Happening, Run } from '../simulator/index.js'
 import { shortened } from '../wire/text/amounts.js'
 import { toJson } from '../wire/text/json.js'
-import { stepText } from '../wire/text/steps.js'
+import { chosenText, stepText } from '../wire/text/steps.js'
 import { clockStart } from '../wire/text/times.js'
 import { eventText, stateText } from '../wire/text/values.js'
 import { nodeChanges } from '../wire/trace/changes/nodeChanges.js'
@@ -127,13 +139,17 @@ class Drawing {
   }
 
   start(): Trace['initial'] {
-    const steps = this.#model.starts.steps(this.run.start.inputs)
+    const { starts } = this.#model
+    const { start } = this.run
+    starts.pickerOf = (node) => pickerOf(picksOf(start.steps[node]))
+    const steps = starts.steps(start.inputs)
+    const chosen = chosenAtStart(this.#model, steps)
     const sent = steps.flatMap((step, node) => {
       this.#locals[node] = step.next
       return this.#effects(node, step)
     })
     const nodes = Object.fromEntries(this.#model.nodes.map(({ id }, node) => [id, this.#state(this.#locals[node])]))
-    return { nodes, sent }
+    return { nodes, sent, ...(chosen && { chosen }) }
   }
 
   /** Draws an event as a step; `undefined` if the event belongs to the step before it. */
@@ -142,11 +158,12 @@ class Drawing {
     localStates.clocks = () => clockStart + event.at / 1000
     const id = (node: number) => this.#model.nodes[node].id
     const at = (node: number) => this.#locals[node]
+    const taken = (step: Step) => outcomeOf(step, pickerOf(event.picks))
     switch (event.type) {
       case 'deliver':
       case 'duplicate': {
         const { type, from, to, message } = event
-        const step = localStates.onMessage(at(to), envelopes.intern(from, to, message))
+        const step = taken(localStates.onMessage(at(to), envelopes.intern(from, to, message)))
         const action = { type, message: this.#taken(event, type === 'duplicate'), node: id(to), handled: step.handled }
         const text = stepText({ [type]: message, from: id(from), to: id(to) }, { isIgnored: !step.handled })
         return this.#moved(event, action, text, to, step)
@@ -171,14 +188,23 @@ class Drawing {
         const { timers, chart } = localStates.all[at(event.node)]
         const index = timers.findIndex(({ name }) => name === event.timer)
         const outcome = timers[index].outcome && ({ isOutcome: true } as const)
-        const text = stepText({ timer: event.timer, at: id(event.node) }, { state: stateText(chart?.value), ...outcome })
+        const text = stepText(
+          { timer: event.timer, at: id(event.node) },
+          { state: stateText(chart?.value), ...outcome },
+        )
         const action = { type: 'timer', node: id(event.node), timer: event.timer, ...outcome } as const
-        return this.#moved(event, action, text, event.node, localStates.onTimer(at(event.node), index))
+        return this.#moved(event, action, text, event.node, taken(localStates.onTimer(at(event.node), index)))
       }
       case 'input': {
         const step = localStates.onEvent(at(event.node), event.event)
         const action = { type: 'input', node: id(event.node), event: toJson(event.event) } as const
-        return this.#moved(event, action, stepText({ input: event.event, at: id(event.node) }), event.node, step)
+        return this.#moved(
+          event,
+          action,
+          stepText({ input: event.event, at: id(event.node) }),
+          event.node,
+          step && taken(step),
+        )
       }
       case 'crash': {
         const { node } = event
@@ -195,7 +221,7 @@ class Drawing {
         const { node, type } = event
         const joins = type === 'join'
         const action = { type: 'restart', node: id(node), ...(joins && { joins }) } as const
-        return this.#moved(event, action, stepText({ [type]: id(node) }), node, localStates.restart(at(node)))
+        return this.#moved(event, action, stepText({ [type]: id(node) }), node, taken(localStates.restart(at(node))))
       }
       case 'partition': {
         const blocked = event.blocked.map(([from, to]) => [id(from), id(to)] as const)
@@ -232,10 +258,12 @@ class Drawing {
     const isProgram = this.#isProgram(node)
     this.#last = event.type === 'deliver' && isProgram ? { at: event.at, node, from: event.from, sent } : undefined
     const transitions = isProgram ? [] : (whole?.transitions ?? [])
+    const chosen = whole?.choices && chosenIn(whole)
     return {
       time: event.at / 1000,
       action,
-      text,
+      text: `${text}${chosenText(chosen)}`,
+      ...(chosen && { chosen }),
       nodes: changes.length > 0 ? { [id]: is } : {},
       changes: changes.length > 0 ? { [id]: changes } : {},
       sent,

@@ -23,11 +23,11 @@ export function recordedSteps(trace: Trace): Recorded[] {
 }
 
 function recordedStep(step: TraceStep, messages: ReadonlyMap<string, TraceMessage>): Recorded {
-  const { action, nodes, sent } = step
+  const { action, nodes, sent, chosen } = step
   const node = 'node' in action ? nodes[action.node] : undefined
   // The step of a log may have nothing but a text.
   const text = action.type === 'event' && { text: step.text }
-  return { ...whatOf(action, messages, sent), ...(node?.up && after(node)), ...text }
+  return { ...whatOf(action, messages, sent), ...(chosen && { chosen }), ...(node?.up && after(node)), ...text }
 }
 
 const after = ({ value, context }: NodeState): Recorded => ({ state: value, context })

@@ -37,7 +37,7 @@ function stepTexts(trace: Trace): string[] {
   return trace.steps.map((step) => {
     const text = stepText(step.action, messages, step.sent)
     add(step.sent)
-    return `    ${text},`
+    return `    ${step.chosen ? `${text.slice(0, -2)}, chosen: ${literal(step.chosen)} }` : text},`
   })
 }
 

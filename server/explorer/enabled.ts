@@ -1,7 +1,7 @@
 /** Finds the actions that are possible in a state, each with the state after it. */
 import type { Action } from '../../protocols/model/index.js'
 import type { StateSpace } from '../properties/index.js'
-import { actionOf, actorOf, type CodedAction, loadedVectors, type StateVectors } from '../semantics/index.js'
+import { actionOf, actorOf, type CodedAction, loadedVectors, type StateVectors, type Step } from '../semantics/index.js'
 
 export interface Enabled {
   readonly coded: CodedAction
@@ -9,6 +9,8 @@ export interface Enabled {
   readonly action: Action
   /** Number of the node that acts; -1 for actions of the network and of time. */
   readonly actor: number
+  /** Step of the node that acts; `undefined` if no machine takes part. */
+  readonly step: Step | undefined
   /** Number of the state after the action. */
   readonly to: number
   readonly after: StateVectors
@@ -23,13 +25,14 @@ export function enabledIn(states: StateSpace, state: number): Enabled[] {
   const before = successors.configuration.slice()
   const found: Enabled[] = []
   successors.expand({
-    successor: (kind, a, b) => {
+    successor: (kind, a, b, step) => {
       const actor = actorOf(model, kind, a)
       const after = loadedVectors(states)
       found.push({
         coded: { kind, a, b },
         action: actionOf(model, { kind, a, b }, before[a]),
         actor,
+        step,
         to: states.add(state),
         after,
         inside: judge.inside(after.configuration, after.locals, after.network),

@@ -1,15 +1,16 @@
 /** Finds the possible action that a written step, or a step of a trace, means. */
 import type { StateValue } from 'xstate'
 import type { RunStep } from '../../protocols/model/index.js'
-import { fitsAction, fitsState, nodeOf } from '../conformance/index.js'
+import { fitsAction, fitsChoices, fitsState, nodeOf } from '../conformance/index.js'
 import { CanonicalValues, type Model } from '../semantics/index.js'
 import { fromJson } from '../wire/text/json.js'
 import type { TraceStep } from '../wire/trace/trace.js'
 import type { Enabled } from './enabled.js'
 
 /** Does a written step describe this action? */
-export function describes(step: RunStep, { action, actor, after }: Enabled, { nodes, localStates }: Model): boolean {
-  if (!fitsAction(step, action, false)) return false
+export function describes(step: RunStep, enabled: Enabled, { nodes, localStates }: Model): boolean {
+  const { action, actor, after } = enabled
+  if (!fitsAction(step, action, false) || !fitsChoices(step, enabled.step)) return false
   const id = nodeOf(step)
   const node = id === undefined ? actor : nodes.findIndex((each) => each.id === id)
   const local = localStates.all[after.locals[node]]
@@ -21,7 +22,7 @@ export function describes(step: RunStep, { action, actor, after }: Enabled, { no
  * Key that differs between any two steps of a state. Its order of Sets, Maps and keys is fixed, because a search may
  * have ignored their order.
  */
-export function keyOfStep({ action, nodes, sent, clocks }: TraceStep): string {
-  const json = JSON.parse(JSON.stringify([action, nodes, sent, clocks ?? null]))
+export function keyOfStep({ action, nodes, sent, clocks, chosen }: TraceStep): string {
+  const json = JSON.parse(JSON.stringify([action, nodes, sent, clocks ?? null, chosen ?? null]))
   return new CanonicalValues().of(fromJson(json)).sortedKey
 }

@@ -10,8 +10,10 @@ import {
   type CodedAction,
   continuesStep,
   evaluate,
+  indexIn,
   type Model,
   mixPair,
+  outcomeIn,
   StateFunction,
   type StateVectors,
   Views,
@@ -236,7 +238,7 @@ export class Judge {
       }
     }
     if (found.length) return this.decide(found)
-    if (!this.#views.networkRead) {
+    if (!this.#views.networkRead && action < 2 ** 31 - 1) {
       const place = placeOf(before.configuration, action)
       this.#memory[place] = before.configuration
       this.#memory[place + 1] = action + 1
@@ -296,13 +298,14 @@ const placeOf = (configuration: number, action: number): number =>
 
 /**
  * Number of an action. Together with the configuration before the action, it determines the configuration after it. The
- * position of a message in its mailbox does not matter for this.
+ * position of a message in its mailbox does not matter for this. The judge remembers only numbers of 31 bits, so it
+ * judges later outcomes of a choice each time.
  */
 export function codeOf(model: Model, { kind, a, b }: CodedAction): number {
-  const operand = kind <= ActionKind.lose ? a : b * model.nodes.length + a
+  const operand = kind <= ActionKind.lose ? a : indexIn(b) * model.nodes.length + a
   // A message that is turned away may change the node, one that is lost does not.
   const isTurnedAway = kind === ActionKind.lose && b < 0
-  return operand * 32 + (isTurnedAway ? 31 : kind)
+  return outcomeIn(b) * 2 ** 32 + operand * 32 + (isTurnedAway ? 31 : kind)
 }
 
 const unknownKind = (name: string): ProtocolError =>

@@ -2,6 +2,7 @@
 
 import type { Action, NodeId } from '../../protocols/model/index.js'
 import { ActionKind } from './actionKind.js'
+import { indexIn } from './choices/operands.js'
 import type { Model } from './model.js'
 import type { CodedAction } from './stateSpace.js'
 
@@ -32,10 +33,10 @@ export function actionOf(model: Model, { kind, a, b }: CodedAction, before?: num
       return {
         type: 'timer',
         node: id(a),
-        timer: before === undefined ? '' : model.localStates.all[before].timers[b].name,
+        timer: before === undefined ? '' : model.localStates.all[before].timers[indexIn(b)].name,
       }
     case ActionKind.input:
-      return { type: 'input', node: id(a), event: model.inputs[b].event }
+      return { type: 'input', node: id(a), event: model.inputs[indexIn(b)].event }
     case ActionKind.crash:
       return { type: 'crash', node: id(a) }
     case ActionKind.restart:

@@ -39,14 +39,15 @@ export class LoadedState {
    */
   get starts(): readonly number[] {
     const { starts } = this.model
-    return starts.possible((combination) => this.mayStartWith(starts.inputs(combination)))
+    const { initially } = this.model.protocol
+    return starts.possible((combination) => !initially || this.mayStartWith(starts.steps(starts.inputs(combination))))
   }
 
-  /** Does `initially` allow an initial state? Changes the vectors. @param inputs index of each node's input */
-  mayStartWith(inputs: readonly number[]): boolean {
+  /** Does `initially` allow an initial state? Changes the vectors. @param steps first step of each node */
+  mayStartWith(steps: readonly Step[]): boolean {
     const { initially } = this.model.protocol
     if (!initially) return true
-    this.#begin(this.model.starts.steps(inputs))
+    this.#begin(steps)
     const allows = (this.#initially ??= new StateFunction(this.views, initially, truthOf))
     return evaluate('initially', () => allows.at(this.configuration, this.network))
   }

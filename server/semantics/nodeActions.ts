@@ -5,6 +5,7 @@
 
 import { truthOf } from '../../protocols/model/results.js'
 import { ActionKind } from './actionKind.js'
+import { withOutcome } from './choices/operands.js'
 import { type Move, Moves } from './environment/moves.js'
 import { emptyMailbox } from './environment/network.js'
 import type { Queues } from './environment/queues.js'
@@ -12,7 +13,7 @@ import { slot } from './environment/surroundings.js'
 import { mayHit } from './environment/targets.js'
 import { componentBit } from './interning/tupleTree.js'
 import { LoadedState } from './loadedState.js'
-import type { Step } from './locals/steps.js'
+import type { Outcomes, Step } from './locals/steps.js'
 import type { Model } from './model.js'
 import { StateFunction } from './stateFunction.js'
 import { evaluate } from './values/evaluate.js'
@@ -30,6 +31,9 @@ import { evaluate } from './values/evaluate.js'
  * - partition: the number of the partition
  * - tick: the way in which the clocks go on; 0 if machines do not read clocks
  * - byzantine: the node, and the index of the message in `Model.lies`
+ *
+ * A step that makes choices is one action for each outcome. Then `b` also has the number of the outcome, so a position
+ * or an index is read with `indexIn(b)`.
  */
 export interface SuccessorSink {
   /** @returns false to skip the remaining successors of the state */
@@ -75,7 +79,7 @@ export class NodeActions extends LoadedState {
   /** As `Successors.expand`, but only the delivery, duplication and loss of one message in a node's mailbox. */
   expandMessage(node: number, position: number, sink: SuccessorSink): boolean {
     this.save()
-    return this.#movesOf(node, [this.moves.at(this.configuration[node], this.network[node], position)], sink)
+    return this.#movesOf(node, this.moves.at(this.configuration[node], this.network[node], position), sink)
   }
 
   /** As `Successors.expand`, but only the timers, inputs, crash and restart of one node. */
@@ -137,7 +141,7 @@ export class NodeActions extends LoadedState {
     const mailbox = network[node]
     const local = configuration[node]
     for (let i = 0; i < moves.length; i++) {
-      const { envelope, position, from, without, after, arrived, step } = moves[i]
+      const { envelope, position, operand, isLast, from, without, after, arrived, step } = moves[i]
       if (step !== undefined && !(keep && step.silent) && !(partition?.blocks(from, node) ?? false)) {
         if (!arrived) this.progress = true
         step.taken = true
@@ -147,7 +151,7 @@ export class NodeActions extends LoadedState {
         network[node] = after
         this.changedMailboxes = after === mailbox ? 0 : componentBit(node)
         this.effects(step)
-        let more = sink.successor(ActionKind.deliver, envelope, position, step)
+        let more = sink.successor(ActionKind.deliver, envelope, operand, step)
         this.#restore(step)
         network[node] = mailbox
         if (more && mayDuplicate) {
@@ -155,14 +159,14 @@ export class NodeActions extends LoadedState {
           this.changedLocals = changed | componentBit(nodes)
           this.changedMailboxes = 0
           this.effects(step)
-          more = sink.successor(ActionKind.duplicate, envelope, position, step)
+          more = sink.successor(ActionKind.duplicate, envelope, operand, step)
           this.#restore(step)
           configuration[nodes] = now
         }
         configuration[node] = local
         if (!more) return false
       }
-      if (mayLose) {
+      if (mayLose && isLast) {
         network[node] = without
         configuration[nodes] = surroundings.spend(now, slot.loss)
         this.changedLocals = configuration[nodes] === now ? 0 : componentBit(nodes)
@@ -185,7 +189,7 @@ export class NodeActions extends LoadedState {
     const mailbox = network[node]
     const local = configuration[node]
     let more = true
-    for (const { position, envelope, without, step } of queues.turnedAway(node, local, mailbox, isCut)) {
+    for (const { operand, envelope, without, step } of queues.turnedAway(node, local, mailbox, isCut)) {
       network[node] = without
       this.changedLocals = 0
       this.changedMailboxes = componentBit(node)
@@ -195,7 +199,7 @@ export class NodeActions extends LoadedState {
         if (step.next !== local) this.changedLocals = componentBit(node)
         this.effects(step)
       }
-      more = sink.successor(ActionKind.lose, envelope, -1 - position, step)
+      more = sink.successor(ActionKind.lose, envelope, -1 - operand, step)
       if (step) this.#restore(step)
       configuration[node] = local
       network[node] = mailbox
@@ -218,8 +222,7 @@ export class NodeActions extends LoadedState {
       for (let timer = 0; timer < steps.length; timer++) {
         const step = steps[timer]
         if (step === undefined) continue
-        // An event of a callback that nobody takes is no progress, as such an input is none.
-        if (step.handled || step.next !== local || step.transitions.length > 0) this.progress = true
+        if (isProgress(step, local)) this.progress = true
         if (!this.#stepped(sink, ActionKind.timer, node, timer, step, 0)) return false
       }
     }
@@ -359,6 +362,7 @@ export class NodeActions extends LoadedState {
    * @param alsoChanged more bits for `changedLocals`
    */
   #stepped(sink: SuccessorSink, kind: number, node: number, b: number, step: Step, alsoChanged: number): boolean {
+    if (step.outcomes !== undefined) return this.#forked(sink, kind, node, b, step.outcomes, alsoChanged)
     const local = this.configuration[node]
     step.taken = true
     this.configuration[node] = step.next
@@ -371,6 +375,10 @@ export class NodeActions extends LoadedState {
     return more
   }
 
+  #forked(sink: SuccessorSink, kind: number, node: number, b: number, { steps }: Outcomes, changed: number): boolean {
+    return steps.every((step, outcome) => this.#stepped(sink, kind, node, withOutcome(b, outcome), step, changed))
+  }
+
   #restore({ sent, observations }: Step): void {
     if (sent.length) this.network.set(this.expandedNetwork)
     if (observations !== 0) {
@@ -379,4 +387,13 @@ export class NodeActions extends LoadedState {
         configuration[i] = this.expandedConfiguration[i]
     }
   }
+}
+
+/** An event of a callback that nobody takes is no progress, as such an input is none. @param step step of a timer */
+function isProgress(step: Step, local: number): boolean {
+  if (step.handled) return true
+  for (const { next, transitions } of step.outcomes?.steps ?? [step]) {
+    if (next !== local || transitions.length > 0) return true
+  }
+  return false
 }

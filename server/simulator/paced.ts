@@ -11,6 +11,7 @@ import { RunCoverage } from './campaign/runCoverage.js'
 import { Tally } from './campaign/tally.js'
 import { mergedOptions } from './mergedOptions.js'
 import { numbersOf, recordOf, summaryOf } from './record/record.js'
+import type { RunData } from './record/runData.js'
 import { reportOf } from './report.js'
 import { Run } from './run/run.js'
 import { toMillis } from './run/time.js'
@@ -56,10 +57,11 @@ export class PacedRuns {
     this.#tally = new Tally([], toMillis(this.#setting.duration))
   }
 
-  begin(seed: number): Run {
+  /** @param chosenAtStart see {@link RunData} */
+  begin(seed: number, chosenAtStart?: RunData['chosenAtStart']): Run {
     const data = { coverage: this.#machines, detail: 'in full', recorded: [] } as const
     return pure(() => {
-      const run = new Run(this.#setting, seed, this.options.stop, { ...data, recorded: [] })
+      const run = new Run(this.#setting, seed, this.options.stop, { ...data, recorded: [], chosenAtStart })
       // A run ends early if nothing is left to happen. But a program may still send something.
       run.later(this.#setting.duration + 1, () => {})
       return run

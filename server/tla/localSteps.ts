@@ -8,6 +8,7 @@ import {
   ForgottenOrders,
   Model,
   OrderMatters,
+  outcomeIn,
   pure,
   StateTable,
   type Step,
@@ -26,15 +27,16 @@ export interface NodeStep {
 
 /** Steps of a node in one of its local states. */
 export class StepsFrom {
-  /** By message. A message that has to wait, because the machine does not handle it, has no step. */
-  readonly onMessage = new Map<number, NodeStep | undefined>()
-  /** By index of the timer. */
+  /** By message, and by outcome of its choices. A message that has to wait, because the machine does not handle it, has no step. */
+  readonly onMessage = new Map<number, NodeStep[]>()
+  /** By operand of the action: the index of the timer, with the outcome. */
   readonly onTimer = new Map<number, NodeStep>()
-  /** By number of the input. */
+  /** By operand of the action: the number of the input, with the outcome. */
   readonly onInput = new Map<number, NodeStep>()
   /** Local states after a crash, by index. */
   readonly onCrash = new Map<number, number>()
-  onRestart: NodeStep | undefined
+  /** By outcome. */
+  readonly onRestart: NodeStep[] = []
 }
 
 export interface InitialState {
@@ -126,9 +128,13 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
       successor: (kind, a, b, step) => {
         switch (kind) {
           case ActionKind.deliver:
-          case ActionKind.duplicate:
-            from(model.envelopes.all[a].to).onMessage.set(model.envelopes.all[a].content, stepOf(step!))
+          case ActionKind.duplicate: {
+            const { to, content } = model.envelopes.all[a]
+            const outcomes = from(to).onMessage.get(content) ?? []
+            outcomes[outcomeIn(b)] = stepOf(step!)
+            from(to).onMessage.set(content, outcomes)
             break
+          }
           case ActionKind.timer:
             from(a).onTimer.set(b, stepOf(step!))
             break
@@ -139,7 +145,7 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
             from(a).onCrash.set(b, successors.configuration[a])
             break
           case ActionKind.restart:
-            from(a).onRestart = stepOf(step!)
+            from(a).onRestart[outcomeIn(b)] = stepOf(step!)
             break
         }
         add()
@@ -163,7 +169,7 @@ function noteWaiting(
   for (let position = 0; position < mailboxes.count(mailbox); position++) {
     const envelope = envelopes.all[mailboxes.at(mailbox, position)].content
     if (mailboxes.deliverable(mailbox, position) && localStates.onMessage(local, envelope).silent)
-      from.onMessage.set(envelope, undefined)
+      from.onMessage.set(envelope, [])
   }
 }
 

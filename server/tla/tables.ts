@@ -1,6 +1,5 @@
 /** The tables of the module: local states, messages, and the steps of each node in each of its local states. */
-import type { Model } from '../semantics/index.js'
-import { nodeStateOf } from '../semantics/index.js'
+import { indexIn, type Model, nodeStateOf } from '../semantics/index.js'
 import { eventText, nodeText, valueText } from '../wire/text/values.js'
 import type { LocalSteps, NodeStep, StepsFrom } from './localSteps.js'
 import { type AnswerIndices, defined, setOf, stringText, tuple } from './syntax.js'
@@ -19,9 +18,14 @@ export class Tables implements AnswerIndices {
     this.#locals = model.nodes.map(() => [])
     for (const { locals, sent } of initial) this.#note(locals, sent)
     for (const [local, from] of steps) {
-      const all = [...from.onMessage.values(), ...from.onTimer.values(), ...from.onInput.values(), from.onRestart]
+      const all = [
+        ...from.onMessage.values(),
+        ...from.onTimer.values(),
+        ...from.onInput.values(),
+        from.onRestart,
+      ].flat()
       this.#note([local, ...from.onCrash.values()], [...from.onMessage.keys()])
-      for (const step of all) if (step) this.#note([step.next], step.sent)
+      for (const step of all) this.#note([step.next], step.sent)
     }
   }
 
@@ -94,22 +98,22 @@ export class Tables implements AnswerIndices {
       defined('To', tuple(this.#messages.map((message) => all[message].to + 1))),
       '',
       ...table('OnMessage', 'Message, next local state (0: the message waits), and messages sent.', ({ onMessage }) =>
-        [...onMessage].map(([message, next]) => {
+        [...onMessage].flatMap(([message, outcomes]) => {
           const index = this.#messageIndices.get(message) as number
-          return next ? step([index], next) : waiting(index)
+          return outcomes.length > 0 ? outcomes.map((next) => step([index], next)) : [waiting(index)]
         }),
       ),
       ...table('OnTimer', 'Next local state, and messages sent.', ({ onTimer }) =>
         [...onTimer.values()].map((next) => step([], next)),
       ),
       ...table('OnInput', 'Input, next local state, and messages sent.', ({ onInput }) =>
-        [...onInput].map(([input, next]) => step([input + 1], next)),
+        [...onInput].map(([operand, next]) => step([indexIn(operand) + 1], next)),
       ),
       ...table('OnCrash', 'Next local states.', ({ onCrash }) =>
         [...onCrash.values()].map((local) => this.localIndex(local)),
       ),
       ...table('OnRestart', 'Next local state, and messages sent.', ({ onRestart }) =>
-        onRestart ? [step([], onRestart)] : [],
+        onRestart.map((next) => step([], next)),
       ),
       defined(
         'IsUp',

@@ -8,6 +8,7 @@ import {
   areEqual,
   type CodedAction,
   findStep,
+  indexIn,
   type Model,
   type StateVectors,
   type VectorPair,
@@ -60,8 +61,8 @@ function subjectOf(model: Model, state: VectorPair, { kind, a, b }: CodedAction)
     const { to, event, left, arrived } = envelopes.all[a]
     return `${to} ${left} ${arrived} ${b < 0} ${normal(event)}`
   }
-  if (kind !== ActionKind.timer) return kind === ActionKind.input ? `${a} ${b}` : ''
-  const { id, event } = localStates.all[state.configuration[a]].timers[b]
+  if (kind !== ActionKind.timer) return kind === ActionKind.input ? `${a} ${indexIn(b)}` : ''
+  const { id, event } = localStates.all[state.configuration[a]].timers[indexIn(b)]
   return `${a} ${id} ${normal(event)}`
 }
 

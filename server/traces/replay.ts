@@ -20,7 +20,10 @@ import {
   areEqual,
   blockedLinks,
   type CodedAction,
+  chosenAtStart,
+  chosenIn,
   findStep,
+  indexIn,
   loadedVectors,
   type Model,
   nodeStateOf,
@@ -34,7 +37,7 @@ import {
   vectorsOf,
 } from '../semantics/index.js'
 import { toJson } from '../wire/text/json.js'
-import { copyStays, stepText } from '../wire/text/steps.js'
+import { chosenText, copyStays, stepText } from '../wire/text/steps.js'
 import { eventText, stateText, valueText } from '../wire/text/values.js'
 import { changesBetween } from '../wire/trace/changes/changes.js'
 import { nodeChanges } from '../wire/trace/changes/nodeChanges.js'
@@ -182,7 +185,9 @@ export class Replay implements Replayed {
     const { start, steps } = successors.initialiseAt(
       () => areEqual(successors.configuration, first.locals) && areEqual(successors.network, first.network),
     )
-    this.start = startText(this.model, this.model.starts.inputs(start))
+    const chosen = chosenAtStart(this.model, steps)
+    // A simulation says itself how its run has started.
+    this.start = localStates.isSampled ? '' : startText(this.model, this.model.starts.inputs(start), chosen)
     for (const [node, step] of steps.entries()) this.#recordObserved(step, node)
     this.states.push(first)
     const watcher = this.#watcher(first)
@@ -191,6 +196,7 @@ export class Replay implements Replayed {
         nodes.map(({ id }, node) => [id, nodeStateOf(localStates.all[successors.configuration[node]])]),
       ),
       sent: steps.flatMap((step) => this.messages.send(step)),
+      ...(chosen && { chosen }),
       ...clocksIn(this.model, first),
       ...(watcher && { watcher }),
       ...this.pictures.next(this.views, first),
@@ -292,9 +298,11 @@ export class Replay implements Replayed {
     if (step) this.#recordObserved(step, actorOf(model, coded.kind, coded.a))
     const changed = model.nodes.flatMap((_, node) => (was[node] === became[node] ? [] : [node]))
     const turnsClock = changed.some((node) => clockChange(model, was[node], became[node]).length > 0)
+    const chosen = step?.choices && chosenIn(step)
     return {
       action,
-      text: this.#text(action, coded, was, became),
+      text: `${this.#text(action, coded, was, became)}${chosenText(chosen)}`,
+      ...(chosen && { chosen }),
       nodes: Object.fromEntries(changed.map((node) => [model.nodes[node].id, nodeStateOf(all[became[node]])])),
       changes: Object.fromEntries(
         changed.map((node) => [
@@ -355,14 +363,15 @@ export class Replay implements Replayed {
       // In a network that is a set, a delivered message stays in the network, as it does with a duplicate.
       const stays =
         kind === ActionKind.duplicate || (kind === ActionKind.deliver && model.mailboxes.discipline === 'set')
-      const message = this.messages.take(a, b < 0 ? -1 - b : b, stays)
+      const message = this.messages.take(a, indexIn(b), stays)
       const node = model.nodes[envelope.to].id
       if (kind === ActionKind.lose) return { type: 'lose', message, ...(b < 0 && { node }) }
       return { type: stays ? 'duplicate' : 'deliver', message, node, handled: step?.handled ?? false }
     }
     if (kind === ActionKind.partition) return { type: 'partition', blocked: blockedLinks(model, a) }
     const action = actionOf(model, coded, was[a])
-    if (action.type === 'timer' && model.localStates.all[was[a]].timers[b].outcome) return { ...action, isOutcome: true }
+    if (action.type === 'timer' && model.localStates.all[was[a]].timers[b].outcome)
+      return { ...action, isOutcome: true }
     if (action.type === 'input') return { type: 'input', node: action.node, event: toJson(action.event) }
     if (action.type === 'byzantine') return { type: 'byzantine', node: action.node, to: action.to }
     if (action.type === 'leave') return { type: 'crash', node: action.node, leaves: true }
@@ -393,13 +402,13 @@ export class Replay implements Replayed {
         return stepText({ [action.type]: sent, ...link }, { isIgnored: !action.handled })
       }
       case 'timer': {
-        const { held, event, to } = model.localStates.all[was[coded.a]].timers[coded.b]
+        const { held, event, to } = model.localStates.all[was[coded.a]].timers[indexIn(coded.b)]
         if (held !== undefined) return `${action.node} sends ${eventText(event)} to ${to}`
         const state = stateText(model.localStates.all[was[coded.a]].chart?.value)
         return stepText({ timer: action.timer, at: action.node }, { state, isOutcome: action.isOutcome })
       }
       case 'input':
-        return stepText({ input: model.inputs[coded.b].event, at: action.node })
+        return stepText({ input: model.inputs[indexIn(coded.b)].event, at: action.node })
       case 'crash':
         if (action.leaves) return stepText({ leave: action.node })
         return `${stepText({ crash: action.node })}${this.#lost(was[coded.a], became[coded.a])}`
@@ -446,8 +455,8 @@ function repeat(model: Model, was: Int32Array, { kind, a, b }: CodedAction, step
     if (refusal !== undefined) localStates.repeat(was[envelopes.all[a].to], { envelope: refusal }, step)
     return
   }
-  if (kind === ActionKind.timer) localStates.repeat(was[a], { timer: b }, step)
-  else if (kind === ActionKind.input) localStates.repeat(was[a], { input: b }, step)
+  if (kind === ActionKind.timer) localStates.repeat(was[a], { timer: indexIn(b) }, step)
+  else if (kind === ActionKind.input) localStates.repeat(was[a], { input: indexIn(b) }, step)
   else if (kind === ActionKind.restart || kind === ActionKind.join) localStates.repeat(was[a], 'restart', step)
   else localStates.repeat(was[envelopes.all[a].to], { envelope: a }, step)
 }

@@ -3,29 +3,35 @@ import type { Model, StateVectors } from '../semantics/index.js'
 import { plural } from '../wire/text/amounts.js'
 import { toJson } from '../wire/text/json.js'
 import { valueText } from '../wire/text/values.js'
+import type { Trace } from '../wire/trace/trace.js'
 import { startingClocks } from './clocksText.js'
 
 /** Largest number of nodes whose inputs are named. */
 const mostNamed = 8
 
+type Chosen = Trace['initial']['chosen']
+
 /**
- * Sentence with the inputs of the nodes that may start with several; empty if there are none.
+ * Sentence with the inputs of the nodes that may start with several, and with what nodes have chosen at their start;
+ * empty if there is neither.
  *
- * @param chosen choice of each node: see `Starts`
+ * @param choices choice of each node: see `Starts`
  */
-export function startText(model: Model, chosen: readonly number[]): string {
-  const text = inputsText(model, chosen)
+export function startText(model: Model, choices: readonly number[], chosen: Chosen): string {
+  const text = inputsText(model, choices, chosen)
   return text && `At the start: ${text}.`
 }
 
-/** Words for an initial state that tell it from the others. @param chosen see {@link startText} */
-export const initialText = (model: Model, chosen: readonly number[], state: StateVectors): string =>
-  [inputsText(model, chosen), startingClocks(model, state)].filter(Boolean).join(', ')
+/** Words for an initial state that tell it from the others. @param choices see {@link startText} */
+export const initialText = (model: Model, choices: readonly number[], chosen: Chosen, state: StateVectors): string =>
+  [inputsText(model, choices, chosen), startingClocks(model, state)].filter(Boolean).join(', ')
 
-function inputsText({ nodes }: Model, chosen: readonly number[]): string {
-  const texts = chosen.flatMap((input, node) => {
+function inputsText({ nodes }: Model, choices: readonly number[], chosen: Chosen): string {
+  const texts = choices.flatMap((input, node) => {
     const { id, inputs } = nodes[node]
-    return inputs.length > 1 ? [`${id} with ${differences(inputs[input % inputs.length], inputs)}`] : []
+    const given = inputs.length > 1 ? ` with ${differences(inputs[input % inputs.length], inputs)}` : ''
+    const chooses = chosen?.[id] ? ` chooses ${chosen[id].map(valueText).join(' and ')}` : ''
+    return given || chooses ? [`${id}${given}${chooses}`] : []
   })
   const more = texts.length > mostNamed ? [`and ${plural(texts.length - mostNamed, 'more node')}`] : []
   return [...texts.slice(0, mostNamed), ...more].join(', ')

@@ -66,8 +66,14 @@ export function send<
   P extends ParameterizedObject['params'] | undefined,
   E extends EventObject,
 >(to: Expression<C, X, E, NodeId, P>, message: Expression<C, X, E, Sent, P>): KitAction<C, X, P, E> {
-  const receiver = (args: Args, params: unknown) =>
-    evaluated(to as Expression<MachineContext, EventObject, EventObject, NodeId>, args, params)
+  // Both functions get the same arguments. They must agree on the receiver, also if it is chosen at random.
+  let last: Args | undefined
+  let id: NodeId
+  const receiver = (args: Args, params: unknown): NodeId => {
+    if (args !== last) id = evaluated(to as Expression<MachineContext, EventObject, EventObject, NodeId>, args, params)
+    last = args
+    return id
+  }
   const action = sendTo(
     (args: Args, params: unknown) => peer(args, receiver(args, params)),
     (args: Args, params: unknown) => ({

@@ -99,7 +99,7 @@ const eventOf = (event: OperationEvent): HistoryEvent =>
     ? { ...event, operation: fromJson(event.operation) }
     : { ...event, ...(event.result !== undefined && { result: fromJson(event.result) }) }
 
-const words: ReadonlySet<string> = new Set([...runStepKinds, 'seen', 'at', 'to', 'from', 'state', 'context'])
+const words: ReadonlySet<string> = new Set([...runStepKinds, 'seen', 'at', 'to', 'from', 'chosen', 'state', 'context'])
 
 const wordsOf = (step: NonNullable<LogEntry['step']>): RunStep =>
   Object.fromEntries(

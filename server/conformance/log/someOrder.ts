@@ -10,7 +10,7 @@
  */
 import type { StateValue } from 'xstate'
 import { StateSpace } from '../../properties/index.js'
-import type { Model } from '../../semantics/index.js'
+import { type Model, outcomesOf } from '../../semantics/index.js'
 import { EntryPaths, type PathStep } from '../entryPaths.js'
 import { fitsState } from '../fits.js'
 import type { FollowedRun, Following, Middle, TakenStep } from '../followed.js'
@@ -280,8 +280,10 @@ export class SomeOrder {
     const { localStates, envelopes } = this.model
     if (!localStates.all[local].up) return false
     try {
-      const after = localStates.all[localStates.onMessage(local, envelopes.all[envelope].content).next]
-      return fitsState(step, after.snapshot?.value as StateValue | undefined, after.context)
+      return outcomesOf(localStates.onMessage(local, envelopes.all[envelope].content)).some(({ next }) => {
+        const after = localStates.all[next]
+        return fitsState(step, after.snapshot?.value as StateValue | undefined, after.context)
+      })
     } catch {
       return true
     }

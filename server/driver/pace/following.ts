@@ -26,10 +26,14 @@ const interval = 50_000
 /** Question to the author if the machines cannot do what they do in the trace. */
 const foreign = 'Is the trace from a check of this protocol?'
 
+const otherChoice = 'Its machine calls choose() or toss(), and the program may have chosen otherwise.'
+
 /** The first difference between the run and the trace. */
 export interface Departure {
   /** Has the program sent something else? If it sends nothing, it may only be too slow. */
   readonly isDecisive: boolean
+  /** Has the program made a choice in the trace? Then it may rightly have chosen otherwise. */
+  readonly isByChoice?: boolean
   readonly text: string
 }
 
@@ -174,6 +178,15 @@ export class Following implements Pace {
     const said = run.log.recorded?.findLast((each) => each.type === 'world' && each.node === node)
     const words = said?.type === 'world' ? ` Its last line on stderr: ${said.text.replace(`${from}: `, '')}` : ''
     const text = `${from} goes another way at ${place}. The model ${expected}, the program sends ${instead}.${words}`
-    this.departure = { isDecisive: sent.length > 0, text }
+    this.departure = this.#hasChosen(from)
+      ? { isDecisive: false, isByChoice: true, text: `${text} ${otherChoice}` }
+      : { isDecisive: sent.length > 0, text }
+  }
+
+  /** Has a node made a choice in the steps that were taken? */
+  #hasChosen(id: string): boolean {
+    const { initial, steps } = this.trace
+    const chooses = ({ action, chosen }: TraceStep) => chosen && 'node' in action && action.node === id
+    return initial.chosen?.[id] !== undefined || steps.slice(0, this.#taken).some(chooses)
   }
 }

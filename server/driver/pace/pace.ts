@@ -1,11 +1,14 @@
 /** Decides when the events of a driven run happen. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import type { PacedRuns, Run } from '../../simulator/index.js'
+import type { Trace } from '../../wire/trace/trace.js'
 import { ProgramTimers } from './programTimers.js'
 
 export interface Pace {
   /** Timers that the programs have set at the driver. */
   readonly timers: ProgramTimers
+  /** Trace that the run follows from its start. */
+  readonly trace?: Trace
   /**
    * Lets everything happen that is due.
    *

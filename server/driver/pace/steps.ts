@@ -52,7 +52,8 @@ export class Steps {
    *
    * @returns whether the step is possible
    */
-  take(run: Run, { action, nodes, sent }: TraceStep): boolean {
+  take(run: Run, { action, nodes, sent, chosen }: TraceStep): boolean {
+    run.choices.wanted = chosen
     const directed = new Directed(run)
     const numberOf = (id: string) => this.ids.indexOf(id)
     switch (action.type) {

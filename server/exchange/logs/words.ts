@@ -1,7 +1,7 @@
 /** Entries in the words of `replay` and `conforms`: recognises and checks them, and reads what they say about nodes. */
 
 import type { LogEntry, SeenNode } from '../../wire/log.js'
-import { stepText } from '../../wire/text/steps.js'
+import { chosenText, stepText } from '../../wire/text/steps.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
 import { isObject } from './logError.js'
 import { millisecondsOf } from './times.js'
@@ -32,7 +32,16 @@ const places = ['at', 'to', 'from']
 const common = ['join', 'leave']
 
 /** All words that an entry of this kind may have. */
-const known = new Set([...Object.keys(happenings), ...places, 'state', 'context', 'time', 'text', 'milliseconds'])
+const known = new Set([
+  ...Object.keys(happenings),
+  ...places,
+  'chosen',
+  'state',
+  'context',
+  'time',
+  'text',
+  'milliseconds',
+])
 
 function isEvent(value: unknown): boolean {
   return isName(value) || (isObject(value) && typeof value.type === 'string')
@@ -67,6 +76,7 @@ export function faultIn(entry: Readonly<Record<string, unknown>>): string | unde
   const strange = Object.keys(entry).find((word) => !known.has(word))
   if (strange) return `the field "${strange}" is unknown. The fields are ${[...known].join(', ')}.`
   if ('context' in entry && !isObject(entry.context)) return 'context must be an object.'
+  if ('chosen' in entry && !Array.isArray(entry.chosen)) return 'chosen must be a list.'
   return undefined
 }
 
@@ -88,7 +98,10 @@ export function readWords({
   return {
     ...(isStep && { step }),
     host,
-    text: typeof text === 'string' ? text : stepText(step, typeof milliseconds === 'number' ? { milliseconds } : {}),
+    text:
+      typeof text === 'string'
+        ? text
+        : `${stepText(step, typeof milliseconds === 'number' ? { milliseconds } : {})}${chosenText(step.chosen as unknown[] | undefined)}`,
     seen: host && Object.keys(seen).length > 0 ? { [host]: seen } : {},
     fields: milliseconds === undefined ? {} : { milliseconds },
   }

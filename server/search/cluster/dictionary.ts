@@ -18,8 +18,10 @@ import {
   emptyMailbox,
   type Model,
   mixPair,
+  outcomeIn,
   Successors,
   type VectorPair,
+  withOutcome,
 } from '../../semantics/index.js'
 import type { Search } from '../search.js'
 import { componentHash, envelopeHash } from './contentHashes.js'
@@ -136,7 +138,11 @@ export class Dictionary {
   sharedAction({ kind, a, b }: CodedAction): SharedAction {
     if (kind > ActionKind.lose) return [kind, a, 0, b]
     // Only in a queue is the position of a message the same on every machine.
-    return [kind, ...this.sharedEnvelope(a)!, this.model.mailboxes.discipline === 'fifo' ? b : 0]
+    return [
+      kind,
+      ...this.sharedEnvelope(a)!,
+      this.model.mailboxes.discipline === 'fifo' ? b : withOutcome(0, outcomeIn(b)),
+    ]
   }
 
   /** All successors of a state. @param state the model's numbers of its components */
@@ -159,7 +165,8 @@ export class Dictionary {
     const a = isMessage ? this.#envelope(operand, time) : operand
     const isAnywhere = isMessage && this.model.mailboxes.discipline !== 'fifo'
     const found = outcomes.find(
-      ({ action }) => action.kind === kind && action.a === a && (isAnywhere || action.b === b),
+      ({ action }) =>
+        action.kind === kind && action.a === a && (isAnywhere ? outcomeIn(action.b) === outcomeIn(b) : action.b === b),
     )
     if (!found) throw this.#otherSteps()
     return found

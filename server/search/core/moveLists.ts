@@ -1,4 +1,12 @@
-import { ActionKind, type Model, type Step, type SuccessorSink, type Successors } from '../../semantics/index.js'
+import {
+  ActionKind,
+  type Model,
+  outcomeIn,
+  type Step,
+  type SuccessorSink,
+  type Successors,
+  withOutcome,
+} from '../../semantics/index.js'
 import { OtherSteps } from '../search.js'
 import type { Components } from './components.js'
 import { addressOf, type CoreMemory, field } from './coreMemory.js'
@@ -352,7 +360,7 @@ export class MoveLists {
         const local = node < successors.network.length ? this.#numberOf(node, successors.configuration[node]) : 0
         const ofMessage = kind <= ActionKind.lose
         const list = into(kind)
-        list.push(this.#word(kind, step), ofMessage ? 0 : a, ofMessage ? 0 : b, local)
+        list.push(this.#word(kind, step), ofMessage ? 0 : a, ofMessage ? withOutcome(0, outcomeIn(b)) : b, local)
         list.push(this.#surroundings(), step?.observations ?? 0)
         if (step) list.push(...step.sent)
         return true

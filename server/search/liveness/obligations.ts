@@ -3,7 +3,15 @@
  * obligation belongs to one message or one timer, so it also ends when the message is lost or the timer is cancelled,
  * even if an equal one takes its place.
  */
-import { ActionKind, actorOf, follow, type Step, type SuccessorSink, type Successors } from '../../semantics/index.js'
+import {
+  ActionKind,
+  actorOf,
+  follow,
+  indexIn,
+  type Step,
+  type SuccessorSink,
+  type Successors,
+} from '../../semantics/index.js'
 import { Level } from './fairGraph.js'
 import type { FairLabels, Unshift } from './fairLabels.js'
 
@@ -67,7 +75,9 @@ export class Obligations implements SuccessorSink {
 
   /** Receives a successor; see {@link SuccessorSink}. */
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
-    const own = kind === ActionKind.lose ? this.#lost(a, b < 0 ? -1 - b : b) : this.#owe(this.#labelsOf(kind, a, b))
+    // All outcomes of a choice have the same labels, so none of them is owed.
+    const index = indexIn(b)
+    const own = kind === ActionKind.lose ? this.#lost(a, index) : this.#owe(this.#labelsOf(kind, a, index))
     if (!this.#onEdge) return true
     const ended = step ? this.#timersEndedBy(step, actorOf(this.successors.model, kind, a)) : none
     this.#onEdge(kind, a, b, ended.length > 0 ? [...own, ...ended] : own)

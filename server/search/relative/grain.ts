@@ -9,6 +9,7 @@
 import type { Action } from '../../../protocols/model/index.js'
 import {
   actionOf,
+  beyondContext,
   type Cause,
   computedRange,
   DisplacedSteps,
@@ -20,7 +21,7 @@ import {
   MovableNumbers,
   MovedParts,
   pure,
-  beyondContext, statesText,
+  statesText,
   type VectorPair,
   Views,
 } from '../../semantics/index.js'
@@ -163,13 +164,13 @@ export class Grain {
     const seen = ({ parts }: Quantity) => [...parts.ofLocal(local), ...parts.numbers.in(event)]
     const times = this.#quantities.get('')!
     if (!this.#areWhole(seen(times))) return
-    const step = times.steps.take(local, cause)
-    if (step) {
-      const made = times.parts.numbers.in(times.steps.run(local, cause))
-      this.#divide([...made, step.turned / 1000, ...step.timersSet.flatMap(({ delay }) => endsOf(delay))])
+    const outcomes = times.steps.take(local, cause)
+    if (outcomes) this.#divide(times.parts.numbers.in(times.steps.run(local, cause)))
+    for (const { turned, timersSet } of outcomes ?? []) {
+      this.#divide([turned / 1000, ...timersSet.flatMap(({ delay }) => endsOf(delay))])
     }
     for (const { piece, steps, by } of this.#move(seen, ({ steps }, by) => steps.run(local, cause, by))) {
-      this.isStrict ||= this.#isOpen(piece) && steps.take(local, cause, by(1))?.handled === true
+      this.isStrict ||= this.#isOpen(piece) && steps.take(local, cause, by(1))?.some(({ handled }) => handled) === true
     }
   }
 

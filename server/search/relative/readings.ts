@@ -25,8 +25,8 @@ export function readsOnTicksOnly(search: Search, properties: readonly string[]):
       occasions.newSteps(successors, (local, cause) => {
         if (typeof cause === 'number') return
         const before = clockLooks()
-        const step = steps.take(local, cause)
-        isBetween ||= !step || step.timersSet.length > 0 || clockLooks() > before
+        const outcomes = steps.take(local, cause)
+        isBetween ||= !outcomes || outcomes.some(({ timersSet }) => timersSet.length > 0) || clockLooks() > before
       })
       // Such a view moves its contexts at once, but a clock or a message only when it is read.
       let moves = 0

@@ -3,6 +3,8 @@
  * into the tables of the model, so that many steps can be tried.
  */
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import { everyOutcome } from '../choices/everyOutcome.js'
+import { unlessChoosing } from '../choices/outcomes.js'
 import { LocalState } from '../locals/localStateTable.js'
 import { CourseCache } from '../machine/courses/courseCache.js'
 import type { LocalStep } from '../machine/localStep.js'
@@ -14,7 +16,7 @@ import type { Displacement, MovableNumbers } from './movableNumbers.js'
 /** Cause of a step: an event from outside, the index of a timer, or the restart after a crash. */
 export type Cause = EventObject | number | 'restart'
 
-/** Result of a step as plain values; `undefined` if the machine fails. */
+/** Results of all outcomes of a step as plain values; `undefined` if the machine fails. */
 export type Result = readonly unknown[] | undefined
 
 const unmoved: Displacement = () => 0
@@ -30,37 +32,47 @@ export class DisplacedSteps {
 
   /** Runs a step. @param by displacement of all numbers before the step. Default: they stay */
   run(local: number, cause: Cause, by: Displacement = unmoved): Result {
-    const step = this.take(local, cause, by)
-    return step && resultOf(step)
+    return this.take(local, cause, by)?.map(resultOf)
   }
 
-  /** As {@link run}, but returns the step itself. */
-  take(local: number, cause: Cause, by: Displacement = unmoved): LocalStep | undefined {
+  /** As {@link run}, but returns the steps themselves: one for each outcome of its choices. */
+  take(local: number, cause: Cause, by: Displacement = unmoved): readonly LocalStep[] | undefined {
+    try {
+      const step = unlessChoosing(() => this.#take(local, cause, by, true), undefined, local, cause)
+      if (step) return [step]
+      return Array.from(
+        everyOutcome(() => this.#take(local, cause, by, false)),
+        ({ result }) => result,
+      )
+    } catch {
+      return undefined
+    }
+  }
+
+  /** @param mayFollow may the step follow a cached course? */
+  #take(local: number, cause: Cause, by: Displacement, mayFollow: boolean): LocalStep {
     const { localStates, nodes } = this.model
     const before = localStates.all[local]
     const { context, shape, survivors, timerList } = before
     const node = nodes[before.node]
     const moved = <T>(value: T) => this.numbers.moved(value, by)
     node.stepper.time = moved(localStates.table.timeAt(timerList))
-    try {
-      if (cause === 'restart') {
-        return node.stepper.start(node.inputs[shape.input], moved(survivors?.[0].value) as object | undefined)
-      }
-      const timers = timerList.timers.map((timer): Timer => {
-        const event = moved(timer.event)
-        return event === timer.event ? timer : { ...timer, event }
-      })
-      const [event, pending] =
-        typeof cause === 'number'
-          ? [timers[cause].event, afterFiring(timers, cause)]
-          : [moved(cause), pendingBefore(timers)]
-      const rest = beyondContext(shape.snapshot)
-      const own = rest ? { ...shape, snapshot: { ...shape.snapshot, ...moved(rest) } as AnyMachineSnapshot } : shape
-      const there = new LocalState(before.node, own, moved(context), timerList, undefined)
-      return this.#courses.step(node, there, event, pending)
-    } catch {
-      return undefined
+    if (cause === 'restart') {
+      return node.stepper.start(node.inputs[shape.input], moved(survivors?.[0].value) as object | undefined)
     }
+    const timers = timerList.timers.map((timer): Timer => {
+      const event = moved(timer.event)
+      return event === timer.event ? timer : { ...timer, event }
+    })
+    const [event, pending] =
+      typeof cause === 'number'
+        ? [timers[cause].event, afterFiring(timers, cause)]
+        : [moved(cause), pendingBefore(timers)]
+    const rest = beyondContext(shape.snapshot)
+    const own = rest ? { ...shape, snapshot: { ...shape.snapshot, ...moved(rest) } as AnyMachineSnapshot } : shape
+    const there = new LocalState(before.node, own, moved(context), timerList, undefined)
+    if (mayFollow) return this.#courses.step(node, there, event, pending)
+    return node.stepper.step(there.snapshot as AnyMachineSnapshot, event, pending)
   }
 }
 

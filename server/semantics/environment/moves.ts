@@ -2,15 +2,20 @@
  * Moves of the network at one node: messages in its mailbox that can be delivered or lost. A few pairs of local state
  * and mailbox occur very often. So their lists are cached, in a table of fixed size where new entries replace old ones.
  */
+import { withOutcome } from '../choices/operands.js'
 import { mixPair } from '../interning/hash.js'
 import type { LocalStates } from '../locals/localStates.js'
 import type { Step } from '../locals/steps.js'
 import type { Envelopes, Mailboxes } from './network.js'
 
-/** Possible delivery and loss of one message in a mailbox. */
+/** Possible delivery and loss of one message in a mailbox. If its step makes choices, each outcome has a move. */
 export interface Move {
   readonly envelope: number
   readonly position: number
+  /** Operand `b` of the delivery: the position, with the number of the outcome. */
+  readonly operand: number
+  /** True in the last move of the message, which its loss follows. */
+  readonly isLast: boolean
   /** Number of the sender. */
   readonly from: number
   /** The mailbox without the message. */
@@ -56,21 +61,27 @@ export class Moves {
     const { mailboxes } = this
     const moves: Move[] = []
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
-      if (mailboxes.losable(mailbox, position)) moves.push(this.at(local, mailbox, position))
+      if (mailboxes.losable(mailbox, position)) this.at(local, mailbox, position, moves)
     }
     return moves
   }
 
-  /** The move of the message at a position that is {@link Mailboxes.losable}. The result is not cached. */
-  at(local: number, mailbox: number, position: number): Move {
+  /**
+   * The moves of the message at a position that is {@link Mailboxes.losable}. The result is not cached.
+   *
+   * @param moves list to which they are added
+   */
+  at(local: number, mailbox: number, position: number, moves: Move[] = []): Move[] {
     const { mailboxes, localStates, envelopes } = this
     const { isReachable, isSending } = localStates.all[local]
     const envelope = mailboxes.at(mailbox, position)
     const { from, content, order, arrived } = envelopes.all[envelope]
     const without = mailboxes.without(mailbox, position)
-    return {
+    const move: Move = {
       envelope,
       position,
+      operand: position,
+      isLast: true,
       from,
       without,
       after: mailboxes.discipline === 'set' ? mailboxes.afterDelivery(mailbox, position) : without,
@@ -81,5 +92,16 @@ export class Moves {
           ? localStates.onMessage(local, content)
           : undefined,
     }
+    const outcomes = move.step?.outcomes
+    if (outcomes) addOutcomes(move, outcomes.steps, moves)
+    else moves.push(move)
+    return moves
+  }
+}
+
+function addOutcomes(move: Move, steps: readonly Step[], moves: Move[]): void {
+  if (steps.length === 0) moves.push({ ...move, step: undefined })
+  for (const [outcome, step] of steps.entries()) {
+    moves.push({ ...move, operand: withOutcome(move.position, outcome), isLast: outcome === steps.length - 1, step })
   }
 }

@@ -4,6 +4,7 @@
  * soon as enough others are on their way.
  */
 import type { Capacity, Protocol } from '../../../protocols/model/index.js'
+import { withOutcome } from '../choices/operands.js'
 import type { LocalStates } from '../locals/localStates.js'
 import type { Node } from '../locals/nodes.js'
 import type { Step } from '../locals/steps.js'
@@ -11,7 +12,8 @@ import type { Envelopes, Mailboxes } from './network.js'
 
 /** A message that may be turned away. */
 interface TurnedAway {
-  readonly position: number
+  /** Position of the message, with the number of the outcome if the step makes choices. */
+  readonly operand: number
   readonly envelope: number
   /** The mailbox without the message. */
   readonly without: number
@@ -84,7 +86,9 @@ export class Queues {
       const envelope = this.mailboxes.at(mailbox, position)
       const refusal = this.refusedBy(envelope)
       const step = refusal === undefined ? undefined : this.localStates.onMessage(local, refusal)
-      return [{ position, envelope, without: this.mailboxes.without(mailbox, position), step }]
+      const without = this.mailboxes.without(mailbox, position)
+      const steps = step?.outcomes?.steps ?? [step]
+      return steps.map((step, outcome) => ({ operand: withOutcome(position, outcome), envelope, without, step }))
     })
   }
 

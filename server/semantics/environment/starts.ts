@@ -1,9 +1,10 @@
 /**
- * Initial states of a protocol whose machines may start with several inputs, or with clocks that do not agree. Each
- * combination of these choices has a number: the choices of the nodes are its digits.
+ * Initial states of a protocol whose machines may start with several inputs or with clocks that do not agree, or make
+ * choices when they start. Each combination of these choices has a number: the choices of the nodes are its digits.
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { number } from '../../wire/text/amounts.js'
+import { type Picker, pickerOf } from '../choices/tape.js'
 import type { LocalStates } from '../locals/localStates.js'
 import type { Step } from '../locals/steps.js'
 import type { Clock } from '../timers/clock.js'
@@ -15,12 +16,14 @@ const mostCombinations = 1 << 20
 export class Starts {
   /**
    * Number of choices of each node: its inputs, at each time that its clock may show. A byzantine node has one, because
-   * its machine does not run.
+   * its machine does not run. Unless the model is sampled, {@link possible} multiplies it by the outcomes of the start.
    */
-  readonly choices: readonly number[]
-  /** May some node start in several ways? */
-  readonly areSeveral: boolean
-  /** First step of each node with each of its choices. */
+  choices: readonly number[]
+  /** In a sampled model: decides the outcome of a node's start. */
+  pickerOf: (node: number) => Picker = () => pickerOf()
+  /** As {@link choices}, without outcomes. */
+  readonly #settings: readonly number[]
+  /** First step of each node with each of its settings. */
   readonly #steps: (Step | undefined)[][]
   #possible: readonly number[] | undefined
 
@@ -30,12 +33,17 @@ export class Starts {
     readonly clock: Clock | undefined,
   ) {
     const times = clock ? 1 + (clock.timing.skew ?? 0) / clock.tick : 1
-    this.choices = localStates.nodes.map(({ inputs, byzantine }) => (byzantine ? 1 : inputs.length * times))
-    this.areSeveral = this.choices.some((count) => count > 1)
+    this.#settings = localStates.nodes.map(({ inputs, byzantine }) => (byzantine ? 1 : inputs.length * times))
+    this.choices = this.#settings
     this.#steps = this.choices.map(() => [])
   }
 
-  /** Choice of each node in a combination. If clocks agree, it is the index of the node's input. */
+  /** May some node start in several ways? See {@link choices}. */
+  get areSeveral(): boolean {
+    return this.choices.some((count) => count > 1)
+  }
+
+  /** Choice of each node in a combination. If clocks agree and its start makes no choices, it is the index of the node's input. */
   inputs(combination: number): number[] {
     let rest = combination
     return this.choices.map((count) => {
@@ -47,16 +55,39 @@ export class Starts {
 
   /** First step of each node. @param inputs choice of each node */
   steps(inputs: readonly number[]): Step[] {
+    const { areSeveral } = this
     return inputs.map((input, node) => {
+      const step = this.#step(node, input % this.#settings[node])
       // Without a choice, the step is computed anew, so that a machine with hidden state is noticed.
-      if (!this.areSeveral) return this.localStates.initial(node)
-      const { length } = this.localStates.nodes[node].inputs
-      const clock = 1000 * (this.clock?.tick ?? 0) * Math.floor(input / length)
-      const reads = clockReads()
-      const step = this.#steps[node][input] ?? this.localStates.initial(node, input % length, clock)
-      if (!this.localStates.isOfItsMoment(reads)) this.#steps[node][input] = step
-      return step
+      if (!areSeveral) this.#steps[node][0] = undefined
+      if (!step.outcomes) return step
+      return this.localStates.isSampled ? step.outcomes.picked(this.pickerOf(node)) : this.outcome(node, input)!
     })
+  }
+
+  /** First step of a node with one of its {@link choices}; `undefined` if that setting has fewer outcomes. */
+  outcome(node: number, choice: number): Step | undefined {
+    const settings = this.#settings[node]
+    const step = this.#step(node, choice % settings)
+    return (step.outcomes?.steps ?? [step])[Math.floor(choice / settings)]
+  }
+
+  #step(node: number, setting: number): Step {
+    const { length } = this.localStates.nodes[node].inputs
+    const clock = 1000 * (this.clock?.tick ?? 0) * Math.floor(setting / length)
+    const reads = clockReads()
+    const step = this.#steps[node][setting] ?? this.localStates.initial(node, setting % length, clock)
+    if (!this.localStates.isOfItsMoment(reads)) this.#steps[node][setting] = step
+    return step
+  }
+
+  /** Largest number of outcomes that the start of a node has. */
+  #mostOutcomes(node: number): number {
+    let most = 1
+    for (let setting = 0; setting < this.#settings[node]; setting++) {
+      most = Math.max(most, this.#step(node, setting).outcomes?.steps.length ?? 1)
+    }
+    return most
   }
 
   /**
@@ -74,20 +105,31 @@ export class Starts {
   #isFirst(combination: number): boolean {
     if (!this.clock?.timing.skew) return true
     const { nodes } = this.localStates
-    return this.inputs(combination).some((input, node) => !nodes[node].byzantine && input < nodes[node].inputs.length)
+    return this.inputs(combination).some(
+      (input, node) => !nodes[node].byzantine && input % this.#settings[node] < nodes[node].inputs.length,
+    )
+  }
+
+  /** Has each node the outcome that a combination names? */
+  #exists(combination: number): boolean {
+    return this.inputs(combination).every((input, node) => input < this.#settings[node] || this.outcome(node, input))
   }
 
   #find(isInitial: (combination: number) => boolean): readonly number[] {
     const { name } = this.localStates.protocol
+    const { isSampled } = this.localStates
+    if (!isSampled) this.choices = this.#settings.map((settings, node) => settings * this.#mostOutcomes(node))
+    const hasOutcomes = this.choices.some((choices, node) => choices > this.#settings[node])
     const count = this.choices.reduce((product, choices) => product * choices, 1)
     if (count > mostCombinations) {
       throw new ProtocolError(
-        `"${name}": the inputs of its nodes have ${number(count)} combinations, but at most ${number(mostCombinations)} can be tried. ` +
-          'Use fewer nodes, fewer inputs in oneOf(...), or a smaller `skew`.',
+        `"${name}": the inputs of its nodes${hasOutcomes ? ' and the choices at their start' : ''} have ${number(count)} combinations, but at most ${number(mostCombinations)} can be tried. ` +
+          `Use fewer nodes, ${hasOutcomes ? 'fewer options, ' : ''}fewer inputs in oneOf(...), or a smaller \`skew\`.`,
       )
     }
     const found: number[] = []
     for (let combination = 0; combination < count; combination++) {
+      if (hasOutcomes && !this.#exists(combination)) continue
       if (this.#isFirst(combination) && isInitial(combination)) found.push(combination)
     }
     if (found.length > 0) return found

@@ -1,5 +1,6 @@
 /** Refuses steps of nodes that tell equal objects apart. See identities.ts for the method. */
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import { beginRun } from '../choices/tape.js'
 import type { Envelopes } from '../environment/network.js'
 import { contextAlong, type End, type Questions } from '../machine/courses/course.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
@@ -108,6 +109,7 @@ export class IdentityChecks {
       const end = questions && stepper.ask(contextAlong, questions, context, event as EventObject)
       if (end && this.#endsAs(step, end, restore(end.context))) return true
       const pending = typeof source === 'number' ? afterFiring(local.timers, source) : pendingBefore(local.timers)
+      beginRun()
       const other = stepper.step({ ...chart, context } as AnyMachineSnapshot, event as EventObject, pending)
       const snapshot = { ...other.snapshot, context: restore(other.snapshot.context) } as AnyMachineSnapshot
       return this.#areAlike(step, this.maker.record(before, { ...other, snapshot }))

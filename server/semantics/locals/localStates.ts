@@ -1,11 +1,13 @@
 /**
  * Local states of all nodes, and their steps. Steps are cached, so a machine runs only for pairs of local state and
- * event that the search has not met before.
+ * event that the search has not met before. A step that makes choices is a fork: see choices/outcomes.ts.
  */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { withoutFloors } from '../actors/names.js'
+import { forkOf, unlessChoosing } from '../choices/outcomes.js'
+import { pickerOf, Tape } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
 import type { Envelopes } from '../environment/network.js'
 import { inOrder } from '../environment/storage.js'
@@ -47,6 +49,8 @@ export class LocalStates {
   readonly #onRipeTimers: (readonly (Step | undefined)[] | undefined)[] = []
   /** Number of steps in the cached lists of inputs and timers. */
   #listed = 0
+  /** Number of steps in forks. */
+  #outcomes = 0
   readonly #onInputs: (readonly { readonly input: number; readonly step: Step }[] | undefined)[] = []
   readonly #afterCrash: (readonly number[] | undefined)[] = []
   readonly #afterLeaving: (number | undefined)[] = []
@@ -86,6 +90,9 @@ export class LocalStates {
     this.#maker.courses = courses
   }
 
+  /** True if outcomes of choices are computed only on demand, because only single runs are followed. */
+  isSampled = false
+
   /** Has a machine read its clock in a simulation? */
   readsClocks: boolean
 
@@ -123,7 +130,25 @@ export class LocalStates {
     const steps =
       60 * (this.#steps.length + this.#maker.ignored.length) + 150 * this.#listed + 400 * this.#maker.effects
     const locals = 220 * this.all.length + this.table.timerLists.bytes
-    return this.#onMessage.bytes + steps + locals + 16 * this.values.size
+    return this.#onMessage.bytes + steps + 400 * this.#outcomes + locals + 16 * this.values.size
+  }
+
+  /** Runs a method of the maker. @returns its step, or a fork if it makes choices */
+  #made<C>(make: (this: StepMaker, local: number, cause: C) => Step, local: number, cause: C): Step {
+    return unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause)
+  }
+
+  #fork<C>(make: (this: StepMaker, local: number, cause: C) => Step, local: number, cause: C): Step {
+    const run = () => {
+      const reads = clockReads()
+      const step = make.call(this.#maker, local, cause)
+      // Notes that clocks are read. Outcomes that a simulation draws are never remembered.
+      this.isOfItsMoment(reads)
+      return step
+    }
+    const fork = forkOf(run, this.isSampled)
+    this.#outcomes += fork.outcomes!.steps.length
+    return fork
   }
 
   /**
@@ -133,13 +158,20 @@ export class LocalStates {
    * @param clock see `ClockFace.clock`
    */
   initial(node: number, input = 0, clock = 0): Step {
-    const step = this.#maker.initial(node, { input, clock: { clock, turned: 0 }, durable: undefined })
+    const step = this.#made(this.#maker.initial, node, { input, clock: { clock, turned: 0 }, durable: undefined })
     this.#initial[node + input * this.nodes.length] = step
     return step
   }
 
   /** All cached steps, with the first step of each node. */
   *remembered(): Iterable<Step> {
+    for (const step of this.#cached()) {
+      if (step.outcomes) yield* step.outcomes.steps
+      else yield step
+    }
+  }
+
+  *#cached(): Iterable<Step> {
     for (const step of this.#initial) if (step) yield step
     yield* this.#steps
     for (const step of this.#maker.ignored) if (step) yield step
@@ -161,7 +193,7 @@ export class LocalStates {
     if (known === ignored) return this.#maker.ignored[local] as Step
     if (known >= 0) return this.#steps[known - 1]
     const reads = clockReads()
-    const step = this.#maker.deliver(local, envelope)
+    const step = this.#made(this.#maker.deliver, local, envelope)
     const isOfItsMoment = this.isOfItsMoment(reads)
     // Only simulations have passing states, and they count deliveries themselves.
     if (isPassing) return step
@@ -196,18 +228,21 @@ export class LocalStates {
     if (timers.length === 0) return none
     const mayFire = (timer: Timer, place: number) =>
       nextHeld < 0 ? !(place > 0 && areAlike(timer, timers[place - 1])) && isRipe(timer) : place === nextHeld
-    const steps = timers.map((timer, place) => (mayFire(timer, place) ? this.#maker.fire(local, place) : undefined))
+    // In a sampled model a timer must have one fork, because the fork holds the outcomes that are kept.
+    const stepOf = (place: number) =>
+      (this.isSampled ? this.#onTimer[local]?.[place] : undefined) ?? this.#made(this.#maker.fire, local, place)
+    const steps = timers.map((timer, place) => (mayFire(timer, place) ? stepOf(place) : undefined))
     this.#listed += steps.length
     return steps
   }
 
   /** Step of one pending timer. @param timer index of the timer */
   onTimer(local: number, timer: number): Step {
-    if (this.all[local].isPassing) return this.#maker.fire(local, timer)
+    if (this.all[local].isPassing) return this.#made(this.#maker.fire, local, timer)
     const known = this.#onTimers[local]?.[timer]
     if (known) return known
     const reads = clockReads()
-    const step = this.#onTimer[local]?.[timer] ?? this.#maker.fire(local, timer)
+    const step = this.#onTimer[local]?.[timer] ?? this.#made(this.#maker.fire, local, timer)
     if (this.isOfItsMoment(reads)) return step
     this.#onTimer[local] ??= []
     this.#onTimer[local][timer] = step
@@ -238,7 +273,7 @@ export class LocalStates {
    */
   onEvent(local: number, event: EventObject): Step | undefined {
     if (!this.accepts(local, event)) return undefined
-    const step = this.#maker.give(local, event)
+    const step = this.#made(this.#maker.give, local, event)
     return step.handled || !step.silent ? step : undefined
   }
 
@@ -296,7 +331,7 @@ export class LocalStates {
     let step = this.#afterRestart[local]
     if (!step) {
       const reads = clockReads()
-      step = this.#maker.restart(local)
+      step = this.#made(this.#maker.restart, local, undefined)
       if (this.isOfItsMoment(reads)) return step
       this.#afterRestart[local] = step
     }
@@ -306,7 +341,7 @@ export class LocalStates {
   /**
    * Runs a cached step again and compares the results.
    *
-   * @param step the cached step
+   * @param step the cached step; of a fork, the step of an outcome
    * @throws NondeterminismError if the results differ
    */
   repeat(
@@ -314,15 +349,15 @@ export class LocalStates {
     cause: { envelope: number } | { timer: number } | { input: number } | 'restart',
     step: Step,
   ): void {
-    const again = this.runs.once(() =>
+    const run = () =>
       cause === 'restart'
         ? this.#maker.restart(local)
         : 'envelope' in cause
           ? this.#maker.deliver(local, cause.envelope)
           : 'timer' in cause
             ? this.#maker.fire(local, cause.timer)
-            : this.#maker.give(local, this.inputs[cause.input].event),
-    )
+            : this.#maker.give(local, this.inputs[cause.input].event)
+    const again = this.runs.once(() => new Tape(pickerOf(), [...(step.choices ?? [])]).play(run))
     this.runs.compare(step, again, () => this.#maker.where(this.all[local].node, local, 'in the replay'))
   }
 

@@ -7,6 +7,7 @@ import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import {
   choicesOf,
   type Delay,
+  drawnIndex,
   type NodeId,
   type NodeInput,
   type Protocol,
@@ -14,6 +15,8 @@ import {
 } from '../../../protocols/model/index.js'
 import { stateText } from '../../wire/text/values.js'
 import type { Sending } from '../actors/system.js'
+import { mayPass } from '../choices/everyOutcome.js'
+import { beginRun, type Picker, Tape } from '../choices/tape.js'
 import { EffectRules } from '../effects/effectRules.js'
 import { mayHit } from '../environment/targets.js'
 import { checkAfter } from '../machine/delays.js'
@@ -73,6 +76,10 @@ const mostParts = 1_000_000
 /** The machine can read these numbers. They are no part of the message, so a copy of the message does not have them. */
 const withNumbers = (event: Arrival, id: unknown, repliesTo: unknown): Arrival =>
   Object.freeze(Object.defineProperties({ ...event }, { msg_id: { value: id }, in_reply_to: { value: repliesTo } }))
+
+/** Taken here, because it throws while a machine runs. */
+const { random } = Math
+const atRandom: Picker = ({ length }, probability) => drawnIndex(random(), length, probability)
 
 export class RunningNode {
   readonly #stepper: LocalStepper
@@ -135,6 +142,7 @@ export class RunningNode {
     this.#disk = disk && { ...disk, durable: this.#values.of(disk.durable).value as object }
     return this.#run('at its start', undefined, () => {
       const inputs = choicesOf(input ? input(id, peers, nodes) : this.own)
+      beginRun()
       const step = this.#stepper.start(given(inputs[choice]), disk?.durable)
       this.#identities.note(nothing, nothing, this.#values.of(step.snapshot.context, 'context').value as object)
       return step
@@ -197,9 +205,12 @@ export class RunningNode {
     if (snapshot?.status !== 'active' || ignores(snapshot, event)) return none
     const occasion = `on ${event.from === undefined ? 'input' : 'message'} "${event.type}"`
     let isSilent = false
-    const reaction = this.#run(occasion, event, () => {
-      const step = this.#step(snapshot, event, pendingBefore(before.map(({ timer }) => timer)))
-      isSilent = waits && this.#isSilent(snapshot, step)
+    const reaction = this.#run(occasion, event, ({ choices }) => {
+      const run = () => this.#step(snapshot, event, pendingBefore(before.map(({ timer }) => timer)))
+      const step = run()
+      // As in a check, a message waits only if no outcome of its choices has an effect.
+      const mayHaveEffect = () => choices.length > 0 && mayPass(() => !this.#isSilent(snapshot, run()))
+      isSilent = waits && this.#isSilent(snapshot, step) && !mayHaveEffect()
       return step
     })
     return isSilent ? undefined : reaction
@@ -208,6 +219,7 @@ export class RunningNode {
   /** @throws IdentityError if the step tells equal objects apart, as in a check */
   #step(snapshot: AnyMachineSnapshot, event: EventObject, timers: readonly Pending[]): LocalStep {
     this.#values.newObjects?.clear()
+    beginRun()
     const whole = this.#stepper.step(snapshot, event, timers)
     const after = this.#values.of(whole.snapshot.context, 'context').value as object
     const step = { ...whole, snapshot: { ...whole.snapshot, context: after } as AnyMachineSnapshot }
@@ -218,6 +230,7 @@ export class RunningNode {
     const { msg_id, in_reply_to } = event as { msg_id?: unknown; in_reply_to?: unknown }
     const rerun: Rerun = (context, other, restore) => {
       const copy = other === event ? event : withNumbers(other as Arrival, msg_id, in_reply_to)
+      beginRun()
       const again = this.#stepper.step({ ...snapshot, context } as AnyMachineSnapshot, copy, timers)
       return (
         resultOf({
@@ -237,12 +250,13 @@ export class RunningNode {
   }
 
   /** @param event see {@link Reaction.event} */
-  #run(occasion: string, event: Arrival | undefined, work: () => LocalStep): Reaction {
+  #run(occasion: string, event: Arrival | undefined, work: (tape: Tape) => LocalStep): Reaction {
     const { id } = this.own
     const state = this.#snapshot && stateText(this.#snapshot.value)
     this.#stepper.time = this.clock ? this.clock() + (this.#disk?.turned ?? 0) / 1000 : withoutClocks
     try {
-      const step = pure(() => unguarded(() => findingConstants(work)))
+      const tape = new Tape(atRandom)
+      const step = pure(() => unguarded(() => findingConstants(() => tape.play(() => work(tape)))))
       const context = this.#values.of(step.snapshot.context, 'context').value
       this.#snapshot = { ...step.snapshot, context } as AnyMachineSnapshot
       this.#arrange(step.timers)

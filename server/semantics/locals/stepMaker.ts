@@ -9,6 +9,8 @@ import { number } from '../../wire/text/amounts.js'
 import { clockStart, isTime } from '../../wire/text/times.js'
 import { floorsIn, withFloors } from '../actors/names.js'
 import { treeOf } from '../actors/tree.js'
+import { firstOutcome } from '../choices/everyOutcome.js'
+import { beginRun, isOnTape } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
 import { heldBack } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
@@ -168,18 +170,25 @@ export class StepMaker {
 
   /** First step of a machine. */
   start(node: number, start: Start): Step {
-    const { stepper, inputs, byzantine } = this.nodes[node]
+    if (!this.nodes[node].byzantine) return this.#started(node, start)
+    // The machine of a byzantine node does not run. The node only shows its initial state.
+    const { next, handled, silent } = firstOutcome(() => this.#started(node, start))
+    const { list } = this.arranged(node, [], start.clock)
+    return this.#step(this.table.withTimers(next, list), { ...nothingElse, handled, silent })
+  }
+
+  #started(node: number, start: Start): Step {
+    const { stepper, inputs } = this.nodes[node]
     const { input, clock, durable } = start
     this.#setClock(node, clock)
-    const run = (found: object | undefined) => this.#record(node, undefined, stepper.start(inputs[input], found), start)
+    const run = (found: object | undefined) => {
+      beginRun()
+      return this.#record(node, undefined, stepper.start(inputs[input], found), start)
+    }
     const where = () => this.where(node, undefined, 'at its start')
     const step = this.#taken(where, () => run(durable))
     this.#identities.ofStart(node, durable, step, run)
-    if (!byzantine) return step
-    // The machine of a byzantine node does not run. The node only shows its initial state.
-    const { handled, silent } = step
-    const { list } = this.arranged(node, [], clock)
-    return this.#step(this.table.withTimers(step.next, list), { ...nothingElse, handled, silent })
+    return step
   }
 
   /**
@@ -244,7 +253,7 @@ export class StepMaker {
 
   /** See {@link Repeater.again}. Only simulations repeat steps: a check remembers each of them. */
   #again(local: number, event: EventObject, cause: string | number): Step | undefined {
-    if (!this.courses) return undefined
+    if (!this.courses || isOnTape()) return undefined
     const { node, timerList, isPassing } = this.all[local]
     const counted = isPassing ? this.#repeater.counted(local, event, cause) : undefined
     if (counted) return counted
@@ -259,7 +268,9 @@ export class StepMaker {
     this.#setClock(node, this.#clockOf(local))
     const pending = () => (typeof source === 'number' ? afterFiring(timers, source) : pendingBefore(timers))
     const { courses } = this
-    if (courses) {
+    // A course does not say which choices a step makes.
+    const mayFollow = !isOnTape()
+    if (courses && mayFollow) {
       return this.#taken(where, () => {
         const step = courses.step(this.nodes[node], this.all[local], event, pending())
         return step instanceof RetracedStep
@@ -267,14 +278,15 @@ export class StepMaker {
           : this.#record(node, local, step)
       })
     }
-    const followed = this.#follower.step(local, event, cause, where)
+    const followed = mayFollow && this.#follower.step(local, event, cause, where)
     if (followed) return followed
     const { stepper } = this.nodes[node]
     const { snapshot } = this.all[local]
-    const step = this.#taken(where, () =>
-      this.#record(node, local, stepper.step(snapshot as AnyMachineSnapshot, event, pending())),
-    )
-    this.#follower.learn(local, event, cause, step)
+    const step = this.#taken(where, () => {
+      beginRun()
+      return this.#record(node, local, stepper.step(snapshot as AnyMachineSnapshot, event, pending()))
+    })
+    if (mayFollow) this.#follower.learn(local, event, cause, step)
     return step
   }
 
@@ -367,6 +379,8 @@ export class StepMaker {
   #survivors(node: number, before: number | undefined, step: LocalStep, { input, durable }: Start) {
     const { storage, stepper, inputs } = this.nodes[node]
     if (!storage) return undefined
+    // The context is computed first in a start, so it makes the same choices again.
+    if (before === undefined) beginRun()
     const { context, survivors } =
       before === undefined
         ? { context: stepper.freshContext(inputs[input], durable), survivors: undefined }
@@ -425,7 +439,7 @@ export class StepMaker {
     const { stepper, inputs } = this.nodes[node]
     // The context is shown only. It must not depend on the moment of the crash.
     this.#setClock(node, noTimers)
-    const fresh = stepper.freshContext(inputs[input], survivors.value as object)
+    const fresh = firstOutcome(() => stepper.freshContext(inputs[input], survivors.value as object))
     const context = this.#canonical(node, fresh, 'after a crash')
     return this.table.down(node, survivors, context, input, this.arranged(node, [], clock).list, isAbsent)
   }

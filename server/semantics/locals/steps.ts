@@ -1,5 +1,6 @@
 /** Cached local steps. Many steps have the same effects, so they share them. */
 import type { EventObject } from 'xstate'
+import type { Choice, Picker } from '../choices/tape.js'
 import type { AnyTransition } from '../machine/stateNode.js'
 import { noChange, type TimerChange } from '../timers/timers.js'
 import type { CanonicalValues } from '../values/values.js'
@@ -17,6 +18,22 @@ export interface Effects {
   readonly handled: boolean
   /** True if the step changes nothing, sends nothing, emits nothing and sets no timer, not even an equal one. */
   readonly silent: boolean
+  /** Only in a fork, which stands for a step that makes choices. It has no next local state and no other effects. */
+  readonly outcomes?: Outcomes | undefined
+  /** Only in the step of an outcome: its choices, in order. */
+  readonly choices?: readonly Choice[] | undefined
+}
+
+/** The ways in which a step that makes choices can go. */
+export interface Outcomes {
+  /** Steps that are actions of the model: all of them, or in a sampled model those that were {@link kept}. */
+  readonly steps: readonly Step[]
+  /** Steps of all outcomes, also in a sampled model. @throws ProtocolError if there are too many */
+  all(): readonly Step[]
+  /** Runs one outcome. */
+  picked(picker: Picker): Step
+  /** Makes one outcome an action of the model. @returns its index in {@link steps} */
+  kept(picker: Picker): number
 }
 
 /** A cached local step. */
@@ -63,6 +80,14 @@ export class Step implements Effects {
 
   get silent(): boolean {
     return this.effects.silent
+  }
+
+  get outcomes(): Outcomes | undefined {
+    return this.effects.outcomes
+  }
+
+  get choices(): readonly Choice[] | undefined {
+    return this.effects.choices
   }
 }
 

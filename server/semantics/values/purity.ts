@@ -3,7 +3,8 @@
  * randomness and the outside world throw an error as soon as they are used, and the stack shows the place.
  */
 
-import { clockOfNode } from '../../../protocols/model/index.js'
+import { chooserOfNode, clockOfNode } from '../../../protocols/model/index.js'
+import { nodeChooser } from '../choices/nodeChooser.js'
 import { WorldGuard } from '../effects/worldGuard.js'
 import { nodeClock } from '../timers/nodeClock.js'
 
@@ -18,7 +19,7 @@ const refuse = (what: string, instead: string) =>
   }
 
 const time = 'use `after` or a delayed raise; `readClock()` reads the clock of the node.'
-const chance = 'model a choice by several events or timers; the checker tries them all.'
+const chance = 'use `choose(...)` or `toss(p)`, or several events or timers; the checker tries them all.'
 const outside = 'make the other system a node, and send it a message.'
 
 /** `new Date(0)` is a pure computation; only the present moment is refused. */
@@ -49,6 +50,7 @@ const replacements: Replacement[] = [
   ...(globalThis.process ? [{ owner: process, key: 'hrtime', value: refuse('process.hrtime()', time) }] : []),
 ].filter(({ owner, key }) => key in owner)
 replacements.push({ owner: globalThis, key: clockOfNode, value: nodeClock })
+replacements.push({ owner: globalThis, key: chooserOfNode, value: nodeChooser })
 
 const guard = new WorldGuard(
   (what) =>

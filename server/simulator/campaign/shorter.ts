@@ -1,8 +1,10 @@
 /** Asks the checker for a shorter run that violates the same property, with no more faults and inputs. */
+
 import type { EventObject } from 'xstate'
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { check } from '../../checker/index.js'
 import { propertyOf } from '../../properties/index.js'
+import { hasTooManyOutcomes } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { ShorterRun } from '../../wire/simulation/campaign.js'
 import { listed, plural } from '../../wire/text/amounts.js'
@@ -51,7 +53,13 @@ export async function shorterRun(
     // The initial state is the first level, so runs have fewer than `known.length` steps. A timed protocol has
     // additional steps in which only time passes, so its depth has no limit.
     ...(!isTimed && { depth: known.length }),
+  }).catch((error) => {
+    if (!hasTooManyOutcomes(error)) throw error
   })
+  if (!report) {
+    const text = 'The checker cannot look for a shorter run, because a step has too many outcomes.'
+    return { answer: timeless ? enough(timeless.trace, isTimed) : { found: 'unknown', text }, states: 0 }
+  }
   const { trace: found } = report.properties[property]
   const distinct = report.statistics.distinct
   if (found && lengthOf(found) < known.length) return { answer: enough(found, isTimed), states: distinct }

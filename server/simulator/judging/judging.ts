@@ -60,8 +60,10 @@ export class Judging {
   /**
    * Judges the state, and the step that led to it. The numbers are those of `SuccessorSink`, but inputs have their
    * numbers in the memory.
+   *
+   * @param chooses has the step made choices? Then the same action may lead to another state next time.
    */
-  judge(kind: number, a: number, b: number): void {
+  judge(kind: number, a: number, b: number, chooses = false): void {
     const { memory, state } = this.run
     if (this.#judges) {
       const { judge, views } = memory
@@ -70,7 +72,9 @@ export class Judging {
       this.#configuration = configuration
       if (judge.judgesSteps && (kind <= ActionKind.restart || kind >= ActionKind.join)) {
         // Distinct actions have distinct codes; the operands stay far below 2^40.
-        const code = (kind <= ActionKind.lose ? a : b * memory.model.nodes.length + a) * 32 + kind
+        const action = (kind <= ActionKind.lose ? a : b * memory.model.nodes.length + a) * 32 + kind
+        // The judge does not remember such large codes.
+        const code = chooses ? action + 2 ** 32 : action
         if (!judge.knowsStep(before, code)) this.#step(before, code, { kind, a, b })
         views.taken = none
         views.put = none

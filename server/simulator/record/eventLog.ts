@@ -6,6 +6,8 @@ import { imul, mix } from '../../semantics/index.js'
 export type Happening = {
   /** Virtual time in microseconds. */
   readonly at: number
+  /** Indices of the options that the node has chosen in its step. `undefined` if it has made no choice. */
+  readonly picks?: readonly number[]
 } & (
   | {
       readonly type: 'deliver' | 'duplicate' | 'lose'
@@ -52,6 +54,13 @@ export class EventLog {
     b = imul(((b << 17) | (b >>> 15)) + a, 0x27d4eb2f)
     this.#a = a ^ (b >>> 15)
     this.#b = b ^ (a >>> 13)
+  }
+
+  /** Adds the choices of its step to the last action. */
+  noteChoices(picks: readonly number[]): void {
+    for (const pick of picks) this.#b = mix(this.#b + pick + 1)
+    const last = this.recorded?.pop()
+    if (last) this.recorded?.push({ ...last, picks })
   }
 
   /** 16 hexadecimal digits. */

@@ -1,3 +1,4 @@
+import type { Trace } from '../../wire/trace/trace.js'
 import type { RunCoverage } from '../campaign/runCoverage.js'
 import type { Happening } from './eventLog.js'
 
@@ -5,6 +6,8 @@ import type { Happening } from './eventLog.js'
 export interface RunData {
   readonly recorded?: Happening[]
   readonly coverage?: RunCoverage
+  /** What the nodes have to choose at their start, if the run follows a trace. */
+  readonly chosenAtStart?: Trace['initial']['chosen']
   /**
    * Amount of data that is measured. `in full`: everything, with time series and scenes. `in short`, for one of many
    * runs: one number for each quantity, histograms, and the latest events for progress reports. `undefined`: nothing.

@@ -81,6 +81,7 @@ export class Memory {
     earlier?: Memory,
   ) {
     this.model = new Model(protocol, earlier?.model)
+    this.model.localStates.isSampled = true
     this.model.localStates.runs.twice = mostTwice
     this.model.localStates.courses = earlier?.model.localStates.courses ?? new CourseCache()
     this.types = earlier?.types ?? new Map()
@@ -138,7 +139,7 @@ export class Memory {
     return number
   }
 
-  /** The step that an input causes; `undefined` if the machine has no transition for the input in this state. */
+  /** The step that an input causes, which may be a fork; `undefined` if the machine has no transition for the input in this state. */
   onInput(local: number, input: number): Step | undefined {
     const known = this.#onInput.get(local, input)
     if (known >= 0) return this.#inputSteps[known]

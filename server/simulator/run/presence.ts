@@ -5,11 +5,13 @@ import type { Judging } from '../judging/judging.js'
 import { Counter } from '../metrics/counters.js'
 import type { Meter } from '../metrics/meter.js'
 import type { EventLog } from '../record/eventLog.js'
+import type { Choices } from './choices.js'
 import type { Traffic } from './traffic.js'
 import type { World } from './world.js'
 
 /** Interface of a run that this part uses. */
 interface PeopledWorld extends World {
+  readonly choices: Choices
   readonly log: EventLog
   readonly meter: Meter | undefined
   readonly traffic: Traffic
@@ -89,7 +91,7 @@ export class Presence {
   #start(node: number, kind: number, type: 'restart' | 'join'): void {
     const { run } = this
     run.meter?.present(node, true)
-    const step = run.memory.model.localStates.restart(run.state[node])
+    const step = run.choices.drawn(node, run.memory.model.localStates.restart(run.state[node]))
     run.log.note(kind, run.now, node, 0)
     run.log.recorded?.push({ at: run.now, type, node })
     run.apply(node, step, kind, node, 0)

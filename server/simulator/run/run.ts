@@ -6,7 +6,7 @@
 import type { EventObject } from 'xstate'
 import type { Fault, TimedFault } from '../../../protocols/model/index.js'
 import { Random } from '../../search/index.js'
-import { ActionKind, areRivals, type Step } from '../../semantics/index.js'
+import { ActionKind, areRivals, picksOf, type Step } from '../../semantics/index.js'
 import type { Span } from '../../wire/simulation/spans.js'
 import type { RunCoverage } from '../campaign/runCoverage.js'
 import { absentNodes } from '../faults/absentNodes.js'
@@ -22,6 +22,7 @@ import { meterOf, Samples } from '../record/measuring.js'
 import type { RunData } from '../record/runData.js'
 import { type StateNames, stateNamesOf } from '../record/stateNames.js'
 import type { Setting } from '../setting.js'
+import { Choices } from './choices.js'
 import { Clocks, Timers } from './clocks/clocks.js'
 import { EventQueue } from './eventQueue.js'
 import type { Memory } from './memory.js'
@@ -48,6 +49,7 @@ export class Run {
   readonly traffic: Traffic
   readonly judging: Judging
   readonly faults: Faults
+  readonly choices: Choices
   readonly presence = new Presence(this)
   /** By node: function that is called when the node observes an answer. */
   readonly onAnswer: (((now: number) => void) | undefined)[] = []
@@ -71,7 +73,7 @@ export class Run {
     readonly setting: Setting,
     readonly seed: number,
     readonly stop: boolean | undefined,
-    { recorded, coverage, detail }: RunData = {},
+    { recorded, coverage, detail, chosenAtStart }: RunData = {},
   ) {
     this.#coverage = coverage
     if (setting.memory.isFull) setting.memory = setting.memory.renewed()
@@ -88,6 +90,7 @@ export class Run {
     const { nodes } = this.memory.model
     this.state = new Int32Array(nodes.length + 1)
     this.#delays = nodes.map(({ id }) => this.random(`delays ${id}`))
+    this.choices = new Choices(this, chosenAtStart)
     this.start = drawnStart(this)
     this.#timers = new Timers(
       new Clocks(this.start.clocks),
@@ -213,8 +216,9 @@ export class Run {
 
   /** Gives an input to a node's machine. @param input number in the memory @returns whether the machine takes it */
   given(node: number, input: number): boolean {
-    const step = this.memory.onInput(this.state[node], input)
-    if (!step) return this.#refused()
+    const found = this.memory.onInput(this.state[node], input)
+    const step = found && this.choices.drawn(node, found)
+    if (!step || (step.silent && !step.handled)) return this.#refused()
     this.meter?.count(Counter.inputs)
     this.log.note(ActionKind.input, this.now, node, this.memory.inputHashes[input])
     const { asked } = this
@@ -236,7 +240,7 @@ export class Run {
     this.meter?.count(Counter.timers)
     this.log.note(ActionKind.timer, this.now, node, timer)
     this.log.recorded?.push({ at: this.now, type: 'timer', node, timer: localStates.all[local].timers[timer].name })
-    this.apply(node, localStates.onTimer(local, timer), ActionKind.timer, node, timer)
+    this.apply(node, this.choices.drawn(node, localStates.onTimer(local, timer)), ActionKind.timer, node, timer)
   }
 
   /** Time at which the machine of a node reads the next millisecond, in microseconds. */
@@ -279,11 +283,13 @@ export class Run {
   /** Applies a step to its node and the network, and judges the result. For the numbers see {@link Judging.judge}. */
   apply(node: number, step: Step, kind: number, a: number, b: number): void {
     this.memory.steps++
+    const chooses = step.choices !== undefined
+    if (chooses) this.log.noteChoices(picksOf(step))
     this.#coverage?.stepped(this.memory, node, this.state[node], step, kind, a, b)
     this.#timers.change(node, step.timers, this.now)
     this.#moved(node, step.next)
     this.#effects(node, step)
-    this.judging.judge(kind, a, b)
+    this.judging.judge(kind, a, b, chooses)
     if (!step.silent) this.traffic.moved(node)
   }
 

@@ -1,6 +1,8 @@
 /** The initial state of a run. If the protocol has several, the seed chooses one. */
-import { choicesOf, nodesOf, type Protocol } from '../../../protocols/model/index.js'
+import { choicesOf, nodesOf, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type Step, Successors } from '../../semantics/index.js'
+import { number } from '../../wire/text/amounts.js'
+import type { Choices } from './choices.js'
 import { Clocks } from './clocks/clocks.js'
 import { type DrawnClocks, drawnClocks } from './clocks/drawnClocks.js'
 import type { World } from './world.js'
@@ -17,11 +19,15 @@ export interface Start {
  */
 const mostDraws = 1000
 
-/** Draws an initial state. Each of them is equally probable. */
-export function drawnStart(run: World): Start {
+/** The same for nodes that choose at their start. Their outcomes are not listed, so the simulation then gives up. */
+const mostWithChoices = 100_000
+
+/** Draws an initial state. All combinations of inputs are equally probable. */
+export function drawnStart(run: World & { readonly choices: Choices }): Start {
   const { setting } = run
   const { model } = run.memory
   const { starts } = model
+  starts.pickerOf = (node) => run.choices.ofStart(node)
   const ofClocks = run.random('clocks')
   const drawClocks = (attempt: number): DrawnClocks => {
     const drawn = drawnClocks(setting, model.nodes, ofClocks, attempt)
@@ -31,13 +37,22 @@ export function drawnStart(run: World): Start {
   let clocks = drawClocks(0)
   const startWith = (inputs: readonly number[]): Start => ({ steps: starts.steps(inputs), inputs, clocks })
   const mayRejectClocks = Boolean(setting.skew && model.protocol.initially)
-  if (!starts.areSeveral && !mayRejectClocks) return startWith(starts.inputs(0))
+  if (!starts.areSeveral && !model.protocol.initially) return startWith(starts.inputs(0))
   const numbers = run.random('start')
   const successors = new Successors(model)
-  for (let draw = 0; draw < mostDraws; draw++) {
-    const inputs = starts.choices.map((count) => numbers.below(count))
-    if (successors.mayStartWith(inputs)) return startWith(inputs)
+  let chooses = false
+  for (let draw = 0; draw < (chooses ? mostWithChoices : mostDraws); draw++) {
+    const start = startWith(starts.choices.map((count) => numbers.below(count)))
+    chooses ||= start.steps.some(({ choices }) => choices !== undefined)
+    const isOnly = !starts.areSeveral && !mayRejectClocks && !chooses
+    if (isOnly || successors.mayStartWith(start.steps)) return start
     if (mayRejectClocks) clocks = drawClocks(draw + 1)
+  }
+  if (chooses) {
+    throw new ProtocolError(
+      `"${model.protocol.name}": \`initially\` is false in all ${number(mostWithChoices)} initial states that were drawn. ` +
+        'Change `initially`, or what the nodes choose at their start.',
+    )
   }
   const { starts: all } = successors
   return startWith(starts.inputs(all[numbers.below(all.length)]))

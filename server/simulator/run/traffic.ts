@@ -8,6 +8,7 @@ import type { Meter } from '../metrics/meter.js'
 import type { EventLog } from '../record/eventLog.js'
 import type { Film, UnderWay } from '../record/film.js'
 import type { Setting } from '../setting.js'
+import type { Choices } from './choices.js'
 import { alone, Flights } from './flights.js'
 import { Lanes } from './lanes.js'
 import { Links, lostOnTheWay } from './links.js'
@@ -24,6 +25,7 @@ export interface Schedule {
 
 /** Interface of a run that traffic uses. */
 interface ConnectedWorld extends World {
+  readonly choices: Choices
   readonly log: EventLog
   readonly meter: Meter | undefined
   readonly film: Film | undefined
@@ -312,7 +314,7 @@ export class Traffic {
     const { flights, run } = this
     const to = flights.to[slot]
     const reads = clockReads()
-    const step = run.memory.model.localStates.onMessage(run.state[to], flights.envelope[slot])
+    const step = run.choices.drawn(to, run.memory.model.localStates.onMessage(run.state[to], flights.envelope[slot]))
     if (this.#keeps && step.silent && clockReads() !== reads && !this.#retrying.has(to)) {
       this.#retrying.add(to)
       run.later(run.nextReading(to), () => {

@@ -6,7 +6,7 @@
  */
 import type { EventObject } from 'xstate'
 import type { ClosedWorkload, Distribution, OpenWorkload, Workload } from '../../../protocols/model/index.js'
-import { ActionKind, anyTime, follow, type Step } from '../../semantics/index.js'
+import { ActionKind, anyTime, follow, indexIn, type Step } from '../../semantics/index.js'
 import { type Span, spanOf } from '../chance/sampling.js'
 import { mostDown } from '../faults/chaos.js'
 import type { Happening } from '../record/eventLog.js'
@@ -119,7 +119,7 @@ class Claim {
       (place, { kind, a, b }) => {
         this.#at = place + 1
         this.#times.atLeast(place, this.#at, 1)
-        this.#act(actions[place], kind, a, b)
+        this.#act(actions[place], kind, a, indexIn(b))
       },
     )
     demand(isTaken)

@@ -2,14 +2,14 @@
 import type { TimedFault } from '../../../protocols/model/index.js'
 import type { Happening } from '../record/eventLog.js'
 import { Run } from '../run/run.js'
+import type { Start } from '../run/start.js'
 import type { Setting } from '../setting.js'
 import type { Effort } from './effort.js'
 
 /** A run up to the violation of a property. */
 export interface Recorded {
   readonly setting: Setting
-  /** Index of the input with which each node started. */
-  readonly inputs: readonly number[]
+  readonly start: Start
   /** All faults of the run, also those after the violation. */
   readonly timeline: readonly TimedFault[]
   readonly actions: readonly Happening[]
@@ -47,5 +47,5 @@ export function* recorded(
   const found = violation()
   if (!found?.actions || found.at > until) return undefined
   const { actions, at, text } = found
-  return { setting, inputs: run.start.inputs, timeline: run.timeline, actions, at, text }
+  return { setting, start: run.start, timeline: run.timeline, actions, at, text }
 }

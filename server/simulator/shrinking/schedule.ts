@@ -11,9 +11,11 @@ import {
   actionOf,
   type CodedAction,
   Model,
+  pickerOf,
   type Step,
   Successors,
   TupleTree,
+  withOutcome,
 } from '../../semantics/index.js'
 import type { Happening } from '../record/eventLog.js'
 import { same } from './same.js'
@@ -72,12 +74,19 @@ export class Schedule {
   readonly #successors: Successors
   #effects: Effects | undefined
 
-  /** @param protocol result of {@link relaxed} */
+  /**
+   * @param protocol result of {@link relaxed}
+   * @param picksAtStart by node: indices of the options that it has chosen at its start
+   */
   constructor(
     readonly protocol: Protocol,
     readonly property: string,
+    picksAtStart: readonly (readonly number[])[] = [],
   ) {
     this.model = new Model(protocol)
+    // A simulated step may have more outcomes than a check can try.
+    this.model.localStates.isSampled = true
+    this.model.starts.pickerOf = (node) => pickerOf(picksAtStart[node])
     this.#judge = new Judge(this.model)
     this.#configurations = new TupleTree(this.model.width)
     this.#successors = new Successors(this.model)
@@ -165,17 +174,14 @@ export class Schedule {
         const local = localStates.all[configuration[node]]
         const timer = local.up ? local.timers.findIndex(({ name }) => name === action.timer) : -1
         if (timer < 0) return undefined
-        this.#apply(node, localStates.onTimer(configuration[node], timer))
-        return { kind: ActionKind.timer, a: node, b: timer }
+        return this.#own(ActionKind.timer, action, timer, localStates.onTimer(configuration[node], timer))
       }
       case 'input': {
         const { node } = action
         const found = localStates
           .onInputs(configuration[node])
           .find(({ input }) => same(this.model.inputs[input].event, action.event))
-        if (!found) return undefined
-        this.#apply(node, found.step)
-        return { kind: ActionKind.input, a: node, b: found.input }
+        return found && this.#own(ActionKind.input, action, found.input, found.step)
       }
       case 'crash': {
         const { node } = action
@@ -189,14 +195,12 @@ export class Schedule {
         const { node } = action
         const { up, isAbsent } = localStates.all[configuration[node]]
         if (up || isAbsent) return undefined
-        this.#apply(node, localStates.restart(configuration[node]))
-        return { kind: ActionKind.restart, a: node, b: 0 }
+        return this.#own(ActionKind.restart, action, 0, localStates.restart(configuration[node]))
       }
       case 'join': {
         const { node } = action
         if (!localStates.all[configuration[node]].isAbsent) return undefined
-        this.#apply(node, localStates.restart(configuration[node]))
-        return { kind: ActionKind.join, a: node, b: 0 }
+        return this.#own(ActionKind.join, action, 0, localStates.restart(configuration[node]))
       }
       case 'leave': {
         const { node } = action
@@ -221,8 +225,16 @@ export class Schedule {
     }
   }
 
+  /** Takes a step that needs no message. @param index index of the timer or the input */
+  #own(kind: number, action: Happening & { readonly node: number }, index: number, found: Step) {
+    const { step, outcome } = outcomeFor(found, action.picks)
+    if (kind === ActionKind.input && step.silent && !step.handled) return undefined
+    this.#apply(action.node, step)
+    return { kind, a: action.node, b: withOutcome(index, outcome) }
+  }
+
   /** Takes the same message if it is in flight, else any message of its type between the same nodes. */
-  #message({ type, from, to, message }: Happening & { readonly type: 'deliver' | 'duplicate' | 'lose' }) {
+  #message({ type, from, to, message, picks }: Happening & { readonly type: 'deliver' | 'duplicate' | 'lose' }) {
     const { mailboxes, envelopes, localStates, protocol } = this.model
     const { configuration, network } = this.#successors
     const mailbox = network[to]
@@ -244,11 +256,18 @@ export class Schedule {
       return { kind: ActionKind.lose, a: envelope, b: position }
     }
     if (!localStates.all[configuration[to]].isReachable && !envelopes.all[envelope].order) return undefined
-    const step = localStates.onMessage(configuration[to], envelopes.all[envelope].content)
+    const { step, outcome } = outcomeFor(
+      localStates.onMessage(configuration[to], envelopes.all[envelope].content),
+      picks,
+    )
     if (step.silent && protocol.network.unhandled === 'keep') return undefined
     if (type === 'deliver') network[to] = mailboxes.afterDelivery(mailbox, position)
     this.#apply(to, step)
-    return { kind: type === 'deliver' ? ActionKind.deliver : ActionKind.duplicate, a: envelope, b: position }
+    return {
+      kind: type === 'deliver' ? ActionKind.deliver : ActionKind.duplicate,
+      a: envelope,
+      b: withOutcome(position, outcome),
+    }
   }
 
   #apply(node: number, step: Step): void {
@@ -263,4 +282,11 @@ export class Schedule {
     }
     if (observations !== 0) observers.move(configuration, observations)
   }
+}
+
+/** The step in which a node chooses as it did in the run, as far as it can, and the number of that outcome. */
+function outcomeFor(step: Step, picks: Happening['picks']): { readonly step: Step; readonly outcome: number } {
+  if (!step.outcomes) return { step, outcome: 0 }
+  const outcome = step.outcomes.kept(pickerOf(picks))
+  return { step: step.outcomes.steps[outcome], outcome }
 }

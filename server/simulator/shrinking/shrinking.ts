@@ -4,7 +4,7 @@
  * simulated again with fewer faults. A much smaller run that is possible only without time is added to the result.
  */
 import { propertyOf } from '../../properties/index.js'
-import { needsClocks } from '../../semantics/index.js'
+import { chosenAtStart, needsClocks, picksOf } from '../../semantics/index.js'
 import { startText } from '../../traces/index.js'
 import type { RunSummary } from '../../wire/simulation/simulation.js'
 import { plural } from '../../wire/text/amounts.js'
@@ -84,8 +84,9 @@ function* smallTrace(
 }
 
 /** Text about the violation, with the initial state of the run if there are several. */
-function textOf({ setting, inputs, text }: Recorded): string {
-  const start = startText(setting.memory.model, inputs)
+function textOf({ setting, start: { inputs, steps }, text }: Recorded): string {
+  const { model } = setting.memory
+  const start = startText(model, inputs, chosenAtStart(model, steps))
   return start ? `${text} ${start}` : text
 }
 
@@ -104,11 +105,11 @@ interface Essence {
   readonly taken: Taken
 }
 
-function scheduleOf({ setting, inputs }: Recorded, property: string, actions: Recorded['actions']): Schedule {
+function scheduleOf({ setting, start }: Recorded, property: string, actions: Recorded['actions']): Schedule {
   const { protocol, memory } = setting
   // The delays of the simulation, so that the numbers of the delays are the same.
-  const simulated = { ...startingWith(protocol, inputs), delays: memory.protocol.delays }
-  return new Schedule(relaxed(simulated, property, actions), property)
+  const simulated = { ...startingWith(protocol, start.inputs), delays: memory.protocol.delays }
+  return new Schedule(relaxed(simulated, property, actions), property, start.steps.map(picksOf))
 }
 
 /** A few actions that violate the property without time. */

@@ -6,7 +6,7 @@
  */
 import { fairnessFor, type KnownProperty, propertyOf, StateValue } from '../../properties/index.js'
 import { FairLabels, forbiddenBy, isOneValue, Level, Obligations } from '../../search/index.js'
-import { ActionKind, areEqual, type CodedAction, Successors, Views } from '../../semantics/index.js'
+import { ActionKind, areEqual, type CodedAction, outcomeIn, Successors, Views } from '../../semantics/index.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import type { Replayed } from './replayed.js'
 
@@ -183,7 +183,9 @@ class OwnRun {
 
 /** The position of a message in its mailbox depends on the other messages, so it is not compared. */
 const isLike = ({ kind, a, b }: CodedAction, other: CodedAction): boolean =>
-  kind === other.kind && a === other.a && (kind <= ActionKind.lose ? b < 0 === other.b < 0 : b === other.b)
+  kind === other.kind &&
+  a === other.a &&
+  (kind <= ActionKind.lose ? b < 0 === other.b < 0 && outcomeIn(b) === outcomeIn(other.b) : b === other.b)
 
 const any = () => true
 

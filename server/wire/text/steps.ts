@@ -2,7 +2,7 @@
 
 import { tickText } from '../trace/mergedTicks.js'
 import { l10n } from './l10n.js'
-import { eventText } from './values.js'
+import { eventText, valueText } from './values.js'
 
 /** A step in the words of written runs; see `RunStep` in the kit. Messages and inputs are events or their types. */
 export interface StepWords {
@@ -73,6 +73,10 @@ export function stepText(step: StepWords, { isIgnored, isOutcome, state, millise
 
 /** End of the sentence about a message of which another copy is in the network. */
 export const copyStays = (): string => l10n.t(', and a copy stays in the network')
+
+/** End of the sentence about a step that makes choices; empty for other steps. */
+export const chosenText = (chosen: readonly unknown[] | undefined): string =>
+  chosen?.length ? l10n.t('; it chooses {0}', chosen.map(valueText).join(', ')) : ''
 
 function receivedText(to: unknown, message: unknown, from: unknown, isIgnored = false): string {
   const [node, event] = [String(to), eventText(message)]

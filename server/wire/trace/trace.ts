@@ -131,6 +131,8 @@ export interface TraceStep {
   readonly action: TraceAction
   /** The step in one line: "server2 receives requestVote(term 1) from server1". */
   readonly text: string
+  /** Results of the calls of `choose()` and `toss()` in this step, in order. `undefined` if there were none. */
+  readonly chosen?: readonly JsonValue[]
   /** New local states of the nodes that changed, mostly of one node. */
   readonly nodes: { readonly [id: NodeId]: NodeState }
   /** Changes of these nodes, for readers. */
@@ -216,6 +218,8 @@ export interface Trace {
     readonly nodes: { readonly [id: NodeId]: NodeState }
     /** Messages that the nodes sent at the start, in their entry actions. */
     readonly sent: readonly TraceMessage[]
+    /** What nodes have chosen at their start; see {@link TraceStep.chosen}. `undefined` if none has. */
+    readonly chosen?: { readonly [id: NodeId]: readonly JsonValue[] }
     /** `undefined` if no machine reads clocks. */
     readonly clocks?: Clocks
     /** State of the machine that judges the property. `undefined` if the property has none. */

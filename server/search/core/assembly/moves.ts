@@ -179,7 +179,7 @@ function applyMailboxes(nodes: u32, isCached: bool): bool {
           setComponent(row + row_key, first + node, load<u32>(place) - 1)
         } else begin(move, nodes)
         store<u32>(row, word >> envelopeShift, row_a)
-        store<u32>(row, position, row_b)
+        store<u32>(row, position | load<u32>(move, move_b), row_b)
         apply(move, node, nodes)
         if (missing || !kept()) return false
         hasRow = true

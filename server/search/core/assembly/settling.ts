@@ -7,6 +7,7 @@ import { group, storedKey, takeKey } from './tables/combinations'
 import { flag_decidesNothing, flag_depends, flagsOf, isOutside, numberOf, unknown } from './tables/configurations'
 import { askForSent, isSending, send } from './cluster/sending'
 import { isInside, judgeConfiguration, judgeInRound, judgeState, judgeStep } from './imports'
+import { outcomeShift } from './tables/moveLists'
 import { isStepAt, noteStepAt, placeOfStep } from './judgedSteps'
 import { component, unpack } from './tables/layout'
 import { remembered } from './tables/memo'
@@ -276,7 +277,9 @@ function judgeTransition(at: u32, number: u32): void {
   // The position of a message in its mailbox (`b`) has no influence on the step, so the code does not contain it.
   const code = (kind <= 2 ? a : b * get(field_nodes) + a) * 32 + kind + 1
   const place = placeOfStep(before, code)
-  if (isStepAt(place, before, code)) return
+  // The code has no room for the outcome of a choice, so only the first one is cached.
+  const isCached = b >> outcomeShift === 0
+  if (isCached && isStepAt(place, before, code)) return
   if (alone) {
     const configuration = configurationOf(at)
     show(at + row_key)
@@ -286,5 +289,5 @@ function judgeTransition(at: u32, number: u32): void {
     // and action.
     leaveStep(parent, kind, a, b, number)
   }
-  noteStepAt(place, before, code)
+  if (isCached) noteStepAt(place, before, code)
 }

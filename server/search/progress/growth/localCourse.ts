@@ -1,6 +1,6 @@
 /** The event with which a node takes a step, and the functions of the author that the step runs. */
 import type { AnyStateMachine, EventObject } from 'xstate'
-import { ActionKind, type CodedAction, type Course, Courses, type Model } from '../../../semantics/index.js'
+import { ActionKind, type CodedAction, type Course, Courses, indexIn, type Model } from '../../../semantics/index.js'
 
 /** The event of a local step, and its name for people. */
 export interface LocalEvent {
@@ -24,11 +24,11 @@ export function localEventOf(model: Model, { kind, a, b }: CodedAction, locals: 
       return b < 0 ? undefined : { node: to, event, name: event.type }
     }
     case ActionKind.timer: {
-      const { event, name, to } = model.localStates.all[locals[a]].timers[b]
+      const { event, name, to } = model.localStates.all[locals[a]].timers[indexIn(b)]
       return to === undefined ? { node: a, event, name } : undefined
     }
     case ActionKind.input: {
-      const { event } = model.inputs[b]
+      const { event } = model.inputs[indexIn(b)]
       return { node: a, event, name: event.type }
     }
     default:

@@ -2,7 +2,7 @@
  * Actions of single nodes, and the question if two actions of one node commute. Nothing is assumed of machines: both
  * orders are compared step by step, with the steps that the search remembers anyway.
  */
-import { ActionKind, type Model, nowhere, PairMemo, type Step, slot } from '../../../semantics/index.js'
+import { ActionKind, type Model, nowhere, outcomesOf, PairMemo, type Step, slot } from '../../../semantics/index.js'
 import { ContentOrder } from '../../leastPaths/contentOrder.js'
 import { NumberedPairs } from '../numbered.js'
 
@@ -37,7 +37,7 @@ export class LocalActions {
     return this.#all[number]
   }
 
-  /** Step by an action in a local state; `undefined` if the action is impossible there. Not for crashes. */
+  /** Step by an action in a local state; `undefined` if the action is impossible there. It may be a fork. Not for crashes. */
   step(local: number, { kind, of }: LocalAction): Step | undefined {
     const { localStates, envelopes } = this.model
     const { up, isSending, timers } = localStates.all[local]
@@ -57,8 +57,18 @@ export class LocalActions {
   after(local: number, action: LocalAction): readonly number[] {
     const { localStates } = this.model
     if (action.kind === ActionKind.crash) return localStates.all[local].up ? localStates.crashes(local) : []
-    const step = this.step(local, action)
-    return step ? [step.next] : []
+    return this.outcomes(local, action).map(({ next }) => next)
+  }
+
+  /** Steps of all outcomes of an action in a local state; none for a crash, or if the action is impossible. */
+  outcomes(local: number, action: LocalAction): readonly Step[] {
+    const step = action.kind === ActionKind.crash ? undefined : this.step(local, action)
+    return step ? outcomesOf(step) : []
+  }
+
+  /** Does the step of an action make choices in a local state? */
+  chooses(local: number, action: LocalAction): boolean {
+    return action.kind !== ActionKind.crash && this.step(local, action)?.outcomes !== undefined
   }
 
   /**
@@ -100,9 +110,11 @@ export class LocalActions {
     if (a.kind === ActionKind.crash || b.kind === ActionKind.crash) return false
     const first = this.step(local, a)
     const other = this.step(local, b)
+    // Outcomes of choices are not compared.
+    if (first?.outcomes || other?.outcomes) return false
     const second = first && this.step(first.next, b)
     const last = other && this.step(other.next, a)
-    if (!second || !last || second.next !== last.next) return false
+    if (!second || !last || second.outcomes || last.outcomes || second.next !== last.next) return false
     return this.#areSame([...first.sent, ...second.sent], [...other.sent, ...last.sent])
   }
 

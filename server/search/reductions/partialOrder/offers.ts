@@ -15,7 +15,7 @@
  * run is still possible after the invisible action, and decides the property, too. That action leads to a state that is
  * expanded later, and since the number of states is finite, this case cannot repeat for ever.
  */
-import { ActionKind, type Model, type SuccessorSink, type Successors } from '../../../semantics/index.js'
+import { ActionKind, indexIn, type Model, type SuccessorSink, type Successors } from '../../../semantics/index.js'
 import { SparesLittle } from '../refusal.js'
 import type { PersistentSet, PersistentSets } from './persistentSets.js'
 import type { Change } from './propertyReads.js'
@@ -195,7 +195,7 @@ export class Offers {
         })
       this.successors.expandNode(node, {
         successor: (kind, a, b, step) => {
-          if (isWanted(kind, a, b)) more = sink.successor(kind, a, b, step)
+          if (isWanted(kind, a, indexIn(b))) more = sink.successor(kind, a, b, step)
           return more
         },
       })
@@ -204,6 +204,10 @@ export class Offers {
 
   /** Offer of the actions of a persistent set; `undefined` if these actions are not enough. */
   #offer(set: PersistentSet, leadersOf: LeadersOf): Offer | undefined {
+    // An offer names one move for each action, so steps that make choices are only ever postponed.
+    const chooses = ({ node, action }: NodeAction) =>
+      set.locals[node].some((at) => this.sets.actions.chooses(at, action))
+    if (set.actions.some(chooses)) return undefined
     const inside: Change[] = []
     if (this.bound.any) {
       for (const each of set.actions) {

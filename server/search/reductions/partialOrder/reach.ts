@@ -150,21 +150,21 @@ export class Reach {
     this.#tried++
     const { actions } = this
     const isCrash = action.kind === ActionKind.crash
-    const step = isCrash ? undefined : actions.step(local, action)
-    if (!isCrash && !step) return
+    const outcomes = actions.outcomes(local, action)
+    if (!isCrash && outcomes.length === 0) return
     if (
       this.#sharesBudget(action) ||
       this.#waiting[node].some((each) => !actions.commute(local, each, action)) ||
-      (this.#forgets && step?.sent.some((envelope) => this.#isWaiting(envelope)))
+      (this.#forgets && outcomes.some(({ sent }) => sent.some((envelope) => this.#isWaiting(envelope))))
     ) {
       this.#conflict = event
       return
     }
     this.steps.push(event)
-    if (!step) for (const next of actions.after(local, action)) this.#reach(node, next, event)
-    else {
-      this.#reach(node, step.next, event)
-      for (const envelope of step.sent) this.#send(envelope, event)
+    if (isCrash) for (const next of actions.after(local, action)) this.#reach(node, next, event)
+    for (const { next, sent } of outcomes) {
+      this.#reach(node, next, event)
+      for (const envelope of sent) this.#send(envelope, event)
     }
   }
 
@@ -179,7 +179,7 @@ export class Reach {
     if (!this.#forgets) return false
     return this.waiting.some(({ node, action }) =>
       [...this.#locals[node].keys()].some((local) => {
-        const sent = action.kind === ActionKind.crash ? [] : (actions.step(local, action)?.sent ?? [])
+        const sent = actions.outcomes(local, action).flatMap((step) => step.sent)
         return sent.some((envelope) => this.#messages[actions.model.envelopes.all[envelope].to].has(envelope))
       }),
     )

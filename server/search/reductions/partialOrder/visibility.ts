@@ -45,6 +45,6 @@ export class Visibility implements Sight {
   }
 
   #sends(local: number, { action }: NodeAction): boolean {
-    return action.kind !== ActionKind.crash && (this.actions.step(local, action)?.sent.length ?? 0) > 0
+    return this.actions.outcomes(local, action).some(({ sent }) => sent.length > 0)
   }
 }

@@ -2,12 +2,15 @@
  * Full comparison of local steps with their renamings. It produces the message that explains a difference.
  * `equivariance.ts` has a faster comparison, which only tells that there is a difference.
  */
-import { type Model, OrderMatters, type Step } from '../../../semantics/index.js'
+import { type Model, OrderMatters, outcomesOf, type Step } from '../../../semantics/index.js'
 import { eventText, stateText, valueText } from '../../../wire/text/values.js'
 import { ReductionRefused } from '../refusal.js'
 import type { RenamedObservers } from './renamedObservers.js'
 import type { Renaming } from './renaming.js'
 import { moved, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
+
+/** Largest number of outcomes of a step that a message names. */
+const mostShown = 4
 
 export class ComparedSteps {
   constructor(
@@ -94,7 +97,9 @@ export class ComparedSteps {
       const only = { ...timers[index] }
       const name = this.model.values.of(this.renaming.value([only.event, only.to, only.left], to)).name
       return all[other].timers.findIndex(
-        (timer) => (only.outcome ? timer.id === only.id : timer.name === only.name) && this.model.values.of([timer.event, timer.to, timer.left]).name === name,
+        (timer) =>
+          (only.outcome ? timer.id === only.id : timer.name === only.name) &&
+          this.model.values.of([timer.event, timer.to, timer.left]).name === name,
       )
     }
     const firing = (of: number) => (isTimed ? localStates.onRipeTimers(of) : localStates.onTimers(of))
@@ -150,7 +155,23 @@ export class ComparedSteps {
     if (!this.#same(step, other, to)) this.#refuseSteps(local, to, occasion, step, other)
   }
 
+  /** Steps that make choices must have the same outcomes, in any order. */
   #same(step: Step, other: Step, to: Permutation): boolean {
+    if (!step.outcomes && !other.outcomes) return this.#sameOutcome(step, other, to)
+    const renamed = new Set(outcomesOf(step).map((outcome) => this.#key(outcome, to)))
+    const others = new Set(outcomesOf(other).map((outcome) => this.#key(outcome, undefined)))
+    return renamed.size === others.size && [...renamed].every((key) => others.has(key))
+  }
+
+  /** Text that is the same for outcomes with the same result. @param to renaming that is applied first */
+  #key({ handled, silent, next, observations, sent }: Step, to: Permutation | undefined): string {
+    const { renaming, observers } = this
+    const messages = Int32Array.from(sent, (envelope) => (to ? renaming.envelope(envelope, to) : envelope))
+    const results = to ? [renaming.local(next, to), observers.observations(observations, to)] : [next, observations]
+    return `${handled} ${silent} ${results} ${inOrder(this.model, messages)}`
+  }
+
+  #sameOutcome(step: Step, other: Step, to: Permutation): boolean {
     if (step.handled !== other.handled || step.silent !== other.silent) return false
     if (this.renaming.local(step.next, to) !== other.next || step.sent.length !== other.sent.length) return false
     if (this.observers.observations(step.observations, to) !== other.observations) return false
@@ -211,7 +232,12 @@ export class ComparedSteps {
    *
    * @param before number of the local state before the step. If given, the text says whether nothing changes.
    */
-  #stepText({ next, sent, observations }: Step, before: number | undefined): string {
+  #stepText(step: Step, before: number | undefined): string {
+    const texts = [...new Set(outcomesOf(step).map((outcome) => this.#outcomeText(outcome, before)))]
+    return `${texts.slice(0, mostShown).join(', or ')}${texts.length > mostShown ? ', or more' : ''}`
+  }
+
+  #outcomeText({ next, sent, observations }: Step, before: number | undefined): string {
     const { localStates, envelopes, nodes } = this.model
     const { snapshot, context } = localStates.all[next]
     const messages = Array.from(sent, (envelope) => envelopes.all[envelope]).map(

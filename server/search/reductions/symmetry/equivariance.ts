@@ -22,6 +22,7 @@ import {
   type Model,
   type Outcome,
   PairMemo,
+  Step,
   slot,
 } from '../../../semantics/index.js'
 import { eventText } from '../../../wire/text/values.js'
@@ -168,31 +169,34 @@ export class Equivariance {
    *
    * @param cause number of the envelope, or -1 minus the number of the input
    */
-  #verifyOrbit(local: number, cause: number, step: Outcome): void {
+  #verifyOrbit(local: number, cause: number, step: Outcome | Step): void {
     const { next, observations, handled, silent } = step
     const { renaming, nodes, model } = this
     const sent = inOrder(model, Int32Array.from(step.sent))
-    const outcome = { next, sent, observations, handled, silent }
+    // A step that makes choices has no single outcome to expect, so it is always compared in full.
+    const outcome = step instanceof Step && step.outcomes ? undefined : { next, sent, observations, handled, silent }
     const cells = renaming.cellsOfLocal(local)
     const sets = setsOf(nodes, cause < 0 ? [cells] : [cells, renaming.cellsOfEnvelope(cause)])
     for (const set of sets.flat()) {
       for (let i = 1; i < set.length; i++) {
         const to = nodes.exchange(set[i - 1], set[i])
-        if (!isSameOutcome(this.#renamed(outcome, to), outcome)) this.#compared.compare(local, cause, to)
+        if (!outcome || !isSameOutcome(this.#renamed(outcome, to), outcome)) this.#compared.compare(local, cause, to)
       }
     }
-    const course = this.#courseOf(local, cause, outcome)
-    let repeated = false
+    const course = outcome && this.#courseOf(local, cause, outcome)
+    let repeated = !outcome
     arrange(nodes, sets, (to) => {
       const at = renaming.local(local, to)
       const by = cause < 0 ? cause : renaming.envelope(cause, to)
       const { event } = cause < 0 ? model.inputs[-1 - cause] : model.envelopes.all[by]
-      const expected = this.#renamed(outcome, to)
-      const asExpected = inAnyOrder(
-        () =>
-          (course !== undefined && leadsAsExpected(model, at, event, course, expected)) ||
-          doesAsExpected(model, at, event, expected),
-      )
+      const expected = outcome && this.#renamed(outcome, to)
+      const asExpected =
+        expected &&
+        inAnyOrder(
+          () =>
+            (course !== undefined && leadsAsExpected(model, at, event, course, expected)) ||
+            doesAsExpected(model, at, event, expected),
+        )
       if (!asExpected) {
         if (!repeated) this.#repeat(local, cause)
         repeated = true

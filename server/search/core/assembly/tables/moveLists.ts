@@ -6,7 +6,7 @@ import { remembered } from './memo'
 
 /**
  * Offsets of the words of a move, in bytes. The envelopes that it sends follow. In a move of a message, `a` and `b` are
- * 0, because the message determines them.
+ * 0, because the message determines them; only the bits of an outcome are set in `b`.
  */
 export const move_kind: u32 = 0
 export const move_a: u32 = 4
@@ -15,6 +15,8 @@ export const move_local: u32 = 12
 export const move_surroundings: u32 = 16
 export const move_observations: u32 = 20
 export const moveBytes: u32 = 24
+/** Bits of `b` from here on are the number of the outcome, if the step makes choices. */
+export const outcomeShift: u32 = 17
 /** Word of a node's change by a step of time: the node's mailbox afterwards. */
 export const move_mailbox: u32 = 4
 /** Bit of a move's first word that is set if the move is not a fault. */

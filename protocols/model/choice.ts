@@ -1,0 +1,74 @@
+/** Choices inside a step: a check tries every outcome, and everything else draws one. */
+
+/**
+ * Key of the global function that decides the choices of the machine that runs. The function is global because a
+ * program may have two copies of the library. Only checks, simulations and running nodes set it.
+ */
+export const chooserOfNode = Symbol.for('protocol-notebook.chooser')
+
+/**
+ * Returns one of the options. A Set is passed as it is, because a choice does not depend on its order.
+ *
+ * @param probability probability of the first of two options. Default: all options are equally likely
+ */
+type Chooser = <T>(options: readonly T[] | ReadonlySet<T>, probability?: number) => T
+
+/** Index of the option that a random number selects. @param unit at least 0, and less than 1 */
+export const drawnIndex = (unit: number, count: number, probability: number | undefined): number =>
+  probability === undefined ? Math.floor(unit * count) : Number(unit >= probability)
+
+const atRandom: Chooser = (options, probability) => {
+  const all = [...options]
+  return all[drawnIndex(Math.random(), all.length, probability)]
+}
+
+const chooser = (): Chooser => (globalThis as { [chooserOfNode]?: Chooser })[chooserOfNode] ?? atRandom
+
+const isCollection = (value: unknown): value is Iterable<unknown> =>
+  typeof value === 'object' && value !== null && Symbol.iterator in value
+
+/** With this bound of a type parameter, the compiler infers `'yes'` and not `string` for a text. */
+type Option = string | number | bigint | boolean | symbol | object | null | undefined
+
+/**
+ * Returns one of the options. Guards, assigners, actions, delays, messages and the `context` function of a machine may
+ * call it, also several times in one step. Properties, monitors and conditions may not.
+ *
+ * - A check tries every outcome. No outcome is owed: a fair run may get the same one for ever.
+ * - A simulation draws by its seed, and `createActor` at random. All options are equally likely.
+ *
+ * A single array, Set or other iterable object is the list of the options: `choose([1, 2])` is 1 or 2. To choose among
+ * lists, pass several, or a list of them: `choose([1], [1, 2])`, `choose(lists)`.
+ *
+ * @throws if there is no option
+ * @example assign({ vote: () => choose('yes', 'no') })
+ * @example send(({ context }) => choose(context.peers), { type: 'gossip' })
+ */
+export function choose<T extends Option>(options: Iterable<T> & object): T
+export function choose<T>(options: Iterable<T> & object): T
+export function choose<T extends readonly Option[]>(...options: T): T[number]
+export function choose<T>(...options: readonly T[]): T
+export function choose(...given: readonly unknown[]): unknown {
+  const listed = given.length === 1 && isCollection(given[0]) ? given[0] : given
+  const options = listed instanceof Set ? listed : [...listed]
+  if (('size' in options ? options.size : options.length) === 0) {
+    throw new Error('choose() needs at least one option. If the list may be empty, test that first, in a guard.')
+  }
+  return chooser()(options)
+}
+
+/**
+ * Returns true with a probability, and false otherwise. A check tries both outcomes, however unlikely one of them is;
+ * `toss(0)` and `toss(1)` have only one. See {@link choose} for where it may be called.
+ *
+ * @param probability from 0 to 1. Default: 0.5
+ * @throws if the probability is not a number from 0 to 1
+ * @example guards: { fails: () => toss(0.01) }
+ */
+export function toss(probability = 0.5): boolean {
+  if (typeof probability !== 'number' || !(probability >= 0 && probability <= 1)) {
+    const given = typeof probability === 'object' ? 'an object. As a guard, write () => toss()' : String(probability)
+    throw new Error(`toss() takes a probability from 0 to 1, not ${given}.`)
+  }
+  return probability === 0 || probability === 1 ? chooser()([probability === 1]) : chooser()([true, false], probability)
+}

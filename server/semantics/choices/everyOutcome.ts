@@ -1,0 +1,70 @@
+/** Runs a step once for each sequence of its choices. Later choices may depend on earlier ones. */
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { number } from '../../wire/text/amounts.js'
+import { ImpureError } from '../values/purity.js'
+import { type Choice, type Picker, Tape } from './tape.js'
+
+/** Limit on the outcomes of a step. Their numbers must fit into an operand; see operands.ts. */
+const mostOutcomes = 10_000
+/** Limit on the choices of one outcome. A loop that may choose for ever would take long to meet the other limit. */
+const mostChoices = 100
+
+const tooManyOutcomes =
+  `its choices have more than ${number(mostOutcomes)} outcomes in one step, and a check tries them all. ` +
+  'Choose among fewer options, spread the choices over several steps, or use simulate.'
+const tooManyChoices =
+  `it makes more than ${mostChoices} choices in one step, and a check tries all their outcomes. ` +
+  'If a loop goes on as long as a choice says so, limit its rounds, or use simulate.'
+
+/** Has a check ended because a step has more outcomes than it can try? */
+export const hasTooManyOutcomes = (error: unknown): boolean =>
+  error instanceof ProtocolError && [tooManyOutcomes, tooManyChoices].some((text) => error.message.includes(text))
+
+export interface Played<T> {
+  readonly result: T
+  readonly choices: readonly Choice[]
+}
+
+/**
+ * Results of all outcomes, in the order of their options.
+ *
+ * @param work see {@link Tape.play}
+ * @throws ImpureError from inside of `work`, if there are too many
+ */
+export function* everyOutcome<T>(work: () => T): Generator<Played<T>, void> {
+  let known = 1
+  let refusal: string | undefined
+  let begun: Choice[] = []
+  const first: Picker = ({ length }, _, place) => {
+    known += length - 1
+    if (known > mostOutcomes) refusal = tooManyOutcomes
+    else if (length > 1 && place >= mostChoices && realChoices(begun) >= mostChoices) refusal = tooManyChoices
+    if (refusal) throw new ImpureError(refusal)
+    return 0
+  }
+  for (;;) {
+    const choices = begun
+    const result = new Tape(first, choices).play(work)
+    // The machine has caught the error.
+    if (refusal) throw new ProtocolError(`A machine is refused: ${refusal}`)
+    yield { result, choices }
+    const last = choices.findLastIndex(({ options, index }) => index < options.length - 1)
+    if (last < 0) return
+    begun = [...choices.slice(0, last), { ...choices[last], index: choices[last].index + 1 }]
+  }
+}
+
+const realChoices = (choices: readonly Choice[]): number => choices.filter(({ options }) => options.length > 1).length
+
+/** Result of the outcome in which each choice is for its first option. */
+export const firstOutcome = <T>(work: () => T): T => (everyOutcome(work).next().value as Played<T>).result
+
+/** Does some outcome pass a test? One that fails counts, and so do too many to try. @param test runs the step */
+export function mayPass(test: () => boolean): boolean {
+  try {
+    for (const { result } of everyOutcome(test)) if (result) return true
+    return false
+  } catch {
+    return true
+  }
+}

@@ -1,0 +1,31 @@
+/** Who decides the choices of the machine that runs. Only one machine runs at a time. */
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { itemsIn } from '../values/orders.js'
+
+export interface Chooser {
+  /** Returns one of the options. @param probability see `drawnIndex` */
+  choose(options: readonly unknown[], probability: number | undefined): unknown
+}
+
+/** `undefined` while no step of a node runs. */
+let current: Chooser | undefined
+
+export const currentChooser = (): Chooser | undefined => current
+
+/** Sets the chooser. @returns the one before, which the caller has to put back */
+export function exchangeChooser(chooser: Chooser | undefined): Chooser | undefined {
+  const before = current
+  current = chooser
+  return before
+}
+
+/** The chooser of checks, simulations and running nodes, for `choose()` and `toss()`. */
+export function nodeChooser(options: readonly unknown[] | Set<unknown>, probability?: number): unknown {
+  if (!current) {
+    throw new ProtocolError(
+      'choose() and toss() are for the machines of nodes. Let a node choose, and read the result in its context or in ' +
+        'what it emits. For several initial states, there is also `input: () => oneOf(...)`.',
+    )
+  }
+  return current.choose(Array.isArray(options) ? options : [...itemsIn(options as Set<unknown>)], probability)
+}

@@ -1,0 +1,111 @@
+/**
+ * Steps that make choices. A step first runs as if there were none, so that other machines pay nothing. Its first choice
+ * interrupts it, and a fork takes its place: a step that leads nowhere, and has one real step for each outcome.
+ */
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { nothingElse, type Outcomes, Step } from '../locals/steps.js'
+import { everyOutcome, mayPass, type Played } from './everyOutcome.js'
+import { type Chooser, exchangeChooser } from './nodeChooser.js'
+import { type Picker, Tape } from './tape.js'
+
+/** One object, because making an error takes as long as a step. */
+const interruption = new ProtocolError('The step makes a choice.')
+let interruptions = 0
+
+const interrupting: Chooser = {
+  choose() {
+    interruptions++
+    throw interruption
+  },
+}
+
+/**
+ * Runs a step, unless it makes a choice.
+ *
+ * @param make gets the three other parameters, because a closure for each step would cost time
+ * @returns `undefined` if it makes one. The count tells, because XState or the machine may catch the error.
+ */
+export function unlessChoosing<M, C, S>(
+  make: (this: M, local: number, cause: C) => S,
+  maker: M,
+  local: number,
+  cause: C,
+): S | undefined {
+  const count = interruptions
+  const before = exchangeChooser(interrupting)
+  try {
+    const step = make.call(maker, local, cause)
+    return interruptions === count ? step : undefined
+  } catch (error) {
+    if (interruptions === count) throw error
+    return undefined
+  } finally {
+    exchangeChooser(before)
+  }
+}
+
+/**
+ * The fork of a step that makes choices. It is silent only if all outcomes are, and then so are its steps. Otherwise an
+ * outcome without an effect is an action like the others: if it were none, fairness would force another outcome.
+ *
+ * @param make runs the step
+ * @param isSampled true if outcomes are computed only on demand. Then only their own steps say whether they are silent.
+ */
+export function forkOf(make: () => Step, isSampled: boolean): Step {
+  if (isSampled) return new Step(nowhere, { ...nothingElse, outcomes: new StepOutcomes(make) })
+  const steps = stepsOf(make)
+  const [{ silent }] = steps
+  const handled = steps.some((step) => step.handled)
+  return new Step(nowhere, { ...nothingElse, handled, silent, outcomes: new StepOutcomes(make, steps) })
+}
+
+const nowhere = -1
+
+function stepsOf(make: () => Step): Step[] {
+  const all = [...everyOutcome(make)]
+  const silent = all.every(({ result }) => result.silent)
+  return all.map((played) => stepOf(played, silent))
+}
+
+const stepOf = ({ result, choices }: Played<Step>, silent: boolean): Step =>
+  new Step(result.next, { ...result.effects, silent, choices })
+
+class StepOutcomes implements Outcomes {
+  readonly steps: Step[]
+  readonly #isComplete: boolean
+
+  /** @param all steps of all outcomes, if they are known */
+  constructor(
+    readonly make: () => Step,
+    all?: Step[],
+  ) {
+    this.steps = all ?? []
+    this.#isComplete = all !== undefined
+  }
+
+  all(): readonly Step[] {
+    return this.#isComplete ? this.steps : stepsOf(this.make)
+  }
+
+  picked(picker: Picker): Step {
+    const tape = new Tape(picker)
+    const result = tape.play(this.make)
+    return stepOf({ result, choices: tape.choices }, result.silent && !mayPass(() => !this.make().silent))
+  }
+
+  kept(picker: Picker): number {
+    const step = this.picked(picker)
+    const key = picksOf(step).join()
+    const known = this.steps.findIndex((other) => picksOf(other).join() === key)
+    return known >= 0 ? known : this.steps.push(step) - 1
+  }
+}
+
+/** The steps that a step stands for: those of all outcomes if it is a fork, otherwise the step itself. */
+export const outcomesOf = (step: Step): readonly Step[] => step.outcomes?.all() ?? [step]
+
+/** The step of one outcome if a step is a fork, otherwise the step itself. */
+export const outcomeOf = (step: Step, picker: Picker): Step => step.outcomes?.picked(picker) ?? step
+
+/** Indices of the options that a step has chosen. */
+export const picksOf = ({ choices = [] }: Step): number[] => choices.map(({ index }) => index)

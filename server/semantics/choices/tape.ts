@@ -1,0 +1,89 @@
+/**
+ * The choices of one outcome of a step. A step runs several times: twice to find hidden state, in other orders of its
+ * collections, and with copies of its objects. The first run records its choices, and the others repeat them.
+ */
+import { ImpureError } from '../values/purity.js'
+import { type Chooser, currentChooser, exchangeChooser } from './nodeChooser.js'
+
+/** A call of `choose()` or `toss()`, and its result. */
+export interface Choice {
+  readonly options: readonly unknown[]
+  readonly index: number
+}
+
+/**
+ * Returns the index of an option.
+ *
+ * @param probability see `drawnIndex`
+ * @param place number of earlier choices in the step
+ */
+export type Picker = (options: readonly unknown[], probability: number | undefined, place: number) => number
+
+/** Picks the options with the given indices, as far as there are such options. After that it picks the first. */
+export const pickerOf =
+  (indices: readonly number[] = []): Picker =>
+  ({ length }, _, place) =>
+    (indices[place] ?? 0) % length
+
+export class Tape implements Chooser {
+  #place = 0
+  #runs = 0
+
+  /**
+   * @param picker decides the choices that are not on the tape yet
+   * @param choices choices with which the step begins. New ones are added.
+   */
+  constructor(
+    readonly picker: Picker,
+    readonly choices: Choice[] = [],
+  ) {}
+
+  /** Runs one outcome of a step. If `work` runs a machine several times, it calls {@link beginRun} before each run. */
+  play<T>(work: () => T): T {
+    const before = exchangeChooser(this)
+    try {
+      return work()
+    } finally {
+      exchangeChooser(before)
+    }
+  }
+
+  rewind(): void {
+    this.#place = 0
+    this.#runs++
+  }
+
+  choose(options: readonly unknown[], probability: number | undefined): unknown {
+    const place = this.#place++
+    if (place === this.choices.length && this.#runs <= 1) {
+      const index = this.picker(options, probability, place)
+      this.choices.push({ options, index })
+      return options[index]
+    }
+    const first = this.choices[place] as Choice | undefined
+    if (first?.options.length !== options.length) {
+      throw new ImpureError(
+        'the same step made other choices when it ran again. A machine must depend only on its context and the event; ' +
+          'look for a variable outside of the machine that its guards or actions use.',
+      )
+    }
+    // The same options in another order give the same outcomes, so a choice among them does not make the order matter.
+    return (isPermutation(options, first.options) ? first.options : options)[first.index]
+  }
+}
+
+function isPermutation(options: readonly unknown[], others: readonly unknown[]): boolean {
+  if (options.every((option, index) => option === others[index])) return true
+  if (options.some((option) => typeof option === 'object')) return false
+  const [some, other] = [new Set(options), new Set(others)]
+  return some.size === other.size && options.every((option) => other.has(option))
+}
+
+/** Does one outcome of a step run, so that its machine may choose? */
+export const isOnTape = (): boolean => currentChooser() instanceof Tape
+
+/** Says that a machine begins to run, for the first time in a step or again. */
+export function beginRun(): void {
+  const chooser = currentChooser()
+  if (chooser instanceof Tape) chooser.rewind()
+}

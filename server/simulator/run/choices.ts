@@ -1,0 +1,39 @@
+/** Decides the calls of `choose()` and `toss()` in a run. Each node draws from its own stream of random numbers. */
+import { drawnIndex } from '../../../protocols/model/index.js'
+import type { Random } from '../../search/index.js'
+import { type Picker, type Step, shownOption } from '../../semantics/index.js'
+import type { JsonValue, Trace } from '../../wire/trace/trace.js'
+import { same } from '../shrinking/same.js'
+import type { World } from './world.js'
+
+export class Choices {
+  /** What the next step has to choose, if the run follows a trace. Where there is no such option, one is drawn. */
+  wanted: readonly JsonValue[] | undefined
+  /** By node. Made on demand, because most machines never choose. */
+  readonly #streams: Random[] = []
+
+  /** @param atStart as {@link wanted}, for the first step of each node */
+  constructor(
+    readonly run: World,
+    readonly atStart: Trace['initial']['chosen'],
+  ) {}
+
+  /** The step that a node takes: an outcome if the given step is a fork, otherwise that step. */
+  drawn(node: number, step: Step): Step {
+    return step.outcomes === undefined ? step : step.outcomes.picked(this.#picker(node, this.wanted))
+  }
+
+  /** Decides the first step of a node. */
+  ofStart(node: number): Picker {
+    return this.#picker(node, this.atStart?.[this.run.memory.model.nodes[node].id])
+  }
+
+  #picker(node: number, wanted: readonly JsonValue[] | undefined): Picker {
+    const { run } = this
+    const stream = (this.#streams[node] ??= run.random(`choices ${run.memory.model.nodes[node].id}`))
+    return (options, probability, place) => {
+      const found = wanted ? options.findIndex((_, index) => same(shownOption({ options, index }), wanted[place])) : -1
+      return found >= 0 ? found : drawnIndex(stream.unit(), options.length, probability)
+    }
+  }
+}
