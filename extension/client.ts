@@ -30,7 +30,7 @@ export interface Server extends Disposable {
   /** Resolves when the server runs, and also if it does not start. In that case the user has seen an error message. */
   start(): Promise<void>
   /**
-   * Rejects if the server fails, ends or is not running.
+   * The first request starts the server. Rejects if the server fails, ends or is not running.
    * @param token stops the request, if the server can stop it
    */
   request<Params, Result>(
@@ -54,28 +54,23 @@ export function startServer(context: ExtensionContext): Server {
     { run: process, debug: { ...process, options: { execArgv: ['--nolazy', '--inspect=6017'] } } },
     clientOptions(file),
   )
+  let started: Promise<void> | undefined
+  const start = () => {
+    started ??= startClient(client)
+    return started
+  }
   context.subscriptions.push(
-    workspace.onDidGrantWorkspaceTrust(() => void client.sendNotification(trustChanged.method, { trusted: true })),
+    workspace.onDidGrantWorkspaceTrust(() => {
+      if (started) void client.sendNotification(trustChanged.method, { trusted: true })
+    }),
     window.onDidChangeActiveColorTheme(() => {
       if (client.isRunning()) void client.sendNotification(themeChanged.method, { theme: themeNow() })
     }),
   )
   return {
-    async start() {
-      try {
-        await client.start()
-      } catch (error) {
-        const reason = error instanceof Error ? error.message : String(error)
-        // Without the server, the notebook can still be read and edited. So the activation must not fail.
-        void window.showErrorMessage(
-          l10n.t(
-            'The language server of Protocol Notebook did not start: {0}. Reload the window to try again.',
-            reason,
-          ),
-        )
-      }
-    },
+    start,
     async request({ method }, params, token) {
+      if (!client.isRunning()) await start()
       try {
         return await client.sendRequest(method, params, token)
       } catch (error) {
@@ -90,6 +85,18 @@ export function startServer(context: ExtensionContext): Server {
       }),
     uriOf,
     dispose: () => void client.dispose(),
+  }
+}
+
+async function startClient(client: LanguageClient): Promise<void> {
+  try {
+    await client.start()
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error)
+    // Without the server, the notebook can still be read and edited. So the activation must not fail.
+    void window.showErrorMessage(
+      l10n.t('The language server of Protocol Notebook did not start: {0}. Reload the window to try again.', reason),
+    )
   }
 }
 

@@ -1,5 +1,5 @@
 /** Entry of the extension. Creates its parts and connects them. */
-import { type ExtensionContext, l10n, workspace } from 'vscode'
+import { Disposable, type ExtensionContext, l10n, workspace } from 'vscode'
 import { notebookType } from '../server/wire/editor/messages.js'
 import { l10n as words } from '../server/wire/text/l10n.js'
 import { registerAssistantTools } from './assistants/tools.js'
@@ -10,6 +10,7 @@ import { registerDebugging } from './debug/register.js'
 import { registerExplore } from './explore/exploreCell.js'
 import { registerWalks } from './explore/walks.js'
 import { registerGallery } from './gallery/register.js'
+import { registerCheckMachine } from './machines/checkMachine.js'
 import { registerMarks } from './marks/register.js'
 import { CellStates } from './notebook/cellStates.js'
 import { registerCommands } from './notebook/commands.js'
@@ -17,6 +18,7 @@ import { NotebookController } from './notebook/controller.js'
 import { registerFileWarnings } from './notebook/fileWarnings.js'
 import { notebookSerializer } from './notebook/serializer.js'
 import { registerCellStatus, registerKernelStatus } from './notebook/status.js'
+import { withNotebooks } from './notebook/withNotebooks.js'
 import { registerSharing } from './sharing/register.js'
 import { registerTesting } from './testing/register.js'
 import { registerExportTrace } from './traces/exportTrace.js'
@@ -55,10 +57,12 @@ export function activate(context: ExtensionContext): void {
     selected,
     registerMarks(server, selected),
     registerDebugging(server, controller, selected),
-    registerTesting(server, controller),
-    registerAssistantTools(context, server),
+    registerCheckMachine(server, controller),
+    withNotebooks(() => {
+      // Nothing waits for the server, so that the notebook is drawn meanwhile.
+      void server.start()
+      return Disposable.from(registerTesting(server, controller), registerAssistantTools(context, server))
+    }),
     server,
   )
-  // Activation does not wait for the server, so that the notebook is drawn meanwhile.
-  void server.start()
 }

@@ -9,7 +9,7 @@ import type { FileMachine } from '../wire/editor/firstNotebook.js'
 import { listed } from '../wire/text/amounts.js'
 import type { CommandLineOptions } from './commandLineOptions.js'
 
-const options = { machine: { type: 'string' } } as const
+export const options = { machine: { type: 'string' } } as const
 
 /** @returns the exit code */
 export async function init(

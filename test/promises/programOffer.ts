@@ -6,6 +6,7 @@ import { options as clusterOptions } from '../../server/nodes/clusterCommand.js'
 import { options as nodeOptions } from '../../server/nodes/nodeCommand.js'
 import { commands, commandsWith, options, writtenFormats } from '../../server/terminal/arguments.js'
 import { typeErrors } from '../../server/terminal/commands.js'
+import { options as initOptions } from '../../server/terminal/initCommand.js'
 import { reporterNames } from '../../server/terminal/reporters/choices.js'
 import { jsonFields } from './jsonFields.js'
 
@@ -18,6 +19,7 @@ export function programOffer(): string {
   const sections: { readonly [title: string]: readonly string[] } = {
     'Commands and their options': [
       ...commands.flatMap((command) => optionLines(command, knownTo(command))),
+      ...optionLines('init', initOptions),
       ...optionLines('node', nodeOptions),
       ...optionLines('cluster', clusterOptions),
       ...optionLines('worker', workerOptions),

@@ -21,10 +21,11 @@ export function machinesInText(path: string, text: string): FileMachine[] {
   return machinesIn(file, new Code(file)).map(plainMachine)
 }
 
-export const plainMachine = ({ name, start, obstacle }: FoundMachine): FileMachine => ({
+export const plainMachine = ({ name, start, obstacle, exportAt }: FoundMachine): FileMachine => ({
   name,
   start,
   ...(obstacle && { obstacle }),
+  ...(exportAt !== undefined && { exportAt }),
 })
 
 /** True if a machine names another machine of its file, for example as its child. */
@@ -43,7 +44,8 @@ export function machinesIn(file: ts.SourceFile, code: Code): FoundMachine[] {
     const start = statement.getStart()
     const before = found.length
     for (const { name, node, exportedAs = exports.get(name) } of declaredBy(statement)) {
-      const access = exportedAs ? { exportedAs } : { obstacle: 'notExported' as const }
+      const hidden = { obstacle: 'notExported' as const, ...(ts.isExternalModule(file) && { exportAt: start }) }
+      const access = exportedAs ? { exportedAs } : hidden
       if (!ts.isClassLike(node)) {
         const made = madeBy(code, { node, frame: undefined })
         if (made) found.push({ name, start, declared: node, ...made, ...access })

@@ -9,6 +9,8 @@ export interface FileMachine {
   readonly start: number
   /** Why no notebook can import it. `enclosed`: it is made inside other code, so `export` alone does not help. */
   readonly obstacle?: 'notExported' | 'enclosed'
+  /** Offset at which the word `export` would remove the obstacle. */
+  readonly exportAt?: number
 }
 
 export interface MachineChoice {
@@ -22,6 +24,10 @@ export type FirstNotebook =
   | { readonly path: string; readonly text: string }
   /** The choice does not lead to one exported machine. These are the machines that it may mean. */
   | { readonly machines: readonly FileMachine[] }
+
+/** False for most texts without a machine. It takes no parser. */
+export const mayHaveMachines = (text: string): boolean =>
+  /\bcreateMachine\b|\.provide\(\s*\{\s*(\/\/.*\s*)*(actions|actors|guards|delays)\b/.test(text)
 
 /** Returns the machines in the text of a file. */
 export const machinesInFile: RequestOf<{ path: string; text: string }, readonly FileMachine[]> = {

@@ -1,0 +1,80 @@
+/** The command *Check This Machine*: writes a notebook beside a machine's file, opens it and runs it. */
+import { writeFile } from 'node:fs/promises'
+import {
+  commands,
+  Disposable,
+  l10n,
+  NotebookCellKind,
+  ProgressLocation,
+  type TextDocument,
+  Uri,
+  WorkspaceEdit,
+  window,
+  workspace,
+} from 'vscode'
+import { type FileMachine, firstNotebook } from '../../server/wire/editor/firstNotebook.js'
+import type { Server } from '../client.js'
+import type { NotebookController } from '../notebook/controller.js'
+import { checkMachine, machinesOf, registerMachineLenses } from './lenses.js'
+
+export function registerCheckMachine(server: Server, controller: NotebookController): Disposable {
+  /** The lens passes the file and the machine. Without them, the command concerns the active editor. */
+  const run = async (uri?: Uri, name?: string) => {
+    const document = uri ? await workspace.openTextDocument(uri) : window.activeTextEditor?.document
+    const machine = await chosen(document ? await machinesOf(document, server) : [], name)
+    if (!document || !machine || !(await isExported(document, machine))) return
+    const notebook = await workspace.openNotebookDocument(await notebookFor(document, machine, server))
+    await window.showNotebookDocument(notebook, { preview: false })
+    const cells = notebook.getCells().filter(({ kind }) => kind === NotebookCellKind.Code)
+    if (workspace.isTrusted) await controller.run(notebook, cells)
+    else void window.showInformationMessage(l10n.t('Trust this workspace to run the notebook.'))
+  }
+  return Disposable.from(commands.registerCommand(checkMachine, run), registerMachineLenses(server))
+}
+
+async function chosen(all: readonly FileMachine[], name: string | undefined): Promise<FileMachine | undefined> {
+  const machines = all.filter((machine) => name === undefined || machine.name === name)
+  if (machines.length === 0) void window.showInformationMessage(l10n.t('Open a file with an XState machine first.'))
+  if (machines.length <= 1 || name !== undefined) return machines.find(({ obstacle }) => !obstacle) ?? machines[0]
+  const items = machines.map((machine) => ({ label: machine.name, machine }))
+  return (await window.showQuickPick(items, { placeHolder: l10n.t('Select the machine to check') }))?.machine
+}
+
+/** True if a notebook can import the machine. If `export` is all that it lacks, the user may have that added. */
+async function isExported(document: TextDocument, { name, obstacle, exportAt }: FileMachine): Promise<boolean> {
+  if (!obstacle) return true
+  if (obstacle === 'enclosed') {
+    void window.showWarningMessage(
+      l10n.t(
+        'This machine is created inside other code, so a notebook cannot import it. Move it to an exported constant, or to an exported function that returns it.',
+      ),
+    )
+    return false
+  }
+  const { version, isDirty } = document
+  const message = l10n.t('{0} is not exported, so a notebook cannot import it.', name)
+  const answer = await window.showWarningMessage(
+    message,
+    ...(exportAt === undefined ? [] : [l10n.t('Export and Check')]),
+  )
+  // The offset is valid only for the text that the server has seen.
+  if (!answer || exportAt === undefined || document.version !== version) return false
+  const edit = new WorkspaceEdit()
+  edit.insert(document.uri, document.positionAt(exportAt), 'export ')
+  // Changes that the user has not saved stay unsaved. The notebook sees them all the same.
+  return (await workspace.applyEdit(edit)) && (isDirty || document.save())
+}
+
+/** The file of the machine's notebook. It is written unless it exists. */
+async function notebookFor(document: TextDocument, { name }: FileMachine, server: Server): Promise<Uri> {
+  const progress = { location: ProgressLocation.Notification, title: l10n.t('Reading the types of {0}', name) }
+  const answer = await window.withProgress(progress, () =>
+    server.request(firstNotebook, { path: document.uri.fsPath, machine: name }),
+  )
+  if (!answer || 'machines' in answer)
+    throw new Error(l10n.t('{0} could not be read. Save its file and try again.', name))
+  await writeFile(answer.path, answer.text, { flag: 'wx' }).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EEXIST') throw error
+  })
+  return Uri.file(answer.path)
+}
