@@ -1,5 +1,6 @@
 /** Quick fixes, refactorings, and actions for a whole cell, such as "Organize Imports". */
 import ts from 'typescript'
+import { outcomesFix } from '../init/outcomesFix.js'
 import type { Action, ActionDone, Asked, Changes, LaterAction, Style } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { changesOf, ownChanges } from './edits.js'
@@ -15,7 +16,7 @@ export function actionsIn(program: NotebookProgram, id: string, asked: Asked<'ac
   const wants = (kind: string) =>
     !asked.only || asked.only.some((only) => only === '' || kind === only || kind.startsWith(`${only}.`))
   return [
-    ...(wants('quickfix') ? quickFixes(program, module, asked) : []),
+    ...(wants('quickfix') ? [...quickFixes(program, module, asked), ...outcomes(program, module, asked)] : []),
     ...refactorings(program, module, asked).filter(({ kind }) => wants(kind)),
     // A moved caret gives no `only`. Actions for the whole cell are offered only if the editor asks for their kind.
     ...(asked.only ? sourceActions.filter(({ kind }) => wants(kind)) : []).flatMap(
@@ -89,6 +90,12 @@ function quickFixes(
     }
   }
   return actions
+}
+
+function outcomes(program: NotebookProgram, { path }: CellModule, { span }: Asked<'actions'>): Action[] {
+  const textChanges = outcomesFix(program.program, path, span.start)
+  const changes = textChanges && changesOf(program, [{ fileName: path, textChanges }])
+  return changes ? [{ title: 'Propose outcomes for the actors', kind: 'quickfix', preferred: false, changes }] : []
 }
 
 /** True if the changes import a file inside a library. A library is imported by its name. */

@@ -13,6 +13,8 @@ export type Outcomes = { readonly [option in 'resolves' | 'rejects' | 'sends']?:
 export interface ProposedActors {
   /** By the actor's path, such as `job.step`. */
   readonly outcomes: ReadonlyMap<string, Outcomes>
+  /** The `id`s of each actor's `invoke`s, which the option `actors` accepts in place of its name. */
+  readonly ids: ReadonlyMap<string, readonly string[]>
   /** Types of the events that the actors send. */
   readonly sent: readonly string[]
 }
@@ -29,10 +31,16 @@ interface Started {
 export function proposedActors(study: Study, machine: StudiedMachine, around: readonly ts.Node[] = []): ProposedActors {
   const { code, checker } = study
   const outcomes = new Map<string, Outcomes>()
+  const ids = new Map<string, readonly string[]>()
   const sent: string[] = []
   for (const [name, started] of startedBy(study, machine)) {
     const { logic } = started
     const path = machine.path + name
+    const given = started.invokes.flatMap((invoke) => code.text(code.field(invoke, 'id')) ?? [])
+    ids.set(
+      path,
+      given.map((id) => machine.path + id),
+    )
     const declared = study.fieldOf(study.memberWith(machine.types.actors, 'src', name), 'logic')
     const type = [declared, logic && checker.getTypeAtLocation(logic.node)].find(
       (each) => !isUnknown(snapshotOf(study, each)),
@@ -46,6 +54,7 @@ export function proposedActors(study: Study, machine: StudiedMachine, around: re
         study.clues.pass(input, rootOf({ machine: child.path }, 'input'), { machine: machine.path })
       const inner = proposedActors(study, child, [...around, created])
       for (const entry of inner.outcomes) outcomes.set(...entry)
+      for (const entry of inner.ids) ids.set(...entry)
       sent.push(...sentEvents(code, child.parts.syntax).toOthers)
       continue
     }
@@ -66,7 +75,7 @@ export function proposedActors(study: Study, machine: StudiedMachine, around: re
       sent.push(...events.keys())
     }
   }
-  return { outcomes, sent }
+  return { outcomes, ids, sent }
 }
 
 /** By the names under which the option `actors` knows them. */

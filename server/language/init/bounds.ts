@@ -88,8 +88,9 @@ function boundOf(
     type = study.fieldOf(type, each)
     mayLack ||= !type || checker.getNonNullableType(type) !== type || (type.flags & ts.TypeFlags.Any) !== 0
   }
+  const size = study.fieldOf(type, 'size') ? 'size' : 'length'
   const [measure, name] =
-    direction === 'list' ? [`${text}${mayLack ? '?.' : '.'}length`, partOf(stored, 'length')] : [text, stored]
+    direction === 'list' ? [`${text}${mayLack ? '?.' : '.'}${size}`, partOf(stored, size)] : [text, stored]
   const literal = code.literal(initial)
   const limits = numbersIn(clues.usesOf(name).literals)
   // A step that comes from an event is one of its samples, which are the limits or 1.

@@ -38,6 +38,7 @@ export function notebookText(proposal: Proposal): string {
   const code = [
     ...(proposal.isConfig ? ["import { createMachine } from 'xstate'"] : []),
     `import { check, ${isChoice ? 'oneOf, ' : ''}protocol } from 'protocol-notebook'`,
+    ...(/\.[mc]?jsx?$/.test(file) ? ['// @ts-ignore: JavaScript has no types.'] : []),
     `import ${imports} from ${written(`./${file}`)}`,
     '',
     'const model = protocol({',
@@ -52,7 +53,7 @@ export function notebookText(proposal: Proposal): string {
       : []),
     '  properties: ({ noUnhandledError, quiescent }) => ({',
     "    'no unhandled error': noUnhandledError(),",
-    '    // Nothing more can happen only when the machine has ended. If it may rest elsewhere, add: || node.matches(...)',
+    "    // The machine may come to rest only in a final state. To allow another, add: || node.matches('name')",
     `    'no deadlock': quiescent(({ ${role}: [node] }) => node.status !== 'active'),`,
     '  }),',
     '})',
@@ -93,7 +94,8 @@ function nodeLines({ role, isConfig, missing, input, hasParent, actors, ...given
     ...(hasParent ? ["      parent: 'outside',"] : []),
     ...(actors.size > 0 ? ['      actors: {', ...[...actors].flatMap(actorLines), '      },'] : []),
   ]
-  if (options.length + stubs.length === 0) return [`  nodes: { ${role}: { machine: ${machine} } },`]
+  if (options.length + stubs.length === 0)
+    return [`  nodes: { ${role}: { ${machine === 'machine' ? machine : `machine: ${machine}`} } },`]
   const provided =
     stubs.length === 0
       ? [`      machine: ${machine},`]

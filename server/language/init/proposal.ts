@@ -63,11 +63,8 @@ function roleOf(name: string, file: string): string {
   const camelCase = (text: string) => text.replace(/[-_ ]+(.)/g, (_, letter: string) => letter.toUpperCase())
   const candidates = [name, file.split('.')[0]].map((text) =>
     camelCase(text === text.toUpperCase() ? text.toLowerCase() : text)
-      .replace(
-        /^(create|make|build|get)(?=[A-Z])|(state)?machine(factory)?$/gi,
-        (part, verb, _, __, at: number, all: string) => (verb && !/[A-Z]/.test(all[at + part.length]) ? part : ''),
-      )
-      .replace(/\d+$/, '')
+      .replace(/^(create|make|build|get)(?=[A-Z])/, '')
+      .replace(/((state)?machine(factory)?|(actor)?logic)?\d*$/i, '')
       .replace(/^./, (letter) => letter.toLowerCase()),
   )
   return candidates.find((role) => isName(role) && !/^(default|index|messages|stabilised|outside)$/.test(role)) ?? 'app'

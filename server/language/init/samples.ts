@@ -23,6 +23,8 @@ interface Field {
 const maxSamples = 6
 /** An object with more required fields than this gets only those that the machine reads. */
 const maxFields = 8
+/** The same for an object inside another, if the machine reads none of its fields. */
+const maxUnreadFields = 5
 const maxDepth = 6
 /** Large objects get fewer samples, so that those of one object have about this length. */
 const maxCharacters = 700
@@ -86,7 +88,11 @@ export class Samples {
       const isLong = members.filter((member) => member.isLiteral()).length > 2 * maxSamples
       const other = members.find((member) => !isCompared(member))
       const kept = members.filter((each) => !isLong || !each.isLiteral() || isCompared(each) || each === other)
-      const lists = kept.map((member) => this.of(member, wanted))
+      // Inside a value, one kind of object is enough where the machine does not look into it.
+      const isObject = (member: ts.Type) => member.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection)
+      const isAlike = (member: ts.Type) =>
+        wanted.around && uses.fields.size === 0 && isObject(member) && member !== kept.find(isObject)
+      const lists = kept.filter((member) => !isAlike(member)).map((member) => this.of(member, wanted))
       return [...lists.map(([first]) => first), ...lists.flatMap((list) => list.slice(1)).slice(0, maxSamples)]
     }
     if (flags & ts.TypeFlags.Null) return ['null']
@@ -159,17 +165,19 @@ export class Samples {
     const isOptional = ({ flags }: ts.Symbol) => (flags & ts.SymbolFlags.Optional) !== 0
     const isMethod = (property: ts.Symbol) => checker.getTypeOfSymbol(property).getCallSignatures().length > 0
     const required = properties.filter((property) => !isOptional(property))
+    const read = this.#clues.usesOf(wanted.path).fields
     const isInstance = ((type.getSymbol()?.flags ?? 0) & ts.SymbolFlags.Class) !== 0
     const isNested = inside.around.length > 1
-    const isLarge = required.length > maxFields || (isNested && required.filter(isMethod).length > 2)
+    const isLarge =
+      required.length > (isNested && read.size === 0 ? maxUnreadFields : maxFields) ||
+      (isNested && required.filter(isMethod).length > 2)
     const isResult = wanted.path.includes(resultOf(''))
     const isPartial =
       isInstance || isLarge || (isResult && required.length > 2) || required.some(({ name }) => name.startsWith('__@'))
-    const read = this.#clues.usesOf(wanted.path).fields
     const fields = properties.flatMap((property): Field[] => {
       const isRead = read.has(property.name)
       // The clues may miss a way of the value, so a required field is kept if anything with its name is read.
-      const mayBeRead = isRead || (!isResult && this.#clues.mayRead(property.name))
+      const mayBeRead = isRead || (!isResult && (!isNested || read.size > 0) && this.#clues.mayRead(property.name))
       if (isOptional(property) ? !isRead : isPartial && !mayBeRead) return []
       const { key, values } = this.#field(property.name, checker.getTypeOfSymbol(property), inside)
       if (!isRead) return [{ key, values: isNested ? values.slice(0, 1) : values }]

@@ -1,0 +1,74 @@
+/** The quick fix that writes `resolves` and `sends` for the actors of a node that have none. */
+import ts from 'typescript'
+import { plainName, valueNode } from '../machines/reading/follow.js'
+import { type Outcomes, proposedActors } from './actors.js'
+import { writtenKey } from './code.js'
+import { machineCalls } from './machineParts.js'
+import { Study } from './study.js'
+
+/**
+ * @param offset the fix is offered at the keys `machine` and `actors` of a node, and at the name of an actor there
+ * @returns `undefined` if there is nothing to add
+ */
+export function outcomesFix(program: ts.Program, path: string, offset: number): ts.TextChange[] | undefined {
+  const file = program.getSourceFile(path)
+  const node = file && nodeOptionsAt(file, offset)
+  const machine = node && propertyOf(node, 'machine')
+  if (!machine) return undefined
+  const study = new Study(program, file)
+  const value = { node: valueNode(machine), frame: undefined }
+  const calls = machineCalls(study.code, value)
+  if (!calls) return undefined
+  const { outcomes, ids } = proposedActors(study, study.machine(calls, '', study.checker.getTypeAtLocation(value.node)))
+  const given = propertyOf(node, 'actors')
+  const actors = given && valueNode(given)
+  if (actors && !ts.isObjectLiteralExpression(actors)) return undefined
+  const changes: ts.TextChange[] = []
+  const added: string[] = []
+  for (const [name, proposed] of outcomes) {
+    const [entry] = actors ? [name, ...(ids.get(name) ?? [])].flatMap((key) => propertyOf(actors, key) ?? []) : []
+    const options = entry && valueNode(entry)
+    if (!options) added.push(`${writtenKey(name)}: { ${optionsOf(proposed).join(', ')} }`)
+    else if (
+      ts.isObjectLiteralExpression(options) &&
+      !['resolves', 'sends', 'calls'].some((key) => propertyOf(options, key))
+    )
+      changes.push(appended(options, optionsOf(proposed, options)))
+  }
+  if (added.length > 0)
+    changes.push(actors ? appended(actors, added) : appended(node, [`actors: { ${added.join(', ')} }`]))
+  return changes.length > 0 ? changes : undefined
+}
+
+const propertyOf = (object: ts.ObjectLiteralExpression, key: string): ts.ObjectLiteralElementLike | undefined =>
+  object.properties.find(({ name }) => name && plainName(name) === key)
+
+/** @param given options that the author has written, and that stay */
+const optionsOf = (outcomes: Outcomes, given?: ts.ObjectLiteralExpression): string[] =>
+  Object.entries(outcomes).flatMap(([key, values]) =>
+    given && propertyOf(given, key) ? [] : `${key}: [${values.join(', ')}]`,
+  )
+
+function nodeOptionsAt(node: ts.Node, offset: number): ts.ObjectLiteralExpression | undefined {
+  if (offset < node.pos || offset > node.end) return undefined
+  if (ts.isObjectLiteralExpression(node) && propertyOf(node, 'machine')) {
+    const actors = propertyOf(node, 'actors')
+    const entries = actors && valueNode(actors)
+    const inner = entries && ts.isObjectLiteralExpression(entries) ? entries.properties : []
+    const keys = [propertyOf(node, 'machine'), actors, ...inner].flatMap((property) => property?.name ?? [])
+    // A node's options are the value of its role in `nodes`.
+    const nodes = node.parent.parent?.parent
+    const isNode = nodes && ts.isPropertyAssignment(nodes) && plainName(nodes.name) === 'nodes'
+    if (isNode && keys.some((key) => key.getStart() <= offset && offset <= key.end)) return node
+  }
+  return ts.forEachChild(node, (child) => nodeOptionsAt(child, offset))
+}
+
+/** Adds properties at the end of an object: on lines of their own if its last property has one. */
+function appended(object: ts.ObjectLiteralExpression, properties: readonly string[]): ts.TextChange {
+  const last = object.properties.at(-1)
+  if (!last) return { span: { start: object.properties.pos, length: 0 }, newText: ` ${properties.join(', ')} ` }
+  const before = last.getFullText().slice(0, last.getLeadingTriviaWidth())
+  const gap = /\r?\n[ \t]*$/.exec(before)?.[0] ?? ' '
+  return { span: { start: last.end, length: 0 }, newText: properties.map((each) => `,${gap}${each}`).join('') }
+}
