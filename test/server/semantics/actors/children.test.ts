@@ -1,0 +1,102 @@
+/** Child machines as parts of a node's state. That their steps are XState's is tested in test/twin. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { assign, sendParent, sendTo, spawnChild, stopChild } from 'xstate'
+import { send } from '../../../../protocols/model/index.js'
+import { check } from '../../../../server/checker/check.js'
+import { declared, machine, manager, noting, seen, verdicts } from './machines.js'
+
+const given = (...types) => ({ p: types.map((type) => ({ event: { type }, max: 'unbounded' })) })
+const idle = machine({ id: 'idle' })
+
+test('properties see children by their ids, at any depth', async () => {
+  const model = declared({ nodes: { p: { machine: manager } }, inputs: given('go') })
+  const jobs = await seen(model, ({ p: [{ children }] }) => {
+    const { job } = children
+    return job ? `${job.value} ${job.context.tries} ${job.matches('working')} ${job.children.step?.status}` : 'none'
+  })
+  assert.deepEqual(jobs, ['none', 'resting 1 false undefined', 'waiting 0 false undefined', 'working 1 true active', 'working 2 true active'])
+})
+
+const spawner = (afterSpawn = []) =>
+  machine({
+    context: { ref: null },
+    initial: 'without',
+    states: {
+      without: { on: { add: { target: 'with', actions: [assign({ ref: ({ spawn }) => spawn(idle) }), ...afterSpawn] } } },
+      with: { on: { remove: { target: 'without', actions: [stopChild(({ context }) => context.ref), assign({ ref: null })] } } },
+    },
+  })
+
+test('a generated id is used again once nothing holds it, so that a loop has few states', async () => {
+  const model = declared({ nodes: { p: { machine: spawner() } }, inputs: given('add', 'remove') })
+  assert.deepEqual(await seen(model, ({ p }) => `${p[0].context.ref?.id}`), ['undefined', 'x:1'])
+})
+
+test('a generated id that has left the node never comes again, not even after a crash', async () => {
+  const telling = spawner([send('q1', ({ context }) => ({ type: 'id', id: context.ref.id }))] as never)
+  const q = machine({ context: { log: [] }, on: { id: { actions: noting(({ id }) => id) } } })
+  const model = declared({
+    nodes: { p: { machine: telling }, q: { machine: q } },
+    inputs: { p: [{ event: { type: 'add' }, max: 2 }, { event: { type: 'remove' }, max: 1 }] },
+    faults: { crash: { max: 1, nodes: ['p'] } },
+  })
+  assert.deepEqual(await seen(model, ({ q }) => q[0].context.log.toSorted().join()), ['', 'x:1', 'x:1,x:2', 'x:2'])
+})
+
+test('a child sends messages as its node, and loses its timers in a crash', async () => {
+  const child = machine({ after: { 10: { actions: send('q1', { type: 'hello' }) } } })
+  const q = machine({ context: { log: [] }, on: { hello: { actions: noting(({ from }) => from) } } })
+  const p = machine({ invoke: { src: child, systemId: 'greeter' } })
+  const model = declared({ nodes: { p: { machine: p }, q: { machine: q } }, faults: { crash: { max: 1, nodes: ['p'] } } })
+  assert.deepEqual(await seen(model, ({ q }) => q[0].context.log.join()), ['', 'p1', 'p1,p1'])
+})
+
+test('what a node sends to its parent goes where the role says', async () => {
+  const p = machine({ entry: sendParent({ type: 'hello' }) })
+  const q = { machine: machine({ context: { log: [] }, on: { hello: { actions: noting('heard') } } }) }
+  const model = (parent) => declared({ nodes: { p: { machine: p, parent }, q } })
+  const heard = ({ q }) => q[0].context.log.join()
+  assert.deepEqual(await seen(model('q1'), heard), ['', 'heard'])
+  assert.deepEqual(await seen(model('outside'), heard), [''])
+  await assert.rejects(check(model(undefined)), /sendParent needs a parent.*parent: 'outside'/s)
+})
+
+test('a refusal in a child ends the check, although its parent takes errors', async () => {
+  const child = machine({ entry: send('nobody1', { type: 'hello' }) })
+  const model = declared({ nodes: { p: { machine: machine({ invoke: { src: child, onError: {} } }) } } })
+  await assert.rejects(check(model), /There is no node "nobody1"/)
+})
+
+test('a child that throws is an error that its parent can take', async () => {
+  const child = machine({ after: { 10: { actions: () => assert.fail('broken') } } })
+  const p = machine({ context: { log: [] }, invoke: { src: child, onError: { actions: noting(({ error }) => error.message) } } })
+  const properties = ({ reachable }) => ({ taken: reachable(({ p }) => p[0].context.log[0] === 'broken') })
+  assert.deepEqual(verdicts(await check(declared({ nodes: { p: { machine: p } }, properties }))), { taken: 'holds' })
+})
+
+const refused = {
+  'a machine that a step makes': [assign({ ref: ({ spawn }) => spawn(machine({ id: 'fresh' })) }), /"fresh" is made anew/],
+  'a ref in a message': [
+    [assign({ ref: ({ spawn }) => spawn(idle, { id: 'kid' }) }), send('p2', ({ context }) => ({ type: 'ref', ref: context.ref }))],
+    /holds the actor "kid", which cannot cross the network/,
+  ],
+  'a listener on a child': [
+    assign({ ref: ({ spawn }) => spawn(idle, { id: 'kid' }).subscribe(() => {}) }),
+    /a listener on the actor "kid"/,
+  ],
+  'children that answer each other for ever': [
+    [
+      spawnChild(machine({ on: { ping: { actions: sendTo(({ self }) => self, { type: 'ping' }) } } }), { id: 'kid' }),
+      sendTo('kid', { type: 'ping' }),
+    ],
+    /does not stop/,
+  ],
+} as const
+for (const [name, [actions, message]] of Object.entries(refused)) {
+  test(`refused: ${name}`, async () => {
+    const p = machine({ context: { ref: null }, on: { go: { actions } } })
+    const model = declared({ nodes: { p: { machine: p, count: 2 } }, inputs: { p: [{ event: { type: 'go' }, max: 1 }] } })
+    await assert.rejects(check(model), message)
+  })
+}
