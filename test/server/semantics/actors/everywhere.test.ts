@@ -14,7 +14,7 @@ import { bank, declared, machine, manager, noting, shop, verdicts, work } from '
 const managers = (count) =>
   declared({
     nodes: { p: { machine: manager, count } },
-    inputs: { p: [{ event: { type: 'go' }, max: 3 }] },
+    inputs: { p: [{ event: { type: 'go' }, max: 'unbounded' }] },
     properties: ({ always }) => ({
       'one try': always(({ p }) => p.every(({ children }) => (children.job?.context.tries ?? 0) < 2)),
       'one result': always(({ p }) => p.every(({ context }) => context.results <= 1)),
@@ -70,8 +70,8 @@ test('a written run names outcomes as traces do, and a log need not show them', 
 })
 
 test('a walk offers each outcome', async () => {
-  const { moment } = await explore(managers(1), { from: [{ input: 'go', at: 'p1' }] })
-  const texts = moment.enabled.map(({ step }) => step.text)
+  const { enabled } = await explore(managers(1), { from: [{ input: 'go', at: 'p1' }] })
+  const texts = enabled.map(({ step }) => step.text)
   assert.deepEqual(texts.filter((text) => text.includes('job/step')), ["p1's job/step resolves", "p1's job/step rejects"])
 })
 
@@ -94,7 +94,7 @@ test('traces cover the transitions on outcomes', async () => {
 
 test('a simulation finds the second charge only if the bank can be slower than the timeout', async () => {
   const verdict = async (latency) =>
-    (await simulate(checkout, { runs: 20, duration: 1000, network: { latency } } as never)).properties.once.verdict
+    (await simulate(checkout, { runs: 20, duration: 1000, network: { latency } } as never)).properties.once.judgement
   assert.notEqual(await verdict(uniform(1, 40)), 'violated')
   assert.equal(await verdict(uniform(1, 100)), 'violated')
 })
