@@ -1,8 +1,8 @@
 /** Scopes and variables that the debugger shows for a state. */
 
-import { childText } from '../wire/text/children.js'
 import type { DebugProtocol } from '@vscode/debugprotocol'
 import type { InspectedProperty, ShownMember, ShownValue } from '../wire/exploring/inspection.js'
+import { childText } from '../wire/text/children.js'
 import { l10n } from '../wire/text/l10n.js'
 import { codeText, eventText, nodeText, stateText } from '../wire/text/values.js'
 import type { ExplainedExpression } from '../wire/trace/explanation.js'

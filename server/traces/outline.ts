@@ -24,7 +24,9 @@ interface Config {
 function outline(node: AnyStateNode): StateOutline {
   const { initial, target, entry, exit } = node.config as Config
   const first = node.type === 'history' ? target : ((initial as { target?: unknown } | undefined)?.target ?? initial)
-  const invokes = node.invoke.map(({ src }) => (typeof src === 'string' && !src.startsWith('xstate.invoke.') ? src : 'an actor'))
+  const invokes = node.invoke.map(({ src }) =>
+    typeof src === 'string' && !src.startsWith('xstate.invoke.') ? src : 'an actor',
+  )
   return {
     key: node.key,
     type: node.type,

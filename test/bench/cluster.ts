@@ -32,7 +32,7 @@ try {
     const { distinct, generated, seconds, memoryBytes } = notebook.reports[0].statistics
     return { options, distinct, generated, seconds, 'bytes/state': Math.round(memoryBytes / distinct) }
   }
-  const rows = []
+  const rows: Awaited<ReturnType<typeof measured>>[] = []
   for (let turn = 0; turn < 2; turn++)
     rows.push(await measured('threads: 2'), await measured('cluster: { partitions: 2 }'))
   console.table(rows)

@@ -82,6 +82,6 @@ async function row(perSecond: number) {
 }
 
 const rates = process.argv.slice(2).map(Number)
-const rows = []
+const rows: object[] = []
 for (const rate of rates.length > 0 ? rates : [1000, 4000]) rows.push(await row(rate))
 console.table(rows)

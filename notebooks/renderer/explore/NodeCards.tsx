@@ -63,7 +63,9 @@ function NodeCard({ id, role, now, before }: CardProps) {
       </header>
       <dl>
         {keys.map((key) => row(key, text(context[key]), text(earlier[key])))}
-        {[...new Set([...lived.keys(), ...children.keys()])].map((name) => row(name, children.get(name) ?? '–', lived.get(name) ?? '–'))}
+        {[...new Set([...lived.keys(), ...children.keys()])].map((name) =>
+          row(name, children.get(name) ?? '–', lived.get(name) ?? '–'),
+        )}
         {(now.timers.length > 0 || before.timers.length > 0) &&
           row(l10n.t('timers'), now.timers.join(', ') || '–', before.timers.join(', ') || '–')}
       </dl>

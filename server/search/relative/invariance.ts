@@ -4,6 +4,7 @@
  */
 import { type Action, ProtocolError } from '../../../protocols/model/index.js'
 import {
+  beyondContext,
   type Cause,
   clockReads,
   DisplacedSteps,
@@ -13,7 +14,7 @@ import {
   type MovableNumbers,
   PairMemo,
   type Relative,
-  beyondContext, statesText,
+  statesText,
   type VectorPair,
   Views,
 } from '../../semantics/index.js'

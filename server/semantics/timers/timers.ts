@@ -1,8 +1,8 @@
 /** Pending timers of a node. They follow the rules of XState's scheduler, which remembers one timer for each id. */
 import type { EventObject } from 'xstate'
 import { type NodeId, uniform } from '../../../protocols/model/index.js'
-import { numberOfRange } from './randomDelays.js'
 import type { Left } from './clock.js'
+import { numberOfRange } from './randomDelays.js'
 import { inPresentPhase, phaseOf } from './ties.js'
 
 /** What may come of an actor whose body never runs. A promise owes one of the first three; the others need not happen. */
@@ -89,7 +89,8 @@ export function timerChange(before: number, after: readonly Pending[]): TimerCha
   }
   for (let place = 0; place < after.length; place++) {
     const { from, timer } = after[place]
-    if (from < next) put.push({ place, from, delay: from >= 0 ? 0 : timer.outcome ? drawnDelay(after, place) : timer.delay })
+    if (from < next)
+      put.push({ place, from, delay: from >= 0 ? 0 : timer.outcome ? drawnDelay(after, place) : timer.delay })
     else {
       takeUpTo(from)
       next++

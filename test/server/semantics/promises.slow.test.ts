@@ -34,7 +34,7 @@ const readsAndWrites: fc.Arbitrary<{ spec: SequentialSpec; events: HistoryEvent[
     /** By process: the key that it reads; `null` if it writes. */
     const asked = new Map<string, string | undefined | null>()
     const values = new Map<string | undefined, (number | undefined)[]>(
-      keys.map((key) => [key, [ofMap ? undefined : 0]]),
+      keys.map((key) => [key, [ofMap ? undefined : 0]] as [typeof key, (number | undefined)[]]),
     )
     let written = 0
     for (const { process, isRead, key, age, isGivenUp } of steps) {

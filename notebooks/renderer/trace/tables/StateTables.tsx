@@ -1,8 +1,8 @@
 /** Tables of all nodes' states after the selected step. Changes of that step are marked. */
 
-import { childRows } from '../../../../server/wire/text/children.js'
 import { useMemo, useRef } from 'preact/hooks'
 import { number } from '../../../../server/wire/text/amounts.js'
+import { childRows } from '../../../../server/wire/text/children.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
 import { emittedIn, skippedIn } from '../../../../server/wire/trace/skippedActions.js'
 import { numberOf, startOf } from '../../../../server/wire/trace/stepNumbers.js'
@@ -99,7 +99,9 @@ function RoleTable({ role, ids, keys, now, before }: RoleProps) {
     const value = contextOf(node)[key]
     return value === undefined ? '–' : valueText(value)
   }
-  const children = new Set(ids.flatMap((id) => [before, now].flatMap(({ nodes }) => childRows(nodes[id]).map(([name]) => name))))
+  const children = new Set(
+    ids.flatMap((id) => [before, now].flatMap(({ nodes }) => childRows(nodes[id]).map(([name]) => name))),
+  )
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard
     <section class="pn-scroll pn-stops" tabIndex={0} ref={box} aria-label={l10n.t('States of role {0}', role)}>

@@ -1,6 +1,5 @@
 /** Compares steps with an expected result. This is cheaper than a normal step, because it caches nothing. */
 
-import { beyondContext } from '../snapshotKey.js'
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Sending } from '../../actors/system.js'
 import type { Envelope } from '../../environment/network.js'
@@ -8,6 +7,7 @@ import type { LocalState } from '../../locals/localStateTable.js'
 import type { Model } from '../../model.js'
 import { isSame } from '../../values/isSame.js'
 import type { LocalStep } from '../localStep.js'
+import { beyondContext } from '../snapshotKey.js'
 import { type Course, type End, follow } from './course.js'
 
 /** Result of a step. */
@@ -74,7 +74,13 @@ export function leadsAsExpected(
 /** Is the context the only part of a local state that a renaming of ids can change? */
 export function isPlain({ localStates }: Model, local: number): boolean {
   const { snapshot, timers, survivors } = localStates.all[local]
-  return snapshot?.status === 'active' && timers.length === 0 && !survivors && !hasHistory(snapshot) && !beyondContext(snapshot)
+  return (
+    snapshot?.status === 'active' &&
+    timers.length === 0 &&
+    !survivors &&
+    !hasHistory(snapshot) &&
+    !beyondContext(snapshot)
+  )
 }
 
 function endsAsExpected(model: Model, local: number, expected: Outcome, { sent, observed }: End): boolean {

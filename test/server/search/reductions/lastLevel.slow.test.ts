@@ -59,7 +59,7 @@ type Kinds = PropertyKinds<View<{ node: ReturnType<typeof worker> }>>
  * @returns the reports of the checks that were not refused
  */
 async function withEachFavourite(properties: (kinds: Kinds) => object, options: CheckOptions) {
-  const reports = []
+  const reports: (Awaited<ReturnType<typeof check>> & { declared: Protocol })[] = []
   for (const count of [3, 16]) {
     for (const favourite of [1, 2, count]) {
       const declared = protocol({

@@ -15,7 +15,13 @@ test('properties see children by their ids, at any depth', async () => {
     const { job } = children
     return job ? `${job.value} ${job.context.tries} ${job.matches('working')} ${job.children.step?.status}` : 'none'
   })
-  assert.deepEqual(jobs, ['none', 'resting 1 false undefined', 'waiting 0 false undefined', 'working 1 true active', 'working 2 true active'])
+  assert.deepEqual(jobs, [
+    'none',
+    'resting 1 false undefined',
+    'waiting 0 false undefined',
+    'working 1 true active',
+    'working 2 true active',
+  ])
 })
 
 const spawner = (afterSpawn = []) =>
@@ -23,8 +29,14 @@ const spawner = (afterSpawn = []) =>
     context: { ref: null },
     initial: 'without',
     states: {
-      without: { on: { add: { target: 'with', actions: [assign({ ref: ({ spawn }) => spawn(idle) }), ...afterSpawn] } } },
-      with: { on: { remove: { target: 'without', actions: [stopChild(({ context }) => context.ref), assign({ ref: null })] } } },
+      without: {
+        on: { add: { target: 'with', actions: [assign({ ref: ({ spawn }) => spawn(idle) }), ...afterSpawn] } },
+      },
+      with: {
+        on: {
+          remove: { target: 'without', actions: [stopChild(({ context }) => context.ref), assign({ ref: null })] },
+        },
+      },
     },
   })
 
@@ -38,7 +50,12 @@ test('a generated id that has left the node never comes again, not even after a 
   const q = machine({ context: { log: [] }, on: { id: { actions: noting(({ id }) => id) } } })
   const model = declared({
     nodes: { p: { machine: telling }, q: { machine: q } },
-    inputs: { p: [{ event: { type: 'add' }, max: 2 }, { event: { type: 'remove' }, max: 1 }] },
+    inputs: {
+      p: [
+        { event: { type: 'add' }, max: 2 },
+        { event: { type: 'remove' }, max: 1 },
+      ],
+    },
     faults: { crash: { max: 1, nodes: ['p'] } },
   })
   assert.deepEqual(await seen(model, ({ q }) => q[0].context.log.toSorted().join()), ['', 'x:1', 'x:1,x:2', 'x:2'])
@@ -48,7 +65,10 @@ test('a child sends messages as its node, and loses its timers in a crash', asyn
   const child = machine({ after: { 10: { actions: send('q1', { type: 'hello' }) } } })
   const q = machine({ context: { log: [] }, on: { hello: { actions: noting(({ from }) => from) } } })
   const p = machine({ invoke: { src: child, systemId: 'greeter' } })
-  const model = declared({ nodes: { p: { machine: p }, q: { machine: q } }, faults: { crash: { max: 1, nodes: ['p'] } } })
+  const model = declared({
+    nodes: { p: { machine: p }, q: { machine: q } },
+    faults: { crash: { max: 1, nodes: ['p'] } },
+  })
   assert.deepEqual(await seen(model, ({ q }) => q[0].context.log.join()), ['', 'p1', 'p1,p1'])
 })
 
@@ -70,15 +90,24 @@ test('a refusal in a child ends the check, although its parent takes errors', as
 
 test('a child that throws is an error that its parent can take', async () => {
   const child = machine({ after: { 10: { actions: () => assert.fail('broken') } } })
-  const p = machine({ context: { log: [] }, invoke: { src: child, onError: { actions: noting(({ error }) => error.message) } } })
+  const p = machine({
+    context: { log: [] },
+    invoke: { src: child, onError: { actions: noting(({ error }) => error.message) } },
+  })
   const properties = ({ reachable }) => ({ taken: reachable(({ p }) => p[0].context.log[0] === 'broken') })
   assert.deepEqual(verdicts(await check(declared({ nodes: { p: { machine: p } }, properties }))), { taken: 'holds' })
 })
 
 const refused = {
-  'a machine that a step makes': [assign({ ref: ({ spawn }) => spawn(machine({ id: 'fresh' })) }), /"fresh" is made anew/],
+  'a machine that a step makes': [
+    assign({ ref: ({ spawn }) => spawn(machine({ id: 'fresh' })) }),
+    /"fresh" is made anew/,
+  ],
   'a ref in a message': [
-    [assign({ ref: ({ spawn }) => spawn(idle, { id: 'kid' }) }), send('p2', ({ context }) => ({ type: 'ref', ref: context.ref }))],
+    [
+      assign({ ref: ({ spawn }) => spawn(idle, { id: 'kid' }) }),
+      send('p2', ({ context }) => ({ type: 'ref', ref: context.ref })),
+    ],
     /holds the actor "kid", which cannot cross the network/,
   ],
   'a listener on a child': [
@@ -96,7 +125,10 @@ const refused = {
 for (const [name, [actions, message]] of Object.entries(refused)) {
   test(`refused: ${name}`, async () => {
     const p = machine({ context: { ref: null }, on: { go: { actions } } })
-    const model = declared({ nodes: { p: { machine: p, count: 2 } }, inputs: { p: [{ event: { type: 'go' }, max: 1 }] } })
+    const model = declared({
+      nodes: { p: { machine: p, count: 2 } },
+      inputs: { p: [{ event: { type: 'go' }, max: 1 }] },
+    })
     await assert.rejects(check(model), message)
   })
 }

@@ -72,7 +72,10 @@ test('a written run names outcomes as traces do, and a log need not show them', 
 test('a walk offers each outcome', async () => {
   const { enabled } = await explore(managers(1), { from: [{ input: 'go', at: 'p1' }] })
   const texts = enabled.map(({ step }) => step.text)
-  assert.deepEqual(texts.filter((text) => text.includes('job/step')), ["p1's job/step resolves", "p1's job/step rejects"])
+  assert.deepEqual(
+    texts.filter((text) => text.includes('job/step')),
+    ["p1's job/step resolves", "p1's job/step rejects"],
+  )
 })
 
 const checkout = declared({
@@ -81,7 +84,9 @@ const checkout = declared({
 })
 
 test('a TLA+ module has the states of the check', async () => {
-  const holding = checkout.with({ properties: ({ always }) => ({ twice: always(({ bank }) => bank[0].context.charges <= 2) }) } as never)
+  const holding = checkout.with({
+    properties: ({ always }) => ({ twice: always(({ bank }) => bank[0].context.charges <= 2) }),
+  } as never)
   assert.equal(tlaOf(holding).states, (await check(holding)).statistics.distinct)
 })
 
@@ -101,7 +106,10 @@ test('a simulation finds the second charge only if the bank can be slower than t
 
 test('a simulation draws one moment for a promise, and each outcome', async () => {
   const onDone = { actions: noting(({ output }) => output) }
-  const p = machine({ context: { log: [] }, invoke: { src: 'load', onDone, onError: { actions: noting('error') } } }, { load: work })
+  const p = machine(
+    { context: { log: [] }, invoke: { src: 'load', onDone, onError: { actions: noting('error') } } },
+    { load: work },
+  )
   const ends = new Set()
   const model = declared({
     nodes: { p: { machine: p, actors: { load: { resolves: [1, 2], takes: 200 } } } },

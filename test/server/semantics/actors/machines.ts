@@ -34,8 +34,18 @@ export const shop = machine(
     states: {
       charging: {
         entry: assign({ attempts: ({ context }) => context.attempts + 1 }),
-        invoke: { src: 'charge', input: ({ context }) => ({ attempt: context.attempts }), onDone: 'paid', onError: 'failed' },
-        after: { 100: [{ guard: ({ context }) => context.attempts < 2, target: 'charging', reenter: true }, { target: 'failed' }] },
+        invoke: {
+          src: 'charge',
+          input: ({ context }) => ({ attempt: context.attempts }),
+          onDone: 'paid',
+          onError: 'failed',
+        },
+        after: {
+          100: [
+            { guard: ({ context }) => context.attempts < 2, target: 'charging', reenter: true },
+            { target: 'failed' },
+          ],
+        },
       },
       paid: {},
       failed: {},

@@ -32,7 +32,8 @@ suite('a promise', () => {
       },
       { load: work },
     )
-  const loading = (load, rest = {}, more = {}) => declared({ nodes: { p: { machine: loader(more), actors: { load } } }, ...rest })
+  const loading = (load, rest = {}, more = {}) =>
+    declared({ nodes: { p: { machine: loader(more), actors: { load } } }, ...rest })
   const ends = { properties: ({ eventually }) => ({ ends: eventually(({ p }) => p[0].matches('over')) }) }
 
   test('settles in each declared way', async () => {
@@ -57,11 +58,15 @@ suite('a promise', () => {
     const timed = (takes) => loading({ resolves: [1], takes }, { timing: synchronous({ delta: 50 }) }, timeout)
     assert.deepEqual(await seen(timed(uniform(0, 75)), logs), ['', '1', 'load failed'])
     assert.deepEqual(await seen(timed(125), logs), ['', 'timeout'])
-    for (const takes of [100, undefined]) assert.deepEqual(await seen(timed(takes), logs), ['', '1', 'load failed', 'timeout'])
+    for (const takes of [100, undefined])
+      assert.deepEqual(await seen(timed(takes), logs), ['', '1', 'load failed', 'timeout'])
   })
 
   test('that the machine does not implement is one all the same', async () => {
-    const lacking = machine({ context: { log: [] }, invoke: { src: 'later', onDone: { actions: noting('done') }, onError: {} } })
+    const lacking = machine({
+      context: { log: [] },
+      invoke: { src: 'later', onDone: { actions: noting('done') }, onError: {} },
+    })
     assert.deepEqual(await seen(declared({ nodes: { p: { machine: lacking } } }), logs), ['', 'done'])
   })
 })
@@ -120,7 +125,10 @@ suite('a promise that calls a node', () => {
   })
 
   test('needs a node', () => {
-    assert.throws(() => calling().with({ nodes: { shop: { actors: { charge: { calls: 'bank' } } } } } as never), /bank1/)
+    assert.throws(
+      () => calling().with({ nodes: { shop: { actors: { charge: { calls: 'bank' } } } } } as never),
+      /bank1/,
+    )
   })
 })
 
@@ -132,7 +140,10 @@ suite('a source of events', () => {
         initial: 'open',
         on: { data: { actions: noting('data') } },
         states: {
-          open: { invoke: { id: 'socket', src: 'socket', ...invoke }, on: { close: { target: 'closed', actions: noting('close') } } },
+          open: {
+            invoke: { id: 'socket', src: 'socket', ...invoke },
+            on: { close: { target: 'closed', actions: noting('close') } },
+          },
           closed: {},
         },
       },
@@ -165,7 +176,9 @@ suite('a source of events', () => {
     const expected = ['', 'data', 'data,done', 'data,error', 'done', 'error']
     assert.deepEqual(await seen(declared({ nodes: { p: events } }), logs), expected)
     const onSnapshot = { actions: noting(({ snapshot }) => snapshot.context ?? '-') }
-    const values = listening({ sends: [5], max: 1, rejects: [], resolves: [] }, fromObservable(never) as never, { onSnapshot })
+    const values = listening({ sends: [5], max: 1, rejects: [], resolves: [] }, fromObservable(never) as never, {
+      onSnapshot,
+    })
     assert.deepEqual(await seen(declared({ nodes: { p: values } }), logs), ['-', '-,5'])
   })
 
@@ -177,8 +190,14 @@ suite('a source of events', () => {
   })
 
   test('shows monitors what is sent to it', async () => {
-    const talking = machine({ invoke: { id: 'out', src: fromCallback(never) }, on: { go: { actions: sendTo('out', { type: 'hello' }) } } })
-    const watcher = machine({ initial: 'quiet', states: { quiet: { on: { hello: 'heard' } }, heard: { tags: 'violation' } } })
+    const talking = machine({
+      invoke: { id: 'out', src: fromCallback(never) },
+      on: { go: { actions: sendTo('out', { type: 'hello' }) } },
+    })
+    const watcher = machine({
+      initial: 'quiet',
+      states: { quiet: { on: { hello: 'heard' } }, heard: { tags: 'violation' } },
+    })
     const model = declared({
       nodes: { p: { machine: talking } },
       inputs: { p: [{ event: { type: 'go' }, max: 1 }] },
