@@ -21,10 +21,19 @@ export function codeOf(machine: Machine): Code[] {
     effectsOfState(state).forEach(addEffect)
     for (const { guard } of state.transitions) addGuard(guard)
   }
-  for (const { value } of machine.implementations) add(value)
+  for (const { kind, value } of machine.implementations) if (kind !== 'actor') add(value)
   add(machine.context)
   return [...found.values()]
 }
+
+/** The actions of a machine, also those that others enqueue. */
+export function actionsOf({ states, implementations }: Machine): Effect[] {
+  const withEnqueued = (effect: Effect): Effect[] =>
+    effect.kind === 'enqueue' ? [effect, ...effect.effects.flatMap(withEnqueued)] : [effect]
+  return [...states.flatMap(effectsOfState), ...implementations.flatMap(({ effects }) => effects)].flatMap(withEnqueued)
+}
+
+export const plainActionsOf = (machine: Machine): Code[] => actionsOf(machine).filter(({ kind }) => kind === 'inline')
 
 /** Code of several machines, each piece once, because machines made by `provide` share most of their code. */
 export const codeOfAll = (machines: readonly Machine[]): Code[] => [

@@ -4,6 +4,7 @@ import type { Machine, Sending, SentMessage } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { handledTypes, matchesType, sendingsOf } from '../machines/messages.js'
 import type { DeclaredProtocol, DeclaredRole } from '../machines/reading/declaredProtocol.js'
+import { codeOf, plainActionsOf } from './codeOf.js'
 
 /** A message in the text, and the role that sends it. */
 export interface RoleMessage {
@@ -30,12 +31,18 @@ export function knownRoles({ roles, complete }: DeclaredProtocol): readonly Know
     : undefined
 }
 
+/** Does the machine invoke or spawn actors? They take and send events that its text does not show. */
+export const hasActors = (machine: Machine): boolean =>
+  machine.states.some(({ invokes }) => invokes.length > 0) ||
+  codeOf(machine).some(({ node }) => /\bspawn(Child)?\(/.test(node.getText()))
+
 /** Messages that the roles send over the network. */
 export function messagesSentBy(roles: readonly KnownRole[]): RoleMessage[] {
   return roles.flatMap((role) =>
     role.machine.states.flatMap((state) =>
       sendingsOf(state, role.machine)
         .filter(({ how }) => how !== 'raise' && how !== 'emit' && how !== 'sendParent')
+        .filter(({ how }) => !(how === 'sendTo' || how === 'forwardTo') || !hasActors(role.machine))
         .flatMap((sending) => sending.messages.map((message) => ({ role, machine: role.machine, sending, message }))),
     ),
   )
@@ -64,8 +71,12 @@ export const raisedBy = (machine: Machine): string[] =>
 
 /** True if the text shows all messages that the roles send. */
 export const areAllMessagesKnown = (roles: readonly KnownRole[]): boolean =>
-  roles.every(({ machine }) =>
-    machine.states.every((state) => sendingsOf(state, machine).every(({ complete }) => complete)),
+  roles.every(
+    ({ machine, body }) =>
+      !hasActors(machine) &&
+      !/\b(effects|parent)\s*[:,}]/.test(body.node.getText()) &&
+      !plainActionsOf(machine).some(({ node }) => /\.send\(/.test(node.getText())) &&
+      machine.states.every((state) => sendingsOf(state, machine).every(({ complete }) => complete)),
   )
 
 /** True if the machine has a transition for an event type. */

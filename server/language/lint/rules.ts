@@ -3,6 +3,7 @@ import type { Rule } from './rule.js'
 import { constantProperty } from './rules/constantProperty.js'
 import { countedVotes } from './rules/countedVotes.js'
 import { disjointQuorums } from './rules/disjointQuorums.js'
+import { droppedAction } from './rules/droppedAction.js'
 import { duplicateId } from './rules/duplicateId.js'
 import { forgotten } from './rules/forgotten.js'
 import { ignoredInState } from './rules/ignoredInState.js'
@@ -64,4 +65,5 @@ export const rules: readonly Rule[] = [
   unknownProperty,
   notFollowed,
   lostTarget,
+  droppedAction,
 ]

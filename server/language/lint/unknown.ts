@@ -1,6 +1,6 @@
 /** Findings about unknown names, with suggestions of the names that were probably meant. */
 
-import { nearest } from '../../../protocols/model/validation/nearest.js'
+import { isMisspelt, nearest } from '../../../protocols/model/validation/nearest.js'
 import type { ImplementationKind, Machine } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { implementationOf, usesOf } from '../machines/messages.js'
@@ -51,6 +51,8 @@ export function* unknownImplementations(index: MachineIndex, kind: Implementatio
         : implementationOf(machine, kind, name.name)
       if (isImplemented) continue
       const known = implementations.filter((each) => each.kind === kind).map((each) => each.name.name)
+      // The app may provide them later. A check records such an action, and takes such an actor for a promise or a callback.
+      if (!setup && (kind === 'action' || kind === 'actor') && !isMisspelt(name.name, known)) continue
       yield unknownName(index, name, `There is no ${kind} "${name.name}"${where}.`, known)
     }
   }

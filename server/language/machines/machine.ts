@@ -2,6 +2,7 @@
  * Types of everything that the text of a machine shows. Each item has its place in the text. `complete: false` and
  * {@link Machine.unfollowed} mark parts that could not be read.
  */
+import type ts from 'typescript'
 import type { Code, Name, Place, Unfollowed } from './reading/place.js'
 
 export type ImplementationKind = 'guard' | 'action' | 'delay' | 'actor'
@@ -172,10 +173,15 @@ export type Effect =
   /** An `assign`. Its uses are the actors that it spawns by name. */
   | ({ readonly kind: 'assign'; readonly uses: readonly Use[] } & Code)
   | Sending
-  /** A function in place of an action creator. A model cannot contain its effects. */
-  | ({ readonly kind: 'inline' } & Code)
+  /** A plain function. `dropped`: its calls of action creators whose results nobody uses. */
+  | ({ readonly kind: 'inline'; readonly dropped: readonly ts.CallExpression[] } & Code)
   /** `enqueueActions(...)`, with the actions that any path through its function enqueues. */
-  | ({ readonly kind: 'enqueue'; readonly effects: readonly Effect[]; readonly checks: readonly Guard[] } & Code)
+  | ({
+      readonly kind: 'enqueue'
+      readonly effects: readonly Effect[]
+      readonly checks: readonly Guard[]
+      readonly dropped?: readonly ts.CallExpression[]
+    } & Code)
   /** `cancel`, `log`, `stopChild`, `spawnChild`, `invoke` and `respond` of the kit, and others. */
   | ({ readonly kind: 'other'; readonly creator: string; readonly uses: readonly Use[] } & Code)
   | ({ readonly kind: 'unknown' } & Code)

@@ -1,36 +1,30 @@
 import ts from 'typescript'
-import { doneBy, effectsOfState } from '../../machines/messages.js'
-import { codeOf, isWithin, placeIn, visitAll } from '../codeOf.js'
+import { codeOfAll, placeIn, visitAll } from '../codeOf.js'
+import { isFunction, unwrapped } from '../functions.js'
 import type { Rule } from '../rule.js'
 
-const what =
-  'An actor runs outside the machine. Make it a role of the protocol: send it a message, and handle its answer.'
-
-/** Actors that a machine invokes or spawns. */
+/** A child whose logic is made in a step. */
 export const unexplorable: Rule = {
   code: 'PN118',
   name: 'actor-not-explorable',
   severity: 'error',
   *find({ index }) {
-    for (const machine of index.machines) {
-      if (machine.origin !== machine) continue
-      for (const state of machine.states) {
-        for (const invoke of state.invokes)
-          yield { ...invoke, message: `The checker does not explore invoked actors. ${what}` }
-        for (const effect of doneBy(machine, effectsOfState(state))) {
-          if (effect.kind === 'other' && effect.creator === 'spawnChild') {
-            yield { ...effect, message: `The checker does not explore spawned actors. ${what}` }
-          }
-        }
-      }
-      for (const code of codeOf(machine)) {
-        const spawns: ts.CallExpression[] = []
-        visitAll(code.node, (node) => {
-          if (ts.isCallExpression(node) && node.expression.getText() === 'spawn') spawns.push(node)
-        })
-        for (const node of spawns) {
-          if (isWithin(code, node))
-            yield { ...placeIn(code, node), message: `The checker does not explore spawned actors. ${what}` }
+    for (const code of codeOfAll(index.machines)) {
+      const made: ts.Node[] = []
+      visitAll(code.node, (node) => {
+        if (!ts.isCallExpression(node) || !/(^|\.)spawn(Child)?$/.test(node.expression.getText())) return
+        const logic = node.arguments[0] && unwrapped(node.arguments[0])
+        const makes =
+          logic &&
+          ts.isCallExpression(logic) &&
+          /(createMachine|\.provide|fromTransition)$/.test(logic.expression.getText())
+        if (makes && (ts.findAncestor(node, isFunction)?.pos ?? -1) >= code.node.pos) made.push(logic.expression)
+      })
+      for (const node of made) {
+        yield {
+          ...placeIn(code, node),
+          message:
+            'Each step makes this logic anew, so the checker cannot compare states. Make it once, name it in `setup({ actors })`, and pass its data as `input`.',
         }
       }
     }

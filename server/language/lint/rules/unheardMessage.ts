@@ -1,4 +1,4 @@
-import { conversationsIn, handles, receiversOf } from '../conversation.js'
+import { conversationsIn, handles, hasActors, receiversOf } from '../conversation.js'
 import type { Rule } from '../rule.js'
 
 /** A message that no receiver has a transition for. */
@@ -11,7 +11,11 @@ export const unheardMessage: Rule = {
       for (const each of sent) {
         const { type } = each.message
         const receivers = receiversOf(roles, each)
-        if (receivers.length === 0 || receivers.some(({ machine }) => handles(machine, type.name))) continue
+        if (
+          receivers.length === 0 ||
+          receivers.some(({ machine }) => handles(machine, type.name) || hasActors(machine))
+        )
+          continue
         const who = each.sending.receiver ? `"${receivers[0].name.name}"` : 'any role'
         yield {
           ...type,

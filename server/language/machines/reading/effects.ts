@@ -47,10 +47,52 @@ function effectOf(reader: Reader, at: Value): Effect | undefined {
     const made = created(reader, creator, node, at.frame)
     if (made) return made
   }
-  if (ts.isFunctionLike(node)) return { kind: 'inline', ...reader.code(node) }
+  if (ts.isFunctionLike(node)) return { kind: 'inline', dropped: droppedIn(reader, at), ...reader.code(node) }
   reader.giveUp('actions', at)
   return { kind: 'unknown', ...reader.code(node) }
 }
+
+/** Calls of action creators in the function of an action that nothing takes the result of. */
+function droppedIn(reader: Reader, { node: action, frame }: Value): ts.CallExpression[] {
+  const found: ts.CallExpression[] = []
+  const visit = (node: ts.Node): void => {
+    const name = ts.isCallExpression(node) && isDropped(node, action) ? creatorOf(reader, { node, frame }) : undefined
+    const module = reader.follower.packageFunction({ node, frame })?.module ?? 'xstate'
+    const isCreator = name !== undefined && (Object.hasOwn(senders, name) || others.has(name) || moreCreators.has(name))
+    if (isCreator && /^(xstate|protocol-notebook)\b/.test(module)) found.push(node as ts.CallExpression)
+    else ts.forEachChild(node, visit)
+  }
+  if (ts.isFunctionLike(action)) ts.forEachChild(action, visit)
+  return found
+}
+
+const moreCreators = new Set(['assign', 'enqueueActions', 'boot', 'retire'])
+
+/** Is the value of an expression unused, or returned by the action, which is the same? */
+function isDropped(node: ts.Node, action: ts.Node): boolean {
+  const { parent } = node
+  if (ts.isExpressionStatement(parent) || ts.isVoidExpression(parent)) return true
+  if (ts.isReturnStatement(parent) || (ts.isArrowFunction(parent) && parent.body === node)) {
+    const owner = ts.findAncestor(parent, ts.isFunctionLike)!
+    return (
+      owner === action ||
+      (ts.isCallExpression(owner.parent) && isCallbackOf(owner.parent) && isDropped(owner.parent, action))
+    )
+  }
+  const passesOn =
+    ts.isParenthesizedExpression(parent) ||
+    ts.isAsExpression(parent) ||
+    ts.isArrayLiteralExpression(parent) ||
+    (ts.isConditionalExpression(parent) && parent.condition !== node) ||
+    (ts.isBinaryExpression(parent) &&
+      parent.right === node &&
+      /^(&&|\|\||\?\?|,)$/.test(parent.operatorToken.getText()))
+  return passesOn && isDropped(parent, action)
+}
+
+/** Does the call leave the results of its callback unused, or return them? */
+const isCallbackOf = ({ expression }: ts.CallExpression): boolean =>
+  /(\.(forEach|map|then|catch|finally)|^setTimeout)$/.test(expression.getText())
 
 /** Name of the called action creator: `assign`, also as a method of a `setup(...)`. */
 function creatorOf(reader: Reader, at: Value): string | undefined {
@@ -195,7 +237,8 @@ function enqueued(reader: Reader, code: ts.Node, of: Value | undefined): Effect 
   }
   if (of && ts.isFunctionLike(of.node)) visitFunction(of)
   else if (of && !isNothing(of.node)) reader.giveUp('actions', of)
-  return { kind: 'enqueue', effects, checks, ...reader.code(code) }
+  const dropped = of && of.node.getSourceFile() === code.getSourceFile() ? droppedIn(reader, of) : []
+  return { kind: 'enqueue', effects, checks, dropped, ...reader.code(code) }
 }
 
 /**

@@ -1,0 +1,171 @@
+import ts from 'typescript'
+import type { Code } from '../../machines/reading/place.js'
+import { bindingOf } from '../../machines/reading/scopes.js'
+import { actionsOf, isWithin, placeIn, visitAll } from '../codeOf.js'
+import { isFunction, unwrapped } from '../functions.js'
+import type { Edit, Fix, Rule } from '../rule.js'
+
+/** An action that a function makes and drops, as in `() => assign(...)`. */
+export const droppedAction: Rule = {
+  code: 'PN132',
+  name: 'dropped-action',
+  severity: 'error',
+  *find({ index }) {
+    for (const machine of [...index.machines, ...index.parts]) {
+      for (const action of actionsOf(machine)) {
+        const dropped = ('dropped' in action && action.dropped) || []
+        for (const call of dropped) {
+          const called = `\`${call.expression.getText()}(...)\``
+          const isPlain = action.kind === 'inline'
+          const fix = isPlain ? (unwrap(action, call) ?? enqueueAll(action, dropped)) : enqueue(action, call)
+          const advice = isPlain
+            ? 'Use it as the action itself, or inside of `enqueueActions`.'
+            : 'Pass it to `enqueue`.'
+          yield {
+            ...placeIn(action, call.expression),
+            message: `${called} does nothing here: it only returns an action, and XState ignores what a function returns. ${advice}`,
+            ...(fix && isWithin(action, call) && { fix }),
+          }
+        }
+      }
+    }
+  },
+}
+
+/** For each creator, how many of its first arguments may be functions of `{ context, event }`. */
+const dynamic: { readonly [creator: string]: number | undefined } = {
+  ...{ assign: 1, raise: 1, emit: 1, sendParent: 1, forwardTo: 1, cancel: 1, stopChild: 1, reply: 1 },
+  ...{ sendTo: 2, send: 2 },
+}
+
+/** Turns `({ event }) => assign({ n: event.n })` into `assign(({ event }) => ({ n: event.n }))`. */
+function unwrap(action: Code, call: ts.CallExpression): Fix | undefined {
+  const { node } = action
+  if (!(ts.isArrowFunction(node) || ts.isFunctionExpression(node)) || soleExpressionOf(node.body) !== call)
+    return undefined
+  const creator = call.expression.getText()
+  const parameters = node.parameters.map((each) => each.getText()).join(', ')
+  const usesParameters = (argument: ts.Node) =>
+    contains(argument, (inner) => ts.isIdentifier(inner) && node.parameters.some((each) => declares(each, inner.text)))
+  const texts = call.arguments.map((argument, i) => {
+    // A call in an argument would be made only once, with the machine.
+    const isStatic = !usesParameters(argument) && (isFunction(argument) || !contains(argument, isEvaluated))
+    if (isStatic) return argument.getText()
+    if (i >= (dynamic[creator] ?? 0) || isFunction(argument) || hasFunctions(argument)) return undefined
+    const text = argument.getText()
+    return `(${usesParameters(argument) ? parameters : ''}) => ${text.startsWith('{') ? `(${text})` : text}`
+  })
+  if (texts.includes(undefined)) return undefined
+  return {
+    title: `Use \`${creator}(...)\` as the action`,
+    edits: [{ ...placeIn(action, node), text: `${creator}(${texts.join(', ')})` }],
+  }
+}
+
+function soleExpressionOf(body: ts.ConciseBody): ts.Expression | undefined {
+  if (!ts.isBlock(body)) return unwrapped(body)
+  const [statement, ...others] = body.statements
+  // Comments around the statement would be lost.
+  if (!statement || others.length > 0 || /\/[/*]/.test(body.getText().replace(statement.getText(), '')))
+    return undefined
+  return ts.isExpressionStatement(statement) || ts.isReturnStatement(statement) ? statement.expression : undefined
+}
+
+const isEvaluated = (node: ts.Node): boolean => ts.isCallExpression(node) || ts.isNewExpression(node)
+
+/** `assign` calls the functions in an object, but not those in an object that a function returns. */
+const hasFunctions = (node: ts.Node): boolean =>
+  ts.isObjectLiteralExpression(node) &&
+  node.properties.some((each) => isFunction(ts.isPropertyAssignment(each) ? each.initializer : each))
+
+const declares = ({ name }: ts.ParameterDeclaration | ts.BindingElement, text: string): boolean =>
+  ts.isIdentifier(name)
+    ? name.text === text
+    : name.elements.some((each) => ts.isBindingElement(each) && declares(each, text))
+
+function contains(node: ts.Node, test: (node: ts.Node) => boolean): boolean {
+  let isFound = false
+  visitAll(node, (inner) => (isFound ||= test(inner)))
+  return isFound
+}
+
+/** Wraps a plain function in `enqueueActions`, and enqueues all that it drops. */
+function enqueueAll(action: Code, calls: readonly ts.CallExpression[]): Fix | undefined {
+  const { node } = action
+  if (!(ts.isArrowFunction(node) || ts.isFunctionExpression(node))) return undefined
+  const edits = enqueuing(action, node, calls)
+  // Its other calls would then run in a check, although they may be effects.
+  const isDropped = (inner: ts.Node) => calls.some((call) => inner.pos >= call.pos && inner.end <= call.end)
+  const doesMore = contains(node.body, (inner) => {
+    if (!ts.isExpressionStatement(inner) || isDropped(inner.expression)) return false
+    return (
+      !calls.some((call) => call.pos >= inner.pos && call.end <= inner.end) &&
+      !/^(console\.|assert)/.test(inner.getText())
+    )
+  })
+  if (!edits || doesMore) return undefined
+  const around = [at(action, node.getStart(), 'enqueueActions('), at(action, node.end, ')')]
+  return { title: 'Wrap in `enqueueActions`', edits: merged([...importOf(action), around[0], ...edits, around[1]]) }
+}
+
+function enqueue(action: Code, call: ts.CallExpression): Fix | undefined {
+  const collect = ts.isCallExpression(action.node) ? action.node.arguments[0] : undefined
+  const edits =
+    collect && (ts.isArrowFunction(collect) || ts.isFunctionExpression(collect)) && enqueuing(action, collect, [call])
+  return edits ? { title: 'Pass it to `enqueue`', edits: merged(edits) } : undefined
+}
+
+/** Edits that give a function `enqueue`, and pass calls to it; `undefined` if a call may come after its end. */
+function enqueuing(
+  action: Code,
+  node: ts.ArrowFunction | ts.FunctionExpression,
+  calls: readonly ts.CallExpression[],
+): Edit[] | undefined {
+  const isSynchronous = (inner: ts.Node): boolean =>
+    inner === node ||
+    ((!isFunction(inner) || isOfLoop(inner)) && !ts.isSourceFile(inner) && isSynchronous(inner.parent))
+  if (node.modifiers?.length || !calls.every(isSynchronous)) return undefined
+  const [first] = node.parameters
+  if (first?.type) return undefined
+  const edits: Edit[] = []
+  let name = 'enqueue'
+  if (!first) edits.push(at(action, node.parameters.pos, '{ enqueue }'))
+  else if (ts.isIdentifier(first.name)) name = `${first.name.text}.enqueue`
+  else if (!declares(first, name)) edits.push(at(action, first.getStart() + 1, ' enqueue,'))
+  return [...edits, ...calls.flatMap((call) => [at(action, call.getStart(), `${name}(`), at(action, call.end, ')')])]
+}
+
+const isOfLoop = ({ parent }: ts.Node): boolean =>
+  ts.isCallExpression(parent) && /\.(forEach|map)$/.test(parent.expression.getText())
+
+function importOf(action: Code): Edit[] {
+  const file = action.node.getSourceFile()
+  const named = file.statements
+    .filter(ts.isImportDeclaration)
+    .filter(
+      ({ moduleSpecifier, importClause }) => /^.xstate.$/.test(moduleSpecifier.getText()) && !importClause?.isTypeOnly,
+    )
+    .flatMap(({ importClause }) => importClause?.namedBindings ?? [])
+    .flatMap((bindings) => (ts.isNamedImports(bindings) ? [...bindings.elements] : []))
+  if (
+    contains(file, (node) => ts.isIdentifier(node) && node.text === 'enqueueActions' && bindingOf(node) !== undefined)
+  )
+    return []
+  const last = named.at(-1)
+  return [last ? at(action, last.end, ', enqueueActions') : at(action, 0, "import { enqueueActions } from 'xstate'\n")]
+}
+
+const at = ({ source }: Code, position: number, text: string): Edit => ({
+  source,
+  start: position,
+  end: position,
+  text,
+})
+
+/** Joins insertions at one place, because their order would be open. */
+function merged(insertions: readonly Edit[]): Edit[] {
+  const byPlace = new Map<number, Edit>()
+  for (const edit of insertions)
+    byPlace.set(edit.start, { ...edit, text: (byPlace.get(edit.start)?.text ?? '') + edit.text })
+  return [...byPlace.values()]
+}

@@ -1,0 +1,75 @@
+/** What the lint says of plain actions and of actors. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { problemsIn } from '../../../../server/language/lint/lint.js'
+import { indexMachines } from '../../../../server/language/machines/machineIndex.js'
+
+const imports = `import { assign, createMachine, enqueueActions, fromPromise, raise, sendParent, sendTo } from 'xstate'
+import { protocol, reply, send } from 'protocol-notebook'\n`
+
+const problemsOf = (text: string) => problemsIn(indexMachines([{ id: '1', text }]))
+
+const machineWith = (action: string) => `${imports}const machine = createMachine({ entry: ${action} })`
+
+/** The text after the fix of its first dropped action; `undefined` if that has no fix. */
+function fixed(text: string): string | undefined {
+  const [{ fix }] = problemsOf(text).filter(({ rule }) => rule.code === 'PN132')
+  const edits = fix?.edits.toSorted((a, b) => b.start - a.start)
+  return edits?.reduce((now, edit) => now.slice(0, edit.start) + edit.text + now.slice(edit.end), text)
+}
+
+const fixes: readonly (readonly [wrong: string, right: string | undefined])[] = [
+  ['() => assign({ n: 1 })', 'assign({ n: 1 })'],
+  ['() => { assign({ n: ({ context }) => context.n }) }', 'assign({ n: ({ context }) => context.n })'],
+  ['() => assign({ list: make() })', 'assign(() => ({ list: make() }))'],
+  ['(_, params) => assign({ n: params.n })', 'assign((_, params) => ({ n: params.n }))'],
+  ["({ event }) => send(event.to, { type: 'a' })", "send(({ event }) => event.to, { type: 'a' })"],
+  [
+    "({ event }) => raise({ type: 'a' }, { delay: event.ms })",
+    "enqueueActions(({ enqueue, event }) => enqueue(raise({ type: 'a' }, { delay: event.ms })))",
+  ],
+  [
+    "() => [assign({}), reply({ type: 'a' })]",
+    "enqueueActions(({ enqueue }) => [enqueue(assign({})), enqueue(reply({ type: 'a' }))])",
+  ],
+  [
+    "(args) => args.context.peers.forEach((to) => send(to, { type: 'a' }))",
+    "enqueueActions((args) => args.context.peers.forEach((to) => args.enqueue(send(to, { type: 'a' }))))",
+  ],
+  ['enqueueActions(({ enqueue }) => { assign({}) })', 'enqueueActions(({ enqueue }) => { enqueue(assign({})) })'],
+  ["() => { setTimeout(() => raise({ type: 'a' })) }", undefined],
+  ['async () => { await save(); assign({}) }', undefined],
+  ['() => { save(); assign({}) }', undefined],
+]
+
+for (const [wrong, right] of fixes) {
+  test(`PN132 finds ${wrong}`, () => assert.equal(fixed(machineWith(wrong)), right && machineWith(right)))
+}
+
+test('the fix of PN132 imports enqueueActions', () => {
+  const text = machineWith('() => [assign({})]').replace(' enqueueActions,', '')
+  assert.match(fixed(text)!, /sendTo, enqueueActions } from 'xstate'/)
+})
+
+test('effects, actors and what they send are no problem', () => {
+  const text = `${imports}
+const job = createMachine({ on: { start: { actions: sendParent({ type: 'started' }) } } })
+const shop = createMachine({
+  entry: ['provided', async () => { await fetch('/shop'); setTimeout(() => {}, Date.now()) }],
+  invoke: [{ id: 'job', src: job }, { src: 'charge' }],
+  on: {
+    go: { actions: [sendTo('job', { type: 'start' }), enqueueActions(({ enqueue }) => { enqueue(assign({})); enqueue(() => fetch('/go')) })] },
+    started: { actions: assign({ ref: ({ spawn }) => spawn(fromPromise(async () => await fetch('/started'))) }) },
+  },
+}, { actors: { charge: fromPromise(async () => await fetch('/charge')) } })
+const bank = createMachine({ on: { charge: { actions: reply({ type: 'charged' }) } } })
+protocol({
+  name: 'Shop',
+  nodes: { shop: { machine: shop, actors: { charge: { calls: 'bank1' } } }, bank: { machine: bank } },
+  inputs: { shop: [{ event: { type: 'go' }, max: 1 }] },
+})`
+  assert.deepEqual(
+    problemsOf(text).map(({ rule, message }) => `${rule.code} ${message}`),
+    [],
+  )
+})
