@@ -60,7 +60,7 @@ class Uses {
     const { how, path } = use
     const last = path.at(-1)
     if (isActorOf(this.system, value)) {
-      this.conduct.sends ||= how === 'hands over' ? at === path.length : last === 'send'
+      this.conduct.sends ||= how === 'hands over' ? at === path.length : last === 'send' || last === 'stop'
       return
     }
     if (value === undefined || value === null) {
@@ -92,16 +92,18 @@ class Uses {
         else if (isOfValue && value instanceof AbortController) this.#change(false, path)
         // A stand-in for a client may do nothing, but the real one would.
         else if (how === 'calls for its effect' && !isOfValue) this.#touch('calls', path)
-        else this.#read(part as AnyFunction, path.slice(0, -1))
+        else if (this.#read(part as AnyFunction, path.slice(0, -1)).returnsObject && isForeign)
+          this.#touch('calls', path)
       }
     }
   }
 
-  #read(method: AnyFunction, owner: Path): void {
+  #read(method: AnyFunction, owner: Path): Reading {
     const byOwner = methods.get(method) ?? new Map<string, Reading>()
     const reading = byOwner.get(pathText(owner)) ?? readMethod(method, owner, this.system)
     methods.set(method, byOwner.set(pathText(owner), reading))
     this.add(reading)
+    return reading
   }
 
   #change(isForeign: boolean, path: Path): void {

@@ -38,6 +38,7 @@ export class EffectRules {
   readonly skipped = new Set<string>()
   /** Variables that the functions of each machine read. */
   readonly #read = new Map<AnyStateMachine, ReturnType<typeof readBy>>()
+  readonly #readings: WeakMap<AnyFunction, Reading>
   /** Readings of enqueued functions by their source, because each step makes new ones, and reading takes time. */
   readonly #general = new Map<string, Reading>()
 
@@ -49,7 +50,10 @@ export class EffectRules {
     readonly role?: string,
     readonly options: Pick<Role, 'effects' | 'runs'> = {},
     readonly isProgram = false,
-  ) {}
+  ) {
+    this.#readings = readings.get(options) ?? new WeakMap()
+    readings.set(options, this.#readings)
+  }
 
   /**
    * The configuration and the named actions of a machine, with the rules built into them.
@@ -110,9 +114,18 @@ export class EffectRules {
     return this.#decide(action, this.#enqueuedReading(action, info), [own], undefined, info, params)
   }
 
+  #readingOf(action: Plain, { system }: Info): Reading {
+    let reading = this.#readings.get(action)
+    if (!reading) {
+      reading = readAction(action, system)
+      this.#readings.set(action, reading)
+    }
+    return reading
+  }
+
   #enqueuedReading(action: Plain, info: Info): Reading {
     const source = String(action)
-    const reading = this.#general.get(source) ?? readingOf(action, info)
+    const reading = this.#general.get(source) ?? this.#readingOf(action, info)
     if (reading.isGeneral) this.#general.set(source, reading)
     return reading
   }
@@ -127,7 +140,8 @@ export class EffectRules {
 
   #guarded(action: Plain, names: readonly string[], machine: AnyStateMachine): unknown {
     if (this.isProgram || typeof action !== 'function' || 'resolve' in action || isSync(action)) return action
-    const guarded: Plain = (info, params) => this.#decide(action, readingOf(action, info), names, machine, info, params)
+    const guarded: Plain = (info, params) =>
+      this.#decide(action, this.#readingOf(action, info), names, machine, info, params)
     return Object.assign(Object.defineProperty(guarded, 'name', { value: action.name }), { [ruled]: true })
   }
 
@@ -188,13 +202,8 @@ const dropped = (name: string, creator: string): ImpureError =>
       `enqueueActions(({ enqueue }) => { enqueue(${creator}(...)) }).`,
   )
 
-const readings = new WeakMap<AnyFunction, Reading>()
-
-function readingOf(action: Plain, { system }: Info): Reading {
-  let reading = readings.get(action)
-  if (!reading) {
-    reading = readAction(action, system)
-    readings.set(action, reading)
-  }
-  return reading
-}
+/**
+ * By the declaration of the role, which all models of a protocol share. Another protocol reads its actions again,
+ * because the variables that they close over may have changed.
+ */
+const readings = new WeakMap<object, WeakMap<AnyFunction, Reading>>()

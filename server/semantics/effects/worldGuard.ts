@@ -13,6 +13,8 @@ import { Worker } from 'node:worker_threads'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
 
+const [writing, connecting, starting] = ['Writing a file', 'Using the network', 'Starting a process']
+
 const soon = queueMicrotask
 const { nextTick } = process
 
@@ -65,7 +67,8 @@ export class WorldGuard {
     this.#isWatching = true
     // The hook slows all promises down, so it stays only if a machine has scheduled something.
     soon(() => {
-      if (this.#scheduled) return
+      // A request may wait for a connection that is open already, and is then sent on nobody's behalf.
+      if (this.#scheduled) return this.#guard(globalThis, ['fetch'], connecting)
       this.#hook.disable()
       this.#isWatching = false
     })
@@ -88,25 +91,26 @@ export class WorldGuard {
     throw error
   }
 
+  #guard(owner: object, keys: readonly string[], what: string, isHarmless?: Method): void {
+    const check = () => this.#check(what)
+    for (const key of keys) {
+      const real = (owner as Record<string, Method | undefined>)[key]
+      if (typeof real !== 'function') continue
+      const value = new Proxy(real, {
+        apply(target, self, args) {
+          if (!isHarmless?.apply(self, args)) check()
+          return Reflect.apply(target, self, args)
+        },
+      })
+      Reflect.defineProperty(owner, key, { value, configurable: true, writable: true })
+    }
+  }
+
   #install(): void {
     this.#isInstalled = true
-    const guard = (owner: object, keys: readonly string[], what: string, isHarmless?: Method) => {
-      const check = () => this.#check(what)
-      for (const key of keys) {
-        const real = (owner as Record<string, Method | undefined>)[key]
-        if (typeof real !== 'function') continue
-        const value = new Proxy(real, {
-          apply(target, self, args) {
-            if (!isHarmless?.apply(self, args)) check()
-            return Reflect.apply(target, self, args)
-          },
-        })
-        Reflect.defineProperty(owner, key, { value, configurable: true, writable: true })
-      }
-    }
+    const guard = this.#guard.bind(this)
     const files = bindingOf('fs')
     const named = (pattern: RegExp) => Object.keys(files).filter((key) => pattern.test(key))
-    const [writing, connecting, starting] = ['Writing a file', 'Using the network', 'Starting a process']
     guard(
       files,
       named(/^(rename|unlink|rm|mk|copyFile|cpSync|ftruncate|(sym)?link$|[fl]?(chmod|chown|utimes))/),

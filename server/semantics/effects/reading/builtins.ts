@@ -38,15 +38,15 @@ export const pickers = words('get at find findLast pop shift deref')
 /** Methods of promises. */
 export const continuations = words('then catch finally')
 
-/** Files of Node.js whose functions only compute, print or assert. */
+/** Files of Node.js whose functions only compute or print. */
 export const isHarmlessInNode = (url: string): boolean =>
-  /^node:(assert|util|path|url|querystring|buffer|crypto|internal\/(assert|console|url|buffer|encoding|errors|crypto\/hash|util\/(inspect|comparisons|types)))\b/.test(
+  /^node:(util|path|url|querystring|buffer|crypto|internal\/(console|url|buffer|encoding|errors|crypto\/hash|util\/(inspect|comparisons|types)))\b/.test(
     url,
   )
 
-/** Packages of assertions. They keep state and answer through proxies, so reading would take them for clients. */
+/** Files of assertions. They keep state and answer through proxies, so reading would take them for clients. */
 export const isOfAssertions = (url: string): boolean =>
-  /node_modules\/(chai|expect|should|vitest|@vitest\/expect|@jest\/expect)\//.test(url)
+  /^node:(internal\/)?assert|node_modules\/(chai|expect|should|vitest|@vitest\/expect|@jest\/expect)\//.test(url)
 
 /** Functions that return an action, and do nothing themselves. `log` is left out, because a check ignores it anyway. */
 export const creators =

@@ -29,9 +29,9 @@ export function propertyOf(object: object, key: string): PropertyDescriptor | un
   return undefined
 }
 
-/** Items of a collection, or the values of an object's own fields. */
+/** Items of a collection, keys and values of a Map, or the values of an object's own fields. */
 export function itemsOf(object: object): unknown[] {
-  if (isCollection(object)) return types.isMap(object) ? [...object.values()] : [...object]
+  if (isCollection(object)) return types.isMap(object) ? [...object].flat() : [...object]
   return Object.keys(object).map((key) => Object.getOwnPropertyDescriptor(object, key)?.value)
 }
 

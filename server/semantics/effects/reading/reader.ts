@@ -4,23 +4,12 @@
  */
 import type { Class, Function as FunctionNode } from 'acorn'
 import { unguarded } from '../../values/purity.js'
-import { type AnyFunction, type Inside, type Scopes, withScopes } from '../../values/scopes.js'
-import {
-  continuations,
-  creators,
-  exportedName,
-  isBuiltinMethod,
-  isHarmlessInNode,
-  isOfAssertions,
-  isOfHost,
-  isVarying,
-  iterators,
-  starters,
-} from './builtins.js'
+import { type AnyFunction, type Scopes, withScopes } from '../../values/scopes.js'
+import { continuations, creators, isBuiltinMethod, isOfHost, isVarying, iterators } from './builtins.js'
 import { throughFunction, throughMethod } from './flows.js'
 import { Members } from './members.js'
-import { hasBuiltinMethods, isActorOf, isData } from './objects.js'
-import { syntaxOf } from './syntax.js'
+import { hasBuiltinMethods, isActorOf, isData, isObject } from './objects.js'
+import { Origins } from './origins.js'
 import {
   actor,
   anyKey,
@@ -77,7 +66,7 @@ class Reader implements Meaning {
   readonly #found = noFindings()
   readonly #members: Members
   readonly #walker = new Walker(this)
-  readonly #insides = new Map<AnyFunction, Inside & { readonly node: FunctionNode | Class | undefined }>()
+  readonly #origins: Origins
   /** Calls that are being read, each with the functions among its arguments. */
   readonly #stack: { readonly node: object; readonly callbacks: readonly unknown[] }[] = []
   /** The call in the action itself that has led to the present place. */
@@ -86,20 +75,20 @@ class Reader implements Meaning {
   #depth = 0
   /** Counts what a call may be made for, other than an effect: to throw, to print, or to call the author back. */
   #purposes = 0
-  #script: string | undefined
+  /** True if other values of the same variables might lead to other calls. */
+  #isParticular = false
 
   constructor(
-    readonly scopes: Scopes,
+    scopes: Scopes,
     readonly system: unknown,
   ) {
     this.#members = new Members(scopes, system)
+    this.#origins = new Origins(scopes)
   }
 
   action(action: AnyFunction): Reading {
     const members = this.#members
-    const { variables, script } = this.#inside(action)
-    // The script of an action is the author's, even if a package has the machine.
-    this.#script = script
+    const variables = this.#origins.begin(action)
     const [context, event, params] = ['context', 'event', 'params'].map((name) => members.given([name]))
     const info = [made(Object.entries({ context, event, self: actor, system: actor }))]
     this.call(members.of(action), {
@@ -110,18 +99,18 @@ class Reader implements Meaning {
       text: action.name,
     })
     const words = new Set(String(action).split(/[^\p{ID_Continue}$]+/u))
-    const captured = variables.slice(0, -1).flatMap(Object.entries)
-    const isGeneral =
-      script !== undefined &&
-      captured.every(
-        ([name, value]) => !words.has(name) || (value != null && isData(value)) || isActorOf(this.system, value),
-      )
+    const isAlike = (value: unknown) =>
+      isActorOf(this.system, value) || (value != null && isData(value) && !(isObject(value) && this.#isParticular))
+    const captured = variables?.slice(0, -1).flatMap(Object.entries)
+    const isGeneral = captured?.every(([name, value]) => !words.has(name) || isAlike(value)) ?? false
     return { ...this.#found, isGeneral }
   }
 
   method(method: AnyFunction, owner: Path): Reading {
     const call = { self: this.#members.given(owner), args: [], isUsed: false, from: engine }
-    this.call(this.#members.of(method), { ...call, text: pathText([...owner, method.name]) })
+    const text = pathText([...owner, method.name])
+    const result = this.call(this.#members.of(method), { ...call, text })
+    this.#found.returnsObject = result.some((thing) => thing.kind !== 'outer' || isObject(thing.value))
     return { ...this.#found, isGeneral: false }
   }
 
@@ -133,20 +122,15 @@ class Reader implements Meaning {
     const get = (getter: Things, self: Things) => {
       const [thing] = getter
       // A getter of Node.js may load a module, but it has no effect.
-      if (thing?.kind !== 'outer' || this.#urlOf(thing.value as AnyFunction)?.startsWith('node:') !== false)
-        return unknown
+      if (thing?.kind !== 'outer' || !('node' in this.#origins.of(thing.value as AnyFunction, self))) return unknown
       return this.call(getter, { self, args: [], isUsed: true, from, text: String(key) })
     }
     return union(...of.map((thing) => this.#members.member(thing, key, get)))
   }
 
   read(name: string, [thing]: Things, from: Frame): void {
-    const isMissing = thing?.kind === 'world' && !(name in globalThis) && !this.#isVariable(name)
+    const isMissing = thing?.kind === 'world' && !(name in globalThis) && !this.#origins.hasVariable(name)
     if (isMissing && !from.isOfPackage) this.#touch(`uses ${name}`, from)
-  }
-
-  #isVariable(name: string): boolean {
-    return [...this.#insides.values()].some(({ variables }) => variables.some((each) => Object.hasOwn(each, name)))
   }
 
   throws(from: Frame): void {
@@ -165,7 +149,9 @@ class Reader implements Meaning {
   write(target: Things, key: Key, value: Things, from: Frame, text: string): void {
     for (const thing of target) {
       if (thing.kind === 'made') thing.fields.set(key, union(thing.fields.get(key) ?? nothing, value))
-      else if (from.computing > 0 || thing.kind === 'closure' || thing.kind === 'actor') continue
+      else if (thing.kind === 'closure' || thing.kind === 'actor') continue
+      // A cache does not keep the author's callbacks, but a list of subscribers does.
+      else if (from.computing > 0 && !(thing.kind === 'outer' && value.some(isCallback))) continue
       else if (thing.kind === 'given') this.#use('assigns', thing.path)
       else if (thing.kind === 'outer' && typeof thing.value === 'string') continue
       else if (thing.kind === 'outer' && Object.isFrozen(thing.value)) this.#found.changesContext = true
@@ -185,6 +171,7 @@ class Reader implements Meaning {
       return promise
     }
     const isBuiltin = isBuiltinMethod(key) && !/^(call|apply|bind)$/.test(key as string)
+    this.#isParticular ||= !isBuiltin && call.self.length === 0
     const data: Thing[] = []
     const results: Things[] = []
     for (const thing of call.self) {
@@ -219,7 +206,7 @@ class Reader implements Meaning {
   }
 
   #onActor(key: Key, call: Call): Things {
-    if (key === 'send' || key === anyKey) return this.#callBuiltin('send', call)
+    if (key === anyKey || /^(_?send|start|stop)$/.test(key)) return this.#callBuiltin('send', call)
     if (key === 'getSnapshot') return this.#members.snapshot()
     return key === 'get' || key === 'getAll' ? actor : nothing
   }
@@ -231,7 +218,7 @@ class Reader implements Meaning {
     if (key === 'getSnapshot') return this.#members.snapshot()
     if (iterators.has(key as string)) return nothing
     this.#handOver(argumentsOf(call), call.from)
-    return nothing
+    return key === 'send' || key === anyKey || isBuiltinMethod(key) ? nothing : world('a result')
   }
 
   /** `call`, `apply` or `bind` of a function. */
@@ -244,6 +231,7 @@ class Reader implements Meaning {
 
   call(callee: Things, call: Call): Things {
     if (this.#depth <= 1) this.#through = call.text
+    this.#isParticular ||= callee.length === 0
     return union(...callee.map((thing) => this.#callOne(thing, call)))
   }
 
@@ -301,32 +289,30 @@ class Reader implements Meaning {
   }
 
   #callOuter(callee: AnyFunction, call: Call): Things {
-    const known = exportedName(callee)
-    const url = known ? '' : this.#urlOf(callee)
-    const exported =
-      known ?? (url?.includes('/node_modules/xstate/') && call.self.every(isModuleOrNothing) ? callee.name : undefined)
-    if (exported !== undefined && !starters.has(exported)) {
-      if (creators.has(exported) && !call.isUsed) this.#found.drops ??= exported
-      if (exported === 'assertEvent') this.#found.asserts = true
-      return creators.has(exported) ? nothing : listOf(argumentsOf(call))
+    const origin = this.#origins.of(callee, call.self)
+    switch (origin.kind) {
+      case 'library':
+        if (creators.has(origin.name) && !call.isUsed) this.#found.drops ??= origin.name
+        if (origin.name === 'assertEvent') this.throws(call.from)
+        return creators.has(origin.name) ? nothing : union(listOf(argumentsOf(call)), argumentsOf(call))
+      case 'bound': {
+        const [target, self, ...args] = origin.parts.map((value) => this.#members.of(value))
+        return this.#callOne({ kind: 'bound', target, self, args }, call)
+      }
+      case 'chance':
+        return this.#callBuiltin('crypto.randomUUID', call)
+      case 'host':
+        this.#touch(`calls ${call.text}`, call.from)
+        return this.#unread(call)
+      case 'assertion':
+      case 'computation':
+        if (origin.kind === 'assertion') this.throws(call.from)
+        this.#handOver(argumentsOf(call).filter(isFunction), call.from)
+        return nothing
     }
-    const { node, bound, variables } = this.#inside(callee)
-    if (bound) {
-      const [target, self, ...args] = bound.map((value) => this.#members.of(value))
-      return this.#callOne({ kind: 'bound', target, self, args }, call)
-    }
-    if (url && (isHarmlessInNode(url) || isOfAssertions(url))) {
-      if (/assert|expect|chai|should/.test(url)) this.throws(call.from)
-      this.#unread(call)
-      return nothing
-    }
-    if (url?.startsWith('node:internal/crypto/random')) return this.#callBuiltin('crypto.randomUUID', call)
-    if (!node && /^is[A-Z]/.test(callee.name)) return nothing
-    if (!node || known || url?.startsWith('node:')) {
-      this.#touch(`calls ${call.text}`, call.from)
-      return this.#unread(call)
-    }
-    const isOfPackage = url?.includes('/node_modules/') ?? false
+    const { node, variables } = origin
+    const isOfPackage = origin.kind === 'package'
+    this.#isParticular ||= this.#depth > 0
     // Once it is an effect, only the author's code can tell whether it also sends.
     if (isOfPackage && this.#found.touches) return this.#unread(call)
     const around = this.#members.around(variables)
@@ -381,9 +367,7 @@ class Reader implements Meaning {
         this.#walker.construct(node, parent, frame, call, base)
         return nothing
       }
-      if (node.async && from.computing === 0) {
-        this.#touch('is asynchronous', from)
-      }
+      if (node.async && from.computing === 0) this.#touch('is asynchronous', from)
       const result = this.#walker.enter(node, parent, frame, call)
       return node.async ? promise : result
     } finally {
@@ -404,7 +388,7 @@ class Reader implements Meaning {
       if (thing.kind === 'given') this.#use('hands over', thing.path)
       else if (thing.kind === 'actor' || (thing.kind === 'builtin' && thing.name === 'send')) this.#found.sends = true
       else if (thing.kind === 'bound') this.#handOver(union(thing.target, thing.self, ...thing.args), from, seen)
-      else if (thing.kind === 'closure' && !thing.scope.frame.isOfPackage) {
+      else if (isCallback(thing)) {
         this.#callOne(thing, { self: nothing, args: [], isUsed: false, from, text: 'a callback' })
       }
       // The whole argument of an action goes to many functions that only read its context or event.
@@ -422,27 +406,9 @@ class Reader implements Meaning {
   #use(how: Use['how'], path: Path): void {
     this.#found.uses.set(`${how} ${pathText(path)}`, { how, path })
   }
-
-  #inside(value: AnyFunction): Inside & { readonly node: FunctionNode | Class | undefined } {
-    const inside = this.#insides.get(value) ?? {
-      ...this.scopes.of(value),
-      node: syntaxOf(Function.prototype.toString.call(value)),
-    }
-    this.#insides.set(value, inside)
-    return inside
-  }
-
-  /** @returns `undefined` for a native function; '' for one in the script of the action */
-  #urlOf(value: AnyFunction): string | undefined {
-    const { script } = this.#inside(value)
-    if (script === undefined) return undefined
-    return script === this.#script ? '' : this.scopes.urlOf(script)
-  }
 }
+
+const isCallback = (thing: Thing): boolean => thing.kind === 'closure' && !thing.scope.frame.isOfPackage
 
 const isFunction = (thing: Thing): boolean =>
   thing.kind === 'outer' ? typeof thing.value === 'function' : ['closure', 'bound', 'builtin'].includes(thing.kind)
-
-/** A function that is called as a member of a module is no method. */
-const isModuleOrNothing = (thing: Thing): boolean =>
-  thing.kind === 'outer' && typeof thing.value === 'object' && 'createMachine' in thing.value

@@ -101,6 +101,8 @@ export interface Findings {
   asserts: boolean
   /** True if it reads the clock or draws a random number. */
   varies: boolean
+  /** Of a method: true if its result may be an object. */
+  returnsObject?: boolean
   /** Name of an action creator whose result it drops. */
   drops: string | undefined
   /** Objects outside of the machine that it changes, and the names of variables there that it assigns. */

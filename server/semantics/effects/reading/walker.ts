@@ -147,7 +147,8 @@ export class Walker {
         return isUsed && node.operator !== '=' ? union(value, this.#visit(node.left, scope)) : value
       }
       case 'UpdateExpression':
-        this.#bind(node.argument as Pattern, nothing, scope)
+        // Istanbul counts statements in this way when tests measure coverage.
+        if (!/^cov_\w+\(\)\./.test(textOf(node.argument))) this.#bind(node.argument as Pattern, nothing, scope)
         return nothing
       case 'UnaryExpression': {
         const { operator, argument } = node
@@ -260,7 +261,9 @@ export class Walker {
         this.#bind(target.argument, listOf(value), scope)
         break
       case 'ArrayPattern':
-        for (const each of target.elements) if (each) this.#bind(each, meaning.member(value, anyKey, frame), scope)
+        // The entries of a Map that exists are not told from its keys and values.
+        for (const each of target.elements)
+          if (each) this.#bind(each, union(meaning.member(value, anyKey, frame), value), scope)
         break
       case 'ObjectPattern':
         for (const each of target.properties) {

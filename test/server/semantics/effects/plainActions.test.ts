@@ -45,6 +45,7 @@ class Client {
   readonly twice = (n: number) => 2 * n
 }
 const client = new Client()
+const clients = new Map([['a', client]])
 
 function storeOf<S>(state: S) {
   const set = (next: S) => {
@@ -141,6 +142,11 @@ suite('an action that may touch the world is skipped', () => {
     'a client with the method of a Map': ({ context }) => context.client.get(),
     'a client with the method of an actor': ({ context }) => context.client.send(ping),
     'clients in a list': ({ context }) => context.all.forEach((one: Client) => void one.send()),
+    'clients in a Map': () => {
+      for (const [, one] of clients) one.send()
+    },
+    'a client that a function of the context returns': ({ context }) => assert.ok(context.connect().charge()),
+    'a method with a computed name': ({ event }) => (client as Any)[event.type]?.(),
     'a field of a client': ({ context }) => {
       context.client.volume = 1
     },
@@ -160,7 +166,7 @@ suite('an action that may touch the world is skipped', () => {
     'a line with the time': () => console.log(new Date().toISOString()),
     'a package that changes its settings': () => void z.globalRegistry.add(schema, { id: 'pings' }),
   }
-  const context = { client, app, all: [client], onDone: () => touched.push('done') }
+  const context = { client, app, all: [client], connect: () => client, onDone: () => touched.push('done') }
   for (const [name, action] of Object.entries(skipped)) {
     test(name, async () => {
       const report = await checked(doing(action, context))

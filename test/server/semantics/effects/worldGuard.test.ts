@@ -104,7 +104,12 @@ suite('what an assigner schedules has no effect, and the process goes on', () =>
   for (const [name, schedule] of Object.entries(schedules)) {
     test(name, async () => {
       let open = 0
-      const attempts = [() => writeFileSync(file, 'x'), () => writeFile(file, 'x'), () => socket.write('x')]
+      const attempts = [
+        () => writeFileSync(file, 'x'),
+        () => writeFile(file, 'x'),
+        () => socket.write('x'),
+        () => fetch(`http://127.0.0.1:${port}`),
+      ]
       const work = () => {
         for (const attempt of attempts) {
           open++

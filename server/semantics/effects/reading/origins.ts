@@ -1,0 +1,65 @@
+/** Where the functions that an action calls come from, and what they consist of. */
+import type { Class, Function as FunctionNode } from 'acorn'
+import type { AnyFunction, Inside, Scopes } from '../../values/scopes.js'
+import { exportedName, isHarmlessInNode, isOfAssertions, starters } from './builtins.js'
+import { syntaxOf } from './syntax.js'
+import type { Things } from './things.js'
+
+export type Origin =
+  /** Exported by XState or by the library. */
+  | { readonly kind: 'library'; readonly name: string }
+  | { readonly kind: 'bound'; readonly parts: readonly unknown[] }
+  /** A function that is not read, because it is known to assert, to compute, to draw at random, or to have effects. */
+  | { readonly kind: 'assertion' | 'computation' | 'chance' | 'host' }
+  | {
+      readonly kind: 'package' | 'author'
+      readonly node: FunctionNode | Class
+      readonly variables: Inside['variables']
+    }
+
+export class Origins {
+  readonly #insides = new Map<AnyFunction, Inside & { readonly node: FunctionNode | Class | undefined }>()
+  /** The script of an action is the author's, even if a package has the machine. Looking up others takes time. */
+  #ownScript: string | undefined
+
+  constructor(readonly scopes: Scopes) {}
+
+  /** Takes a function for the action. @returns the variables around it */
+  begin(action: AnyFunction): Inside['variables'] | undefined {
+    const { script, variables } = this.#inside(action)
+    this.#ownScript = script
+    return script === undefined ? undefined : variables
+  }
+
+  /** @param self the object on which it is called */
+  of(callee: AnyFunction, self: Things): Origin {
+    const known = exportedName(callee)
+    if (known) return exported(known)
+    const { node, bound, variables, script } = this.#inside(callee)
+    if (bound) return { kind: 'bound', parts: bound }
+    if (!node || script === undefined) return { kind: /^is[A-Z]/.test(callee.name) ? 'computation' : 'host' }
+    const url = script === this.#ownScript ? '' : this.scopes.urlOf(script)
+    const isMethod = !self.every((each) => each.kind === 'outer' && 'createMachine' in Object(each.value))
+    if (url.includes('/node_modules/xstate/') && !isMethod) return exported(callee.name)
+    if (isOfAssertions(url)) return { kind: 'assertion' }
+    if (isHarmlessInNode(url)) return { kind: 'computation' }
+    if (url.startsWith('node:')) return { kind: url.endsWith('crypto/random') ? 'chance' : 'host' }
+    return { kind: url.includes('/node_modules/') ? 'package' : 'author', node, variables }
+  }
+
+  /** Does a function that was met close over a variable of this name? */
+  hasVariable(name: string): boolean {
+    return [...this.#insides.values()].some(({ variables }) => variables.some((each) => Object.hasOwn(each, name)))
+  }
+
+  #inside(value: AnyFunction): Inside & { readonly node: FunctionNode | Class | undefined } {
+    const inside = this.#insides.get(value) ?? {
+      ...this.scopes.of(value),
+      node: syntaxOf(Function.prototype.toString.call(value)),
+    }
+    this.#insides.set(value, inside)
+    return inside
+  }
+}
+
+const exported = (name: string): Origin => (starters.has(name) ? { kind: 'host' } : { kind: 'library', name })
