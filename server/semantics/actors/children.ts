@@ -165,9 +165,7 @@ export class Children {
       if (!isStoredRef(part)) return undefined
       const actor = part.$actor === '' ? this.host.self : this.at(part.$actor)?.actor
       if (actor) return actor
-      throw new ImpureError(
-        `the ref of the actor "${part.$actor}" has left its node, or has outlived a crash: keep its id.`,
-      )
+      throw new ImpureError(`the ref of the actor "${part.$actor}" belongs to no child of this node: pass on its id.`)
     })
   }
 

@@ -1,6 +1,8 @@
 /** Finds and exchanges the refs of actors inside of values. */
+import { ProtocolError } from '../../../protocols/model/index.js'
 import { instanceOf, isOpaque } from '../../wire/text/instances.js'
 import { isPlainObject, partsOf, withParts } from '../values/identity/parts.js'
+import { isStoredRef } from './tree.js'
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
@@ -47,4 +49,14 @@ export function exchanged<T>(value: T, otherFor: (part: object) => object | unde
     return done.get(part)
   }
   return exchange(value) as T
+}
+
+/** @throws ProtocolError if durable keys hold the ref of a child, which a crash ends */
+export function refuseRefsIn(durable: unknown, node: string): void {
+  walk(durable, (part) => {
+    if (!isObject(part) || !isStoredRef(part)) return false
+    throw new ProtocolError(
+      `${node}: a durable key holds the actor "${part.$actor || node}", which does not survive a crash. Keep its id there.`,
+    )
+  })
 }

@@ -1,5 +1,7 @@
 /** Refuses steps of nodes that tell equal objects apart. See identities.ts for the method. */
+
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import { treeOf } from '../actors/tree.js'
 import { beginRun } from '../choices/tape.js'
 import type { Envelopes } from '../environment/network.js'
 import { contextAlong, type End, type Questions } from '../machine/courses/course.js'
@@ -20,6 +22,18 @@ export type Source = 'message' | 'input' | number
 /** Says in an error on what a step was taken. */
 export const occasionOf = ({ timers }: LocalState, { type }: EventObject, source: Source): string =>
   typeof source === 'number' ? `when timer "${timers[source].name}" fires` : `on ${source} "${type}"`
+
+/** The objects that the machines of a node hold: its context, with its children as one more key. */
+function heldBy({ context, chart }: LocalState): object {
+  const tree = treeOf(chart)
+  return tree ? { ...context, $tree: tree } : context
+}
+
+function partsHeld(held: object): object {
+  if (!('$tree' in held)) return { context: held }
+  const { $tree: tree, ...context } = held
+  return { context: Object.freeze(context), tree }
+}
 
 /** The part of the maker of steps that these checks need. */
 interface Maker {
@@ -87,16 +101,17 @@ export class IdentityChecks {
     const isCopied = this.#isCopied
     this.#questions = undefined
     this.#isCopied = false
-    const { node, context } = this.table.all[before]
+    const { all } = this.table
     if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
-    if (this.#byNode[node].note(context, event, this.table.all[step.next].context, isCopied)) {
+    if (this.#byNode[all[before].node].note(heldBy(all[before]), event, heldBy(all[step.next]), isCopied)) {
       this.#verify(before, event, source, step, questions)
     }
   }
 
   #verify(before: number, event: EventObject, source: Source, step: Step, questions: Questions | undefined): void {
     const local = this.table.all[before]
-    const { node, chart, context } = local
+    const { node, chart } = local
+    const context = heldBy(local)
     const identities = this.#byNode[node]
     if (identities.hasConstants) this.#withLasting++
     const { stepper } = this.table.nodes[node]
@@ -110,7 +125,11 @@ export class IdentityChecks {
       if (end && this.#endsAs(step, end, restore(end.context))) return true
       const pending = typeof source === 'number' ? afterFiring(local.timers, source) : pendingBefore(local.timers)
       beginRun()
-      const other = stepper.step({ ...chart, context } as AnyMachineSnapshot, event as EventObject, pending)
+      const other = stepper.step(
+        { ...chart, ...partsHeld(context) } as AnyMachineSnapshot,
+        event as EventObject,
+        pending,
+      )
       const snapshot = { ...other.snapshot, context: restore(other.snapshot.context) } as AnyMachineSnapshot
       return this.#areAlike(step, this.maker.record(before, { ...other, snapshot }))
     }
@@ -125,7 +144,7 @@ export class IdentityChecks {
   ofStart(node: number, durable: object | undefined, step: Step, run: (durable: object) => Step): void {
     const identities = this.#byNode[node]
     const found = durable ?? nothing
-    if (!identities.note(found, nothing, this.table.all[step.next].context)) return
+    if (!identities.note(found, nothing, heldBy(this.table.all[step.next]))) return
     const placed = (error: Error) => new MachineError(this.maker.where(node, undefined, 'at its start'), error)
     identities.verify(found, nothing, (other) => this.#areAlike(step, run(other)), placed)
   }

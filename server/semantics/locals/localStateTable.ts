@@ -1,6 +1,8 @@
 /** Table of the local states of all nodes. Equal local states share one number. */
+
 import type { AnyMachineSnapshot } from 'xstate'
 import { clockStart } from '../../wire/text/times.js'
+import { treeOf } from '../actors/tree.js'
 import type { Coverage } from '../coverage.js'
 import type { Repeated } from '../machine/courses/cachedCourse.js'
 import { snapshotKey } from '../machine/snapshotKey.js'
@@ -231,7 +233,10 @@ export class LocalStateTable {
     let shape = this.#shapes.get(key)
     if (!shape) {
       this.coverage.visited(snapshot._nodes)
-      shape = { number: this.#shapes.size, snapshot, isAbsent: false, numbers: [], input, repeated: new Map() }
+      const tree = treeOf(snapshot)
+      // Children must find their contexts frozen and watched, as the node's own machine does.
+      const own = tree ? Object.assign({ ...snapshot }, { tree: this.values.of(tree).value }) : snapshot
+      shape = { number: this.#shapes.size, snapshot: own, isAbsent: false, numbers: [], input, repeated: new Map() }
       this.#shapes.set(key, shape)
     }
     return shape

@@ -8,6 +8,7 @@ import { ProtocolError } from '../../../protocols/model/index.js'
 import { number } from '../../wire/text/amounts.js'
 import { clockStart, isTime } from '../../wire/text/times.js'
 import { floorsIn, withFloors } from '../actors/names.js'
+import { refuseRefsIn } from '../actors/refs.js'
 import { treeOf } from '../actors/tree.js'
 import { firstOutcome } from '../choices/everyOutcome.js'
 import { beginRun, isOnTape } from '../choices/tape.js'
@@ -216,6 +217,7 @@ export class StepMaker {
   /** Durable keys, together with what the node must remember of the names that it has given away: see names.ts. */
   withFloorsOf(local: number, durable: Canonical): Canonical {
     const { up, chart } = this.all[local]
+    if (treeOf(chart)) refuseRefsIn(durable.value, this.nodes[this.all[local].node].id)
     const floors = up ? treeOf(chart)?.floors : floorsIn(this.survived(local))
     return floors ? this.values.of(withFloors(durable.value as object, floors)) : durable
   }

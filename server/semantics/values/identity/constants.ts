@@ -1,6 +1,8 @@
 /** Objects outside of a machine or a property that its functions can name, and so compare with a part of a state. */
+
 import type { AnyStateMachine } from 'xstate'
 import * as xstate from 'xstate'
+import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
 import type { Canonical } from '../canonical.js'
 import { isAlwaysValue } from '../instances/classes.js'
 import { type AnyFunction, names, type Scopes, withScopes } from '../scopes.js'
@@ -54,9 +56,12 @@ const known = new WeakMap<AnyStateMachine, Constants>()
 
 /** @param machine as its author made it */
 export function constantsOf(machine: AnyStateMachine): Constants {
-  const { config, implementations } = machine
   // The first context is only made, and compared with nothing.
-  const constants = known.get(machine) ?? new Constants([{ ...config, context: undefined }, { ...implementations }])
+  const partsOfMachine = ({ config, implementations }: AnyStateMachine) => [
+    { ...config, context: undefined },
+    { ...implementations },
+  ]
+  const constants = known.get(machine) ?? new Constants(withDescendants(machine).flatMap(partsOfMachine))
   known.set(machine, constants)
   return constants
 }

@@ -1,7 +1,7 @@
 /** Child machines as parts of a node's state. That their steps are XState's is tested in test/twin. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assign, sendParent, sendTo, spawnChild, stopChild } from 'xstate'
+import { assign, forwardTo, sendParent, sendTo, spawnChild, stopChild } from 'xstate'
 import { send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { declared, machine, manager, noting, seen, verdicts } from './machines.js'
@@ -96,6 +96,42 @@ test('a child that throws is an error that its parent can take', async () => {
   })
   const properties = ({ reachable }) => ({ taken: reachable(({ p }) => p[0].context.log[0] === 'broken') })
   assert.deepEqual(verdicts(await check(declared({ nodes: { p: { machine: p } }, properties }))), { taken: 'holds' })
+})
+
+test('a durable key cannot hold a ref', async () => {
+  const model = declared({
+    nodes: { p: { machine: spawner(), durable: ['ref'] } },
+    inputs: given('add'),
+    faults: { crash: { max: 1 } },
+  })
+  await assert.rejects(check(model), /a durable key holds the actor "idle x:1"/)
+})
+
+test('a child that tells equal objects apart is refused, as a node is', async () => {
+  const child = machine({
+    context: () => ({ mine: { n: 1 }, other: { n: 1 } }),
+    initial: 'a',
+    states: { a: { after: { 10: { guard: ({ context }) => context.mine !== context.other, target: 'b' } } }, b: {} },
+  })
+  await assert.rejects(check(declared({ nodes: { p: { machine: machine({ invoke: { src: child } }) } } })), /equal/)
+})
+
+test('a child that reads the order of a Set gets every order', async () => {
+  const child = machine({
+    context: () => ({ items: new Set() }),
+    on: {
+      add: { actions: assign({ items: ({ context, event }) => new Set(context.items).add(event.item) }) },
+      tell: { actions: sendParent(({ context }) => ({ type: 'told', text: [...context.items].join('') })) },
+    },
+  })
+  const p = machine({
+    context: { text: '' },
+    invoke: { id: 'kid', src: child },
+    on: { told: { actions: assign({ text: ({ event }) => event.text }) }, '*': { actions: forwardTo('kid') } },
+  })
+  const events = [{ type: 'add', item: 'a' }, { type: 'add', item: 'b' }, { type: 'tell' }]
+  const model = declared({ nodes: { p: { machine: p } }, inputs: { p: events.map((event) => ({ event, max: 1 })) } })
+  assert.deepEqual(await seen(model, ({ p }) => p[0].context.text), ['', 'a', 'ab', 'b', 'ba'])
 })
 
 const refused = {
