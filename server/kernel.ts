@@ -5,8 +5,9 @@
 import { isMainThread } from 'node:worker_threads'
 import { startKernel } from './execution/kernel/startKernel.js'
 import { startThread } from './execution/kernel/thread.js'
-import { watchNatives } from './semantics/index.js'
+import { replaceIds, watchNatives } from './semantics/index.js'
 
 watchNatives()
+replaceIds()
 if (isMainThread) startKernel()
 else startThread()

@@ -57,6 +57,18 @@ export interface Role<M extends AnyStateMachine = AnyStateMachine> {
   readonly effects?: { readonly [name: string]: Meaning<NoInfer<M>> | undefined }
   /** Actions that really run although they may touch the world, any number of times. Named as in `effects`. */
   readonly runs?: readonly string[]
+  /**
+   * What `Date.now()` and `new Date()` always return, in milliseconds. It suits a machine that only stores times.
+   * Default: they read the node's clock, which needs a timing with `skew`.
+   */
+  readonly now?: number
+  /**
+   * What `Math.random()` may return: a check tries each number of the list at each call. With `'distinct'`, no number
+   * comes twice, which suits ids. Default: `Math.random()` is refused.
+   *
+   * @example random: [0, 0.99]
+   */
+  readonly random?: readonly number[] | 'distinct'
 }
 
 /** Name of a role or of a node. */

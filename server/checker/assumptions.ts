@@ -43,6 +43,7 @@ export function assumptionsOf(
   return [
     roles.join(', '),
     ...startsText(protocol),
+    ...sourcesText(protocol),
     network.order === 'fifo' ? 'messages between two nodes stay in order' : 'messages may overtake each other',
     ...linksText(network.links),
     budget(can('loss') ? network.loss : undefined, 'loss'),
@@ -117,6 +118,17 @@ function startsText(protocol: Protocol): string[] {
   })
   return [...several, ...(protocol.initially ? ['only initial states that `initially` allows'] : [])]
 }
+
+/** What machines get for the present time and for random numbers, where the protocol says it. */
+const sourcesText = ({ nodes }: Protocol): string[] =>
+  Object.entries(nodes).flatMap(([role, { now, random }]) => [
+    ...(now === undefined ? [] : [`Date.now() in ${role} always returns ${now}`]),
+    ...(random === undefined
+      ? []
+      : [
+          `Math.random() in ${role} ${random === 'distinct' ? 'returns one fixed sequence of distinct numbers' : `returns ${random.join(' or ')}`}`,
+        ]),
+  ])
 
 /** Assumptions about nodes that come and go, if the protocol has such nodes. */
 function membershipText({ membership }: Protocol, can: Can): string[] {

@@ -150,6 +150,15 @@ const roleShape = object<Role>({
   parent: text,
   effects: anything,
   runs: anything,
+  now: that('a time in milliseconds', (value) => Number.isFinite(value)),
+  random: that(
+    "'distinct', or a list of numbers from 0 to below 1",
+    (value) =>
+      value === 'distinct' ||
+      (Array.isArray(value) &&
+        value.length > 0 &&
+        value.every((each) => typeof each === 'number' && each >= 0 && each < 1)),
+  ),
 })
 
 /** Returns the input of the first node of a role; `undefined` if the author's function throws an error. */

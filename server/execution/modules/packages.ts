@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { importerIn } from '../bundles/importerIn.js'
+import { withRepeatableIds } from './repeatableIds.js'
 
 /** Exports of a module, by name. */
 export type Exports = Record<string, unknown>
@@ -31,7 +32,7 @@ export async function loadPackage(specifier: string, folder: string): Promise<Ex
   const importer = importers.get(folder) ?? importerIn(folder)
   importers.set(folder, importer)
   try {
-    return viewOf(await importer(specifier))
+    return viewOf(withRepeatableIds(specifier, await importer(specifier)))
   } catch (error) {
     if (!isTooStrict(error)) throw error
   }

@@ -3,10 +3,11 @@
  * ends the actor and so cancels the others. Searches, reductions and traces therefore need not know about promises.
  */
 import type { AnyActorLogic, EventObject } from 'xstate'
-import type { ActorOptions } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
 import { numberOfRange } from '../timers/randomDelays.js'
 import { anyTime, type Outcome } from '../timers/timers.js'
+import { FirstMade, outlineOf } from '../values/instances/firstMade.js'
+import { given as withConstants } from '../values/instances/opaque.js'
 import type { Logic } from './logics.js'
 
 /** The event that the timer of an outcome brings to its actor. */
@@ -27,9 +28,10 @@ export const outcomeEvent = (outcome: Outcome, value?: unknown): OutcomeEvent =>
 export const isOutcomeEvent = (event: EventObject): event is OutcomeEvent => event.type === 'xstate.outcome'
 
 /** All outcomes of an actor that starts. */
-export function outcomesOf({ name, kind, options = {} }: Logic, input: unknown): OutcomeEvent[] {
+export function outcomesOf(logic: Logic, input: unknown): OutcomeEvent[] {
+  const { name, kind, options = {} } = logic
   const listed = (option: 'resolves' | 'rejects' | 'sends', usual: readonly unknown[]) =>
-    valuesOf(name, option, options, input) ?? usual
+    valuesOf(logic, option, input) ?? usual
   const endsByItself = kind !== 'callback' && options.calls === undefined
   const outputs = listed('resolves', endsByItself ? [undefined] : [])
   const errors = listed('rejects', endsByItself ? [new Error(`${name} failed`)] : [])
@@ -50,12 +52,18 @@ export function outcomesOf({ name, kind, options = {} }: Logic, input: unknown):
   ]
 }
 
-function valuesOf(name: string, option: 'resolves' | 'rejects' | 'sends', options: ActorOptions, input: unknown) {
+const firstValues = new WeakMap<Logic, FirstMade>()
+
+function valuesOf(logic: Logic, option: 'resolves' | 'rejects' | 'sends', input: unknown) {
+  const { name, options = {} } = logic
   const given = options[option]
-  if (typeof given !== 'function') return given
+  if (typeof given !== 'function') return given && withConstants(given)
   const values = declaredBy(`actors.${name}.${option}`, () => given({ input }))
-  if (Array.isArray(values)) return values
-  throw refusal(new Error(`actors.${name}.${option} must return a list of all values that are possible.`))
+  if (!Array.isArray(values))
+    throw refusal(new Error(`actors.${name}.${option} must return a list of all values that are possible.`))
+  const first = firstValues.get(logic) ?? new FirstMade()
+  firstValues.set(logic, first)
+  return first.repeatable(values, () => outlineOf([option, input]))
 }
 
 /** Calls a function of the options. Its errors are faults of the model, not of the program. */

@@ -87,3 +87,16 @@ export function beginRun(): void {
   const chooser = currentChooser()
   if (chooser instanceof Tape) chooser.rewind()
 }
+
+/** Returns a function that runs the current step again with the same choices, also in the middle of another step. */
+export function repeatable<T>(step: () => T): () => T {
+  const chooser = currentChooser()
+  return () => {
+    const before = exchangeChooser(chooser instanceof Tape ? new Tape(chooser.picker, chooser.choices) : chooser)
+    try {
+      return step()
+    } finally {
+      exchangeChooser(before)
+    }
+  }
+}

@@ -67,7 +67,7 @@ export class Follower {
   step(before: number, event: EventObject, cause: Cause, where: () => string): Step | undefined {
     const { node, shape } = this.table.all[before]
     const examples = this.#forks[node]?.[shape.number]?.get(cause)?.examples
-    if (!examples?.length || !this.runs.repeats) return undefined
+    if (!examples?.length || !this.runs.repeats || !this.table.values.arePlain) return undefined
     const run = () => this.#along(examples, before, event)
     let isRepeated = false
     const doSame = (one: Step | undefined, other: Step | undefined) => {
@@ -76,7 +76,7 @@ export class Follower {
     }
     try {
       const step = this.table.values.forgotten ? inAnyOrder(run, doSame) : run()
-      if (!step) return undefined
+      if (!step || !this.table.values.arePlain) return undefined
       const isSame = this.maker.isSameWithCopies(before, event, step)
       if (this.runs.counts() && !isRepeated && !isSame) {
         // If the run with copies has failed, one more is not enough to show a result that alternates.

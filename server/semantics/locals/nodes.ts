@@ -1,4 +1,5 @@
 /** Nodes of a protocol, with machines that are prepared to run. */
+
 import {
   choicesOf,
   idsByRole,
@@ -19,6 +20,7 @@ import { prepareMachine } from '../machine/preparedMachine.js'
 import { namedDelays } from '../timers/clock.js'
 import { Aliases } from '../values/identity/aliases.js'
 import { type Constants, constantsOf } from '../values/identity/constants.js'
+import { InPlace } from '../values/inPlace/inPlace.js'
 import type { CanonicalValues } from '../values/values.js'
 
 /** One node of the protocol. */
@@ -74,6 +76,9 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   )
   coverage.machines(machines)
   const aliases = Object.fromEntries(Object.keys(machines).map((role) => [role, new Aliases()]))
+  const inPlace = Object.fromEntries(
+    Object.keys(machines).map((role) => [role, new InPlace(protocol.nodes[role].machine)]),
+  )
   const logics = Object.fromEntries(
     Object.entries((protocol as Protocol<Machines>).nodes).map(([role, { actors = {}, parent }]) => [
       role,
@@ -88,7 +93,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
     return {
       id,
       role,
-      stepper: new LocalStepper(machines[role], own, ids, logics[role]),
+      stepper: new LocalStepper(machines[role], own, ids, logics[role], inPlace[role], protocol.nodes[role]),
       constants: constantsOf(protocol.nodes[role].machine),
       aliases: aliases[role],
       inputs: choicesOf(input ? input(id, peers, byRole) : own),

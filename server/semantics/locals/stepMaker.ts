@@ -11,7 +11,7 @@ import { floorsIn, withFloors } from '../actors/names.js'
 import { refuseRefsIn } from '../actors/refs.js'
 import { treeOf } from '../actors/tree.js'
 import { firstOutcome } from '../choices/everyOutcome.js'
-import { beginRun, isOnTape } from '../choices/tape.js'
+import { beginRun, isOnTape, repeatable } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
 import { heldBack } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
@@ -25,6 +25,7 @@ import type { Observations, Traffic } from '../observers/observations.js'
 import { type Arranged, type ClockFace, noTimers } from '../timers/timerLists.js'
 import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
 import type { Canonical } from '../values/canonical.js'
+import type { InPlace } from '../values/inPlace/inPlace.js'
 import { type CanonicalValues, NotPlainError } from '../values/values.js'
 import { Follower } from './follower.js'
 import { IdentityChecks, occasionOf, type Source } from './identityChecks.js'
@@ -179,6 +180,11 @@ export class StepMaker {
   }
 
   #started(node: number, start: Start): Step {
+    const { inPlace } = this.nodes[node].stepper
+    return inPlace?.isWatching ? watched(inPlace, () => this.#start(node, start)) : this.#start(node, start)
+  }
+
+  #start(node: number, start: Start): Step {
     const { stepper, inputs } = this.nodes[node]
     const { input, clock, durable } = start
     this.#setClock(node, clock)
@@ -235,6 +241,15 @@ export class StepMaker {
 
   /** Step of a machine on an event. */
   #react(local: number, event: EventObject, source: Source): Step {
+    const { inPlace } = this.nodes[this.all[local].node].stepper
+    return inPlace?.isWatching ? this.#watched(inPlace, local, event, source) : this.#reaction(local, event, source)
+  }
+
+  #watched(inPlace: InPlace, local: number, event: EventObject, source: Source): Step {
+    return watched(inPlace, () => this.#reaction(local, event, source))
+  }
+
+  #reaction(local: number, event: EventObject, source: Source): Step {
     const cause = typeof source === 'number' ? source : event.type
     let step = this.#again(local, event, cause)
     if (!step) {
@@ -473,3 +488,5 @@ export class StepMaker {
 }
 
 const none: readonly never[] = []
+
+const watched = (inPlace: InPlace, step: () => Step): Step => inPlace.take(step, repeatable(step))

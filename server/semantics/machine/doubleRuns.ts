@@ -43,13 +43,18 @@ export class DoubleRuns {
         isRepeated = true
         return this.doSame(one, other)
       }
-      const step = findingConstants(this.values.forgotten ? () => inAnyOrder(run, doSame) : run)
+      const step = findingConstants(() => this.#checked(this.values.forgotten ? inAnyOrder(run, doSame) : run()))
       if (this.counts() && !isRepeated) this.compare(step, run(), where)
       return step
     } catch (error) {
       if (error instanceof ProtocolError || error instanceof OrderMatters) throw error
       throw new MachineError(where(), origin(error))
     }
+  }
+
+  #checked(step: Step): Step {
+    this.values.hidden.check()
+    return step
   }
 
   /** Counts a step. @returns whether it has to be taken twice */

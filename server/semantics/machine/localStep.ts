@@ -6,9 +6,10 @@
  */
 
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
-import { isSync, type NodeId, type NodeInput } from '../../../protocols/model/index.js'
+import { isSync, type NodeId, type NodeInput, type Role } from '../../../protocols/model/index.js'
 import { number } from '../../wire/text/amounts.js'
 import { clockStart } from '../../wire/text/times.js'
+import { durableCopy, noteChanged, withCopies } from '../actors/changeable.js'
 import type { Child, LiveActor } from '../actors/child.js'
 import { Logics } from '../actors/logics.js'
 import { floorsIn, Names, withoutFloors } from '../actors/names.js'
@@ -22,7 +23,13 @@ import { type EffectRules, rulesOf } from '../effects/effectRules.js'
 import { clockTurned, showClock } from '../timers/nodeClock.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
 import { nextRun } from '../values/identity/lasting.js'
+import { faithfulCopyOf } from '../values/inPlace/copies.js'
+import { checkBytes } from '../values/inPlace/frozen.js'
+import type { InPlace } from '../values/inPlace/inPlace.js'
+import { mayHoldBytes } from '../values/instances/classes.js'
+import { given } from '../values/instances/opaque.js'
 import { ImpureError } from '../values/purity.js'
+import { Sources } from '../values/sources.js'
 import { checkDelay } from './delays.js'
 import { origin } from './guardFaults.js'
 import { onlyNodes } from './invoked.js'
@@ -65,6 +72,8 @@ interface Self {
   system: unknown
   /** Durable keys that survived a crash. The machine starts with them. */
   durable: object | undefined
+  /** Gives the node its own copy of the first context, if it needs one. */
+  owned(fresh: object): object
   /** Receiver of `sendParent`. */
   _parent: object | undefined
   getSnapshot(): AnyMachineSnapshot
@@ -78,6 +87,7 @@ export class LocalStepper {
   readonly #self: Self
   readonly #system: NodeSystem
   readonly #rules: EffectRules
+  readonly #sources: Sources | undefined
   /** Last complete snapshot. The machine can read it through `self`. */
   #snapshot: AnyMachineSnapshot | undefined
   /** What the node held when the step began. */
@@ -96,18 +106,23 @@ export class LocalStepper {
    * @param machine machine from `prepareMachine`
    * @param ids ids of all nodes of the protocol, which `system.get(id)` can find
    * @param logics the actors of the node's role. Without them, the machine may have no children, and its errors are thrown.
+   * @param inPlace without it, the machine may not change its context in place
+   * @param role without it, the machine gets neither ids nor random numbers
    */
   constructor(
     readonly machine: AnyStateMachine,
     readonly node: NodeInput,
     readonly ids: readonly NodeId[],
     readonly logics?: Logics,
+    readonly inPlace?: InPlace,
+    role?: Role,
   ) {
     const self: Self = asNode({
       ...standIn(node.id, 'a machine changes only by events, and ends in a final state'),
       // XState reads the system from `self` when a machine spawns an actor.
       system: undefined,
       durable: undefined,
+      owned: (fresh) => inPlace?.ownedContext(fresh) ?? fresh,
       _parent: undefined,
       getSnapshot: () => {
         if (!this.#snapshot) throw new Error("Snapshot can't be read while the actor initializes itself")
@@ -118,6 +133,7 @@ export class LocalStepper {
     const own = logics ?? new Logics({}, undefined, (child) => child)
     this.#self = self
     this.names = new Names(own.prefixes, () => this.#held)
+    this.#sources = role && new Sources(role, this.names, ids.indexOf(node.id), ids.length)
     const root = {
       self,
       machine,
@@ -157,15 +173,16 @@ export class LocalStepper {
   freshContext(input: unknown, survived: object | undefined): object {
     const { context } = this.machine.config
     this.#prepareStart(survived)
-    showClock(this.time)
+    showClock(this.time, this.#sources)
     // This context is only shown, or compared with the durable keys.
     const spawn = (src: unknown, { id = typeof src === 'string' ? src : 'child' } = {}) => ({ $actor: id, id })
-    return typeof context === 'function' ? context({ input, self: this.#self, spawn } as never) : {}
+    return typeof context === 'function' ? context({ input: given(input), self: this.#self, spawn } as never) : {}
   }
 
   #prepareStart(survived: object | undefined): void {
-    this.#self.durable = withoutFloors(survived)
-    this.#held = this.#self.durable
+    const durable = withoutFloors(survived)
+    this.#self.durable = durable && this.inPlace?.isOn ? durableCopy(this.inPlace, durable) : durable
+    this.#held = durable
     this.names.begin(floorsIn(survived))
   }
 
@@ -173,7 +190,7 @@ export class LocalStepper {
   start(input: unknown, survived?: object): LocalStep {
     this.#reset([])
     this.#prepareStart(survived)
-    const snapshot = this.machine.getInitialSnapshot(this.#scope, input as never)
+    const snapshot = this.machine.getInitialSnapshot(this.#scope, given(input) as never)
     this.#snapshot = snapshot
     // XState keeps an error of the initial transition in the snapshot instead of throwing it.
     if (snapshot.status === 'error') this.#fail(snapshot.error)
@@ -186,13 +203,15 @@ export class LocalStepper {
   }
 
   /** @param timers timers that are pending before the step */
-  step(snapshot: AnyMachineSnapshot, event: EventObject, timers: readonly Pending[]): LocalStep {
+  step(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
+    let event = cause
     this.#reset(timers)
     const { children, logics } = this.#system
     const tree = treeOf(snapshot)
     this.#held = [snapshot.context, tree, event, timers]
     this.names.begin(tree?.floors)
     this.#snapshot = tree ? children.restore(snapshot, tree) : snapshot
+    if (this.inPlace?.isOn) [this.#snapshot, event] = withCopies(this.inPlace, this.#snapshot, children, event, timers)
     this.#system.event = event
     this.#isIdle = true
     const isRouted = logics.areUsed && routed(children, event)
@@ -214,14 +233,14 @@ export class LocalStepper {
     work: (scope: AnyActorScope) => C,
   ): Pick<Effects, 'sent' | 'observed'> & { readonly context: C } {
     const system = this.#system
-    if (system.logics.areUsed) throw new Error('It has children.')
+    if (this.#takesNoCourses) throw new Error('It has children, or changes its context in place.')
     // This runs often. So only the lists that are returned are always new.
     system.sent = []
     system.observed = []
     this.#snapshot = undefined
     const left = [system.timersSet, system.transitions, system.timers, this.#deferred, this.#mailbox]
     if (left.some(({ length }) => length > 0)) this.#reset([])
-    showClock(this.time)
+    showClock(this.time, this.#sources)
     const context = work(this.#scope)
     this.#runDeferred()
     if (system.timersSet.length > 0) throw new Error('A timer is set.')
@@ -243,7 +262,7 @@ export class LocalStepper {
   ): (Pick<Effects, 'sent' | 'observed'> & { readonly context: object }) | undefined {
     const system = this.#system
     if (this.#hasMore()) {
-      if (system.logics.areUsed) return undefined
+      if (this.#takesNoCourses) return undefined
       this.#reset([])
     }
     if (system.sent.length > 0) system.sent = []
@@ -251,7 +270,7 @@ export class LocalStepper {
     this.#snapshot = undefined
     system.event = event
     nextRun()
-    showClock(this.time)
+    showClock(this.time, this.#sources)
     const context = work(this.#scope, questions, before, event)
     if (!context) return undefined
     this.#runDeferred()
@@ -259,8 +278,14 @@ export class LocalStepper {
   }
 
   #hasMore(): boolean {
-    const { timersSet, logics } = this.#system
-    return this.#deferred.length + this.#mailbox.length + timersSet.length > 0 || clockTurned() !== 0 || logics.areUsed
+    const { timersSet } = this.#system
+    return (
+      this.#deferred.length + this.#mailbox.length + timersSet.length > 0 || clockTurned() !== 0 || this.#takesNoCourses
+    )
+  }
+
+  get #takesNoCourses(): boolean {
+    return this.#system.logics.areUsed || this.inPlace?.isOn === true
   }
 
   /**
@@ -277,7 +302,7 @@ export class LocalStepper {
     work: (scope: AnyActorScope) => object | undefined,
   ): Retraced | undefined {
     const system = this.#system
-    if (system.logics.areUsed) return undefined
+    if (this.#takesNoCourses) return undefined
     this.#reset(timers)
     system.event = event
     const context = work(this.#scope)
@@ -289,7 +314,7 @@ export class LocalStepper {
 
   #reset(timers: readonly Pending[]) {
     nextRun()
-    showClock(this.time)
+    showClock(this.time, this.#sources)
     this.#system.reset(timers)
     this.#snapshot = undefined
     this.#isIdle = false
@@ -352,6 +377,8 @@ export class LocalStepper {
     const { children, logics, sent, observed, timersSet, timers, transitions, handled = false } = this.#system
     children.throwRefusal()
     const snapshot = this.#snapshot as AnyMachineSnapshot
+    if (mayHoldBytes()) checkBytes(this.#held)
+    if (this.inPlace?.isOn) noteChanged(this.inPlace, snapshot, children, timers)
     const [synced, turned] = [this.#synced, clockTurned()]
     const step: LocalStep = { snapshot, sent, observed, timersSet, timers, transitions, handled, synced, turned }
     if (!logics.areUsed) return step
@@ -365,7 +392,8 @@ export class LocalStepper {
   }
 
   #execute(action: Action): void {
-    if (isSync(action.exec)) this.#synced = action.info.context
+    const { context } = action.info
+    if (isSync(action.exec)) this.#synced = this.inPlace?.isOn ? faithfulCopyOf(context) : context
     runAction(action, this.#rules, this.#system.observed)
   }
 

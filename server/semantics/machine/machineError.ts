@@ -1,12 +1,13 @@
 /** Errors that machines cause while they run. Each message names the node and the step. */
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { isChangeInPlace, sharedObject } from '../values/inPlace/frozen.js'
 import { NotPlainError } from '../values/values.js'
 
 /** A guard, an action or an assignment threw an error, or produced a value that is not plain. */
 export class MachineError extends ProtocolError {
   constructor(where: string, cause: unknown) {
     const message = cause instanceof Error ? cause.message : String(cause)
-    super(`${where}: ${message}`, { cause })
+    super(`${where}: ${message}${isChangeInPlace(cause) ? `. ${sharedObject}` : ''}`, { cause })
     if (cause instanceof Error && cause.stack) this.stack = withStackOf(cause, `${this.name}: ${this.message}`)
   }
 }

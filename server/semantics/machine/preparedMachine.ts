@@ -3,6 +3,8 @@ import { missingActors } from '../actors/kinds.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
 import { EffectRules } from '../effects/effectRules.js'
 import { withNumbers } from '../timers/randomDelays.js'
+import { FirstMade, outlineOf } from '../values/instances/firstMade.js'
+import { engineName, isActor } from '../values/instances/opaque.js'
 import { watched } from './guardFaults.js'
 
 /**
@@ -26,12 +28,7 @@ export function prepareMachine(
   path = '',
 ): AnyStateMachine {
   const { config, actions } = effects.applyTo(machine, path)
-  const declared = config.context
-  // biome-ignore lint/suspicious/noExplicitAny: the arguments are handed on as they come.
-  const context = (args: any) => {
-    const fresh = typeof declared === 'function' ? declared(args) : (declared ?? {})
-    return { ...fresh, ...(args.self as { readonly durable: object | undefined }).durable }
-  }
+  const context = firstContext(config.context)
   // The machine's own class, because there may be two copies of xstate.
   const StateMachine = machine.constructor as new (config: object, implementations: object) => AnyStateMachine
   const asked = config.options?.maxIterations
@@ -53,4 +50,28 @@ export function prepareMachine(
   }
   effects.adopt(prepared)
   return prepared
+}
+
+/** Arguments of a `context` function. Only the `self` of a node has the members that stand last. */
+interface Start {
+  readonly input: unknown
+  readonly self: {
+    readonly id: string
+    readonly system: unknown
+    readonly durable?: object
+    owned?(fresh: object): object
+  }
+}
+
+function firstContext(declared: object | undefined): (start: Start) => object {
+  const first = new FirstMade()
+  const made = (start: Start): object => {
+    const { self, input } = start
+    const fresh = (typeof declared === 'function' ? declared(start) : declared) ?? {}
+    const own = self.owned?.(fresh) ?? fresh
+    if (typeof declared !== 'function') return own
+    const isChild = (part: unknown) => isActor(part) && part.system === self.system && !(engineName in part)
+    return first.repeatable(own, () => outlineOf({ id: self.id, input }, isChild), isChild)
+  }
+  return (start) => ({ ...made(start), ...start.self.durable })
 }

@@ -1,13 +1,10 @@
 /** Tells the errors of a program from those that only a check has. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { isMarkedRefusal } from '../../../protocols/model/refusal.js'
+import { isChangeInPlace } from '../values/inPlace/frozen.js'
 import { OrderMatters } from '../values/orders.js'
 import { ImpureError } from '../values/purity.js'
 import { NotPlainError } from '../values/values.js'
-
-/** What V8 and our collections say when a value is changed that states share. */
-const changesFrozen =
-  /^Cannot (assign to read only|add|delete|define|redefine) property|is not extensible|changed in place|trap returned falsish/
 
 /**
  * Would the real program not throw this error? Then it ends the check, and does not give a machine the status `error`.
@@ -20,4 +17,4 @@ export const isRefusal = (error: unknown): boolean =>
   error instanceof OrderMatters ||
   error instanceof ReferenceError ||
   isMarkedRefusal(error) ||
-  (error instanceof TypeError && changesFrozen.test(error.message))
+  isChangeInPlace(error)

@@ -85,6 +85,7 @@ export class PureMachine {
     const move = (): Moved => {
       const step = run()
       this.#refuseEffects(step)
+      this.values.hidden.check()
       return { ...this.place(step.snapshot), transitions: step.transitions }
     }
     try {

@@ -1,17 +1,29 @@
 /** The clock that a machine reads and turns while it runs. Only one machine runs at a time. */
 import { refusal } from '../../../protocols/model/refusal.js'
+import type { Sources } from '../values/sources.js'
 
 /** `undefined` while no machine runs. A text says why the machine that runs has no clock. */
 let shown: number | string | undefined
+let sources: Sources | undefined
 let turned = 0
 let uses = 0
 let turns = 0
 
-/** Sets the time on the clock, in milliseconds; a text is the message of the error that it throws. */
-export function showClock(time: number | string | undefined): void {
+/**
+ * Sets the time on the clock, in milliseconds; a text is the message of the error that it throws.
+ *
+ * @param ofNode what else the machine may ask for
+ */
+export function showClock(time: number | string | undefined, ofNode?: Sources): void {
   shown = time
+  sources = ofNode
   turned = 0
 }
+
+/** `undefined` unless the machine of a node runs in a model. */
+export const currentSources = (): Sources | undefined => sources
+
+export const hasClock = (): boolean => typeof shown === 'number'
 
 /** By how much the machine has turned its clock since {@link showClock}, in microseconds. */
 export const clockTurned = (): number => turned

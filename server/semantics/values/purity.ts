@@ -1,12 +1,16 @@
 /**
- * Keeps machines pure while they run. A local step must depend only on the local state and the event. So the clock,
- * randomness and the outside world throw an error as soon as they are used, and the stack shows the place.
+ * Keeps machines pure while they run. A local step must depend only on the local state and the event. So the time,
+ * ids and random numbers come from the model. If it has none, they throw an error as soon as they are used, as the outside
+ * world does, and the stack shows the place.
  */
 
+import nodeCrypto from 'node:crypto'
+import { syncBuiltinESMExports } from 'node:module'
 import { chooserOfNode, clockOfNode } from '../../../protocols/model/index.js'
 import { nodeChooser } from '../choices/nodeChooser.js'
 import { WorldGuard } from '../effects/worldGuard.js'
-import { nodeClock } from '../timers/nodeClock.js'
+import { mixPair } from '../interning/hash.js'
+import { currentSources, hasClock, nodeClock, withoutClocks } from '../timers/nodeClock.js'
 
 /** A machine did something that cannot be explored. The message says what to write instead. */
 export class ImpureError extends Error {
@@ -19,28 +23,68 @@ const refuse = (what: string, instead: string) =>
   }
 
 const time = 'use `after` or a delayed raise; `readClock()` reads the clock of the node.'
-const chance = 'use `choose(...)` or `toss(p)`, or several events or timers; the checker tries them all.'
 const outside = 'make the other system a node, and send it a message.'
+const onlyNodes = 'only the machine of a node may use it, in a check or a simulation.'
 
-/** `new Date(0)` is a pure computation; only the present moment is refused. */
-function timelessDate(real: DateConstructor): DateConstructor {
-  const now = refuse('The present time (Date)', time)
-  return new Proxy(real, {
-    apply: now,
-    construct: (target, args, newTarget) => (args.length ? Reflect.construct(target, args, newTarget) : now()),
+/** The time that the role declares, or that on the clock of the node. */
+function now(): number {
+  const sources = currentSources()
+  const declared = sources?.options.now
+  if (declared !== undefined) return declared
+  if (hasClock()) return nodeClock()
+  const instead = `if it only stores times, write \`now: 0\` beside it. If it compares them, ${withoutClocks}`
+  return refuse('The present time (Date.now, new Date, performance.now)', sources ? instead : time)()
+}
+
+function random(what: string): number {
+  const sources = currentSources()
+  const instead =
+    'use `choose(...)` or `toss(p)`; the checker tries every outcome. Or write beside the machine which numbers it ' +
+    "gets: `random: [0, 0.99]`, or `random: 'distinct'` if it makes ids of them."
+  return sources?.random() ?? refuse(what, sources ? instead : onlyNodes)()
+}
+
+/** All items depend on one number, so that a call has as many outcomes as `Math.random()`. */
+function getRandomValues(array: Uint8Array): Uint8Array {
+  const seed = random('crypto.getRandomValues()') * 2 ** 32
+  const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength)
+  const isOfIds = currentSources()?.options.random === 'distinct'
+  for (let at = 0; at < bytes.length; at++) bytes[at] = isOfIds ? mixPair(seed, at) : seed >>> 24
+  return array
+}
+
+const randomUUID = (): string => currentSources()?.id() ?? refuse('crypto.randomUUID()', onlyNodes)()
+
+let areIdsReplaced = false
+
+/**
+ * Replaces `randomUUID` of `node:crypto`, for good. Packages keep the function when they are loaded, so this should happen
+ * before the code of authors runs.
+ */
+export function replaceIds(): void {
+  if (areIdsReplaced) return
+  areIdsReplaced = true
+  const real = nodeCrypto.randomUUID
+  nodeCrypto.randomUUID = (options) => (clockOfNode in globalThis ? crypto.randomUUID() : real(options))
+  syncBuiltinESMExports()
+}
+
+const dateOfNode = (real: DateConstructor): DateConstructor =>
+  new Proxy(real, {
+    apply: () => String(new real(now())),
+    construct: (target, args, newTarget) => Reflect.construct(target, args.length ? args : [now()], newTarget),
     get: (target, key, receiver) => (key === 'now' ? now : Reflect.get(target, key, receiver)),
   })
-}
 
 type Replacement = { owner: object; key: string | symbol; value: unknown }
 
 /** Replacements for everything impure that this host has. */
 const replacements: Replacement[] = [
-  { owner: Math, key: 'random', value: refuse('Math.random()', chance) },
-  { owner: globalThis, key: 'Date', value: timelessDate(Date) },
-  { owner: globalThis.performance, key: 'now', value: refuse('performance.now()', time) },
-  { owner: globalThis.crypto ?? {}, key: 'randomUUID', value: refuse('crypto.randomUUID()', chance) },
-  { owner: globalThis.crypto ?? {}, key: 'getRandomValues', value: refuse('crypto.getRandomValues()', chance) },
+  { owner: Math, key: 'random', value: () => random('Math.random()') },
+  { owner: globalThis, key: 'Date', value: dateOfNode(Date) },
+  { owner: globalThis.performance, key: 'now', value: now },
+  { owner: globalThis.crypto ?? {}, key: 'randomUUID', value: randomUUID },
+  { owner: globalThis.crypto ?? {}, key: 'getRandomValues', value: getRandomValues },
   { owner: globalThis, key: 'fetch', value: refuse('fetch()', outside) },
   ...['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'].map((key) => ({
     owner: globalThis,
@@ -65,6 +109,7 @@ export const unguarded = <T>(work: () => T): T => guard.unguarded(work)
 
 /** Runs synchronous work that evaluates machines and properties. While it runs, everything impure throws an error. */
 export function pure<T>(work: () => T): T {
+  replaceIds()
   const originals = replacements.map(({ owner, key }) => Object.getOwnPropertyDescriptor(owner, key))
   for (const { owner, key, value } of replacements) {
     Object.defineProperty(owner, key, { value, configurable: true, writable: true, enumerable: true })

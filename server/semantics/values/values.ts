@@ -28,6 +28,7 @@ import type { NewObjects } from './identity/aliases.js'
 import type { LastingObjects } from './identity/lasting.js'
 import { isPlainObject } from './identity/parts.js'
 import { fieldsOf, isAlwaysValue, withFields } from './instances/classes.js'
+import { HiddenState } from './instances/hiddenState.js'
 import { isConstant, meet } from './instances/opaque.js'
 import { frozenList, itemsOf } from './longLists.js'
 import { entriesIn, type ForgottenOrders, itemsIn, keysIn, OrderMatters, watched } from './orders.js'
@@ -61,11 +62,15 @@ export class CanonicalValues {
   /** While these are set, they learn of each object inside of a value that is no representative. */
   lasting: LastingObjects | undefined
   newObjects: NewObjects | undefined
+  /** What the opaque constants of this table hold. */
+  readonly hidden = new HiddenState()
+  /** False once a value has held an instance or an opaque constant. Steps then need more care than a course takes. */
+  arePlain = true
   /** The composite values, by the first of their hashes. */
   readonly #found = new Map<number, Composite>()
   /** Composite values by their representatives. */
   readonly #known = new Map<object, Composite>()
-  readonly #opaques = new Opaques(() => {})
+  readonly #opaques = new Opaques((constant) => this.hidden.add(constant))
   readonly #strings = new Map<string, Canonical>()
   readonly #numbers = new Map<number, Canonical>()
   /** Latest long arrays. */
@@ -175,6 +180,7 @@ export class CanonicalValues {
 
   /** @param fault says what the value is if it is no constant */
   #constant(value: object | symbol, fault: string): Canonical {
+    this.arePlain = false
     if (isConstant(value)) return this.#opaques.of(value)
     meet(value)
     throw new NotPlain(`${fault}, which cannot be compared with another one; keep data in its place, or ${makeOnce}`)
@@ -193,7 +199,7 @@ export class CanonicalValues {
   }
 
   #composite(value: object): Canonical {
-    if (isOpaque(value)) return this.#opaques.of(value)
+    if (isOpaque(value)) return this.#constant(value, '')
     if (this.#above.includes(value)) {
       meet(value)
       throw new NotPlain('contains itself; keep ids instead of references')
@@ -230,6 +236,7 @@ export class CanonicalValues {
     const name = classNameOf(value)
     const given = fieldsOf(value)
     if (!given) return this.#constant(value, `is a new ${name} with hidden state`)
+    this.arePlain = false
     if (!instanceOf(value) && !isAlwaysValue(value)) meet(value)
     const hash = new Hash(kinds.instance)
     hash.take(this.#opaques.classOf(value, name))

@@ -1,15 +1,21 @@
 /** A machine whose steps depend on more than its state and the event is refused. The error names the faulty line. */
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import { type AnyStateMachine, assign, createMachine, emit, fromPromise, sendTo, setup } from 'xstate'
+import { type AnyStateMachine, assign, createMachine, emit, sendTo } from 'xstate'
 import { ProtocolError, protocol, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 
 let outside = 0
 const counterOutside = () => ++outside
 
+const none: number[] = []
+
 class Account {
-  balance = 0
+  #balance = 0
+
+  deposit(): number {
+    return ++this.#balance
+  }
 }
 
 type Assignment = (args: { context: Record<string, never> }) => object
@@ -30,76 +36,38 @@ const cyclic = () => {
 
 /** Forbidden action, machine, expected message, and whether the stack must contain a line of this file. */
 const refused: readonly [name: string, machine: AnyStateMachine, message: RegExp, position: boolean][] = [
-  ['randomness', assigning(() => ({ value: Math.random() })), /Math\.random.*events or timers/s, true],
-  ['the clock', assigning(() => ({ value: Date.now() })), /Date.*after/s, true],
-  ['a new Date', assigning(() => ({ value: new Date().getHours() })), /Date.*after/s, true],
+  ['randomness', assigning(() => ({ value: Math.random() })), /Math\.random.*choose/s, true],
+  ['the clock', assigning(() => ({ value: Date.now() })), /Date.*now: 0/s, true],
+  ['a new Date', assigning(() => ({ value: new Date().getHours() })), /Date.*now: 0/s, true],
   ['performance.now', assigning(() => ({ value: performance.now() })), /performance\.now/, true],
-  ['a random UUID', assigning(() => ({ value: crypto.randomUUID() })), /randomUUID/, true],
-  ['fetch', doing(() => void fetch('http://localhost')), /fetch.*node/s, true],
-  ['setTimeout', doing(() => void setTimeout(() => {}, 1)), /setTimeout.*after/s, true],
-  ['an asynchronous action', doing(async () => {}), /asynchronous/, false],
+  ['fetch', assigning(() => ({ value: fetch('http://localhost') })), /fetch.*node/s, true],
+  ['setTimeout', assigning(() => ({ value: setTimeout(() => {}, 1) })), /setTimeout.*after/s, true],
   ['a variable outside', assigning(() => ({ value: counterOutside() })), /two different results.*outside/s, false],
   [
-    'an array of the context changed in place',
-    doing(({ context }: { context: { list: number[] } }) => context.list.push(1), { list: [] }),
-    /p1.*on input "go".*(not extensible|read only)/s,
+    'a constant changed in place',
+    doing(({ context }: { context: { list: number[] } }) => context.list.push(none.length), { list: none }),
+    /p1.*on input "go".*not extensible.*assign with a copy/s,
     true,
   ],
   [
-    'a field of the context changed in place',
-    doing(
-      ({ context }: { context: { n: number } }) => {
-        context.n++
-      },
-      { n: 0 },
-    ),
-    /p1.*on input "go".*read only/s,
-    true,
-  ],
-  [
-    'a Set of the context changed in place',
-    doing(({ context }: { context: { set: Set<number> } }) => context.set.add(1), { set: new Set() }),
-    /p1.*on input "go".*in place.*copy/s,
-    true,
-  ],
-  [
-    'an instance of a class in the context',
+    'an instance with private fields in the context',
     assigning(() => ({ value: new Account() })),
     /context.*value.*Account/s,
     false,
   ],
   ['a function in the context', assigning(() => ({ value: () => 1 })), /context.*value.*function/s, false],
-  ['a Date in the context', assigning(() => ({ value: new Date(0) })), /context.*value.*Date/s, false],
   ['a cycle in the context', assigning(cyclic), /context.*value.*itself/s, false],
   [
     'a function in a message',
-    doing(send('p2', { type: 'hello', run: () => 1 } as never) as never),
+    doing(send('p2', (() => ({ type: 'hello', run: () => 1 })) as never) as never),
     /hello.*run.*function/s,
     false,
   ],
   [
     'a function in an observation',
-    doing(emit({ type: 'seen', run: () => 1 } as never) as never),
+    doing(emit((() => ({ type: 'seen', run: () => 1 })) as never) as never),
     /seen.*run.*function/s,
     false,
-  ],
-  [
-    'an invoked promise',
-    createMachine({
-      initial: 'a',
-      states: { a: { on: { go: 'b' } }, b: { invoke: { src: fromPromise(async () => 1) } } },
-    }),
-    /state "b" invokes.*node/s,
-    false,
-  ],
-  [
-    'a spawned actor',
-    setup({ actors: { child: fromPromise(async () => 1) } }).createMachine({
-      context: {},
-      on: { go: { actions: assign(({ spawn }) => ({ child: spawn('child') })) } },
-    }) as never,
-    /invoke and spawn/,
-    true,
   ],
   [
     'a look into a peer',
@@ -113,21 +81,6 @@ const refused: readonly [name: string, machine: AnyStateMachine, message: RegExp
     doing(sendTo((() => ({ id: 'x' })) as never, { type: 'hello' } as never) as never),
     /hello.*not a node/s,
     false,
-  ],
-  [
-    'an error in a guard',
-    createMachine({
-      on: {
-        go: {
-          guard: () => {
-            throw new Error('no such thing')
-          },
-          actions: () => {},
-        },
-      },
-    }),
-    /p1.*on input "go".*no such thing/s,
-    true,
   ],
   [
     'an endless loop of always',

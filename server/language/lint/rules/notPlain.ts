@@ -1,30 +1,41 @@
 import ts from 'typescript'
-import { placeIn, visitAll } from '../codeOf.js'
+import { codeOfAll, isWithin, placeIn } from '../codeOf.js'
+import type { Functions } from '../functions.js'
 import type { Rule } from '../rule.js'
 
-const plainClasses = new Set(['Map', 'Set', 'Array', 'Object', 'BigInt'])
-
-/** A context with a value that is not plain data. */
+/** An assignment of something that is new each time, and cannot be compared by its contents. */
 export const notPlain: Rule = {
   code: 'PN111',
   name: 'context-not-plain',
   severity: 'error',
   *find({ index, functions }) {
-    for (const { context } of index.machines) {
-      if (!context) continue
-      for (const result of functions.results(context.node)) {
-        if (!ts.isObjectLiteralExpression(result) || result.getSourceFile() !== context.node.getSourceFile()) continue
-        for (const node of valuesIn(result)) {
+    for (const code of codeOfAll(index.machines)) {
+      for (const call of functions.within(code.node)) {
+        if (!ts.isCallExpression(call) || call.expression.getText() !== 'assign' || !call.arguments[0]) continue
+        for (const node of assigned(call.arguments[0], functions).flatMap((value) => [...valuesIn(value)])) {
           const what = notPlainKind(node)
-          if (what)
+          if (what && isWithin(code, node))
             yield {
-              ...placeIn(context, node),
-              message: `A context may contain only plain values (JSON values, \`undefined\`, \`bigint\`, \`Map\`, \`Set\`), but this is ${what}.`,
+              ...placeIn(code, node),
+              message: `This step makes ${what}, which cannot be compared with another one. Keep data in its place, or make it once, in the first context.`,
             }
         }
       }
     }
   },
+}
+
+/** What the functions in the argument of `assign` return. */
+const assigned = (argument: ts.Node, functions: Functions): ts.Node[] =>
+  ts.isObjectLiteralExpression(argument)
+    ? argument.properties.filter(ts.isPropertyAssignment).flatMap(({ initializer }) => assigned(initializer, functions))
+    : ts.isFunctionLike(argument)
+      ? returnedBy(argument, functions)
+      : []
+
+/** `results` would go on into a function that is returned. */
+function returnedBy(maker: ts.Node, functions: Functions): ts.Node[] {
+  return ts.isArrowFunction(maker) && ts.isFunctionLike(maker.body) ? [maker.body] : functions.results(maker)
 }
 
 /** The values in an object or a list, at any depth. */
@@ -39,18 +50,11 @@ function* valuesIn(node: ts.Node): Iterable<ts.Node> {
   } else yield node
 }
 
+const stateful = new Set(['WeakMap', 'WeakSet', 'WeakRef', 'Promise'])
+
 function notPlainKind(node: ts.Node): string | undefined {
-  if (ts.isFunctionLike(node)) return 'a function'
-  if (ts.isClassExpression(node)) return 'a class'
-  if (ts.isRegularExpressionLiteral(node)) return 'a regular expression'
-  if (ts.isCallExpression(node) && node.expression.getText() === 'Symbol') return 'a symbol'
-  if (ts.isNewExpression(node)) {
-    const name = node.expression.getText()
-    if (!plainClasses.has(name)) return `an instance of ${name}`
-    let found: string | undefined
-    for (const argument of node.arguments ?? [])
-      visitAll(argument, (inner) => (found ??= ts.isFunctionLike(inner) ? 'a collection of functions' : undefined))
-    return found
-  }
-  return undefined
+  if (ts.isFunctionLike(node)) return 'a new function'
+  if (ts.isCallExpression(node) && node.expression.getText() === 'Symbol') return 'a new symbol'
+  const name = ts.isNewExpression(node) ? node.expression.getText() : ''
+  return stateful.has(name) ? `a new ${name}` : undefined
 }

@@ -18,12 +18,23 @@ export class Constants {
   /** By the first hash of their values. They are looked for when a state has an object for the first time. */
   #byHash: Map<number, { readonly object: object; readonly canonical: Canonical }[]> | undefined
 
+  #named: ReadonlySet<object> | undefined
+
   /** @param declaration holds the functions. Its own objects are no constants. */
   constructor(readonly declaration: readonly object[]) {}
 
   get isEmpty(): boolean {
     this.#byHash ??= this.#find()
     return this.#byHash.size === 0
+  }
+
+  has(object: object): boolean {
+    return this.#all.has(object)
+  }
+
+  get #all(): ReadonlySet<object> {
+    this.#named ??= withScopes((scopes) => namedIn(this.declaration, scopes).named)
+    return this.#named
   }
 
   /** @param object a representative in `values` */
@@ -40,7 +51,7 @@ export class Constants {
   #find(): Map<number, { object: object; canonical: Canonical }[]> {
     const byHash = new Map<number, { object: object; canonical: Canonical }[]>()
     const values = new CanonicalValues()
-    for (const object of withScopes((scopes) => namedIn(this.declaration, scopes).named)) {
+    for (const object of this.#all) {
       try {
         const canonical = values.of(object)
         byHash.set(canonical.a, [...(byHash.get(canonical.a) ?? []), { object, canonical }])

@@ -47,6 +47,12 @@ export function withParts(like: object, parts: unknown[]): object {
   return Object.freeze(made)
 }
 
+/** As {@link withParts}, of a collection or a plain object, but not frozen. */
+export function changeableWith(like: object, parts: unknown[]): object {
+  const made = withParts(like, parts)
+  return Object.isFrozen(made) ? { ...made } : made
+}
+
 /**
  * A context that was made from a copy, with the original parts wherever it has kept those of the copy. These compare at
  * once, however large they are.

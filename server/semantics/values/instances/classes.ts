@@ -169,8 +169,10 @@ function isNative(prototype: object): boolean {
   )
 }
 
-const hidesState = (prototype: object): boolean =>
-  constructorsOf(prototype).some((each) => hiddenState.test(String(each)))
+/** Source text of a class and of those that it extends. */
+export const sourceOfClass = (prototype: object | null): string => constructorsOf(prototype).join('\n')
+
+const hidesState = (prototype: object): boolean => hiddenState.test(sourceOfClass(prototype))
 
 /** Fields of an instance; `undefined` if it is more than data. */
 export const fieldsOf = (instance: object): Fields | undefined =>
@@ -183,10 +185,16 @@ export const isAlwaysValue = (instance: object): boolean =>
 /** An instance of the same class with other fields, which may be changed. */
 export const changeable = (like: object, fields: Fields): object => (classOf(like) as DataClass).make(like, fields)
 
+let areBytesMade = false
+
+/** May a state hold {@link isBytes bytes}? */
+export const mayHoldBytes = (): boolean => areBytesMade
+
 /** An instance of the same class with other fields, which cannot be changed. Only {@link isBytes bytes} can. */
 export function withFields(like: object, fields: Fields): object {
   const made = changeable(like, fields)
   classOf(like)?.lock?.(made)
+  areBytesMade ||= isBytes(made)
   noteInstance(made, { name: classNameOf(like), fields })
   // Node's own classes keep caches in their properties.
   return isBytes(made) || made instanceof URL || made instanceof URLSearchParams ? made : Object.freeze(made)

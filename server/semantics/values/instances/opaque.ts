@@ -18,8 +18,17 @@ export const isConstant = (value: Unique): boolean =>
   typeof value === 'symbol' ? symbols.has(value) || Symbol.keyFor(value) !== undefined : isOpaque(value)
 
 function makeConstant(value: Unique): void {
+  if (isConstant(value)) return
   if (typeof value === 'symbol') symbols.add(value)
-  else noteOpaque(value, Reflect.get(value, engineName) ?? classNameOf(value))
+  else noteOpaque(value, Object.hasOwn(value, engineName) ? Reflect.get(value, engineName) : nameOf(value))
+}
+
+/** Data such as an amount is shown by its own text, if that is short: `Decimal 1.5`, `Just(1)`. */
+function nameOf(object: object): string {
+  const name = classNameOf(object)
+  const hasText = typeof object.toString === 'function' && object.toString !== Object.prototype.toString
+  const text = typeof object === 'object' && hasText && isOnlyData(object) ? String(object) : ''
+  return text === '' || text.length > 60 ? name : text.startsWith(name) ? text : `${name} ${text}`
 }
 
 export const isCollection = (object: object): boolean =>
@@ -39,20 +48,32 @@ function leadsTo(from: object, to: object, seen = new Set<unknown>()): boolean {
   return partsOf(from).some((part) => part === to || (typeof part === 'object' && part && leadsTo(part, to, seen)))
 }
 
-/** The outermost parts of a value that are neither constants nor values for certain. */
-export function strangersIn(value: unknown, found = new Set<Unique>(), seen = new Set<unknown>()): Set<Unique> {
-  if (typeof value === 'function' || typeof value === 'symbol') return isConstant(value) ? found : found.add(value)
-  if (typeof value !== 'object' || value === null || seen.has(value) || isOpaque(value)) return found
+/** The outermost parts of a value that are constants, or may be. */
+export function uniquesIn(value: unknown, found = new Set<Unique>(), seen = new Set<unknown>()): Set<Unique> {
+  if (typeof value === 'function' || typeof value === 'symbol') return found.add(value)
+  if (typeof value !== 'object' || value === null || seen.has(value)) return found
+  if (isOpaque(value)) return found.add(value)
   seen.add(value)
   const isPlain = isCollection(value) || (isPlainObject(value) && !isService(value))
   if (!isPlain && !instanceOf(value) && !isAlwaysValue(value)) return found.add(value)
-  for (const part of isPlain ? partsOf(value) : Object.values(fieldsOf(value) ?? {})) strangersIn(part, found, seen)
+  for (const part of isPlain ? partsOf(value) : Object.values(fieldsOf(value) ?? {})) uniquesIn(part, found, seen)
   return found
 }
 
+/** Is an instance data through and through? Then it is a value, unless it turns out to be a constant. */
+export function isOnlyData(unique: Unique, above: readonly unknown[] = []): boolean {
+  const fields = typeof unique === 'object' && !above.includes(unique) ? fieldsOf(unique) : undefined
+  // Some libraries keep the class in a field.
+  const inner = fields && uniquesIn({ ...fields, constructor: undefined })
+  return inner !== undefined && [...inner].every((each) => isOnlyData(each, [...above, unique]))
+}
+
+export const isActor = (value: unknown): value is { readonly system: unknown } =>
+  typeof value === 'object' && value !== null && 'getSnapshot' in value && 'sessionId' in value
+
 /** Makes constants of the functions and instances in a value that the author gives. @returns the value */
 export function given<T>(value: T): T {
-  for (const stranger of strangersIn(value)) makeConstant(stranger)
+  uniquesIn(value).forEach(makeConstant)
   return value
 }
 
@@ -62,7 +83,7 @@ let isAsked = false
 
 /** Notes that a state holds something that is no constant so far. */
 export function meet(stranger: Unique): void {
-  if (!isAsked) return
+  if (!isAsked || isConstant(stranger)) return
   met ??= new Set()
   met.add(stranger)
 }

@@ -45,7 +45,7 @@ const planted: { readonly [code: string]: Plant } = {
       'assign(({ context }) => ({ term: context.term + Math.random()',
     ],
   ],
-  PN111: ['raft', ['votes: new Set(),', 'votes: new WeakSet(),']],
+  PN111: ['raft', ['({ term: context.term + 1', '({ since: Symbol(), term: context.term + 1']],
   PN112: ['raft-advanced', ["durable: ['term', 'votedFor', 'log']", "durable: ['term', 'votedFor']"]],
   PN113: ['raft', [countVoter, 'assign({ votes: ({ context }) => context.votes + 1 })']],
   PN114: [

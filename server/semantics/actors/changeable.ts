@@ -1,0 +1,47 @@
+/** The data of a node's machine and of its children, as one value that a step may change in place. */
+import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import type { Pending } from '../timers/timers.js'
+import type { InPlace } from '../values/inPlace/inPlace.js'
+import type { Children } from './children.js'
+import { isOutcomeEvent } from './outcomes.js'
+
+/** Children of one logic have one place, because their paths change with the order in which they were spawned. */
+function dataOf({ context }: AnyMachineSnapshot, children: Children): { own: object; of: Record<string, object[]> } {
+  const of: Record<string, object[]> = {}
+  for (const { logic, actor } of children.all) {
+    const { context, output } = actor._snapshot
+    if (logic.runs) of[logic.key] = [...(of[logic.key] ?? []), { context, output }]
+  }
+  return { own: context, of }
+}
+
+/** The outcome of an actor comes from outside, and shares nothing with the node. */
+const eventsOf = (timers: readonly Pending[]): EventObject[] =>
+  timers.map(({ timer }) => timer.event).filter((event) => !isOutcomeEvent(event))
+
+/** Gives the children copies of their data. @returns the snapshot and the event with copies, too */
+export function withCopies(
+  inPlace: InPlace,
+  snapshot: AnyMachineSnapshot,
+  children: Children,
+  given: EventObject,
+  timers: readonly Pending[],
+): [AnyMachineSnapshot, EventObject] {
+  const { context: data, event } = inPlace.copies(dataOf(snapshot, children), given, eventsOf(timers))
+  for (const { logic, actor } of children.all)
+    if (logic.runs) actor._snapshot = { ...actor._snapshot, ...data.of[logic.key].shift() }
+  return [{ ...snapshot, context: data.own } as AnyMachineSnapshot, event]
+}
+
+/** A copy of the durable keys with which a node starts again. */
+export const durableCopy = (inPlace: InPlace, own: object): object => inPlace.copies({ own }, {}, []).context.own
+
+/** Notes the data after a step that has run on copies. */
+export function noteChanged(
+  inPlace: InPlace,
+  snapshot: AnyMachineSnapshot,
+  children: Children,
+  timers: readonly Pending[],
+): void {
+  inPlace.note(dataOf(snapshot, children), eventsOf(timers))
+}

@@ -1,0 +1,39 @@
+/** Copies that a machine may change. */
+import { changeableWith, isPlainObject } from '../identity/parts.js'
+import { changeable, fieldsOf, isBytes } from '../instances/classes.js'
+import { isData } from './places.js'
+
+/** @returns the object in place of a part; `make` gives a new copy of it */
+type Policy = (part: object, place: string, make: () => object) => object
+
+/** The order of a copy is not watched. So collections are read as a machine reads them, and their order counts as seen. */
+export function copyOf(object: object, policy: Policy, place = ''): object {
+  const copy = (part: unknown, step: string): unknown =>
+    isData(part) && !isBytes(part) ? policy(part, place + step, () => copyOf(part, policy, place + step)) : part
+  if (Array.isArray(object) || object instanceof Set)
+    return changeableWith(
+      object,
+      Array.from(object, (item) => copy(item, '[]')),
+    )
+  if (object instanceof Map)
+    return changeableWith(
+      object,
+      [...object].flat().map((item) => copy(item, '[]')),
+    )
+  const isPlain = isPlainObject(object)
+  const entries = Object.entries(isPlain ? object : (fieldsOf(object) as object))
+  const fields = Object.fromEntries(entries.map(([key, part]) => [key, copy(part, `.${key}`)]))
+  return isPlain ? fields : changeable(object, fields)
+}
+
+/** A copy in which the same objects are one as in the original. @param isKept which objects are not copied? */
+export function faithfulCopyOf(object: object, isKept: (part: object) => boolean = () => false): object {
+  const copies = new Map<object, object>()
+  return copyOf(object, (part, _, make) => {
+    if (!copies.has(part)) {
+      copies.set(part, part)
+      if (!isKept(part)) copies.set(part, make())
+    }
+    return copies.get(part) as object
+  })
+}

@@ -1,0 +1,69 @@
+/** The objects inside of a context, each with its place and a number that equal objects share. */
+import { instanceOf } from '../../../wire/text/instances.js'
+import { isObject, isPlainObject } from '../identity/parts.js'
+import { fieldsOf } from '../instances/classes.js'
+import { isActor, isCollection } from '../instances/opaque.js'
+import { entriesIn, itemsIn, keysIn } from '../orders.js'
+
+export interface Placed {
+  readonly object: object
+  /** Path in which all items of a collection have one place: `.jobs[].tags`. */
+  readonly place: string
+  /** Equal for objects that are equal in some order. */
+  readonly likeness: number
+}
+
+/** Is this an object whose contents belong to the state? Constants and actors are not. */
+export const isData = (value: unknown): value is object =>
+  isObject(value) && !isActor(value) && (isCollection(value) || isPlainObject(value) || fieldsOf(value) !== undefined)
+
+/** Parts of an object, each after its step in a path. */
+function entriesOf(object: object): (readonly [string, unknown])[] {
+  if (Array.isArray(object)) return object.map((item) => ['[]', item])
+  if (object instanceof Set) return Array.from(itemsIn(object), (item) => ['[]', item])
+  if (object instanceof Map) return [...entriesIn(object)].flat().map((item) => ['[]', item])
+  const fields = instanceOf(object)?.fields ?? (isPlainObject(object) ? object : (fieldsOf(object) as object))
+  return keysIn(fields).map((key) => [`.${key}`, fields[key as never]])
+}
+
+export class Places {
+  readonly #byText = new Map<string, number>()
+  readonly #leaves = new Map<unknown, number>()
+
+  /** All objects in a value, itself excluded. One that is in several places is listed for each. */
+  of(value: object): Placed[] {
+    const all: Placed[] = []
+    this.#visit(value, '', all, [])
+    all.pop()
+    return all
+  }
+
+  likenessOf(value: object): number {
+    return this.#visit(value, '', [], [])
+  }
+
+  #visit(value: unknown, place: string, all: Placed[], above: unknown[]): number {
+    // What contains itself is refused when it is made canonical.
+    if (!isData(value) || above.includes(value)) return -1 - numberIn(this.#leaves, value)
+    above.push(value)
+    const parts = entriesOf(value).map(([step, part]) => `${step} ${this.#visit(part, place + step, all, above)}`)
+    above.pop()
+    const inOrder = value instanceof Map ? parts.flatMap((part, i) => (i % 2 ? [] : part + parts[i + 1])) : parts
+    const text = JSON.stringify([value.constructor?.name, Array.isArray(value) ? inOrder : inOrder.sort()])
+    const likeness = numberIn(this.#byText, text)
+    all.push({ object: value, place, likeness })
+    return likeness
+  }
+}
+
+function numberIn<K>(numbers: Map<K, number>, key: K): number {
+  if (!numbers.has(key)) numbers.set(key, numbers.size)
+  return numbers.get(key) as number
+}
+
+/** Groups of the objects that have the same key. */
+export function groupsOf(all: readonly Placed[], key: 'object' | 'likeness'): Placed[][] {
+  const groups = new Map<unknown, Placed[]>()
+  for (const each of all) if (!groups.get(each[key])?.push(each)) groups.set(each[key], [each])
+  return [...groups.values()]
+}

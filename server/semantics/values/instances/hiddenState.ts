@@ -1,0 +1,137 @@
+/**
+ * An opaque constant is one value in all states. If a step changed what it holds, another step could read that, in a
+ * state to which the change does not belong. So its contents are compared after each step: properties, items, private
+ * fields, and the variables that its functions close over.
+ */
+import { Stream } from 'node:stream'
+import { inspect, types } from 'node:util'
+import { opaqueName } from '../../../wire/text/instances.js'
+import { entriesIn, itemsIn } from '../orders.js'
+import { type AnyFunction, type Scopes, withScopes } from '../scopes.js'
+import { isBytes, sourceOfClass } from './classes.js'
+import { engineName } from './opaque.js'
+
+/** Limits on the walk through one constant, which may lead into a large package. The nearest parts come first. */
+const mostWalked = { closures: 2, functions: 100, parts: 20_000 }
+/** Number of steps after each of which the inspector is asked. Later it is asked after one in 16. */
+const mostInspected = 5000
+
+/** Contents of one object, and how to read them again. */
+type Reading = { readonly parts: readonly unknown[] } & (
+  | { readonly read: () => readonly unknown[] }
+  | { readonly inspect: (scopes: Scopes) => readonly unknown[] }
+)
+
+export class HiddenState {
+  readonly #constants: { readonly name: string; readonly readings: readonly Reading[] }[] = []
+  readonly #seen = new Set<object>()
+  #steps = 0
+
+  add(constant: unknown): void {
+    const readings = readingsOf([constant], this.#seen)
+    if (readings.length > 0) this.#constants.push({ name: opaqueName(constant) as string, readings })
+  }
+
+  /** @throws Error if a constant has changed */
+  check(): void {
+    if (this.#constants.length === 0) return
+    const inspects = this.#steps++ < mostInspected || this.#steps % 16 === 0
+    const isAsBefore = (reading: Reading) =>
+      'read' in reading
+        ? areSame(reading.read(), reading.parts)
+        : !inspects || areSame(withScopes(reading.inspect), reading.parts)
+    const changed = this.#constants.find(({ readings }) => !readings.every(isAsBefore))
+    if (!changed) return
+    throw new Error(
+      `it changes something inside of [${changed.name}]. All states share this object, so a check cannot follow the ` +
+        'change. Keep that data in the context, or give the machine a stand-in that does not change.',
+    )
+  }
+}
+
+/** The objects that some constants hold. */
+export function objectsIn(constants: readonly unknown[]): ReadonlySet<object> {
+  const seen = new Set<object>()
+  if (constants.length > 0) readingsOf(constants, seen)
+  return seen
+}
+
+const areSame = (one: readonly unknown[], other: readonly unknown[]): boolean =>
+  one.length === other.length && one.every((part, i) => Object.is(part, other[i]))
+
+/** @param seen objects that are left out. It learns of the others. */
+function readingsOf(constants: readonly unknown[], seen: Set<object>): Reading[] {
+  const readings: Reading[] = []
+  /** Each with the number of closures on the way to it. */
+  const waiting = constants.map((constant): [unknown, number] => [constant, 0])
+  let functions = 0
+  const hiddenIn = (object: object, closures: number, scopes: Scopes): Hidden | undefined => {
+    if (typeof object !== 'function') return fieldsOf(object, scopes)
+    const isNear = closures < mostWalked.closures && functions++ < mostWalked.functions
+    return isNear ? variablesOf(object as AnyFunction, scopes) : undefined
+  }
+  withScopes((scopes) => {
+    for (let at = 0; at < Math.min(waiting.length, mostWalked.parts); at++) {
+      const [object, closures] = waiting[at]
+      if (!isWalked(object) || seen.has(object)) continue
+      seen.add(object)
+      const parts = contentsOf(object)
+      // A Proxy may give other objects each time.
+      if (!areSame(parts, contentsOf(object))) continue
+      readings.push({ parts, read: () => contentsOf(object) })
+      const hidden = hiddenIn(object, closures, scopes)
+      if (hidden?.inspect) readings.push({ parts: hidden.parts, inspect: hidden.inspect })
+      for (const part of parts) waiting.push([part, closures])
+      for (const part of hidden?.parts ?? []) waiting.push([part, closures + Number(typeof object === 'function')])
+    }
+  })
+  return readings
+}
+
+/** Not what the engine or the host changes by itself, as when a machine prints, nor machines, which have caches. */
+const isWalked = (value: unknown): value is object =>
+  (typeof value === 'function' || (typeof value === 'object' && value !== null)) &&
+  !Object.hasOwn(value, engineName) &&
+  !(value instanceof Stream) &&
+  !(Object.hasOwn(value, 'implementations') && Object.hasOwn(value, 'root')) &&
+  !types.isModuleNamespaceObject(value) &&
+  ![globalThis, process, console].includes(value as never)
+
+/** Reads no getter, because that would run code. */
+function contentsOf(object: object): unknown[] {
+  if (isBytes(object)) return [object.byteLength > mostWalked.parts ? '' : String(new Uint8Array(object))]
+  const parts: unknown[] = []
+  for (const key of Reflect.ownKeys(object)) {
+    if (typeof object === 'function' && !Object.prototype.propertyIsEnumerable.call(object, key)) continue
+    parts.push(key, Object.getOwnPropertyDescriptor(object, key)?.value)
+  }
+  if (types.isMap(object)) return parts.concat([...entriesIn(object)].flat())
+  if (types.isSet(object)) return parts.concat([...itemsIn(object)])
+  if (types.isWeakMap(object) || types.isWeakSet(object)) parts.push(inspect(object, { showHidden: true, depth: 1 }))
+  if (types.isDate(object)) parts.push(object.getTime())
+  return parts
+}
+
+/** What only the inspector sees. It is slow, so `inspect` is there only if the code assigns to one of the names. */
+interface Hidden {
+  readonly parts: readonly unknown[]
+  readonly inspect: ((scopes: Scopes) => readonly unknown[]) | undefined
+}
+
+function hiddenBy(inspect: (scopes: Scopes) => readonly unknown[], source: string, scopes: Scopes): Hidden {
+  const parts = inspect(scopes)
+  const assigned = new Set(Array.from(source.matchAll(assignments), ([, before, after]) => before ?? after))
+  return { parts, inspect: parts.some((part) => assigned.has(part as string)) ? inspect : undefined }
+}
+
+/** Matches `name =`, `name += `, `name++` and `++name`, also of `this.#name`. */
+const assignments =
+  /(#?[\w$]+)\s*(?:\+\+|--|(?:[-+*/%&|^]|\*\*|&&|\|\||\?\?|<<|>>>?)?=(?![=>]))|(?:\+\+|--)\s*(?:this\.)?(#?[\w$]+)/g
+
+const variablesOf = (value: AnyFunction, scopes: Scopes): Hidden =>
+  hiddenBy((scopes) => scopes.inside(value), Function.prototype.toString.call(value), scopes)
+
+function fieldsOf(object: object, scopes: Scopes): Hidden | undefined {
+  const source = sourceOfClass(Object.getPrototypeOf(object))
+  return source.includes('.#') ? hiddenBy((scopes) => scopes.privateFields(object), source, scopes) : undefined
+}

@@ -1,0 +1,42 @@
+/** What a machine gets when it asks for the time, a random number or an id. */
+
+import type { Role } from '../../../protocols/model/index.js'
+import { choose } from '../../../protocols/model/index.js'
+import { mixPair } from '../interning/hash.js'
+
+/** The names of a node: see actors/names.ts. */
+interface Names {
+  readonly prefixes: Set<string>
+  next(prefix: string): string
+  count(name: string): number
+}
+
+export class Sources {
+  /** Short and without punctuation, because programs cut ids and remove their dashes. */
+  readonly #prefix: string
+
+  /** @param node number of the node among `nodes` many */
+  constructor(
+    readonly options: Pick<Role, 'now' | 'random'>,
+    readonly names: Names,
+    readonly node: number,
+    nodes: number,
+  ) {
+    this.#prefix = nodes === 1 ? 'id' : `n${node + 1}id`
+  }
+
+  id(): string {
+    return this.names.next(this.#prefix)
+  }
+
+  /** As `Math.random()`; `undefined` if the role does not say what that returns. */
+  random(): number | undefined {
+    const { random } = this.options
+    if (random !== 'distinct') return random && (random.length === 1 ? random[0] : choose(random))
+    // With a prefix, the node stores its counts.
+    this.names.prefixes.add('$random')
+    const count = this.names.count('$random')
+    const [high, low] = [1, 2].map((half) => mixPair(mixPair(half, this.node), count) >>> 0)
+    return (high * 2 ** 21 + (low >>> 11)) / 2 ** 53
+  }
+}
