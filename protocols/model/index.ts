@@ -17,6 +17,7 @@ export type {
   Action,
   ChildView,
   EnvelopeView,
+  ErrorOptions,
   MonitorInput,
   NodeView,
   Observation,

@@ -5,6 +5,7 @@ import type { NodeId } from './actions/messages.js'
 import { agree } from './agreement.js'
 import type { Fairness } from './fairness.js'
 import { truthOf } from './results.js'
+import { failedNodes } from './roles/failedNodes.js'
 
 /** A node as a property sees it: its state, its context and its tags. Read-only. */
 export type NodeView<M extends AnyStateMachine> = {
@@ -23,6 +24,8 @@ export type NodeView<M extends AnyStateMachine> = {
   readonly error: unknown
   /** The actors that the machine has invoked or spawned, by id. An `invoke` without an id has the name of its `src`. */
   readonly children: { readonly [id: string]: ChildView | undefined }
+  /** Would the machine take a transition on this event? False if the node is down or has stopped. */
+  can<E extends EventObject>(event: E): boolean
 } & Readonly<Pick<SnapshotFrom<M>, 'value' | 'context' | 'matches' | 'hasTag' | 'status'>>
 
 /** A child of a node's machine as a property sees it. Only a machine has states and tags. */
@@ -116,6 +119,16 @@ export interface PathOptions<Type extends string = string> {
   readonly fairness?: Fairness<Type>
 }
 
+/** Options of `noUnhandledError`. */
+export interface ErrorOptions {
+  /**
+   * Function that gets a node which has stopped with an error, and returns true if that is allowed. Default: it never is.
+   *
+   * @example noUnhandledError({ except: ({ id, error }) => id === 'worker1' && error instanceof RangeError })
+   */
+  readonly except?: (node: NodeView<AnyStateMachine>) => boolean
+}
+
 /** Promises about recorded operations that are weaker than `linearizable`. */
 export type WeakPromise =
   | 'sequentiallyConsistent'
@@ -138,6 +151,7 @@ export type Property<S> =
     }
   | { readonly kind: 'step'; readonly predicate: (before: S, after: S, action: Action) => boolean }
   | { readonly kind: 'noDeadlock' }
+  | { readonly kind: 'noUnhandledError'; readonly predicate: (state: S) => boolean; readonly errors?: ErrorOptions }
   | { readonly kind: 'monitor'; readonly machine: AnyStateMachine; readonly options?: PathOptions | undefined }
   | {
       readonly kind: 'eventually' | 'infinitelyOften' | 'stabilizes'
@@ -195,6 +209,11 @@ export interface PropertyKinds<S, Type extends string = string, Observed = Obser
   noDeadlock(): Property<S>
   /** Like `noDeadlock`, but a state in which nothing can happen is allowed if `p` holds there. */
   quiescent(p: (state: S) => boolean): Property<S>
+  /**
+   * No node stops with the status `error`: no guard or action throws, and no actor fails without an `onError` that takes
+   * the error. A protocol has this property even if it does not declare it; reports then show it only if it is violated.
+   */
+  noUnhandledError(options?: ErrorOptions): Property<S>
   /**
    * A machine that watches the nodes. It receives every event that the nodes' machines `emit`, in the order in which
    * they emit them, with the name of the node in `from`. It takes no time and cannot influence the protocol. The
@@ -374,6 +393,11 @@ export const propertyKinds: PropertyKinds<never> = {
   reachable: (predicate) => ({ kind: 'reachable', predicate }),
   noDeadlock: () => ({ kind: 'noDeadlock' }),
   quiescent: (predicate) => ({ kind: 'quiescent', predicate }),
+  noUnhandledError: (errors) => ({
+    kind: 'noUnhandledError',
+    predicate: (state) => failedNodes(state, errors).length === 0,
+    ...(errors !== undefined && { errors }),
+  }),
   monitor: (machine, options) => ({ kind: 'monitor', machine, ...optional(options) }),
   eventually: (predicate, options) => ({ kind: 'eventually', predicate, ...optional(options) }),
   leadsTo: (antecedent, predicate, options) => ({ kind: 'leadsTo', antecedent, predicate, ...optional(options) }),

@@ -73,7 +73,7 @@ function briefly(report: CheckResult): string {
 
 /** Everything but the violated properties. */
 function detailsOf(report: CheckResult): object {
-  const { assumptions, statistics, limits, growing } = report
+  const { assumptions, statistics, limits, growing, warnings } = report
   const properties = propertiesOf(report)
   const unknown = properties.flatMap(([property, { verdict, text }]) =>
     verdict === 'unknown' ? [{ property, why: text }] : [],
@@ -89,6 +89,7 @@ function detailsOf(report: CheckResult): object {
     ...(holds.length > 0 && { holds }),
     ...(properties.length === 0 && { note: noProperties }),
     assuming: assumptions.join(', '),
+    ...(warnings && { warnings }),
     states: statistics.distinct,
     ...(limits.length > 0 && { limits: limits.map(({ advice }) => advice) }),
     ...(growing && { growing: growthText(growing) }),

@@ -1,8 +1,9 @@
 /** Assumptions of a verdict, in words: the network, the timing, the faults and their budgets. */
 import { type Budget, choicesOf, idsByRole, type Network, type Protocol } from '../../protocols/model/index.js'
-import { clockOf, undeclaredDelays } from '../semantics/index.js'
+import { clockOf, type Model, undeclaredDelays } from '../semantics/index.js'
 import type { ImpossibleFault } from '../wire/report.js'
 import { listed, percent, plural, pluralOf } from '../wire/text/amounts.js'
+import { actorsText } from './actors/actorsText.js'
 import { fairnessText } from './fairnessText.js'
 import { impossibleFaults } from './faults/declared.js'
 import { inputsText } from './inputsText.js'
@@ -22,11 +23,13 @@ export const wholeSteps = 'a crash comes between steps: a step sends all its mes
  *
  * @param several has a node that may crash sent several messages in one step?
  * @param impossible faults that can never happen. They are named as such, and not among those that were assumed.
+ * @param started nodes that have taken steps, and so know their actors
  */
 export function assumptionsOf(
   protocol: Protocol,
   several = false,
   impossible: readonly ImpossibleFault[] = impossibleFaults(protocol),
+  started?: Model['nodes'],
 ): string[] {
   const { network, faults, inputs, nodes, within } = protocol
   const can: Can = (fault) => !impossible.some((each) => each.fault === fault)
@@ -68,6 +71,7 @@ export function assumptionsOf(
     ...impossible.map(impossibleText),
     ...Object.entries(inputs).flatMap(([role, entries]) => inputsText(role, entries)),
     ...(network.unhandled === 'keep' ? ['a message waits until its receiver handles it'] : []),
+    ...actorsText(protocol, started),
     ...(within ? ['only states within the declared bound'] : []),
     ...undeclaredDelays(protocol).map(
       ({ role, name }) => `the delay "${name}" of ${role} is not declared, so it is 0 ms`,

@@ -19,12 +19,13 @@ import {
 import { clockOf, ForgottenOrders, now, OrderMatters, placed, refuseUnknownOrder } from '../semantics/index.js'
 import type { CheckReport } from '../wire/report.js'
 import { listed } from '../wire/text/amounts.js'
+import { withErrorsBeyondGoals } from './actors/beyondGoals.js'
+import { withIncidents } from './actors/withIncidents.js'
 import { checkOnCluster } from './cluster/clusterCheck.js'
 import { refuseOnCluster } from './cluster/refusal.js'
 import type { Cluster } from './cluster/tasks.js'
 import { growingWithPlace, largeWithPlaces } from './growthPlaces.js'
 import { type HunterPool, huntTogether } from './hunting/together.js'
-import { only } from './only.js'
 import { reportOf, withVerdicts } from './report.js'
 import { shownRuns } from './runs/shownRuns.js'
 import { probedText } from './sentences.js'
@@ -90,15 +91,23 @@ export async function checkWith<R extends Machines, P extends string>(
     checkFields(protocol as unknown as Protocol),
   )
   const callers = new Error().stack ?? ''
-  const asked = only(protocol as unknown as Protocol, options.only)
+  // A check that begins again keeps its machines.
+  let cluster: Cluster | undefined
+  const machines = async () => (cluster ??= await (helpers.machines ?? noMachines)())
+  const decide: Decide = (variant, wanted, premises) => inRealTime({ ...helpers, machines }, variant, wanted, premises)
   try {
-    refuseUnknownOrder(asked)
-    const decide: Decide = (variant, wanted, premises) => inRealTime(helpers, variant, wanted, premises)
-    const premises = new Premises()
-    const report = await decide(asked, options, premises)
-    return (premises.isRounded ? await withLessRounding(asked, options, decide, report) : report) as CheckReport<P>
+    const declared = protocol as unknown as Protocol
+    const report = await withIncidents(declared, options.only, async (asked) => {
+      refuseUnknownOrder(asked)
+      const premises = new Premises()
+      const first = await decide(asked, options, premises)
+      return premises.isRounded ? withLessRounding(asked, options, decide, first) : first
+    })
+    return (await withErrorsBeyondGoals(declared, report, options, check)) as CheckReport<P>
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
+  } finally {
+    await cluster?.close()
   }
 }
 
@@ -118,17 +127,14 @@ async function inRealTime(
 
 /** Checks a protocol with its own tick, in the way that the options ask for. */
 async function decided(
-  { hunters, machines = noMachines }: Helpers,
+  { hunters, machines }: Helpers,
   protocol: Protocol,
   options: CheckOptions,
   premises: Premises,
 ): Promise<CheckReport> {
   if (options.cluster) {
     refuseOnCluster(protocol, options)
-    const cluster = await machines()
-    return searched(protocol, { ...options, reductions: undefined }, premises, { cluster }).finally(() =>
-      cluster?.close(),
-    )
+    return searched(protocol, { ...options, reductions: undefined }, premises, { cluster: await machines?.() })
   }
   const { reductions } = options
   const run = async (wanted: CheckOptions, pause?: Pause) => {

@@ -5,6 +5,7 @@ import { lassoTraceOf } from '../traces/index.js'
 import type { PathDemand } from '../wire/propertyKinds.js'
 import type { PropertyReport } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
+import { boundsOf } from './actors/bounds.js'
 import { fairnessText, fairRunsText } from './fairnessText.js'
 import { allVisited, roundingText, stoppedAt } from './sentences.js'
 
@@ -56,8 +57,10 @@ export function pathVerdict(
  * Sentence for states that `within` cut: why the verdict is unknown, and which settings make the
  * states finite without a bound.
  */
-function beyondBound({ outside, model }: Search): string {
-  const cut = `No violation was found, but ${stoppedAt(outside)}, and there may be one outside of the bound`
+function beyondBound(search: Search): string {
+  const { model } = search
+  const cut = `No violation was found, but ${stoppedAt(search)}, and there may be one outside of the bound`
+  if (boundsOf(model)) return `${cut}. Raise the bound, or limit the events on which children are spawned.`
   const { network, timing } = model.protocol
   const sends = model.envelopes.all.length > 0
   const settings = [

@@ -2,7 +2,7 @@
  * Makes the report of a search that ended: the verdicts and the reasons for them. A limit that was
  * met leaves a verdict unknown.
  */
-import { type KnownProperty, propertiesOf, raisedBy } from '../properties/index.js'
+import { awaitedNames, isImplied, type KnownProperty, propertiesOf } from '../properties/index.js'
 import {
   type CheckOptions,
   defaultMemory,
@@ -15,6 +15,7 @@ import {
   type Search,
   type ShownRun,
   secondsOf,
+  unprepared,
 } from '../search/index.js'
 import { skippedText } from '../semantics/index.js'
 import { isMinimal, machinesOf, neverTrueConditions, traceOf } from '../traces/index.js'
@@ -28,6 +29,9 @@ import {
   type Verdict,
 } from '../wire/report.js'
 import { number, plural, rounded } from '../wire/text/amounts.js'
+import { boundsOf } from './actors/bounds.js'
+import { gapsOf } from './actors/gaps.js'
+import { actorWarnings } from './actors/warnings.js'
 import { assumptionsOf } from './assumptions.js'
 import { exercisedBy } from './exercised.js'
 import { impossibleFaults } from './faults/declared.js'
@@ -66,6 +70,10 @@ export function reportOf(
       demand && isOfPaths
         ? pathVerdict(liveness, name, demand, unknown)
         : judge(search, property, finding, unknown, runs.get(name))
+    if (isImplied(property) && isFoundByChance(search, name, judged.trace)) {
+      properties[name] = { kind, verdict: 'unknown', text: '', asExpected: false }
+      continue
+    }
     const expected = options.expect?.[name]
     const never = judged.verdict === 'holds' ? idle.filter(({ property }) => property === name) : []
     properties[name] = {
@@ -86,12 +94,26 @@ export function reportOf(
   const verdicts = Object.values(properties).map(({ verdict }) => verdict)
   const roles = exercisedBy(search)
   const impossible = impossibleFaults(protocol, complete ? reasonsFrom(search) : {})
+  const vacuity = search.reductions?.partialOrder
+    ? unknownVacuity
+    : {
+        ...gapsOf(model),
+        ...(roles && { transitions: neverTaken(roles) }),
+        antecedents: idle.map(({ property, text }) => `${property}: ${text}`),
+      }
+  // A bound on children that has cut nothing is no assumption.
+  const assumed = search.outside > 0 ? protocol : { ...protocol, within: unprepared(protocol).within }
+  const warnings = actorWarnings(model, complete ? vacuity.unsentMessages : [])
   return {
     type: 'check',
     version: 1,
     protocol: protocol.name,
-    assumptions: [...assumptionsOf(protocol, search.stepFacts.sendsSeveral, impossible), ...skippedText(model.nodes)],
+    assumptions: [
+      ...assumptionsOf(assumed, search.stepFacts.sendsSeveral, impossible, model.nodes),
+      ...skippedText(model.nodes),
+    ],
     ...(impossible.length > 0 && { impossibleFaults: impossible }),
+    ...(warnings.length > 0 && { warnings }),
     verdict: overall(verdicts, complete),
     asExpected: verdicts.length ? Object.values(properties).every((property) => property.asExpected) : complete,
     properties,
@@ -100,24 +122,31 @@ export function reportOf(
     ...(estimate && { estimate }),
     ...(ended.large && (limits.length > 0 || complete) && { large: ended.large }),
     ...(ended.growing && limits.length > 0 && { growing: ended.growing }),
-    vacuity: search.reductions?.partialOrder
-      ? unknownVacuity
-      : {
-          ...exercised(model),
-          ...(roles && { transitions: neverTaken(roles) }),
-          antecedents: idle.map(({ property, text }) => `${property}: ${text}`),
-        },
+    vacuity,
     ...(roles && { exercised: roles }),
     machines: machinesOf(protocol),
   }
 }
 
+/**
+ * Does a run end in the level in which the search stopped without waiting for its property? With another number of
+ * threads, the search may not have found it.
+ */
+const isFoundByChance = (search: Search, name: string, trace: PropertyReport['trace']): boolean =>
+  trace !== undefined &&
+  search.endedInLevel &&
+  search.levelEnds.length > 0 &&
+  trace.steps.length >= search.counts.depth &&
+  !awaitedNames(search.model.protocol).includes(name)
+
 function statisticsOf(search: Search, seconds: number, complete: boolean): CheckReport['statistics'] {
   const { distinct, generated, depth, outside, localSteps, configurations } = search.counts
+  const bounds = outside > 0 && boundsOf(search.model)
   return {
     ...{ distinct, generated, depth, seconds },
     memoryBytes: search.bytes,
     outside,
+    ...(bounds && { bounds }),
     missProbability: search.storage?.missProbability ?? 0,
     ...{ localSteps, configurations, complete },
     ...(search.endedInLevel && { wholeLevels: true }),
@@ -125,15 +154,6 @@ function statisticsOf(search: Search, seconds: number, complete: boolean): Check
     ...(search.reductions && { reductions: search.reductions }),
     ...(search.hunt && { hunt: search.hunt }),
   }
-}
-
-function exercised({ coverage, inputs, envelopes, nodes }: Search['model']) {
-  const gaps = coverage.gaps(
-    inputs.map(({ role, event }) => ({ role, type: event.type })),
-    envelopes.all.map(({ to, sent }) => ({ role: nodes[to].role, type: sent.type })),
-  )
-  const raised = new Set(nodes.flatMap(({ stepper }) => [...raisedBy(stepper.machine)]))
-  return { ...gaps, unsentMessages: gaps.unsentMessages.filter((type) => !raised.has(type)) }
 }
 
 const neverTaken = (roles: readonly ExercisedRole[]): string[] =>
@@ -151,9 +171,16 @@ export function withVerdicts(
     const asExpected = judged.verdict === (properties[name].expected ?? 'holds')
     properties[name] = { ...properties[name], ...judged, asExpected }
   }
+  return withProperties(report, properties)
+}
+
+/** The report with other properties, and the overall verdict that follows from them. */
+export function withProperties(report: CheckReport, properties: CheckReport['properties']): CheckReport {
+  const { complete } = report.statistics
   const all = Object.values(properties)
   const verdicts = all.map(({ verdict }) => verdict)
-  return { ...report, properties, verdict: overall(verdicts, true), asExpected: all.every((each) => each.asExpected) }
+  const asExpected = all.length > 0 ? all.every((each) => each.asExpected) : complete
+  return { ...report, properties, verdict: overall(verdicts, complete), asExpected }
 }
 
 /** Verdict of the whole check, from those of its properties. */
@@ -201,10 +228,10 @@ function judge(
     if (outside === 0) return { verdict: 'violated', text: `${none}.` }
     return {
       verdict: 'unknown',
-      text: `${none}, but ${stoppedAt(outside)}, and a state outside of the bound may satisfy it.`,
+      text: `${none}, but ${stoppedAt(search)}, and a state outside of the bound may satisfy it.`,
     }
   }
-  return { verdict: 'holds', text: `${allVisited(search)}${outside > 0 ? `; ${stoppedAt(outside)}` : ''}.` }
+  return { verdict: 'holds', text: `${allVisited(search)}${outside > 0 ? `; ${stoppedAt(search)}` : ''}.` }
 }
 
 function unknownText(search: Search, limits: readonly LimitReport[], { isGoal, decidedBy }: KnownProperty): string {

@@ -5,6 +5,7 @@ import type { Finding, Search } from '../search/index.js'
 import { vectorsAfter, vectorsOf } from '../semantics/index.js'
 import type { MinimalRun } from '../traces/index.js'
 import { listed, number, plural } from '../wire/text/amounts.js'
+import { boundsOf } from './actors/bounds.js'
 
 export const allVisited = (search: Search): string =>
   search.states.size === 1
@@ -16,9 +17,8 @@ export const noneSatisfies = (search: Search): string =>
     ? `The only ${visitedBy(search, '')} does not satisfy it`
     : `None of the ${number(search.states.size)} ${visitedBy(search, 's')} satisfies it`
 
-/** @param successors number of successors outside of the bound */
-export const stoppedAt = (successors: number): string =>
-  `\`within\` stopped the search at ${plural(successors, 'place')}`
+export const stoppedAt = ({ outside, model }: Search): string =>
+  `${listed(boundsOf(model) ?? ['`within`'])} stopped the search at ${plural(outside, 'place')}`
 
 /**
  * Sentence about rounded times, for a run that the rounding may cause. Empty if nothing was rounded.

@@ -89,12 +89,13 @@ function watchedAsSet(
   names: readonly string[],
   onRead: (names: readonly string[]) => void,
 ): Protocol {
-  const { inputs, initially } = protocol
+  const { inputs, initially, within } = protocol
   const forAll = <F>(condition: F) => watched(condition, () => onRead(names))
   const propertyOf = (name: string) =>
     mapped<unknown>({ ...protocol.properties[name] }, (part) => watched(part, () => onRead([name]))) as never
   return {
     ...protocol.with({ network: { duplication: 'unbounded' } }),
+    within,
     properties: Object.fromEntries(names.map((name) => [name, propertyOf(name)])),
     inputs: mapped(inputs, (all) => all.map((input) => (input.when ? { ...input, when: forAll(input.when) } : input))),
     ...(initially && { initially: forAll(initially) }),

@@ -10,6 +10,7 @@ import {
   type RunStep,
   type RunStepKind,
 } from '../../protocols/model/index.js'
+import { withImpliedProperty } from '../properties/index.js'
 import { isNameOfHeld, Model, now, placed, pure, refuseUnknownOrder, withTick } from '../semantics/index.js'
 import type { SystemLog } from '../wire/log.js'
 import type { CheckReport, PropertyReport, Verdict } from '../wire/report.js'
@@ -142,7 +143,7 @@ async function placing(protocol: Protocol, callers: string, judge: () => Promise
  */
 async function modelFor(task: Task): Promise<Model> {
   refuseUnknownOrder(task.protocol)
-  const model = new Model(task.protocol)
+  const model = new Model(withImpliedProperty(task.protocol))
   if (!task.protocol.faults.crash?.midStep) return model
   const { steps } = task.contentOf(model)
   if (steps.some(({ step }) => 'timer' in step && isNameOfHeld(step.timer))) return model
@@ -151,7 +152,7 @@ async function modelFor(task: Task): Promise<Model> {
     await inSlices(runs.follow(steps.length), task.signal)
     if (runs.count === steps.length) return model
   }
-  return new Model(task.protocol.with({ faults: { crash: { midStep: false } } }))
+  return new Model(withImpliedProperty(task.protocol.with({ faults: { crash: { midStep: false } } })))
 }
 
 async function judged(task: Task): Promise<CheckReport> {

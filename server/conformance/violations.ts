@@ -20,12 +20,12 @@ export async function violationsOf(
   for (const finding of states.findings) {
     const { kind } = states.model.protocol.properties[finding.property] as Property<never>
     if (traitsOf(kind).isGoal || finding.property in found) continue
-    const text = sentenceOf(states, finding)
     const end = finding.last
       ? steps.findIndex(({ from, action }) => from === finding.state && isSameAction(action, finding.last!)) + 1
       : lengthTo(steps, finding.state)
-    const caption = { purpose: 'violation' as const, property: finding.property, text }
+    const caption = { purpose: 'violation' as const, property: finding.property, text: sentenceOf(states, finding) }
     const trace = await traceInSlices(states, steps.slice(0, end), caption, file ? entries : undefined, signal, earlier)
+    const { text } = kind === 'noUnhandledError' ? trace : caption
     const entry = steps.slice(0, end).findLast((step) => step.entry !== undefined)?.entry
     const place = file && entry !== undefined ? `${entries[entry].place} of ${file}` : `step ${end}`
     found[finding.property] = {

@@ -1,8 +1,9 @@
 /** Finds a few short traces that together take every transition of the machines of some roles. */
 import type { Protocol } from '../../protocols/model/index.js'
+import { propertiesOf, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
 import { Progress } from '../search/index.js'
 import { Model, now, pause, pure, Slices, slice, transitionId } from '../semantics/index.js'
-import { Replay } from '../traces/index.js'
+import { Replay, traceOf as traceOfFinding } from '../traces/index.js'
 import type { CheckProgress } from '../wire/report.js'
 import type { Trace, TransitionId } from '../wire/trace/trace.js'
 import { type CoveringRun, coveringRuns, isTaken } from './coveringRuns.js'
@@ -23,6 +24,8 @@ export interface Found {
   readonly traces: readonly (Pick<CoveringRun, 'goal' | 'shows'> & { readonly trace: Trace })[]
   /** Transitions that no run takes, as far as the search has seen. */
   readonly neverTaken: readonly Goal[]
+  /** Shortest runs to unhandled errors, one for each property that forbids them. If there is one, `traces` is empty. */
+  readonly errors: readonly Trace[]
   readonly search: CoveringSearch
 }
 
@@ -36,7 +39,12 @@ export class Covering {
     protocol: Protocol,
     readonly roles: readonly string[],
   ) {
-    this.#guards = new Guards({ ...protocol, properties: {} }, roles)
+    const ofErrors = propertiesOf(protocol).filter(([, { kind }]) => kind === 'noUnhandledError')
+    const judged = withImpliedProperty({
+      ...protocol,
+      properties: Object.fromEntries(ofErrors) as Protocol['properties'],
+    })
+    this.#guards = new Guards(withBoundOnChildren(judged), roles)
     this.#model = pure(() => new Model(this.#guards.protocol))
     this.goals = pure(() => goalsOf(this.#model, this.#guards.names))
   }
@@ -74,6 +82,8 @@ export class Covering {
       signal?.throwIfAborted()
       reports.report(search)
     }
+    const errors = search.findings.map((finding) => traceOfFinding(search, finding, 'violation', '', undefined))
+    if (errors.length > 0) return { traces: [], neverTaken: [], errors, search }
     const between = () => {
       signal?.throwIfAborted()
       reports.report(search, () => ({ doing: 'minimising' }))
@@ -83,11 +93,12 @@ export class Covering {
       (goal) => goal.type === 'transition' && !search.steps.some(({ step }) => isTaken(goal, step)),
     )
     const traces = pure(() => runs.map((run) => ({ ...run, trace: traceOf(search, run) })))
-    return { traces, neverTaken, search }
+    return { traces, neverTaken, errors, search }
   }
 }
 
-const keyOf = (role: string, { state, on, order }: TransitionId): string => JSON.stringify([role, state, on, order])
+const keyOf = (role: string, { state, on, order, actor }: TransitionId): string =>
+  JSON.stringify([role, actor, state, on, order])
 
 function traceOf(search: CoveringSearch, { goal, steps }: CoveringRun): Trace {
   const replay = new Replay(search, goal.words)

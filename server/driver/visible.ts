@@ -75,6 +75,8 @@ export class Visible {
   #property(name: string, property: ReturnType<typeof propertiesOf>[number][1]): Property<never> | undefined {
     const hide = (reason: string) => void this.reasons.set(name, `Not judged: ${reason}`)
     if (property.decidedBy === 'deadlock') return hide('a program can always do something more.')
+    // It concerns the machines among the nodes. A program that fails ends the run by itself.
+    if (property.kind === 'noUnhandledError') return property
     if (property.kind === 'refines') return hide('it needs the states of all nodes, also those of programs.')
     if (property.decidedBy === 'observations') {
       const role = [...this.#roles].find((role) => emits(this.given.nodes[role].machine))

@@ -16,10 +16,11 @@ import type { Taken } from './keptTraces.js'
 /** Result of a search for what the kept traces do not show. */
 interface Sought extends Pick<CheckReport, 'statistics' | 'limits'> {
   readonly neverTaken: readonly Goal[]
+  readonly errors: readonly Trace[]
 }
 
 /** @param states largest number of states of the search */
-export function soughtBy({ search, neverTaken }: Found, states: number): Sought {
+export function soughtBy({ search, neverTaken, errors }: Found, states: number): Sought {
   const advice = `Raise \`states\` above ${states}, or bound the model with \`within\`.`
   const limits: LimitReport[] = search.cutByStates
     ? [{ limit: 'states', value: states, cut: search.queue, advice }]
@@ -29,7 +30,7 @@ export function soughtBy({ search, neverTaken }: Found, states: number): Sought 
     ...{ distinct, generated, depth, outside, localSteps, configurations },
     ...{ seconds: 0, memoryBytes: search.bytes, missProbability: 0, complete: limits.length === 0 },
   }
-  return { statistics, limits, neverTaken }
+  return { statistics, limits, neverTaken, errors }
 }
 
 /** Statistics if nothing had to be searched. */
@@ -59,6 +60,10 @@ export function coverReport(
     const told = firstTaken(trace, fresh, covering.roles.length > 1)
     return [name, { kind: 'run', verdict, text: told, asExpected, trace: { ...trace, property: name, text: told } }]
   })
+  for (const trace of sought?.errors ?? []) {
+    const { property, text } = trace
+    properties.push([property, { kind: 'noUnhandledError', verdict: 'violated', text, asExpected: false, trace }])
+  }
   const verdicts = properties.map(([, { verdict }]) => verdict)
   const { statistics = { ...nothing, memoryBytes: covering.bytes }, limits = [], neverTaken = [] } = sought ?? {}
   return {

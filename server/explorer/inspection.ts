@@ -57,8 +57,7 @@ export class Inspection {
    */
   inspected(inspection: number): Inspected {
     const { values } = this.#walk.along(this.#path.at(-1))
-    const { protocol } = this.#replayed.model
-    const properties = Object.entries<Property<never>>(protocol.properties).map(([name, { kind }], index) => ({
+    const properties = this.#walk.properties.map(({ name, kind }, index) => ({
       name,
       kind,
       values: values.map((all) => all[index].value),

@@ -10,6 +10,7 @@ import {
   whyViolated,
 } from '../properties/index.js'
 import { continuesStep, evaluate, type Model, type StateVectors, Views } from '../semantics/index.js'
+import { failureIn } from '../traces/index.js'
 import type { PropertyValue } from '../wire/exploring/exploring.js'
 
 /** A step: the state before it, and its action. */
@@ -75,6 +76,12 @@ function evaluationOf(name: string, property: KnownProperty, model: Model, views
       if (isGoal) {
         return (state) =>
           truth(isDecisive(state), 'It is satisfied in this state.', 'It is not satisfied in this state.')
+      }
+      if (property.kind === 'noUnhandledError') {
+        return (state) =>
+          isDecisive(state)
+            ? violated(failureIn(model, name, views.of(state.locals, state.network), [])!.text)
+            : holds('No node has stopped with an error that this property forbids.')
       }
       const antecedent = property.implication && new StatePredicate(name, views, property.implication.antecedent)
       return (state) => {

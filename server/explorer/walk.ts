@@ -1,7 +1,7 @@
 /** A walk through the behaviours of a protocol: the user chooses one action after the other, and can go back. */
 import { type Protocol, ProtocolError, type RunStep } from '../../protocols/model/index.js'
 import { faultOf, type TakenStep, traceOf, writtenStepText } from '../conformance/index.js'
-import { StateSpace } from '../properties/index.js'
+import { declaredNames, StateSpace, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
 import {
   type CodedAction,
   isSameAction,
@@ -84,7 +84,8 @@ export class Walk {
     tick?: number,
   ) {
     refuseUnknownOrder(protocol)
-    const model = pure(() => new Model(withTick(protocol, tick), undefined, undefined, true))
+    const judged = withBoundOnChildren(withImpliedProperty(withTick(protocol, tick)))
+    const model = pure(() => new Model(judged, undefined, undefined, true))
     this.#properties = new PropertyValues(model)
     this.#states = pure(() => new StateSpace(model))
     this.#starts = pure(() => initialStatesOf(this.#states))
@@ -112,6 +113,17 @@ export class Walk {
     const initial = replay.initial(state)
     const values = this.#valuesOf(state, vectorsOf(this.#states, state), undefined)
     this.#places.push({ initial, state, replay, values })
+  }
+
+  /** Properties to show. The implied one comes last, and only if a moment of the walk violates it. */
+  get properties(): Exploration['properties'] {
+    const { protocol } = this.#states.model
+    const declared = declaredNames(protocol)
+    return Object.entries(protocol.properties).flatMap(([name, { kind }], index) =>
+      declared.includes(name) || this.#places.some(({ values }) => values[index].value === 'violated')
+        ? [{ name, kind }]
+        : [],
+    )
   }
 
   /** Number of the current moment. */
@@ -302,7 +314,7 @@ export class Walk {
     const places = path.map((at) => this.#places[at])
     const steps = places.flatMap(({ taken }) => taken ?? [])
     const { values } = this.#places[end]
-    const names = Object.keys(this.protocol.properties)
+    const names = Object.keys(this.#states.model.protocol.properties)
     const violated = names.filter((_, index) => values[index].value === 'violated')
     const property = violated.includes(this.property) ? this.property : violated[0]
     if (property !== undefined) {
@@ -338,14 +350,14 @@ export class Walk {
   /** Output of the walk. @param walk id of the walk in its kernel */
   exploration(walk: string): Exploration {
     const end = this.#end()
-    const properties = Object.entries(this.protocol.properties).map(([name, { kind }]) => ({ name, kind }))
+    const { properties } = this
     const { values } = this.#present
     return {
       type: 'exploration',
       version: 1,
       protocol: this.protocol.name,
       walk,
-      moments: this.#places.map((place) => this.#momentOf(place)),
+      moments: this.#places.map((place) => this.#momentOf(place, properties.length)),
       at: this.#at,
       trace: this.trace(end),
       path: this.pathTo(end),
@@ -361,13 +373,14 @@ export class Walk {
     return this.#places[this.#at]
   }
 
-  #momentOf({ before, step, state, values, bookmark }: Place): Moment {
+  /** @param shown number of the properties that are shown */
+  #momentOf({ before, step, state, values, bookmark }: Place, shown: number): Moment {
     const start = this.#starts.find((each) => each.state === state)
     return {
       ...(before !== undefined && { before }),
       text: step?.text ?? `The initial state${start ? `: ${start.text}` : ''}`,
       state,
-      values: values.map(({ value }) => value),
+      values: values.slice(0, shown).map(({ value }) => value),
       ...(bookmark !== undefined && { bookmark }),
     }
   }

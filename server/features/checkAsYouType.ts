@@ -106,6 +106,7 @@ class Watch {
     this.#running.abort()
     clearTimeout(this.#timer)
     this.#lookAhead.rest()
+    this.#publisher.setInFiles(this.#notebook, new Map())
   }
 
   #after(milliseconds: number, act: (signal: AbortSignal) => void | Promise<void>): void {
@@ -139,5 +140,9 @@ class Watch {
       const document = this.#notebooks.findCell(id)?.document
       if (document) this.#publisher.set('check', id, document.version, found.get(id) ?? [])
     }
+    this.#publisher.setInFiles(
+      this.#notebook,
+      new Map([...found].filter(([uri]) => uri.startsWith('file:') && !this.#notebooks.findCell(uri))),
+    )
   }
 }

@@ -19,6 +19,8 @@ export class DiagnosticPublisher {
   readonly #connection: Connection
   readonly #notebooks: OpenNotebooks
   readonly #published = new Map<string, Map<DiagnosticSource, SourceDiagnostics>>()
+  /** Diagnostics in imported files, by the notebook whose checks have found them, and by the URI of the file. */
+  readonly #inFiles = new Map<string, ReadonlyMap<string, readonly Diagnostic[]>>()
 
   constructor(connection: Connection, notebooks: OpenNotebooks) {
     this.#connection = connection
@@ -53,6 +55,17 @@ export class DiagnosticPublisher {
         each.diagnostics.filter((found) => !current.some((other) => other !== each && other.hides?.(found))),
       ),
     })
+  }
+
+  /** Replaces the diagnostics that the checks of a notebook have found in imported files. @param found by file */
+  setInFiles(notebook: string, found: ReadonlyMap<string, readonly Diagnostic[]>): void {
+    const changed = new Set([...(this.#inFiles.get(notebook)?.keys() ?? []), ...found.keys()])
+    if (found.size > 0) this.#inFiles.set(notebook, found)
+    else this.#inFiles.delete(notebook)
+    for (const uri of changed) {
+      const diagnostics = [...this.#inFiles.values()].flatMap((byFile) => byFile.get(uri) ?? [])
+      void this.#connection.sendDiagnostics({ uri, diagnostics })
+    }
   }
 
   /** Removes all diagnostics of a deleted cell. */

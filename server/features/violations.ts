@@ -1,8 +1,13 @@
 /**
  * Shows violations as diagnostics at the property. Each step of the trace links to its place in the source. Another
- * diagnostic shows where a value grows without end.
+ * diagnostic shows where an error was thrown, or where a value grows without end.
  */
-import { type Diagnostic, type DiagnosticRelatedInformation, DiagnosticSeverity } from 'vscode-languageserver/node'
+import {
+  type Diagnostic,
+  type DiagnosticRelatedInformation,
+  DiagnosticSeverity,
+  uinteger,
+} from 'vscode-languageserver/node'
 import type { CellReports } from '../execution/lookAhead.js'
 import type { DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
 import { reportedProtocol } from '../language/machines/reported/reportedProtocol.js'
@@ -12,7 +17,7 @@ import type { CheckReport, PropertyReport } from '../wire/report.js'
 import type { Trace } from '../wire/trace/trace.js'
 import type { Machines } from './machines.js'
 
-/** Diagnostics of each cell that has any, by the URI of the cell. */
+/** Diagnostics of each cell or imported file that has any, by its URI. */
 export function violationsIn(
   machines: Machines,
   notebook: string,
@@ -27,6 +32,8 @@ export function violationsIn(
       for (const [name, property] of Object.entries<PropertyReport>(report.properties)) {
         if (property.asExpected || property.verdict !== 'violated') continue
         const protocol = reportedProtocol(index, cell, report.protocol, name)
+        const thrown = thrownIn(machines, protocol, property)
+        if (thrown) found.set(thrown.uri, [...(found.get(thrown.uri) ?? []), thrown.diagnostic])
         const declared = protocol?.properties.find((each) => each.name.name === name)
         const places = [declared?.name, protocol?.title, protocol]
         // If a file declares the property, the diagnostic is at the protocol in the cell.
@@ -47,6 +54,27 @@ export function violationsIn(
     }
   }
   return found
+}
+
+/** Diagnostic from the place that threw an unhandled error to the end of its line. */
+function thrownIn(
+  machines: Machines,
+  protocol: DeclaredProtocol | undefined,
+  { trace, text }: PropertyReport,
+): { readonly uri: string; readonly diagnostic: Diagnostic } | undefined {
+  if (!trace?.thrownAt) return undefined
+  const { uri, line, column } = trace.thrownAt
+  return {
+    uri,
+    diagnostic: {
+      range: { start: { line, character: column }, end: { line, character: uinteger.MAX_VALUE } },
+      message: text,
+      severity: DiagnosticSeverity.Warning,
+      source: 'protocol',
+      code: 'thrown',
+      relatedInformation: protocol ? stepsOf(machines, protocol, trace) : [],
+    },
+  }
 }
 
 /** Diagnostic at the line where a value grows without end, if this left a verdict open. */

@@ -1,12 +1,20 @@
 /** Judges states, steps and histories by the properties of a protocol. */
 
+export {
+  awaitedNames,
+  declaredNames,
+  impliedName,
+  isImplied,
+  withBoundOnChildren,
+  withImpliedProperty,
+} from './implied.js'
 export { codeOf, Judge } from './judge.js'
 export { judgedHistory, type TraceObservation } from './judgedHistory.js'
 export { type Finding, JudgedStates, type ReplayableStates } from './judgedStates.js'
 export { fairnessFor, type KnownProperty, propertiesOf, propertyOf } from './known.js'
 export { brokenText, whyViolated } from './observed.js'
 export { StatePredicate } from './predicates.js'
-export { raisedBy } from './raised.js'
+export { raisedBy, sentBy } from './raised.js'
 export { RefinementJudge } from './refinements.js'
 export { StateSpace } from './stateSpace.js'
 export { noValue, StateValue } from './stateValue.js'

@@ -18,6 +18,7 @@ import {
   type StateVectors,
   Views,
 } from '../semantics/index.js'
+import { awaitedNames } from './implied.js'
 import { propertiesOf } from './known.js'
 import { Known, StatePredicate } from './predicates.js'
 import { RefinementJudge } from './refinements.js'
@@ -55,6 +56,8 @@ export class Judge {
   readonly #within: StatePredicate | undefined
   /** Pairs of a configuration and an action plus 1. So zeros are empty, and small checks never touch most of it. */
   readonly #memory: Int32Array
+  /** Properties after whose decision a search may end, and the number of those that are undecided. */
+  readonly #awaited: readonly string[]
   #undecided: number
 
   /** @param views makes the views of states that properties read */
@@ -63,7 +66,7 @@ export class Judge {
     views = new Views(model),
   ) {
     this.#views = views
-    const { properties, within } = model.protocol
+    const { within } = model.protocol
     for (const [name, property] of propertiesOf(model.protocol)) {
       switch (property.decidedBy) {
         case 'state': {
@@ -102,7 +105,8 @@ export class Judge {
     }
     this.#memory = new Int32Array(this.judgesSteps ? 2 * remembered : 0)
     this.#within = within && new StatePredicate('within', this.#views, within as (state: never) => boolean)
-    this.#undecided = Object.keys(properties).length
+    this.#awaited = awaitedNames(model.protocol)
+    this.#undecided = this.#awaited.length
   }
 
   /** Makes all properties undecided again, for another run of the same protocol. */
@@ -114,12 +118,12 @@ export class Judge {
     this.#stuck = stuck
     this.#refinements = [...this.#allRefinements]
     this.#observed = observed
-    this.#undecided = Object.keys(this.model.protocol.properties).length
+    this.#undecided = this.#awaited.length
   }
 
-  /** True if every property is decided. False if the protocol has no properties. */
+  /** True if every awaited property is decided. False if the protocol has no properties. */
   get decided(): boolean {
-    return this.#undecided === 0 && Object.keys(this.model.protocol.properties).length > 0
+    return this.#undecided === 0 && this.#awaited.length > 0
   }
 
   get judgesStuck(): boolean {
@@ -288,7 +292,7 @@ export class Judge {
     this.#stuck = this.#stuck.filter(({ name }) => !names.includes(name))
     this.#refinements = this.#refinements.filter(({ name }) => !names.includes(name))
     this.#observed = this.#observed.filter(({ name }) => !names.includes(name))
-    this.#undecided -= names.length
+    this.#undecided -= names.filter((name) => this.#awaited.includes(name)).length
     return names
   }
 }

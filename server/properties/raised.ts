@@ -1,9 +1,16 @@
-/** Finds events that machines raise for themselves. Otherwise they look like messages that no node sends. */
+/** Finds events that machines raise for themselves, or send as children. Otherwise they look like messages that no node sends. */
 import type { AnyStateMachine } from 'xstate'
 import { type AnyStateNode, stateNodes, transitionsOf } from '../semantics/index.js'
 
 /** Types of the events that a machine raises, as far as the source text of its actions shows them. */
-export function raisedBy({ root, implementations }: AnyStateMachine): Set<string> {
+export const raisedBy = (machine: AnyStateMachine): Set<string> => typesIn(machine, 'xstate.raise', 'raise')
+
+/** The same for the events that a machine sends to its parent, or to another actor. */
+export const sentBy = (machine: AnyStateMachine): Set<string> =>
+  typesIn(machine, 'xstate.sendTo', '(?:sendParent|sendTo)')
+
+/** @param creator type of the actions @param call pattern for their name inside `enqueueActions` */
+function typesIn({ root, implementations }: AnyStateMachine, creator: string, call: string): Set<string> {
   const nodes = stateNodes(root)
   const written = nodes.flatMap((node: AnyStateNode) => [
     ...node.entry,
@@ -11,7 +18,7 @@ export function raisedBy({ root, implementations }: AnyStateMachine): Set<string
     ...transitionsOf(node).flatMap(({ actions }) => actions),
   ])
   const named = Object.values(implementations.actions ?? {})
-  return new Set([...written, ...named].flatMap((action) => typesRaised(action)))
+  return new Set([...written, ...named].flatMap((action) => typesOf(action, creator, call)))
 }
 
 /** Fields that XState's creators set on their actions. */
@@ -22,11 +29,16 @@ interface Created {
   readonly collect?: unknown
 }
 
-function typesRaised(action: unknown): string[] {
+function typesOf(action: unknown, creator: string, call: string): string[] {
   if (typeof action !== 'function') return []
   const { type, event, collect } = action as Created
-  if (type !== 'xstate.raise')
-    return collect === undefined ? [] : matches(/\braise\(\s*\{[^}]*?\btype:\s*(['"`])(.+?)\1/g, collect)
+  if (type !== creator) {
+    if (collect === undefined) return []
+    return matches(
+      new RegExp(String.raw`\b${call}\((?:[^{}()]*,)?\s*\{[^}]*?\btype:\s*(['"\x60])(.+?)\1`, 'g'),
+      collect,
+    )
+  }
   if (typeof event === 'function') return matches(/\btype:\s*(['"`])(.+?)\1/g, event)
   return [(event as { type: string }).type]
 }

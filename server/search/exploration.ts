@@ -4,6 +4,7 @@ import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { type ForgottenOrders, Model, now, pause, pure, Slices, Successors, slice } from '../semantics/index.js'
 import type { CheckProgress } from '../wire/report.js'
 import { Checkpoints } from './checkpoint/checkpoints.js'
+import { assertPrepared } from './incidents.js'
 import {
   type CheckOptions,
   defaultMemory,
@@ -213,11 +214,15 @@ export class Exploration implements ReplaceableSearch {
       try {
         // If the last slice ended before the search was whole, this one ends as soon as it is. Otherwise the search
         // might never be whole between two slices.
-        if (pure(() => search.run(now, now() + slice, !search.isWhole))) return undefined
+        const hasEnded = pure(() => search.run(now, now() + slice, !search.isWhole))
+        assertPrepared(search.model)
+        if (hasEnded) return undefined
         const cut = search.isWhole && isFull() && (await this.#makeRoom(search, isFull))
         if (cut) return cut
       } catch (error) {
         if (isOutOfMemory(error)) return 'exhausted'
+        // The fault may lie beyond the bound on children, or after an error that ends the search.
+        if (error instanceof ProtocolError) assertPrepared(search.model)
         throw error
       }
       if (search.isPaused) {

@@ -10,6 +10,15 @@ export { type Choice, Least } from './contentRuns/choice.js'
 export { runThrough } from './contentRuns/chosenRun.js'
 export { PropertyTest } from './contentRuns/propertyTest.js'
 export { Exploration, type Pause } from './exploration.js'
+export {
+  assertPrepared,
+  assertPreparedFor,
+  type Incident,
+  incidentsOf,
+  NewIncident,
+  prepared,
+  unprepared,
+} from './incidents.js'
 export { ContentOrder } from './leastPaths/contentOrder.js'
 export {
   type CodedStep,

@@ -1,6 +1,8 @@
 /** Coverage: the states, transitions, guards and messages that computed steps have used. */
-import { type AnyStateMachine, and, not, or } from 'xstate'
-import { transitionText as describe } from '../wire/text/transitions.js'
+import { type AnyMachineSnapshot, type AnyStateMachine, and, not, or } from 'xstate'
+import { actorTrigger, transitionText as describe } from '../wire/text/transitions.js'
+import type { TransitionId } from '../wire/trace/trace.js'
+import { actorsBeyondBound, childNameOf } from './actors/tree.js'
 import type { AnyStateNode, AnyTransition } from './machine/stateNode.js'
 
 /** Parts of a protocol that no computed step has used, as texts such as `server: waiting`. */
@@ -24,6 +26,10 @@ interface Received {
 type Guard = ((...args: unknown[]) => unknown) & { check?: unknown }
 
 export class Coverage {
+  /** Has a step left a node with the status `error`? */
+  hasErrors = false
+  /** The bounds on live children that steps have exceeded. */
+  readonly excesses = new Map<string, { readonly role: string; readonly name: string; readonly max: number }>()
   readonly #guards = new Map<string, { true: boolean }>()
   readonly #machines = new Map<string, AnyStateMachine>()
   readonly #judging: { name: string; machine: AnyStateMachine; awaits: boolean }[] = []
@@ -95,6 +101,14 @@ export class Coverage {
     }
   }
 
+  /** Records a snapshot of a node's machine. */
+  reached(role: string, snapshot: AnyMachineSnapshot): void {
+    this.visited(snapshot._nodes)
+    this.hasErrors ||= snapshot.status === 'error'
+    const excess = actorsBeyondBound(snapshot)
+    if (excess) this.excesses.set(`${role} ${excess.name}`, { role, ...excess })
+  }
+
   /** Records the active states of a snapshot. */
   visited(nodes: readonly AnyStateNode[]): void {
     for (const node of nodes) this.#entered.add(node)
@@ -128,10 +142,8 @@ export class Coverage {
     }
     const expected = new Set<string>()
     for (const [role, machine] of this.#machines) {
+      gaps.states.push(...this.unentered(machine).map((path) => `${role}: ${path}`))
       for (const node of stateNodes(machine.root)) {
-        const path = node.path.join('.')
-        if (node !== machine.root && node.type !== 'history' && !this.#entered.has(node))
-          gaps.states.push(`${role}: ${path}`)
         for (const transition of transitionsOf(node)) {
           if (!/^xstate\.|\*|^$/.test(transition.eventType)) expected.add(transition.eventType)
           if (!this.#taken.has(transition)) gaps.transitions.push(`${role}: ${transitionText(transition)}`)
@@ -155,6 +167,13 @@ export class Coverage {
     }
     for (const { name, machine, awaits } of this.#judging) this.#gapsOfJudging(name, machine, awaits, gaps)
     return gaps
+  }
+
+  /** Paths of the states of a machine that were never entered. */
+  unentered({ root }: AnyStateMachine): string[] {
+    return stateNodes(root)
+      .filter((node) => node !== root && node.type !== 'history' && !this.#entered.has(node))
+      .map(({ path }) => path.join('.'))
   }
 
   /** Messages that were sent and for which a role has transitions, but never took one. As `role: type`. */
@@ -203,7 +222,7 @@ export const transitionsOf = (node: AnyStateNode): AnyTransition[] => [
   ...(node.always ?? []),
 ]
 
-/** Readable parts of a transition. `on` is one of "on requestVote", "after electionTimeout", "always", "when done". */
+/** Readable parts of a transition. `on` is one of "on requestVote", "after electionTimeout", "always", "when done", "onError". */
 export function transitionParts({ source, eventType, guard, target }: AnyTransition) {
   const path = (node: unknown) => (node as AnyStateNode).path.join('.')
   const after = /^xstate\.after\.(.*)$/s.exec(eventType)?.[1]
@@ -211,21 +230,42 @@ export function transitionParts({ source, eventType, guard, target }: AnyTransit
   const done = eventType.startsWith('xstate.done.state.')
   return {
     source: path(source),
-    on: delay !== undefined ? `after ${delay}` : done ? 'when done' : eventType ? `on ${eventType}` : 'always',
+    on: delay !== undefined ? `after ${delay}` : done ? 'when done' : eventType ? onEvent(source, eventType) : 'always',
     guard: guard === undefined ? undefined : guardText(guard),
     target: target?.map((node) => path(node) || 'any state') ?? [],
   }
 }
 
-/** Identifies a transition in its machine. `order` is its index among the state's transitions on the same event. */
-export function transitionId(transition: AnyTransition): { state: string; on: string; order: number } {
-  const { source, eventType } = transition
-  const alike = eventType ? (source.transitions.get(eventType) ?? []) : (source.always ?? [])
-  return { state: source.path.join('.'), on: transitionParts(transition).on, order: alike.indexOf(transition) }
+/** Beginnings of the types of the events for which an `invoke` has transitions. The id of the actor follows. */
+const actorEvents = [
+  ['onDone', 'xstate.done.actor.'],
+  ['onError', 'xstate.error.actor.'],
+  ['onSnapshot', 'xstate.snapshot.'],
+] as const
+
+/** Trigger of a transition on an event, as the author has written it. */
+function onEvent({ invoke }: AnyStateNode, type: string): string {
+  for (const [key, prefix] of actorEvents) {
+    const invocation = invoke.findIndex((each) => each[key] !== undefined && type === prefix + each.id)
+    if (invocation >= 0) return actorTrigger(key, invocation)
+  }
+  return `on ${type}`
 }
 
-/** A transition in words: "follower on requestVote [upToDate] → candidate". */
-export const transitionText = (transition: AnyTransition): string => describe(transitionParts(transition))
+/** Identifies a transition in its machine. `order` is its index among the state's transitions on the same event. */
+export function transitionId(transition: AnyTransition): TransitionId {
+  const { source, eventType } = transition
+  const alike = eventType ? (source.transitions.get(eventType) ?? []) : (source.always ?? [])
+  const actor = childNameOf(source.machine)
+  const { on } = transitionParts(transition)
+  return { state: source.path.join('.'), on, order: alike.indexOf(transition), ...(actor && { actor }) }
+}
+
+/** A transition in words: "follower on requestVote [upToDate] → candidate"; of a child: "job: working onDone → done". */
+export function transitionText(transition: AnyTransition): string {
+  const actor = childNameOf(transition.source.machine)
+  return `${actor ? `${actor}: ` : ''}${describe(transitionParts(transition))}`
+}
 
 /** Function with which XState evaluates a combined guard. It shows whether and(), or() or not() made the guard. */
 const checkOf = (guard: unknown) => (guard as { check?: unknown }).check

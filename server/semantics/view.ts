@@ -1,13 +1,23 @@
 /** Global states as properties see them. */
 
-import type { AnyStateMachine, StateValue } from 'xstate'
+import type { AnyStateMachine, EventObject, StateValue } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
 import { childViews } from './actors/childViews.js'
-import { treeOf } from './actors/tree.js'
+import { actorsBeyondBound, type Tree, treeOf } from './actors/tree.js'
 import { messagesView } from './environment/messagesView.js'
 import { heldIn } from './environment/midStep.js'
 import { slot } from './environment/surroundings.js'
+import { canTake } from './locals/can.js'
 import type { Model } from './model.js'
+import { clockReads, showClock } from './timers/nodeClock.js'
+
+/** A node as properties see it, with the facts that only the engines read. */
+export type InnerNodeView = NodeView<AnyStateMachine> & {
+  /** Its `children` as plain data, so that they can be compared. */
+  readonly tree?: Tree
+  /** Has it more live children than it may? */
+  readonly hasExcess?: boolean
+}
 
 /** Reads the clock of a node view. In a simulation the clock goes on while the local state stays the same. */
 const clocks = new WeakMap<object, () => number>()
@@ -141,11 +151,12 @@ export class Views {
   }
 
   /** A node as properties see it. @param local number of its local state */
-  node(local: number): NodeView<AnyStateMachine> {
+  node(local: number): InnerNodeView {
     let view = this.#nodeViews[local]
     if (!view) {
       const { node, up, isAbsent, chart, context } = this.model.localStates.all[local]
       let matched: Map<StateValue, boolean> | undefined
+      const tree = treeOf(chart)
       const facts = {
         id: this.model.nodes[node].id,
         up,
@@ -155,7 +166,10 @@ export class Views {
         context,
         status: chart?.status ?? 'stopped',
         error: chart?.error,
-        children: childViews(treeOf(chart)),
+        children: childViews(tree),
+        tree,
+        hasExcess: tree !== undefined && actorsBeyondBound(chart) !== undefined,
+        can: (event: EventObject) => this.#can(local, event),
         matches: (value: StateValue) => {
           let result = matched?.get(value)
           if (result === undefined) {
@@ -171,10 +185,21 @@ export class Views {
       }
       Object.defineProperty(facts, 'clock', clock)
       clocks.set(facts, () => this.clockOf(local))
-      view = Object.freeze(facts) as NodeView<AnyStateMachine>
+      view = Object.freeze(facts) as Omit<InnerNodeView, 'clock'> as InnerNodeView
       this.#nodeViews[local] = view
     }
     return view
+  }
+
+  #can(local: number, event: EventObject): boolean {
+    const { localStates } = this.model
+    const reads = clockReads()
+    showClock(localStates.timeOf(local))
+    const can = canTake(localStates.all[local], event)
+    showClock(undefined)
+    // A subclass may have to know that the answer depends on the time.
+    if (clockReads() !== reads) this.clockOf(local)
+    return can
   }
 
   /** Time on the clock of a node. @throws Error if the model has no clocks */

@@ -1,6 +1,7 @@
 /** The report of a simulation, made from the tally of its runs. */
 
 import type { Property } from '../../protocols/model/index.js'
+import { isImplied } from '../properties/index.js'
 import { machinesOf } from '../traces/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CoverageReport } from '../wire/simulation/campaign.js'
@@ -35,7 +36,9 @@ export function reportOf(setting: Setting, tally: Tally, parts: ReportParts): Si
   const { scenario } = options
   const { listed, count, events, means, merged } = tally
   const kinds: (readonly [string, string])[] = [
-    ...Object.entries<Property<never>>(protocol.properties).map(([name, { kind }]) => [name, kind] as const),
+    ...Object.entries<Property<never>>(protocol.properties).flatMap(([name, property]) =>
+      isImplied(property) && !tally.violated.has(name) ? [] : [[name, property.kind] as const],
+    ),
     ...Object.keys(options.deadlines ?? {}).map((name) => [name, 'deadline'] as const),
   ]
   const properties = Object.fromEntries(
@@ -113,7 +116,8 @@ function hitText({ first, count }: Hits, name: string, kind: string, all: number
   const seed = `(seed ${first.seed}).`
   const { decidedBy } = traitsOf(kind)
   // These texts are short, so that the time can be appended.
-  const isBrief = decidedBy === 'state' || decidedBy === 'step' || decidedBy === 'deadlock'
+  const isBrief =
+    (decidedBy === 'state' && kind !== 'noUnhandledError') || decidedBy === 'step' || decidedBy === 'deadlock'
   const text = isBrief ? `${why.replace(/\.$/, '')} ${when} ${seed}` : `${why} Seen ${when} ${seed}`
   return all === 1 ? text : `${text} In ${number(count)} of ${plural(all, 'run')}.`
 }

@@ -13,7 +13,7 @@ import {
   seconds,
   type TimedFault,
 } from '../../protocols/model/index.js'
-import { propertiesOf } from '../properties/index.js'
+import { declaredNames, propertiesOf, withImpliedProperty } from '../properties/index.js'
 import { anyTime, computedRange, firstRange } from '../semantics/index.js'
 import { type Sampler, samplerOf } from './chance/sampling.js'
 import { Deadlines, limitOf } from './judging/deadlines.js'
@@ -27,6 +27,8 @@ export type Options = SimulationOptions
 const defaultLatency: Distribution = { kind: 'uniform', min: 1, max: 5 }
 
 export class Setting {
+  /** The protocol with its implied property. */
+  readonly protocol: Protocol
   readonly duration: number
   readonly sample: number
   readonly warmUp: number
@@ -62,10 +64,11 @@ export class Setting {
    * @param earlier setting of the same protocol and scenario, whose memory is shared
    */
   constructor(
-    readonly protocol: Protocol,
+    protocol: Protocol,
     readonly options: Options,
     earlier?: Setting,
   ) {
+    this.protocol = withImpliedProperty(protocol)
     const { duration = seconds(60), timeline, available } = options
     this.duration = toMicros(duration)
     this.sample = toMicros(options.sample ?? duration / 200)
@@ -107,7 +110,8 @@ export class Setting {
     this.unbounded = new Set(open.flatMap(([name, { demand }]) => (demand === 'once' ? [] : [name])))
     const delays: Record<string, Distribution> = { ...protocol.delays, ...options.delays }
     this.#delays = Object.values(delays).map((distribution) => ({ distribution, sampler: samplerOf(distribution) }))
-    const made = () => new Memory(simulated(protocol, delays as Protocol['delays']), conditions, options.network?.bytes)
+    const made = () =>
+      new Memory(simulated(this.protocol, delays as Protocol['delays']), conditions, options.network?.bytes)
     this.#tables = earlier ? earlier.#tables : { memory: made() }
   }
 
@@ -153,8 +157,8 @@ export class Setting {
     return workload === undefined && limits(this.protocol.capacity) && !limits(nodes)
   }
 
-  /** Names of all properties and deadlines. */
+  /** Names of all declared properties and deadlines. */
   get claims(): readonly string[] {
-    return [...Object.keys(this.protocol.properties), ...Object.keys(this.options.deadlines ?? {})]
+    return [...declaredNames(this.protocol), ...Object.keys(this.options.deadlines ?? {})]
   }
 }

@@ -61,6 +61,8 @@ export async function sweep<R extends Machines, P extends string, const V>(
   const points: SweepPoint[] = []
   const allCounted = new Set<string>()
   const protocols = new Set<string>()
+  /** Names of the properties about errors. A point has the implied one only if a run violates it. */
+  const implied = new Set<string>()
   let world: readonly string[] | undefined
   for (const [index, [label, value]] of all.entries()) {
     const point = pointOf(protocol, options, index)
@@ -71,6 +73,7 @@ export async function sweep<R extends Machines, P extends string, const V>(
       ...(machines && { machines: () => machines(index) }),
     })
     for (const name of counted) allCounted.add(name)
+    for (const [name, { kind }] of Object.entries(report.properties)) if (kind === 'noUnhandledError') implied.add(name)
     protocols.add(point.protocol.name)
     world = (world ?? report.world).filter((phrase) => report.world.includes(phrase))
     points.push({
@@ -91,9 +94,15 @@ export async function sweep<R extends Machines, P extends string, const V>(
     ...{ type: 'sweep', version: 1, protocol: nameOf(protocol.name, [...protocols]), parameter },
     ...(title && { name: title }),
     ...(world && world.length > 0 && { world }),
-    points: points.map((point) => withRoles(completed(point, allCounted), points)),
+    points: points.map((point) => withViolations(withRoles(completed(point, allCounted), points), implied)),
   }
 }
+
+/** Adds 0 violations of each of these properties that the point lacks. */
+const withViolations = (point: SweepPoint, names: ReadonlySet<string>): SweepPoint => ({
+  ...point,
+  violated: { ...point.violated, ...Object.fromEntries([...names].map((name) => [name, point.violated[name] ?? 0])) },
+})
 
 /** Common name for the protocols of all points. @param swept name of the protocol that the sweep was given */
 function nameOf(swept: string, used: readonly string[]): string {

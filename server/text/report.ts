@@ -4,7 +4,7 @@ import { huntLines } from '../wire/hunt.js'
 import { factorText, measuredText, partText, remedyText } from '../wire/largeParts.js'
 import { neverTaken } from '../wire/neverTaken.js'
 import type { CheckReport, LimitReport, PropertyReport, ReductionReport, StorageReport } from '../wire/report.js'
-import { bytes, capital, duration, number, plural, rounded } from '../wire/text/amounts.js'
+import { bytes, capital, duration, listed, number, plural, rounded } from '../wire/text/amounts.js'
 import { columnsOf, toLeft } from './columns.js'
 import { indentAfter, type Layout, plainLayout, type Style, wrap } from './style.js'
 import { traceText } from './trace.js'
@@ -20,6 +20,7 @@ export function reportText(report: CheckReport, layout: Layout = plainLayout): s
   const blocks = [
     [headline(report, style), ...(assumptions.length > 0 ? dim(`assuming ${assumptions.join(', ')}`) : [])],
     properties.length > 0 ? verdictLines(properties, layout) : ['  No properties were declared.'],
+    (report.warnings ?? []).flatMap((warning) => wrap(`Warning: ${warning}`, width, '  ', '    ').map(style.open)),
     [
       ...dim(statistics(report)),
       ...report.limits.flatMap((limit) => wrap(limitLine(limit), width, '  ', '    ')),
@@ -79,7 +80,7 @@ function statistics({ statistics: found }: CheckReport): string {
     bytes(found.memoryBytes),
     ...storageNotes(found.storage),
     ...reductionNotes(found.reductions),
-    ...(found.outside > 0 ? [`${number(found.outside)} beyond \`within\``] : []),
+    ...(found.outside > 0 ? [`${number(found.outside)} beyond ${listed(found.bounds ?? ['`within`'])}`] : []),
   ].join(', ')
 }
 

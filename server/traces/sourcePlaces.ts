@@ -10,9 +10,10 @@ interface SourcePlace {
 
 type FindPlace = (stack: string) => SourcePlace | undefined
 
-/** In a program, the place is the first frame of the stack. */
+/** In a program, the place is the first frame of the stack that is neither JavaScript's own, nor Node's, nor of a package. */
 let find: FindPlace = (stack) => {
-  const [, text] = /^\s+at (?:.*\()?(.*?)\)?$/m.exec(stack) ?? []
+  const places = [...stack.matchAll(/^\s+at (?:.*\()?(.*?)\)?$/gm)].map(([, place]) => place)
+  const text = places.find((place) => !/^<anonymous>|^node:|node_modules/.test(place))
   return text === undefined ? undefined : { text }
 }
 

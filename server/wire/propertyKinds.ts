@@ -47,6 +47,7 @@ export const propertyKinds = {
   reachable: { decidedBy: 'state', judges: 'states', decisive: true, isGoal: true },
   noDeadlock: { decidedBy: 'deadlock' },
   quiescent: { decidedBy: 'deadlock', judges: 'states', decisive: false },
+  noUnhandledError: { decidedBy: 'state', judges: 'states', decisive: false },
   monitor: { decidedBy: 'observations', demand: 'not pending' },
   refines: { decidedBy: 'step' },
   eventually: { decidedBy: 'path', judges: 'states', demand: 'once' },

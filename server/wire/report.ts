@@ -59,7 +59,7 @@ export interface LimitReport {
  * how much was cut.
  */
 export interface VacuityReport {
-  /** States that were never entered, as `role: a.b`. */
+  /** States that were never entered, as `role: a.b`; those of a child machine as `role.child: a.b`. */
   readonly states: readonly string[]
   /** Transitions that were never taken, as `role: state on event [guard] → target`. */
   readonly transitions: readonly string[]
@@ -188,8 +188,10 @@ export interface CheckStatistics {
   readonly seconds: number
   /** Size of all tables at the end of the search, in bytes. */
   readonly memoryBytes: number
-  /** Number of successors outside `within`. */
+  /** Number of successors outside the bound: outside `within`, or with more live children than a node may have. */
   readonly outside: number
+  /** Names of the options that make up the bound. `undefined` if it is only `within`, or if no successor is outside. */
+  readonly bounds?: readonly string[]
   /** Probability that a state was missed. 0 if states are stored exactly. */
   readonly missProbability: number
   /** Number of macrosteps that XState computed. All other steps were found in a table. */
@@ -250,11 +252,13 @@ export interface CheckReport<P extends string = string> {
    * `undefined` if there are none.
    */
   readonly impossibleFaults?: readonly ImpossibleFault[]
+  /** Declarations that are probably wrong or missing, one sentence each. `undefined` if there are none. */
+  readonly warnings?: readonly string[]
   /** `violated` if any property is violated; otherwise `unknown` if any is unknown; otherwise `holds`. */
   readonly verdict: Verdict
   /** True if every property has its expected verdict. */
   readonly asExpected: boolean
-  /** Results of the properties, by name. */
+  /** Results of the properties, by name. An undeclared `noUnhandledError` is among them only if it is violated. */
   readonly properties: { readonly [K in P]: PropertyReport }
   readonly statistics: CheckStatistics
   /** Limits that kept the search from seeing all states. */

@@ -176,6 +176,8 @@ export function decides(property: Property<AnyView>, view: AnyView, stuck: boole
       return !property.predicate(view)
     case 'reachable':
       return property.predicate(view)
+    case 'noUnhandledError':
+      return Object.values(view).some((nodes) => Array.isArray(nodes) && nodes.some(({ status }) => status === 'error'))
     case 'noDeadlock':
       return stuck
     case 'quiescent':

@@ -27,6 +27,7 @@ export function viewOf(protocol: Protocol, state: GlobalState): AnyView {
         status: snapshot.status,
         matches: snapshot.matches.bind(snapshot),
         hasTag: snapshot.hasTag.bind(snapshot),
+        can: (event) => snapshot.status === 'active' && snapshot.can(event),
       }
     }
     const context = initialContext(nodeOf(protocol, id, state.inputs[id]), local.durable)
@@ -43,6 +44,7 @@ export function viewOf(protocol: Protocol, state: GlobalState): AnyView {
       status: 'stopped',
       matches: () => false,
       hasTag: () => false,
+      can: () => false,
     }
   }
   const roles = Object.keys(protocol.nodes).map((role) => {

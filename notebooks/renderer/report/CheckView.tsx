@@ -6,9 +6,11 @@ import type { CheckReport } from '../../../server/wire/report.js'
 import { capital } from '../../../server/wire/text/amounts.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { Statecharts } from '../chart/Statecharts.js'
+import { Icon } from '../icons.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
+import { Code } from './Code.js'
 import { headlineOf } from './headline.js'
 import { LargeParts } from './LargeParts.js'
 import { Limit } from './Limit.js'
@@ -35,6 +37,14 @@ export function CheckView({ report }: { report: CheckReport }) {
       </h3>
       {limits.map((limit) => (
         <Limit limit={limit} />
+      ))}
+      {report.warnings?.map((warning) => (
+        <p class="pn-limit">
+          <Icon name="warning" />
+          <span>
+            <Code text={warning} />
+          </span>
+        </p>
       ))}
       {report.estimate && <p class="pn-growth">{remaining(report.estimate)}</p>}
       <LargeParts report={report} />

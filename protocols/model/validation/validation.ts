@@ -2,7 +2,7 @@
 
 import { type AnyStateMachine, StateMachine } from 'xstate'
 import type { Definition, Growing, Machines, Role } from '../definition.js'
-import type { PathOptions, Property } from '../properties.js'
+import type { ErrorOptions, PathOptions, Property } from '../properties.js'
 import type { ActorOptions, Possible } from '../roles/actors.js'
 import { mostNodes, nodesOf } from '../roles/nodes.js'
 import { choicesOf } from '../roles/oneOf.js'
@@ -199,6 +199,11 @@ export function validateProperty(definition: Declared, name: string, property: P
   if ('options' in property && property.options) {
     const { fairness } = environment(definition)
     object<PathOptions>({ fairness })(property.options, 'options', (message) => fail(`has wrong options: ${message}`))
+  }
+  if (property.kind === 'noUnhandledError' && property.errors !== undefined) {
+    object<ErrorOptions>({ except: call })(property.errors, 'options', (message) =>
+      fail(`has wrong options: ${message}`),
+    )
   }
   if (property.kind === 'monitor' && !isMachine(property.machine)) {
     fail('needs an XState machine: monitor(createMachine({ ... })).')

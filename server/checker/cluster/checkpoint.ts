@@ -1,5 +1,5 @@
 /** The checkpoint of a check on many machines: the results that it has accepted. */
-import type { ClusterOptions } from '../../search/index.js'
+import type { ClusterOptions, Incident } from '../../search/index.js'
 import { type ForgottenOrders, OrderMatters } from '../../semantics/index.js'
 import type { LevelResult, Orders } from './tasks.js'
 
@@ -8,6 +8,7 @@ export interface Checkpoint {
   readonly build: string
   readonly partitions: number
   readonly orders: Orders
+  readonly incidents: readonly Incident[]
   /** Hash of the initial states, and of what they decide; `undefined` before the first level. */
   readonly start?: string
   /** Wall time of the search so far. */

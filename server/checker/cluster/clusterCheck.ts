@@ -6,17 +6,22 @@
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { awaitedNames } from '../../properties/index.js'
 import {
+  assertPrepared,
+  assertPreparedFor,
   type CheckOptions,
   type ClusterOptions,
   Dictionary,
   defaultMemory,
   type Ended,
   endlessSeconds,
+  incidentsOf,
   isUnlimited,
   JoinedSearch,
   Liveness,
   mostPartitions,
+  NewIncident,
   OtherLessons,
   PlainSearch,
   runThrough,
@@ -45,7 +50,7 @@ const interval = 250
 /**
  * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined`: it ignores none
  * @param started moment at which the check began
- * @throws OrderMatters if the check has to begin again
+ * @throws OrderMatters or NewIncident if the check has to begin again
  */
 export async function checkOnCluster(
   cluster: Cluster,
@@ -64,10 +69,13 @@ export async function checkOnCluster(
   const refusal = (why: string) =>
     new ProtocolError(`"${folder.path}" in the store ${why}. Choose another \`folder\`, or delete that one.`)
   if (other) throw refusal(other)
+  if (saved) assertPreparedFor(protocol, saved.incidents)
   if (saved) adopt(saved.orders, forgotten)
   const orders = ordersOf(forgotten)
-  const checkpoint = saved && isDeepStrictEqual(saved.orders, orders) ? saved : undefined
-  const empty = { identity, build, orders, seconds: 0, results: [], partitions: wanted.partitions ?? 0 }
+  const incidents = incidentsOf(protocol)
+  const checkpoint =
+    saved && isDeepStrictEqual([saved.orders, saved.incidents], [orders, incidents]) ? saved : undefined
+  const empty = { identity, build, orders, incidents, seconds: 0, results: [], partitions: wanted.partitions ?? 0 }
   const from = async (first: Checkpoint) => {
     const model = pure(() => new Model(protocol, undefined, forgotten))
     const report = await new ClusterCheck(cluster, folder, first, model, options, started).report()
@@ -131,8 +139,7 @@ class ClusterCheck {
     this.#partitions = checkpoint.partitions
     const decided = search.findings.map(({ property }) => property)
     const start = { counts: search.counts, decided, idle: neverTrueConditions(search) }
-    const needed = (!complete && Object.keys(model.protocol.properties).length) || Number.POSITIVE_INFINITY
-    this.#levels = new Levels(start, needed, complete)
+    this.#levels = new Levels(start, complete ? [] : awaitedNames(model.protocol), complete)
     this.#start = hashOf(JSON.stringify([this.#dictionary.initial, decided]))
     this.#isConfirmed = checkpoint.results.length === 0
     if (this.#isConfirmed) this.#workingSince = started
@@ -158,7 +165,7 @@ class ClusterCheck {
         return end
       })
       .catch(async (error) => {
-        if (error instanceof OrderMatters) await folder.remove()
+        if (error instanceof OrderMatters || error instanceof NewIncident) await folder.remove()
         throw error
       })
       .finally(() => {
@@ -177,11 +184,10 @@ class ClusterCheck {
     await this.#confirmSteps()
     for (;;) {
       const end = await this.#end()
-      if (end) {
-        // A step in the last pages may still show that an order matters.
-        await this.#read(end.decidedIn ?? levels.count)
-        return end
-      }
+      // A step in the last pages may still show that an order matters, or have an incident.
+      if (end) await this.#read(end.decidedIn ?? levels.count)
+      assertPrepared(this.model)
+      if (end) return end
       // Nothing follows the level after a fault, so a later check has no use for it.
       if (levels.count > 0 && !levels.hasFault) await this.#save()
       this.#partitions ||= Math.min(mostPartitions, (await this.#unlessStopped(() => this.cluster.threads())) || 1)
@@ -237,6 +243,7 @@ class ClusterCheck {
       return this.#levels.end()
     } catch (error) {
       await this.folder.remove()
+      if (error instanceof ProtocolError) assertPrepared(this.model)
       throw error
     }
   }
@@ -262,10 +269,10 @@ class ClusterCheck {
   /** Common part of each partition's task. @param last last level that the partitions need */
   #tasksOf(last: number): PartitionTask[] {
     const [levels, partitions] = [this.#levels, this.#partitions]
-    const { identity, orders } = this.checkpoint
+    const { identity, orders, incidents } = this.checkpoint
     const { decided } = levels
     return Array.from({ length: partitions }, (_, partition) => ({
-      ...{ search: this.#id, identity, folder: this.folder.name, orders, partition, partitions, decided },
+      ...{ search: this.#id, identity, folder: this.folder.name, orders, incidents, partition, partitions, decided },
       parcels: Array.from({ length: last - 1 }, (_, before) => levels.parcels(before + 1, partition)),
     }))
   }

@@ -1,6 +1,6 @@
 /** What must be the same on all machines of a check, and in a check that goes on from its checkpoint. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { type CheckOptions, digestOf } from '../../search/index.js'
+import { type CheckOptions, digestOf, unprepared } from '../../search/index.js'
 import { ForgottenOrders } from '../../semantics/index.js'
 import type { Orders } from './tasks.js'
 
@@ -9,7 +9,8 @@ import type { Orders } from './tasks.js'
  * program are left out, because its build is compared anyway.
  */
 export function identityOf(protocol: Protocol, { depth, inFlight, complete = false }: CheckOptions): string {
-  const { nodes, initially, network, timing, faults, membership, inputs, delays, within, properties } = protocol
+  const { nodes, initially, network, timing, faults, membership, inputs, delays, within, properties } =
+    unprepared(protocol)
   const behaviour = [nodes, initially, network, timing, faults, membership, inputs, delays]
   return digestOf([protocol.identity, ...behaviour, within, properties, depth, inFlight, complete])
 }

@@ -41,12 +41,12 @@ export class Levels {
   #unentered: readonly string[] | undefined
 
   /**
-   * @param needed number of decided properties at which the search ends
+   * @param awaited properties after whose decision the search ends; none if it visits all states
    * @param complete `true`: the search ends at the first fault
    */
   constructor(
     readonly start: Start,
-    readonly needed: number,
+    readonly awaited: readonly string[],
     readonly complete: boolean,
   ) {
     this.idle = start.idle
@@ -159,7 +159,8 @@ export class Levels {
 
   #isDecidedIn(level: number): boolean {
     const found = this.findings.filter(({ foundIn }) => foundIn <= level)
-    return this.start.decided.length + found.length >= this.needed
+    const decided = [...this.start.decided, ...found.map(({ property }) => property)]
+    return this.awaited.length > 0 && this.awaited.every((name) => decided.includes(name))
   }
 
   #stages(level: number, stage: 'receiving' | 'expanding'): Stage[] {

@@ -4,6 +4,7 @@ import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type CheckOptions, PartitionSearch } from '../../search/index.js'
 import { Model, NotPlainError, now, OrderMatters, pure, Slices, Successors } from '../../semantics/index.js'
 import { neverTrueConditions } from '../../traces/index.js'
+import { gapsOf } from '../actors/gaps.js'
 import { answersTo } from './answers.js'
 import { CheckFolder } from './checkFolder.js'
 import { forgottenOf } from './identity.js'
@@ -150,7 +151,7 @@ class LevelWork {
       bytes: search.bytes,
       idle: isReadable ? neverTrueConditions(search, search.levelStart, task.idle) : [],
       spent: [...search.spent],
-      unentered: search.model.coverage.gaps([], []).states,
+      unentered: gapsOf(search.model).states,
     }
   }
 

@@ -1,5 +1,5 @@
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckOptions } from '../../search/index.js'
+import { type CheckOptions, incidentsOf, prepared } from '../../search/index.js'
 import { only } from '../only.js'
 import { identityOf } from './identity.js'
 import { PartitionWorker } from './partitionWorker.js'
@@ -18,12 +18,17 @@ export function serveLevels(
 ): <T extends Task>(task: T, progress: (now: TaskProgress) => void) => Promise<ResultOf<T>> {
   const protocol = only(whole, options.only)
   const identity = identityOf(protocol, options)
-  // The signal of the check belongs to the machine with the notebook.
-  const worker = new PartitionWorker(protocol, { ...options, signal: undefined }, store)
+  let worker: PartitionWorker | undefined
   return async (task, progress) => {
-    if (task.identity === identity) return worker.perform(task, progress)
-    throw new Error(
-      'The cells make another protocol there. Do its functions use a value from the clock, a file or chance?',
-    )
+    if (task.identity !== identity) {
+      throw new Error(
+        'The cells make another protocol there. Do its functions use a value from the clock, a file or chance?',
+      )
+    }
+    if (!worker || incidentsOf(worker.protocol).join() !== task.incidents.join()) {
+      // The signal of the check belongs to the machine with the notebook.
+      worker = new PartitionWorker(prepared(protocol, whole, task.incidents), { ...options, signal: undefined }, store)
+    }
+    return worker.perform(task, progress)
   }
 }

@@ -1,5 +1,5 @@
 /** What the machine with the notebook and the workers of a check tell each other. */
-import type { Choice, SharedAction } from '../../search/index.js'
+import type { Choice, Incident, SharedAction } from '../../search/index.js'
 import type { IdleCondition } from '../../traces/index.js'
 
 /** Files that all machines can read and write. Names are paths with `/`. */
@@ -57,6 +57,8 @@ export interface PartitionTask {
   readonly partition: number
   readonly partitions: number
   readonly orders: Orders
+  /** Incidents for which the search is prepared. */
+  readonly incidents: readonly Incident[]
   /** Parcels for this partition, by earlier level and by sender. */
   readonly parcels: readonly (readonly Parcel[])[]
   /** Properties that earlier levels have decided. */

@@ -113,7 +113,7 @@ export class Box {
       role,
       protocol.inputs[role].map((input) => ({ ...input, max: events[input.event.type] ?? input.max })),
     ])
-    return protocol.with({
+    const variant = protocol.with({
       name: `${protocol.name} with ${budgetText(amounts)}`,
       network: {
         ...(loss !== undefined && { loss: { max: loss } }),
@@ -126,6 +126,8 @@ export class Box {
       },
       inputs: Object.fromEntries(inputs),
     } as Parameters<Protocol['with']>[0])
+    // A variant is made from the declaration, which lacks the implied property.
+    return { ...variant, properties: protocol.properties }
   }
 
   /** Budgets that a run used up. The run is possible with these budgets. */

@@ -2,6 +2,7 @@
 
 import { type Machines, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
+import { withImpliedProperty } from '../../properties/index.js'
 import { now } from '../../semantics/index.js'
 import type { Budgets, FrontierReport } from '../../wire/frontier.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
@@ -34,7 +35,7 @@ export async function frontier<R extends Machines, P extends string>(
 }
 
 class Exploration {
-  readonly #box: Box
+  #box: Box
   readonly #known = new Map<string, Known>()
   readonly #limits = new Map<LimitReport['limit'], LimitReport>()
   readonly #started = now()
@@ -66,6 +67,7 @@ class Exploration {
 
   async run(): Promise<FrontierReport> {
     const { points } = this.#box
+    const sought = this.#known.size
     await this.#probe(points[points.length - 1])
     for (const point of points) {
       const open = [...this.#known].flatMap(([name, known]) => (known.isKnown(point) ? [] : [name]))
@@ -79,6 +81,8 @@ class Exploration {
         for (const limit of report.limits) this.#meet(limit)
       }
     }
+    // The earlier checks have said nothing about the implied property.
+    if (this.#known.size > sought && !this.options.signal?.aborted) return this.run()
     return frontierReport(this.#box, this.#known, this.options, {
       checks: this.#checks,
       distinct: this.#distinct,
@@ -131,11 +135,19 @@ class Exploration {
 
   #learn(point: Point, { properties }: CheckReport): void {
     for (const [name, { kind, verdict, text, trace }] of Object.entries<PropertyReport>(properties)) {
-      const known = this.#known.get(name)!
+      const known = this.#known.get(name) ?? this.#addImplied(name)
       // The run is possible with the budgets that it used up, which can be less than the budgets of the point.
       if (trace) known.hit({ point: this.#box.usedBy(trace), text, trace })
       else if (verdict === (traitsOf(kind).isGoal ? 'violated' : 'holds')) known.miss(point)
     }
+  }
+
+  /** Makes the implied property one of those whose budgets are sought, because a check has violated it. */
+  #addImplied(name: string): Known {
+    this.#box = new Box(withImpliedProperty(this.protocol), this.options.upTo as Budgets | undefined)
+    const known = new Known(this.#fixedFor(name))
+    this.#known.set(name, known)
+    return known
   }
 
   #meet(limit: LimitReport): void {
@@ -156,7 +168,7 @@ class Exploration {
    * path fair, so a property that holds with more inputs can be violated with fewer.
    */
   #fixedFor(name: string): readonly boolean[] {
-    const { decidedBy, demand } = traitsOf(this.protocol.properties[name].kind)
+    const { decidedBy, demand } = traitsOf(this.#box.protocol.properties[name].kind)
     const heedsInputs = decidedBy === 'deadlock' || demand !== undefined
     return this.#box.inputs.map((isInput) => isInput && heedsInputs)
   }

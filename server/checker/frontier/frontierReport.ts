@@ -1,5 +1,6 @@
 /** Makes the report of a frontier from the results at the points of a box. Undecided points are reported as unknown. */
 
+import { isImplied } from '../../properties/index.js'
 import { machinesOf } from '../../traces/index.js'
 import {
   type Budgets,
@@ -95,7 +96,7 @@ function judged(
     safe,
     unknown: unknown.map((point) => box.budgets(point)),
     ...(expected && { expected }),
-    asExpected: unknown.length === 0 && met,
+    asExpected: unknown.length === 0 && met && !isImplied(box.protocol.properties[name]),
   }
 }
 

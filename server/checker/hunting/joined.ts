@@ -17,12 +17,15 @@ export function joined(shown: CheckReport, all: readonly CheckReport[]): CheckRe
     all.reduce((total, { statistics }) => total + statistics[key], 0)
   const distinct = most('distinct')
   const properties = Object.fromEntries(
-    Object.entries<PropertyReport>(shown.properties).map(([name, own]) => {
-      const decided = [own, ...all.map(({ properties }) => properties[name])].find(
-        ({ verdict }) => verdict !== 'unknown',
-      )
-      return [name, decided ?? { ...own, text: coveredText(own.kind === 'reachable', hunt, distinct) }]
-    }),
+    // The implied property is only in the reports of threads that have met an error.
+    Object.entries<PropertyReport>(Object.assign({}, ...[...all, shown].map(({ properties }) => properties))).map(
+      ([name, own]) => {
+        const decided = [own, ...all.flatMap(({ properties }) => properties[name] ?? [])].find(
+          ({ verdict }) => verdict !== 'unknown',
+        )
+        return [name, decided ?? { ...own, text: coveredText(own.kind === 'reachable', hunt, distinct) }]
+      },
+    ),
   )
   const verdicts = Object.values(properties)
   const exercised = joinedRoles(all.flatMap(({ exercised }) => (exercised ? [exercised] : [])))

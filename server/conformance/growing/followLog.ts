@@ -1,6 +1,6 @@
 /** `conforms` with a log that grows: reads on until the log shows something wrong, or until it is stopped. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { propertiesOf } from '../../properties/index.js'
+import { propertiesOf, withImpliedProperty } from '../../properties/index.js'
 import { Model, now } from '../../semantics/index.js'
 import type { LogEntry } from '../../wire/log.js'
 import type { LogProgress } from '../../wire/progress.js'
@@ -65,7 +65,7 @@ const mostFresh = 100
  */
 function followedProtocol(protocol: Protocol): Protocol {
   const whole = protocol.faults.crash?.midStep ? protocol.with({ faults: { crash: { midStep: false } } }) : protocol
-  const properties = propertiesOf(protocol).filter(([, { ofOperations }]) => !ofOperations)
+  const properties = propertiesOf(withImpliedProperty(protocol)).filter(([, { ofOperations }]) => !ofOperations)
   return { ...(whole as Protocol), properties: Object.fromEntries(properties) as unknown as Protocol['properties'] }
 }
 

@@ -13,6 +13,8 @@ export interface Implementation {
   readonly name: Name
   /** The code that the name stands for. */
   readonly value: Code
+  /** For an actor: its machine, if it is one. */
+  readonly machine?: Machine
   /** For a guard: its structure. */
   readonly guard?: Guard
   /** For an action: its effects. */
@@ -131,8 +133,8 @@ export type Trigger =
   | { readonly kind: 'route' }
   /** `onDone` of a state. */
   | { readonly kind: 'done' }
-  /** `onDone`, `onError` or `onSnapshot` of an invoked actor. */
-  | { readonly kind: 'actor'; readonly of: 'onDone' | 'onError' | 'onSnapshot' }
+  /** `onDone`, `onError` or `onSnapshot` of an invoked actor. `invocation` is its index in the state's `invoke`. */
+  | { readonly kind: 'actor'; readonly of: 'onDone' | 'onError' | 'onSnapshot'; readonly invocation: number }
 
 export interface Transition extends Code {
   /** State that declares the transition. */

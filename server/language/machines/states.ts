@@ -222,12 +222,12 @@ function readInvokes(
   transitions: Transition[],
 ): Invocation[] {
   if (!value) return []
-  return reader.items(value, 'invoke').map((item) => {
+  return reader.items(value, 'invoke').map((item, invocation) => {
     const at = reader.follower.follow(item)
     const members = reader.members(at, 'invoke')
     for (const of of ['onDone', 'onError', 'onSnapshot'] as const) {
       const then = reader.member(members, of)
-      if (then) transitions.push(...transitionsTo(reader, state, then.value, { kind: 'actor', of }))
+      if (then) transitions.push(...transitionsTo(reader, state, then.value, { kind: 'actor', of, invocation }))
     }
     const srcAt = reader.member(members, 'src')?.value
     const src = srcAt && namedUse(reader, srcAt, 'actor')

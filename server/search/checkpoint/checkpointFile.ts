@@ -9,6 +9,7 @@ import path from 'node:path'
 import type { AnyStateMachine } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type Model, OrderMatters, stateNodes } from '../../semantics/index.js'
+import { assertPreparedFor, type Incident, incidentsOf, unprepared } from '../incidents.js'
 import type { CheckOptions } from '../options.js'
 import { digestOf } from './closures.js'
 import type { SavedSearch } from './savedSearch.js'
@@ -21,6 +22,8 @@ interface Header {
    * steps and the states of a file are verified in any case. `undefined` in files of earlier releases.
    */
   readonly digest?: string
+  /** Incidents for which the search was prepared. `undefined` in files of earlier releases. */
+  readonly incidents?: readonly Incident[]
   /** Wall time of the search so far. */
   readonly seconds: number
   readonly scalars: unknown
@@ -47,6 +50,7 @@ const underWay = new Map<string, Promise<void>>()
 export class CheckpointFile {
   readonly #fingerprint: string
   readonly #digest: string
+  readonly #protocol: Protocol
 
   /**
    * @param file path of the file
@@ -60,12 +64,14 @@ export class CheckpointFile {
   ) {
     this.#fingerprint = fingerprintOf(model, options)
     this.#digest = digestOf([...explored(model.protocol), model.protocol.delays])
+    this.#protocol = model.protocol
   }
 
   /**
    * Reads the saved search.
    *
-   * @returns `undefined` if there is no file, or if its search ignored the orders that this search distinguishes
+   * @returns `undefined` if there is no file, or if its search ignored orders or incidents that this search heeds
+   * @throws NewIncident if the saved search was prepared for more incidents than this one
    * @throws OrderMatters if the saved search distinguishes orders that this search ignores
    * @throws ProtocolError if the file belongs to another check, is no checkpoint, or if its folder is not writable
    */
@@ -86,7 +92,8 @@ export class CheckpointFile {
       if (start.toString('latin1', 0, magic.length) !== magic) throw this.fault('is not a checkpoint of this tool')
       const json = Buffer.alloc(start.readUInt32LE(magic.length))
       await handle.read(json, 0, json.length, start.length)
-      const { version, fingerprint, digest, scalars, lengths, seconds } = JSON.parse(json.toString()) as Header
+      const header = JSON.parse(json.toString()) as Header
+      const { version, fingerprint, digest, incidents = [], scalars, lengths, seconds } = header
       if (version > versions.current)
         throw this.fault('was made by a newer version of this program, which can continue it')
       if (!(version >= versions.oldest)) throw this.fault('was made by an earlier version')
@@ -94,6 +101,8 @@ export class CheckpointFile {
         throw this.fault('is of another protocol, or of a check with other limits')
       if (digest !== undefined && digest !== this.#digest)
         throw this.fault('is of another protocol: values that its functions use, or its delays, have changed')
+      assertPreparedFor(this.#protocol, incidents)
+      if (incidents.length < incidentsOf(this.#protocol).length) return undefined
       if (fingerprint.endsWith(ordered) !== this.isOrdered) {
         if (this.isOrdered) return undefined
         throw new OrderMatters()
@@ -170,7 +179,15 @@ export class CheckpointFile {
   ): Promise<boolean> {
     const lengths = arrays.map(({ length }) => length)
     const fingerprint = this.#fingerprint + (this.isOrdered ? ordered : '')
-    const header: Header = { version: versions.current, fingerprint, digest: this.#digest, seconds, scalars, lengths }
+    const header: Header = {
+      version: versions.current,
+      fingerprint,
+      digest: this.#digest,
+      incidents: incidentsOf(this.#protocol),
+      seconds,
+      scalars,
+      lengths,
+    }
     const json = Buffer.from(JSON.stringify(header))
     const size = Buffer.alloc(4)
     size.writeUInt32LE(json.length)
@@ -213,7 +230,8 @@ function fingerprintOf(
 
 /** Parts of a protocol that determine its behaviour and its verdicts. */
 const explored = (protocol: Protocol) => {
-  const { identity, nodes, network, timing, faults, inputs, within, properties, initially, membership } = protocol
+  const { identity, nodes, network, timing, faults, inputs, within, properties, initially, membership } =
+    unprepared(protocol)
   return [
     identity,
     nodes,

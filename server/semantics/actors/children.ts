@@ -107,9 +107,10 @@ export class Children {
     if (refused) this.#refused ??= { error: refused }
   }
 
-  /** Path of the child from which the error of the node's own machine has risen. */
-  sourceOf({ status, error }: AnyMachineSnapshot): string | undefined {
-    return status === 'error' ? this.#failed.find(([, own]) => own === error)?.[0].ref.$actor : undefined
+  /** The child from which the error of the node's own machine has risen. If its code has run, it has thrown the error. */
+  sourceOf({ status, error }: AnyMachineSnapshot): { path: string; hasRun: boolean } | undefined {
+    const child = status === 'error' ? this.#failed.find(([, own]) => own === error)?.[0] : undefined
+    return child && { path: child.ref.$actor, hasRun: child.logic.runs !== undefined }
   }
 
   /**

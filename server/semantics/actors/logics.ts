@@ -7,7 +7,7 @@ import { checkAfter } from '../machine/delays.js'
 import { given } from '../values/instances/opaque.js'
 import { ImpureError } from '../values/purity.js'
 import { isMachine, kindOf } from './kinds.js'
-import type { ActorKind } from './tree.js'
+import { type ActorKind, namesOfMachines } from './tree.js'
 
 /** A logic in one place of the tree. */
 export interface Logic {
@@ -51,11 +51,6 @@ function declaredKind(kind: ActorKind, { resolves, calls, sends }: ActorOptions 
   const settles = kind !== 'callback' || resolves !== undefined || calls !== undefined
   return settles && !sends ? 'promise' : 'callback'
 }
-
-const namesOfMachines = new WeakMap<object, string>()
-
-/** Name of the child that runs a prepared machine, such as `job`; `undefined` for the machine of a node. */
-export const childNameOf = (machine: object): string | undefined => namesOfMachines.get(machine)
 
 export class Logics {
   readonly #byKey = new Map<string, Logic>()

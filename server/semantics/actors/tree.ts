@@ -94,3 +94,8 @@ export function actorsBeyondBound(snapshot: AnyMachineSnapshot | undefined): { n
 }
 
 export const isStoredRef = (value: object): value is StoredRef => typeof (value as StoredRef).$actor === 'string'
+
+export const namesOfMachines = new WeakMap<object, string>()
+
+/** Name of the child that runs a prepared machine, such as `job`; `undefined` for the machine of a node. */
+export const childNameOf = (machine: object): string | undefined => namesOfMachines.get(machine)

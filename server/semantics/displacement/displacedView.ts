@@ -1,9 +1,8 @@
-import type { AnyStateMachine } from 'xstate'
-import type { EnvelopeView, NodeView } from '../../../protocols/model/index.js'
+import type { EnvelopeView } from '../../../protocols/model/index.js'
+import { childViews } from '../actors/childViews.js'
 import { messagesView } from '../environment/messagesView.js'
+import type { InnerNodeView as AnyNode } from '../view.js'
 import type { Displacement, MovableNumbers } from './movableNumbers.js'
-
-type AnyNode = NodeView<AnyStateMachine>
 
 /** A global state as properties see it, with all its numbers moved. */
 export function displacedView(view: object, numbers: MovableNumbers, by: Displacement): object {
@@ -44,6 +43,10 @@ class DisplacedNode {
   readonly status: AnyNode['status']
   readonly matches: AnyNode['matches']
   readonly hasTag: AnyNode['hasTag']
+  readonly can: AnyNode['can']
+  readonly error: unknown
+  readonly children: AnyNode['children']
+  readonly hasExcess: AnyNode['hasExcess']
   readonly #clock: () => number
 
   constructor(node: AnyNode, numbers: MovableNumbers, by: Displacement) {
@@ -55,6 +58,10 @@ class DisplacedNode {
     this.status = node.status
     this.matches = node.matches
     this.hasTag = node.hasTag
+    this.can = node.can
+    this.error = numbers.moved(node.error, by)
+    this.children = childViews(numbers.moved(node.tree, by))
+    this.hasExcess = node.hasExcess
     this.#clock = () => numbers.moved(node.clock, by)
   }
 

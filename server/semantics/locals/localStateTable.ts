@@ -116,6 +116,7 @@ export class LocalStateTable {
     const { before, context, after } = snapshotKey(snapshot, this.values)
     const survivorNames = survivors?.map(({ name }) => name)
     const shape = this.#shapeOf(
+      node,
       JSON.stringify([this.nodes[node].role, before, after, timers.number, survivorNames, input]),
       snapshot,
       input,
@@ -229,13 +230,15 @@ export class LocalStateTable {
     return clockStart + clock / 1000
   }
 
-  #shapeOf(key: string, snapshot: AnyMachineSnapshot, input: number): LocalShape {
+  #shapeOf(node: number, key: string, snapshot: AnyMachineSnapshot, input: number): LocalShape {
     let shape = this.#shapes.get(key)
     if (!shape) {
-      this.coverage.visited(snapshot._nodes)
+      this.coverage.reached(this.nodes[node].role, snapshot)
       const tree = treeOf(snapshot)
       // Children must find their contexts frozen and watched, as the node's own machine does.
-      const own = tree ? Object.assign({ ...snapshot }, { tree: this.values.of(tree).value }) : snapshot
+      let own = tree ? Object.assign({ ...snapshot }, { tree: this.values.of(tree).value }) : snapshot
+      // Only a canonical error can be taken apart, renamed and compared.
+      if (own.error !== undefined) own = Object.assign({ ...own }, { error: this.values.of(own.error).value })
       shape = { number: this.#shapes.size, snapshot: own, isAbsent: false, numbers: [], input, repeated: new Map() }
       this.#shapes.set(key, shape)
     }

@@ -32,7 +32,7 @@ import { IdentityChecks, occasionOf, type Source } from './identityChecks.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Node } from './nodes.js'
 import { Repeater } from './repeater.js'
-import { AllEffects, type Effects, nothingElse, Step } from './steps.js'
+import { AllEffects, type Effects, failureOf, nothingElse, Step } from './steps.js'
 
 /** Conditions under which a node starts. */
 interface Start {
@@ -331,6 +331,10 @@ export class StepMaker {
       transitions: step.transitions,
       handled: step.handled,
       silent: next === before && step.sent.length + step.observed.length === 0 && !setsTimers,
+      failure:
+        step.snapshot.status === 'error'
+          ? failureOf(step, before === undefined ? undefined : this.all[before])
+          : undefined,
     })
   }
 

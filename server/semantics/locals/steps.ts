@@ -1,9 +1,28 @@
 /** Cached local steps. Many steps have the same effects, so they share them. */
 import type { EventObject } from 'xstate'
 import type { Choice, Picker } from '../choices/tape.js'
+import type { LocalStep } from '../machine/localStep.js'
 import type { AnyTransition } from '../machine/stateNode.js'
 import { noChange, type TimerChange } from '../timers/timers.js'
 import type { CanonicalValues } from '../values/values.js'
+
+/** Where the error came from with which a step has stopped its node. */
+export interface Failure {
+  /** Path of the actor whose error nobody has taken; `undefined` if the node's own machine has thrown it. */
+  readonly actor: string | undefined
+  /** `undefined` if no code has thrown the error, or if it is no `Error`. */
+  readonly stack: string | undefined
+}
+
+/** Failure of a step that ends with the status `error`; `undefined` if the node had that status before. */
+export function failureOf(
+  { snapshot: { error }, failedChild }: LocalStep,
+  before: { readonly chart: { readonly status: string } | undefined } | undefined,
+): Failure | undefined {
+  if (before?.chart?.status === 'error') return undefined
+  const isThrown = error instanceof Error && (!failedChild || failedChild.hasRun)
+  return { actor: failedChild?.path, stack: isThrown ? error.stack : undefined }
+}
 
 /** Effects of a step, apart from the next local state. */
 export interface Effects {
@@ -18,6 +37,7 @@ export interface Effects {
   readonly handled: boolean
   /** True if the step changes nothing, sends nothing, emits nothing and sets no timer, not even an equal one. */
   readonly silent: boolean
+  readonly failure?: Failure | undefined
   /** Only in a fork, which stands for a step that makes choices. It has no next local state and no other effects. */
   readonly outcomes?: Outcomes | undefined
   /** Only in the step of an outcome: its choices, in order. */
@@ -89,6 +109,10 @@ export class Step implements Effects {
   get choices(): readonly Choice[] | undefined {
     return this.effects.choices
   }
+
+  get failure(): Failure | undefined {
+    return this.effects.failure
+  }
 }
 
 const none: readonly never[] = []
@@ -118,11 +142,12 @@ export class AllEffects {
 
   /** The shared object for these effects. */
   of(effects: Effects): Effects {
-    const { sent, observed, observations, transitions, timers, handled, silent } = effects
+    const { sent, observed, observations, transitions, timers, handled, silent, failure } = effects
     let key = `${observations};${handled};${silent};${sent.join()};${timers.taken.join()};`
     for (const { place, from, delay } of timers.put) key += `${place},${from},${delay},`
     for (const transition of transitions) key += `;${this.#numberOf(transition)}`
     for (const event of observed) key += `|${this.values.of(event).name}`
+    if (failure) key += `|${failure.actor}|${failure.stack}`
     let known = this.#known.get(key)
     if (!known) {
       known = {
@@ -133,6 +158,7 @@ export class AllEffects {
         timers,
         handled,
         silent,
+        failure,
       }
       this.#known.set(key, known)
     }

@@ -59,8 +59,8 @@ export interface LocalStep extends Effects {
   readonly synced: object | undefined
   /** By how much the machine has turned its clock, in microseconds. */
   readonly turned: number
-  /** Path of the child whose error nobody has taken, if that has ended the machine. */
-  readonly failedChild?: string
+  /** The child whose error nobody has taken, if that has ended the machine. */
+  readonly failedChild?: { readonly path: string; readonly hasRun: boolean }
 }
 
 /** Parts of a step that depend on the functions of the author. Its course determines the other parts. */

@@ -91,10 +91,10 @@ export class Campaign {
       const isFirst = failing === undefined || failing.number === 0 || signal?.aborted
       const shown = isFirst ? first : await this.#own.record(failing)
       const runners = [this.#own, ...this.#others]
-      const causes = await causesOf(this.protocol, this.options, this.#tally, runners, {
+      const { setting } = this.#work
+      const causes = await causesOf(setting.protocol, this.options, this.#tally, runners, {
         searched: (property, searched) => this.#reportProgress({ property, searched }),
       })
-      const { setting } = this.#work
       return reportOf(setting, this.#tally, {
         ...{ shown, causes, seconds, asked: this.#runs, threads: runners.length },
         coverage: this.#coverage.report(),

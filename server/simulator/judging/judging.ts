@@ -1,7 +1,8 @@
 /** Judges a run: each state and step as in the checker, and the conditions of the options. */
 
-import { type KnownProperty, propertyOf } from '../../properties/index.js'
-import { ActionKind, actionOf } from '../../semantics/index.js'
+import { isImplied, type KnownProperty, propertiesOf, propertyOf } from '../../properties/index.js'
+import { ActionKind, actionOf, type Failure } from '../../semantics/index.js'
+import { failureIn } from '../../traces/index.js'
 import type { Span } from '../../wire/simulation/spans.js'
 import { toMillis } from '../run/time.js'
 import type { World } from '../run/world.js'
@@ -25,6 +26,8 @@ export class Judging {
   readonly fulfilled = new Set<string>()
   /** Periods in which the condition `available` did not hold. */
   readonly gaps: Span[] = []
+  /** By node: the failure of its last step that had one. */
+  readonly failures: (Failure | undefined)[] = []
   /** True if a local state has changed since the last judgement. */
   hasMoved = false
   readonly #judges: boolean
@@ -50,6 +53,7 @@ export class Judging {
   begin(): void {
     const { state, memory } = this.run
     this.#previous.set(state)
+    this.#judgeImplied()
     if (!this.#judges) return
     this.#configuration = memory.configurations.intern(state)
     const start = { configuration: this.#configuration, locals: state, network: currentMessages }
@@ -84,6 +88,7 @@ export class Judging {
       }
       if (this.hasMoved) this.#previous.set(state)
     }
+    this.#judgeImplied()
     this.judgeConditions()
     this.hasMoved = false
   }
@@ -146,12 +151,29 @@ export class Judging {
     for (const name of memory.judge.step(was, is, code, action)) this.#decided(name)
   }
 
+  /** Judges the implied property, if a step has failed. */
+  #judgeImplied(): void {
+    if (this.failures.length === 0) return
+    const { setting, memory, state, violations } = this.run
+    for (const [name, property] of propertiesOf(setting.protocol)) {
+      if (property.kind !== 'noUnhandledError' || !isImplied(property)) continue
+      if (violations.some((each) => each.property === name)) continue
+      if (!property.predicate(memory.views.of(state, currentMessages) as never)) this.#decided(name)
+    }
+  }
+
   #decided(name: string): void {
     const property = propertyOf(this.run.setting.protocol, name)
     if (property?.isGoal) {
       this.reached.set(name, this.run.now)
       this.run.settle()
-    } else this.run.violate(name, textOf(property!))
+    } else this.run.violate(name, this.#failureText(name) ?? textOf(property!))
+  }
+
+  #failureText(name: string): string | undefined {
+    const { setting, memory, state } = this.run
+    const model = { protocol: setting.protocol, nodes: memory.model.nodes }
+    return failureIn(model, name, memory.views.of(state, currentMessages), this.failures)?.text
   }
 }
 

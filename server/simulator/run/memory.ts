@@ -6,7 +6,7 @@
 
 import type { EventObject } from 'xstate'
 import { asynchronous, type EnvelopeView, type Protocol } from '../../../protocols/model/index.js'
-import { Judge, type StatePredicate, type StateValue } from '../../properties/index.js'
+import { isImplied, Judge, type StatePredicate, type StateValue } from '../../properties/index.js'
 import {
   CourseCache,
   clockReads,
@@ -217,7 +217,8 @@ export class RunViews extends Views {
 /**
  * The protocol as a simulation runs it: without bounds, and with virtual time in place of its timing.
  *
- * Properties of observations are judged outside of the model's tables, because their state would grow with the run.
+ * Properties of observations are judged outside of the model's tables, because their state would grow with the run. So is the implied
+ * property, which needs no look until a step fails.
  *
  * @param delays by name, in place of those of the protocol; XState only passes on their numbers
  */
@@ -227,6 +228,8 @@ export const simulated = (protocol: Protocol, delays: Protocol['delays']): Proto
   within: undefined,
   delays,
   properties: Object.fromEntries(
-    Object.entries(protocol.properties).filter(([, { kind }]) => traitsOf(kind).decidedBy !== 'observations'),
+    Object.entries(protocol.properties).filter(
+      ([, property]) => traitsOf(property.kind).decidedBy !== 'observations' && !isImplied(property),
+    ),
   ),
 })

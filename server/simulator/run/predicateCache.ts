@@ -7,7 +7,7 @@
  */
 import type { AnyStateMachine } from 'xstate'
 import type { NodeView } from '../../../protocols/model/index.js'
-import { type Model, TupleTree } from '../../semantics/index.js'
+import { beyondContext, type Model, TupleTree } from '../../semantics/index.js'
 
 type View = NodeView<AnyStateMachine>
 type LocalState = Model['localStates']['all'][number]
@@ -109,6 +109,7 @@ class Parts {
     if (text === undefined) {
       const { snapshot } = around
       text = snapshot ? `${snapshot.status}|${snapshot._nodes.map(({ id }: { id: string }) => id)}` : 'down'
+      if (beyondContext(snapshot)) text += `|${around.number}`
       this.#places.set(around, text)
     }
     return text
@@ -172,10 +173,22 @@ export class PredicateCache {
   watched(local: number, view: View): View {
     return (this.#views[local] ??= Object.freeze(
       // The clock is not among the copied keys, because it goes on.
-      Object.defineProperty({ ...view, context: this.#watchedContext(view.context as object) }, 'clock', {
-        get: () => view.clock,
-      }),
+      Object.defineProperty(
+        { ...view, context: this.#watchedContext(view.context as object), can: this.#watchedCan(view) },
+        'clock',
+        {
+          get: () => view.clock,
+        },
+      ),
     ))
+  }
+
+  /** Guards may read any key. */
+  #watchedCan(view: View): View['can'] {
+    return (event) => {
+      this.#read.fill(true)
+      return view.can(event)
+    }
   }
 
   #watchedContext(context: object): never {

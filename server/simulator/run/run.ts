@@ -380,8 +380,9 @@ export class Run {
     return false
   }
 
-  #effects(node: number, { sent, observed }: Step): void {
+  #effects(node: number, { sent, observed, failure }: Step): void {
     const { memory, setting } = this
+    if (failure) this.judging.failures[node] = failure
     setting.watchers.causalities?.observed(node, observed, this.violate)
     for (let i = 0; i < sent.length; i++) this.traffic.send(sent[i])
     if (memory.judge.judgesSteps) memory.views.put = sent

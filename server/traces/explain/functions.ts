@@ -4,12 +4,12 @@ import type { ExplainedExpression } from '../../wire/trace/explanation.js'
 
 type AnyFunction = (...given: never[]) => unknown
 
-/** Empty if the property has no predicate. */
+/** Empty if the property has no predicate of the author. */
 export function functionsOf(property: Property<never>): [ExplainedExpression['role'], AnyFunction][] {
   if ('relation' in property) return [[undefined, property.relation]]
   if ('value' in property) return [[undefined, property.value]]
   if ('values' in property) return [[undefined, property.values]]
-  if (!('predicate' in property)) return []
+  if (!('predicate' in property) || property.kind === 'noUnhandledError') return []
   const antecedent = antecedentOf(property)
   if (!antecedent) return [[undefined, property.predicate]]
   const { consequent } = ('implication' in property && property.implication) || { consequent: property.predicate }

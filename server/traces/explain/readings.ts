@@ -1,9 +1,7 @@
 /** Records what a predicate reads of a global state: facts about nodes, and whether it reads the network. */
-import type { AnyStateMachine, StateValue } from 'xstate'
-import type { NodeView } from '../../../protocols/model/index.js'
+import type { EventObject, StateValue } from 'xstate'
+import type { InnerNodeView as AnyNode } from '../../semantics/index.js'
 import { toJson } from '../../wire/text/json.js'
-
-type AnyNode = NodeView<AnyStateMachine>
 
 /** A fact about a node, as text: `3` for `context.term`. */
 type Fact = (node: AnyNode) => string
@@ -66,7 +64,7 @@ export class Reader {
         return Reflect.ownKeys(copy)
       },
     })
-    const plain = (key: 'up' | 'value' | 'status' | 'clock') => () => {
+    const plain = (key: 'up' | 'value' | 'status' | 'error' | 'clock') => () => {
       read(key, (other) => textOf(other[key]))
       return node[key]
     }
@@ -79,6 +77,10 @@ export class Reader {
           read(`matches ${textOf(value)}`, (other) => String(other.matches(value as never)))
           return node.matches(value as never)
         },
+        can: (event: EventObject) => {
+          read(`can ${textOf(event)}`, (other) => String(other.can(event)))
+          return node.can(event)
+        },
         hasTag: (tag: string) => {
           read(`hasTag ${tag}`, (other) => String(other.hasTag(tag as never)))
           return node.hasTag(tag as never)
@@ -88,6 +90,11 @@ export class Reader {
         up: property(plain('up')),
         value: property(plain('value')),
         status: property(plain('status')),
+        error: property(plain('error')),
+        children: property(() => {
+          read('children', (other) => textOf(other.tree))
+          return node.children
+        }),
         context: property(() => context),
         clock: { get: plain('clock') },
       },

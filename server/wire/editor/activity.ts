@@ -24,7 +24,7 @@ export function actorOf({ action }: TraceStep): NodeId | undefined {
 
 /** Returns the keys of the transitions that a step took. */
 export function takenIn(step: TraceStep, machine: StateOutline): Set<string> {
-  if (step.taken) return new Set(step.taken.map(transitionKey))
+  if (step.taken) return new Set(step.taken.filter(({ actor }) => actor === undefined).map(transitionKey))
   // A trace that was saved by an earlier version has only the descriptions of the transitions.
   const words = new Set(step.transitions)
   return new Set(

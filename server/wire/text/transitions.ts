@@ -6,6 +6,10 @@ const triggerWords: ReadonlySet<string> = new Set(['on', 'after', 'always', 'whe
 /** Name of the state that a transition leaves. Quoted if it reads like a part of the trigger: `"on" on work`. */
 export const sourceText = (path: string): string => (triggerWords.has(path) ? `"${path}"` : path || 'any state')
 
+/** Trigger of a transition of an `invoke`: "onDone", and "onDone #2" for the second actor that a state invokes. */
+export const actorTrigger = (key: string, invocation: number): string =>
+  invocation > 0 ? `${key} #${invocation + 1}` : key
+
 interface Transition {
   /** Path of the state that declares the transition. Empty for the machine itself. */
   readonly source: string

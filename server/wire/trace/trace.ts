@@ -2,6 +2,7 @@
  * A trace: an initial state, and the changes of each step. Plain JSON, complete in itself: it can be drawn without the
  * protocol and without a kernel. Every message has its own id, so that a drawing can join its sending to its delivery.
  */
+import type { SourcePosition } from '../sourcePosition.js'
 import type { Explanation } from './explanation.js'
 import type { Picture } from './picture.js'
 
@@ -113,12 +114,14 @@ export interface TransitionId {
   /** Path of the state that declares the transition, such as `a.b`. Empty for the machine itself. */
   readonly state: string
   /**
-   * Trigger of the transition: "on requestVote", "after electionTimeout", "always" or "when done", as in
+   * Trigger of the transition: "on requestVote", "after electionTimeout", "always", "when done" or "onError", as in
    * `StateOutline`.
    */
   readonly on: string
   /** Index among the transitions of the state with the same trigger, from 0. XState tries them in this order. */
   readonly order: number
+  /** Name of the child whose machine has the transition, such as `job.step`. `undefined` for the node's own machine. */
+  readonly actor?: string
 }
 
 /** Times on the clocks of the nodes, in milliseconds since the start. */
@@ -200,6 +203,8 @@ export interface Trace {
   readonly property: string
   /** One sentence that says what is wrong in the last state, or what the trace shows. */
   readonly text: string
+  /** Place that threw the error, if the trace shows an unhandled one and the place is in a cell or an imported file. */
+  readonly thrownAt?: SourcePosition
   /** True if no shorter trace exists. For a trace with a loop: true if no trace has a shorter stem. */
   readonly shortest: boolean
   /**

@@ -42,6 +42,7 @@ export const kinds: Record<
   step: { about: 'states', share: 3 },
   refines: { about: 'states', share: 2 },
   causally: { about: 'states', share: 2 },
+  noUnhandledError: { about: 'states', share: 1 },
   noDeadlock: { about: 'progress', share: 2 },
   quiescent: { about: 'progress', share: 5 },
   monitor: { about: 'paths', share: 4 },
@@ -143,6 +144,8 @@ export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, tra
       return make.step((before, after, { type }) => (spec.forbidden ? type !== spec.forbidden : !p(before) || p(after)))
     case 'noDeadlock':
       return make.noDeadlock()
+    case 'noUnhandledError':
+      return make.noUnhandledError(spec.claim.not ? { except: ({ id }) => id.startsWith(traits.ids[0]![0]!) } : {})
     case 'refines': {
       const events = places.slice(spec.claim.not ? 0 : 1).map((type) => ({ type }))
       const value = (view: AnyView): Place => placeOf(nodesIn(view, traits)[0]!) ?? 's0'

@@ -55,6 +55,7 @@ const shares: Record<Kind, number> = {
   reachable: 1,
   noDeadlock: 1,
   quiescent: 1,
+  noUnhandledError: 1,
   monitor: 2,
   eventually: 1,
   leadsTo: 1,
@@ -137,6 +138,8 @@ export function propertyOf(
       return kinds.quiescent((view) => holds(claim, view))
     case 'noDeadlock':
       return kinds.noDeadlock()
+    case 'noUnhandledError':
+      return kinds.noUnhandledError()
     case 'step':
       return kinds.step((before, after, action) => stepHolds(step, before, after, action))
     case 'monitor':

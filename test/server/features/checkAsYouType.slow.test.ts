@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
-import { existsSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
+import { pathToFileURL } from 'node:url'
 import type { Diagnostic } from 'vscode-languageserver-protocol'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { cellStarted, runCells } from '../../../server/wire/editor/messages.js'
@@ -98,6 +99,36 @@ test('a violation appears on its property, each step linked to its transition, a
   await notebook.type(0, machines.replace('context.executed + 1', '1'))
   assert.deepEqual(await shown(editor, notebook, 1, none), [])
   await notebook.close()
+})
+
+test('the line that throws is marked in an imported file, and the steps lead to the transitions of an invoke', async () => {
+  const file = join(editor.folder, 'payment.ts')
+  const source = `import { assign, createMachine, fromPromise } from 'xstate'
+const save = fromPromise(async () => {})
+export const payment = createMachine({
+  initial: 'saving',
+  states: {
+    saving: { invoke: [{ src: save, id: 'a', onError: 'idle' }, { src: save, id: 'b', onError: 'failed' }] },
+    idle: {},
+    failed: { after: { 10: { actions: assign(() => {
+      throw new Error('no refund')
+    }) } } },
+  },
+})`
+  writeFileSync(file, source)
+  const cell = `import { protocol } from 'protocol-notebook'
+import { payment } from './payment.js'
+const paying = protocol({ name: 'paying', nodes: { shop: { machine: payment } } })`
+  const notebook = await editor.open('thrown.protocol.md', [cell])
+  await notebook.type(0, `${cell}\n`)
+  const [violation] = await shown(editor, notebook, 0, some)
+  assert.match(String(violation?.message), /^"no unhandled error" is violated: .*no refund \(.*payment\.ts, line 9\)/)
+  assert.equal(at(source, violation!.relatedInformation![0].location), "'failed'")
+  const inFile = () => editor.latest(pathToFileURL(file).href)
+  while (inFile().length === 0) await new Promise((resolve) => setTimeout(resolve, 50))
+  assert.equal(at(source, inFile()[0]).trim(), "new Error('no refund')")
+  await notebook.close()
+  while (inFile().length > 0) await new Promise((resolve) => setTimeout(resolve, 50))
 })
 
 test('a violation is reported only if the check does not expect it', async () => {

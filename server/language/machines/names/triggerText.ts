@@ -1,3 +1,4 @@
+import { actorTrigger } from '../../../wire/text/transitions.js'
 import type { Transition } from '../machine.js'
 
 /** Trigger of a transition, in the format of `TransitionId.on`. */
@@ -14,6 +15,6 @@ export function triggerText({ trigger }: Transition): string {
     case 'done':
       return 'when done'
     case 'actor':
-      return trigger.of
+      return actorTrigger(trigger.of, trigger.invocation)
   }
 }

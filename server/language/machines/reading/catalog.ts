@@ -191,7 +191,15 @@ export class Catalog {
         const written = reader.follower.follow(value)
         const guard = kind === 'guard' ? guardOf(reader, value) : undefined
         const effects = kind === 'action' ? effectsOf(reader, value) : []
-        return { kind, name, value: reader.code(written.node), ...(guard && { guard }), effects }
+        const machine = kind === 'actor' ? this.machine(value) : undefined
+        return {
+          kind,
+          name,
+          value: reader.code(written.node),
+          ...(machine && { machine }),
+          ...(guard && { guard }),
+          effects,
+        }
       })
     })
     return { implementations, complete }

@@ -72,7 +72,9 @@ function machinePlaces(protocol: DeclaredProtocol, trace: Trace, index: number):
   const { machine } = role
   if (!machine) return [{ kind: 'role', place: role.name }]
   const found = transitions.flatMap((words, number): SteppedAt[] => {
-    const place = takenTransition(machine, words, taken[number])
+    const actor = taken[number]?.actor
+    const owner = actor === undefined ? machine : childMachine(machine, actor)
+    const place = owner && takenTransition(owner, words, taken[number])
     return place ? [{ kind: 'transition', place, words }] : []
   })
   if (found.length > 0) return found
@@ -80,6 +82,15 @@ function machinePlaces(protocol: DeclaredProtocol, trace: Trace, index: number):
   if (states.length > 0) return states.map((state) => ({ kind: 'state', place: state.name ?? state.place }))
   return [{ kind: 'machine', place: machine.variable ?? role.name }]
 }
+
+/** Machine of a descendant; `undefined` if no `setup` names it. @param name such as `job.step` */
+const childMachine = (machine: Machine, name: string): Machine | undefined =>
+  name
+    .split('.')
+    .reduce<Machine | undefined>(
+      (parent, part) => parent?.implementations.find((each) => each.machine && each.name.name === part)?.machine,
+      machine,
+    )
 
 function roleOf({ roles }: DeclaredProtocol, { nodes }: Trace, id: NodeId): DeclaredRole | undefined {
   const role = nodes.find((node) => node.id === id)?.role

@@ -1,8 +1,7 @@
 /** Views of nodes that report each fact that a predicate reads. */
-import type { AnyStateMachine } from 'xstate'
-import type { NodeView } from '../../../../protocols/model/index.js'
+import type { InnerNodeView } from '../../../semantics/index.js'
 
-export type View = NodeView<AnyStateMachine>
+export type View = InnerNodeView
 
 /** Reads a fact of a node. */
 export type Read = (view: View) => unknown
@@ -14,7 +13,7 @@ export type Read = (view: View) => unknown
  * @param report receives a name for each kind of read, and returns the value
  */
 export function notedNode(current: () => View, report: (name: string, read: Read) => unknown): View {
-  const all = () => report('all', (node) => [node.up, node.value, node.context, node.status])
+  const all = () => report('all', (node) => [node.up, node.value, node.context, node.status, node.error, node.tree])
   return new Proxy({ ...current() } as View, {
     get: (_, key) => {
       switch (key) {
@@ -26,7 +25,12 @@ export function notedNode(current: () => View, report: (name: string, read: Read
         case 'up':
         case 'status':
         case 'value':
+        case 'error':
+        case 'hasExcess':
           return report(key, (node) => node[key])
+        case 'children':
+          report(key, (node) => node.tree)
+          break
         case 'matches':
           return (value: never) => report(`matches ${JSON.stringify(value)}`, (node) => node.matches(value))
         case 'hasTag':

@@ -67,7 +67,12 @@ export class RecordingViews extends Views {
             this.#note(role, 'node', key, contextIdentity)
             return context
           }
-          if (Object.hasOwn(target, key)) this.#note(role, 'node', key, (node) => node[key])
+          if (key === 'can') {
+            this.#note(role, 'node', 'value', (node) => node.value)
+            this.#note(role, 'node', 'status', (node) => node.status)
+            this.#note(role, 'context', '', wholeContext)
+          } else if (key === 'children') this.#note(role, 'node', 'tree', (node) => node.tree)
+          else if (Object.hasOwn(target, key)) this.#note(role, 'node', key, (node) => node[key])
           return view[key]
         },
       },

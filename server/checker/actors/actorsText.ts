@@ -1,0 +1,43 @@
+/** What a verdict assumes of the actors whose bodies never run, in words. */
+import type { Protocol } from '../../../protocols/model/index.js'
+import type { Logic, Model } from '../../semantics/index.js'
+import { listed, plural } from '../../wire/text/amounts.js'
+import { knownActors } from './knownActors.js'
+
+/** One phrase for all actors of a role of which the same is assumed. @param nodes see {@link knownActors} */
+export function actorsText(protocol: Protocol, nodes?: Model['nodes']): string[] {
+  return knownActors(protocol, nodes).flatMap(({ role, logics }) => {
+    const unrun = logics.filter(({ runs }) => !runs)
+    const phrases = [...new Set(unrun.map(assumedOf))].map((assumed) => {
+      const names = [...new Set(unrun.filter((logic) => assumedOf(logic) === assumed).map(({ name }) => `"${name}"`))]
+      return `${names.length > 1 ? 'each of ' : ''}${listed(names)} (${role}) ${assumed}`
+    })
+    const isOutside = protocol.nodes[role].parent === 'outside'
+    return [...phrases, ...(isOutside ? [`the parent of ${role} is outside the protocol and never answers`] : [])]
+  })
+}
+
+function assumedOf({ kind, options = {} }: Logic): string {
+  const { resolves, rejects, hangs, calls, sends, listens, max } = options
+  if (calls !== undefined)
+    return `waits for the answer of ${typeof calls === 'string' ? calls : 'the node that it calls'}`
+  if (kind === 'promise') {
+    const outcomes = [
+      ...(isEmpty(resolves) ? [] : [`resolves ${resolves ? 'as declared' : 'with undefined'}`]),
+      ...(isEmpty(rejects) ? [] : [`rejects ${rejects ? 'as declared' : 'with an Error'}`]),
+    ]
+    return outcomes.length === 0
+      ? 'never settles'
+      : `${outcomes.join(' or ')} ${hangs ? 'or hangs' : 'and never hangs'}`
+  }
+  const declared = `sends ${max === undefined ? 'only the declared events' : `at most ${plural(max, 'declared event')}`}`
+  const sent = [
+    ...(sends && !isEmpty(sends) ? [declared] : []),
+    ...(listens ? ['passes on messages while it lives'] : []),
+  ]
+  const mayEnd = (given: typeof resolves) => (given ? !isEmpty(given) : kind !== 'callback')
+  const ends = [...(mayEnd(resolves) ? ['complete'] : []), ...(mayEnd(rejects) ? ['fail'] : [])]
+  return `${sent.join(' and ') || 'sends nothing'}${ends.length > 0 ? ` and may ${ends.join(' or ')}` : ''}`
+}
+
+const isEmpty = (given: unknown): boolean => Array.isArray(given) && given.length === 0

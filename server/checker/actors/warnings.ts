@@ -1,0 +1,46 @@
+/** Warnings about the option `actors`: entries without an actor, and actors that probably lack an entry. */
+import type { AnyStateMachine } from 'xstate'
+import { nearest } from '../../../protocols/model/validation/nearest.js'
+import { type Logic, type Model, stateNodes } from '../../semantics/index.js'
+import { listed } from '../../wire/text/amounts.js'
+import { keyText } from './bounds.js'
+import { knownActors } from './knownActors.js'
+
+/** @param unsent types of the events that machines handle and that nothing sends, as far as that is certain */
+export function actorWarnings(
+  { protocol, nodes }: Pick<Model, 'protocol' | 'nodes'>,
+  unsent: readonly string[],
+): string[] {
+  return knownActors(protocol, nodes).flatMap(({ role, logics }) => {
+    const { machine, actors = {} } = protocol.nodes[role]
+    const names = [...new Set(logics.map(({ name }) => name))]
+    const unused = Object.keys(actors).filter((name) => !names.includes(name))
+    return [...unused.map((name) => unusedText(role, name, names)), ...silenceText(role, machine, logics, unsent)]
+  })
+}
+
+function unusedText(role: string, name: string, names: readonly string[]): string {
+  const meant = nearest(name, names) ?? names.find((other) => other.endsWith(`.${name}`))
+  const others =
+    names.length > 0 ? `Its actors are ${listed(names.map((other) => `"${other}"`))}.` : 'It has no actors.'
+  const hint = meant ? `Did you mean "${meant}"?` : others
+  return `\`actors\` of ${role} has options for "${name}", but no actor of this name was found, so they have no effect. ${hint}`
+}
+
+function silenceText(
+  role: string,
+  { root }: AnyStateMachine,
+  logics: readonly Logic[],
+  unsent: readonly string[],
+): string[] {
+  const silent = logics.filter(
+    ({ kind, options }) => (kind === 'callback' || kind === 'event observable') && !options?.sends && !options?.listens,
+  )
+  const awaited = unsent.filter((type) => stateNodes(root).some(({ transitions }) => transitions.has(type)))
+  if (silent.length === 0 || awaited.length === 0) return []
+  const names = listed([...new Set(silent.map(({ name }) => `"${name}"`))])
+  const option = `actors: { ${keyText(silent[0].name)}: { sends: [{ type: '${awaited[0]}' }] } }`
+  return [
+    `${role} waits for ${listed(awaited.map((type) => `"${type}"`))}, which nothing sends, and ${names} never ${silent.length > 1 ? 'send' : 'sends'} anything in a check. If that is where the events come from, declare them: \`${option}\`.`,
+  ]
+}

@@ -1,0 +1,53 @@
+/**
+ * Judging errors and bounding children takes time in every state, and few protocols need it. So a check begins without
+ * both, and begins again when a step first shows that it needs one.
+ */
+import type { Protocol } from '../../protocols/model/index.js'
+import { impliedName, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
+import type { Model } from '../semantics/index.js'
+
+/** `error`: a node stops with an error. `excess`: a node has more live children than it may. */
+export type Incident = 'error' | 'excess'
+
+/** A protocol as a check searches it. Searches of other protocols ignore incidents. */
+interface Prepared extends Protocol {
+  readonly preparedFor?: readonly Incident[]
+  /** The protocol without what was added for the incidents. */
+  readonly unprepared?: Protocol
+}
+
+/** Thrown if a search has to begin again. */
+export class NewIncident extends Error {
+  /** @param incidents all for which the next search must be prepared */
+  constructor(readonly incidents: readonly Incident[]) {
+    super('The search is not prepared for what a node has done.')
+  }
+}
+
+/** @param declared the protocol with all its properties, if some were left out */
+export function prepared(protocol: Protocol, declared: Protocol, incidents: readonly Incident[]): Protocol {
+  const judged = incidents.includes('error') ? withImpliedProperty(protocol, declared) : protocol
+  const bounded = incidents.includes('excess') ? withBoundOnChildren(judged) : judged
+  const preparedFor = united(incidents, impliedName(declared) === undefined ? ['error'] : [])
+  return { ...bounded, preparedFor, unprepared: protocol } as Prepared
+}
+
+export const incidentsOf = (protocol: Prepared): readonly Incident[] => protocol.preparedFor ?? []
+
+/** The protocol by which checkpoints know a check, whatever its incidents are. */
+export const unprepared = (protocol: Prepared): Protocol => protocol.unprepared ?? protocol
+
+/** @throws NewIncident if the protocol is not prepared for one of these */
+export function assertPreparedFor({ preparedFor }: Prepared, incidents: readonly Incident[]): void {
+  if (preparedFor && incidents.some((incident) => !preparedFor.includes(incident)))
+    throw new NewIncident(united(preparedFor, incidents))
+}
+
+/** @throws NewIncident if a step of the model has had an incident for which its protocol is not prepared */
+export function assertPrepared({ protocol, coverage }: Model): void {
+  if (coverage.hasErrors) assertPreparedFor(protocol, ['error'])
+  if (coverage.excesses.size > 0) assertPreparedFor(protocol, ['excess'])
+}
+
+const united = (some: readonly Incident[], others: readonly Incident[]): Incident[] =>
+  [...new Set([...some, ...others])].sort()
