@@ -82,7 +82,7 @@ export function contextKeysOf(
 ): readonly string[] | undefined {
   let context: unknown = machine.config.context ?? {}
   try {
-    if (typeof context === 'function') context = context({ input })
+    if (typeof context === 'function') context = guarded(() => (context as (args: object) => unknown)({ input }))
   } catch {
     return undefined
   }
@@ -96,6 +96,14 @@ export function contextKeysOf(
   const isAdded = (key: string) =>
     functions.some((each) => mentions(each, key)) || (functions.length > 0 && !isMisspelt(key, known))
   return [...new Set([...known, ...asked.filter(isAdded)])]
+}
+
+/** Key of the engine's global function that runs work without letting it write files or use the network. */
+export const guardOfEngine = Symbol.for('protocol-notebook.guard')
+
+function guarded<T>(work: () => T): T {
+  const guard = (globalThis as { [guardOfEngine]?: (work: () => T) => T })[guardOfEngine]
+  return guard ? guard(work) : work()
 }
 
 const afterKeys = ({ root }: AnyStateMachine): readonly string[] =>

@@ -23,6 +23,8 @@ export function runAction({ exec, info, params, type }: Action, rules: EffectRul
     rules.skipped.add(skippedName(result.observation))
   } else if (result instanceof Promise) {
     result.catch(() => {}) // The promise is refused below, so its own error does not matter.
-    throw new ImpureError(`The action "${type}" is asynchronous: nothing waits for it. Send a message instead.`)
+    throw new ImpureError(
+      `The action "${type}" returns a promise, and a step cannot wait for it. Invoke it as an actor, or give it a meaning in the option effects.`,
+    )
   }
 }

@@ -7,6 +7,7 @@
 import nodeCrypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
 import { chooserOfNode, clockOfNode } from '../../../protocols/model/index.js'
+import { guardOfEngine } from '../../../protocols/model/validation/machineNames.js'
 import { nodeChooser } from '../choices/nodeChooser.js'
 import { WorldGuard } from '../effects/worldGuard.js'
 import { mixPair } from '../interning/hash.js'
@@ -23,7 +24,7 @@ const refuse = (what: string, instead: string) =>
   }
 
 const time = 'use `after` or a delayed raise; `readClock()` reads the clock of the node.'
-const outside = 'make the other system a node, and send it a message.'
+const outside = 'move it into a plain action, which a check records and does not run, or make the other system a node.'
 const onlyNodes = 'only the machine of a node may use it, in a check or a simulation.'
 
 /** The time that the role declares, or that on the clock of the node. */
@@ -103,6 +104,9 @@ const guard = new WorldGuard(
         'which a check records and does not run, or replace the action with the option effects of its role.',
     ),
 )
+
+// `protocol(...)` computes a first context to check the names of durable keys.
+Object.assign(globalThis, { [guardOfEngine]: <T>(work: () => T): T => guard.guarded(work) })
 
 /** Runs work that may use files, connections and processes although {@link pure} has called it. */
 export const unguarded = <T>(work: () => T): T => guard.unguarded(work)

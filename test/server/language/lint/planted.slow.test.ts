@@ -62,7 +62,7 @@ const planted: { readonly [code: string]: Plant } = {
     ],
   ],
   PN117: ['raft', ['server.some(({ context }) => context.commit > 0)', 'true']],
-  PN118: ['raft', [inFollower, `invoke: { src: 'timer' }, ${inFollower}`]],
+  PN118: ['raft', [inFollower, `entry: assign({ child: ({ spawn }) => spawn(createMachine({})) }), ${inFollower}`]],
   PN119: [
     'raft',
     ['await check(raft)', "await check(raft, { reductions: { symmetry: ['server'] } })"],
@@ -80,6 +80,7 @@ const planted: { readonly [code: string]: Plant } = {
   PN129: ['raft', ["only: ['election safety']", "only: ['electoin safety']"]],
   PN130: ['raft', ["guard: 'elected', target: 'leader'", "guard: 'elected', target: ['leader'].at(0)"]],
   PN131: ['raft', [inFollower, "after: { electionTimeout: ['follower'] },"]],
+  PN132: ['raft', [inFollower, `entry: () => assign({ term: 0 }), ${inFollower}`]],
 }
 
 test('for every rule a fault is planted', () => {

@@ -82,6 +82,8 @@ test('so are a guard, a context function and a property', async () => {
     checked(createMachine({ context: () => ({ pings: write() }), on: { go: {} } })),
     /Writing a file/,
   )
+  const durable = createMachine({ context: () => ({ kept: write() }) })
+  protocol({ name: 'Durable', nodes: { p: { machine: durable, durable: ['kept'] } } })
   const writing = protocol({
     name: 'Writing',
     nodes: { p: { machine: createMachine({}) } },
