@@ -2,7 +2,7 @@
 import type { Protocol } from '../../protocols/model/index.js'
 import { propertiesOf, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
 import { Progress } from '../search/index.js'
-import { Model, now, pause, pure, Slices, slice, transitionId } from '../semantics/index.js'
+import { Model, now, pause, pure, Slices, skippedText, slice, transitionId } from '../semantics/index.js'
 import { Replay, traceOf as traceOfFinding } from '../traces/index.js'
 import type { CheckProgress } from '../wire/report.js'
 import type { Trace, TransitionId } from '../wire/trace/trace.js'
@@ -51,6 +51,11 @@ export class Covering {
 
   get bytes(): number {
     return this.#model.bytes
+  }
+
+  /** Assumptions about the actions that were not run. */
+  get skipped(): string[] {
+    return skippedText(this.#model.nodes)
   }
 
   /** Transitions of the machines that a trace takes. */

@@ -70,7 +70,7 @@ export function coverReport(
     type: 'check',
     version: 1,
     protocol: protocol.name,
-    assumptions: assumptionsOf(protocol),
+    assumptions: [...assumptionsOf(protocol), ...covering.skipped],
     verdict: overall(verdicts, true),
     asExpected: verdicts.every((verdict) => verdict === 'holds'),
     properties: Object.fromEntries(properties),
