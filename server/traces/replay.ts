@@ -370,7 +370,7 @@ export class Replay implements Replayed {
     }
     if (kind === ActionKind.partition) return { type: 'partition', blocked: blockedLinks(model, a) }
     const action = actionOf(model, coded, was[a])
-    if (action.type === 'timer' && model.localStates.all[was[a]].timers[b].outcome)
+    if (action.type === 'timer' && model.localStates.all[was[a]].timers[indexIn(b)].outcome)
       return { ...action, isOutcome: true }
     if (action.type === 'input') return { type: 'input', node: action.node, event: toJson(action.event) }
     if (action.type === 'byzantine') return { type: 'byzantine', node: action.node, to: action.to }

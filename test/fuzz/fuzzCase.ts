@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { agree } from '../reference/agreement.js'
 import { TooManyOrders } from '../reference/judging/histories.js'
 import { type ProtocolSpec, protocolOf, protocolSpec } from '../reference/random/randomProtocol.js'
+import { withChoices } from '../reference/random/withChoices.js'
 import { interchangeable, reorderable } from '../reference/reducible.js'
 import type { Answer } from '../reference/search.js'
 import { agreeOn, type Engine } from './engines.js'
@@ -15,6 +16,8 @@ export interface FuzzCase {
   readonly states: number
   /** Kind of the second search. */
   readonly engine: Engine
+  /** Do the machines call `choose()` and `toss()`? */
+  readonly chooses?: boolean
 }
 
 export const fuzzCase: fc.Arbitrary<FuzzCase> = fc.record({
@@ -39,6 +42,7 @@ export const fuzzCase: fc.Arbitrary<FuzzCase> = fc.record({
       arbitrary: fc.constantFrom<Engine>('2 threads', '3 threads', '5 threads', '1 compact', '2 compact', '3 compact'),
     },
   ),
+  chooses: fc.constantFrom(false, false, false, true),
 })
 
 /** The protocol, changed so that the engine does not refuse it. */
@@ -57,8 +61,8 @@ function suited(engine: Engine, spec: ProtocolSpec): ProtocolSpec {
  * orders
  * @throws AssertionError if the two disagree
  */
-export async function judge({ spec, inFlight, states, engine }: FuzzCase): Promise<Answer | undefined> {
-  const protocol = protocolOf(suited(engine, spec))
+export async function judge({ spec, inFlight, states, engine, chooses }: FuzzCase): Promise<Answer | undefined> {
+  const protocol = protocolOf(chooses ? withChoices(suited(engine, spec)) : suited(engine, spec))
   try {
     const expected = await agree(protocol, inFlight, states)
     if (expected) await agreeOn(engine, protocol, expected)

@@ -19,6 +19,7 @@ import {
   targetsOf,
 } from './globalState.js'
 import { fire, isDown, keyOfLocal, type Local, type LocalStep, start, step, timerText, turnOf } from './localStep.js'
+import { outcomes } from './outcomes.js'
 import { durableOf } from './storage.js'
 import type { Successor } from './successor.js'
 import { showClocks } from './time/nodeClocks.js'
@@ -91,11 +92,13 @@ function deliverable(protocol: Protocol, state: GlobalState): Delivery[] {
     const before = state.nodes[to]!
     const order = orderOf(event)
     if (isDown(before) && !order) continue
-    const taken = order
-      ? obeyed(protocol, state, to, order)
-      : step(nodeOf(protocol, to), before, { ...event, from } as EventObject)
-    if (protocol.network.unhandled === 'keep' && !order && isIdle(before, taken)) continue
-    found.push({ envelope, position, taken })
+    const all = outcomes(() =>
+      order
+        ? obeyed(protocol, state, to, order)
+        : step(nodeOf(protocol, to), before, { ...event, from } as EventObject),
+    )
+    if (protocol.network.unhandled === 'keep' && !order && all.every((taken) => isIdle(before, taken))) continue
+    found.push(...all.map((taken) => ({ envelope, position, taken })))
   }
   return found
 }
@@ -156,8 +159,8 @@ function turnedAway(protocol: Protocol, state: GlobalState): Successor[] {
     const waiting = network.filter((envelope) => {
       const { from, to, event } = envelope
       if (to !== id || orderOf(event) || own.beside?.includes(event.type)) return false
-      const taken = step(nodeOf(protocol, id), local, { ...event, from } as EventObject)
-      return protocol.network.unhandled !== 'keep' || !isIdle(local, taken)
+      const all = outcomes(() => step(nodeOf(protocol, id), local, { ...event, from } as EventObject))
+      return protocol.network.unhandled !== 'keep' || all.some((taken) => !isIdle(local, taken))
     })
     const found = new Map<string, Envelope>()
     const arrive = (arrived: readonly Envelope[], coming: readonly Envelope[]) => {
@@ -172,15 +175,18 @@ function turnedAway(protocol: Protocol, state: GlobalState): Successor[] {
       }
     }
     arrive([], waiting)
-    return [...found.values()].map((gone): Successor => {
+    return [...found.values()].flatMap((gone) => {
       const { from, to, event } = gone
       const next = { ...state, network: network.toSpliced(network.indexOf(gone), 1) }
-      const refuse = own.refuse && step(nodeOf(protocol, id), local, { type: own.refuse, from } as never as EventObject)
-      return {
-        action: { type: 'lose', from, to, message: { ...event, from } as EventObject, turnedAway: true },
-        state: refuse ? afterStep(protocol, next, id, refuse) : next,
-        envelope: gone,
-      }
+      const refused = () =>
+        own.refuse && step(nodeOf(protocol, id), local, { type: own.refuse, from } as never as EventObject)
+      return outcomes(refused).map(
+        (refuse): Successor => ({
+          action: { type: 'lose', from, to, message: { ...event, from } as EventObject, turnedAway: true },
+          state: refuse ? afterStep(protocol, next, id, refuse) : next,
+          envelope: gone,
+        }),
+      )
     })
   })
 }
@@ -196,11 +202,15 @@ function timers(protocol: Protocol, state: GlobalState): Successor[] {
     // Equal timers give one action. The one that was set first fires, which decides the turns of those that stay.
     const keys = ready.map(keyOf)
     const different = ready.filter((_, at) => keys.indexOf(keys[at]!) === at)
-    return different.map((timer) => ({
-      action: { type: 'timer', node: id, timer: timerText(timer) },
-      state: afterStep(protocol, state, id, fire(nodeOf(protocol, id), local, timer)),
-      timer,
-    }))
+    return different.flatMap((timer) =>
+      outcomes(() => fire(nodeOf(protocol, id), local, timer)).map(
+        (taken): Successor => ({
+          action: { type: 'timer', node: id, timer: timerText(timer) },
+          state: afterStep(protocol, state, id, taken),
+          timer,
+        }),
+      ),
+    )
   })
 }
 
@@ -226,12 +236,14 @@ function inputs(protocol: Protocol, state: GlobalState): Successor[] {
       }
       for (const { id } of nodesOf(protocol).filter((node) => node.role === role)) {
         if (isByzantine(protocol, id)) continue
-        const taken = step(nodeOf(protocol, id), state.nodes[id]!, event as EventObject)
-        if (!taken.handled && isIdle(state.nodes[id]!, taken)) continue
-        found.push({
-          action: { type: 'input', node: id, event },
-          state: afterStep(protocol, { ...state, budgets }, id, taken),
-        })
+        const all = outcomes(() => step(nodeOf(protocol, id), state.nodes[id]!, event as EventObject))
+        if (all.every((taken) => !taken.handled && isIdle(state.nodes[id]!, taken))) continue
+        for (const taken of all) {
+          found.push({
+            action: { type: 'input', node: id, event },
+            state: afterStep(protocol, { ...state, budgets }, id, taken),
+          })
+        }
       }
     }
   }
@@ -256,9 +268,9 @@ function restarts(protocol: Protocol, state: GlobalState): Successor[] {
   if (protocol.faults.crash?.restart === false) return []
   return idsOf(protocol).flatMap((node) => {
     if (!isDown(state.nodes[node]!)) return []
-    return [
-      { action: { type: 'restart', node }, state: afterStep(protocol, state, node, started(protocol, state, node)) },
-    ]
+    return outcomes(() => started(protocol, state, node)).map(
+      (taken): Successor => ({ action: { type: 'restart', node }, state: afterStep(protocol, state, node, taken) }),
+    )
   })
 }
 
@@ -268,8 +280,12 @@ function joins(protocol: Protocol, state: GlobalState): Successor[] {
   return targetsOf(protocol, protocol.membership?.join?.nodes).flatMap((node) => {
     const local = state.nodes[node]!
     if (local.up || !local.absent) return []
-    const taken = started(protocol, state, node)
-    return [{ action: { type: 'join', node }, state: afterStep(protocol, { ...state, budgets }, node, taken) }]
+    return outcomes(() => started(protocol, state, node)).map(
+      (taken): Successor => ({
+        action: { type: 'join', node },
+        state: afterStep(protocol, { ...state, budgets }, node, taken),
+      }),
+    )
   })
 }
 

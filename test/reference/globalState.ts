@@ -11,6 +11,7 @@ import {
 import { type Histories, keyOfHistories, record, startHistories } from './judging/histories.js'
 import { type Monitors, mayPend, observe, startMonitors } from './judging/monitors.js'
 import { keyOfLocal, type Local, type LocalStep, listening, type Node, start } from './localStep.js'
+import { outcomes, withFirstOptions } from './outcomes.js'
 import { storageOf } from './storage.js'
 import { clockOf, namedDelays, ticksOfMessages } from './time/clock.js'
 import { type Clocks, showClocks } from './time/nodeClocks.js'
@@ -120,12 +121,12 @@ const started = new WeakSet<GlobalState>()
 
 export const isInitial = (state: GlobalState): boolean => started.has(state)
 
-/** Global state after all nodes have started, in the order of declaration. */
-export function initialState(
+/** Global states after all nodes have started, in the order of declaration: one for each outcome of their choices. */
+export function afterStart(
   protocol: Protocol,
   choices: Readonly<Record<NodeId, number>> = {},
   clocks?: Clocks,
-): GlobalState {
+): GlobalState[] {
   const { network, faults, inputs, membership } = protocol
   const limit = (max: number | 'unbounded') => (max === 'unbounded' ? Infinity : max)
   const empty: GlobalState = {
@@ -151,12 +152,16 @@ export function initialState(
   }
   showClocks(empty.clocks)
   const late = targetsOf(protocol, membership?.absent ?? [])
-  const state = idsOf(protocol).reduce((state, id) => {
-    const first = late.includes(id) ? neverStarted() : start(nodeOf(protocol, id, choices[id]))
-    return afterStep(protocol, state, id, isByzantine(protocol, id) ? silent(first) : first)
-  }, empty)
-  started.add(state)
-  return state
+  const states = idsOf(protocol).reduce(
+    (states, id) => {
+      const first = () => (late.includes(id) ? neverStarted() : start(nodeOf(protocol, id, choices[id])))
+      const steps = isByzantine(protocol, id) ? [silent(withFirstOptions(first))] : outcomes(first)
+      return states.flatMap((state) => steps.map((step) => afterStep(protocol, state, id, step)))
+    },
+    [empty],
+  )
+  for (const state of states) started.add(state)
+  return states
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Initial states of a protocol whose machines may start with several inputs. */
 import type { NodeId, Protocol } from '../../protocols/model/index.js'
-import { type GlobalState, idsOf, initialState, inputsOf, isByzantine } from './globalState.js'
+import { afterStart, type GlobalState, idsOf, inputsOf, isByzantine } from './globalState.js'
 import { initialClocks } from './time/nodeClocks.js'
 import { viewOf } from './view.js'
 
@@ -14,7 +14,7 @@ export function initialStates(protocol: Protocol): readonly GlobalState[] {
     [{}],
   )
   const all = combinations.flatMap((inputs) =>
-    initialClocks(protocol).map((clocks) => initialState(protocol, inputs, clocks)),
+    initialClocks(protocol).flatMap((clocks) => afterStart(protocol, inputs, clocks)),
   )
   return all.filter((state) => protocol.initially?.(viewOf(protocol, state) as never) ?? true)
 }

@@ -97,7 +97,7 @@ const nothing = createMachine({})
 export function start(node: Node, durable: Durable = {}): LocalStep {
   const context = initialContext(node, durable)
   const overlaid = new StateMachine(
-    { ...node.machine.config, context: () => initialContext(node, durable) } as never,
+    { ...node.machine.config, context: () => context } as never,
     node.machine.implementations as never,
   )
   const stored = durableOf(node.storage, context)

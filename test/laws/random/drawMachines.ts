@@ -45,7 +45,7 @@ const actionSpec = weighted<ActionSpec>([4, sendSpec], [2, timerSpec], [7, other
 
 const guardSpec = weighted<GuardSpec>(
   [5, fc.record({ if: fc.constant('data' as const), test: fc.nat(2) })],
-  [1, fc.record({ if: fc.constantFrom('voted' as const, 'voted first' as const) })],
+  [1, fc.record({ if: fc.constantFrom('voted' as const, 'voted first' as const, 'toss' as const) })],
 )
 
 const place = fc.constantFrom<Place>('s0', 's0', 's1', 's1', 's2')

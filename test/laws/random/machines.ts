@@ -7,6 +7,7 @@ import {
   adjustClock,
   boot,
   broadcast,
+  choose,
   invoke,
   measure,
   type NodeInput,
@@ -16,6 +17,7 @@ import {
   retire,
   send,
   sync,
+  toss,
   uniform,
 } from '../../../protocols/model/index.js'
 import { type DataSpec, dataOf } from './data.js'
@@ -38,6 +40,7 @@ export const others = [
   'boot',
   'retire',
   'adjustClock',
+  'gamble',
 ] as const
 
 export type Delay = 10 | 20 | 30 | 'wait' | 'backoff'
@@ -48,7 +51,9 @@ export type ActionSpec =
   /** `restart` cancels the timer of this type and sets it again; `set` adds a timer without an id. */
   | { readonly do: 'restart' | 'set' | 'cancel'; readonly type: string; readonly delay: Delay }
 
-export type GuardSpec = { readonly if: 'data'; readonly test: number } | { readonly if: 'voted' | 'voted first' }
+export type GuardSpec =
+  | { readonly if: 'data'; readonly test: number }
+  | { readonly if: 'voted' | 'voted first' | 'toss' }
 
 export interface Rule {
   /** `undefined`: in every state. */
@@ -152,6 +157,7 @@ function guardOf(spec: GuardSpec, { data }: Traits): (args: Args) => boolean {
     const test = dataOf(data).tests[spec.test]!
     return ({ context, event }) => test(context.data, event.data)
   }
+  if (spec.if === 'toss') return () => toss()
   if (spec.if === 'voted') return ({ context }) => context.votes.size > 0
   return ({ context, event }) => [...context.votes][0] === event.from
 }
@@ -203,6 +209,9 @@ function effectsOf(spec: ActionSpec, args: Args, traits: Traits): unknown[] {
       const votes = traits.fillsBackwards ? [voter, ...context.votes] : [...context.votes, voter]
       return [update(() => ({ votes: new Set(votes) }))]
     }
+    case 'gamble':
+      if (spec.variant === 0) return choose(recording(0), recording(1), [])
+      return toss() ? [] : [update(() => ({ votes: new Set(context.votes).add(choose(traits.ids)) }))]
     case 'emit':
       return recording(spec.variant)
     case 'sync':

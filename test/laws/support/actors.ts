@@ -2,6 +2,7 @@
 import { type AnyActor, type AnyEventObject, createActor, createMachine, fromCallback, spawnChild } from 'xstate'
 import { nodesOf } from '../../../protocols/model/index.js'
 import { Random } from '../../../server/search/index.js'
+import { choosing } from '../../reference/outcomes.js'
 import type { AnyView } from '../../reference/view.js'
 import { summaryOf } from '../random/properties.js'
 import { type ProtocolSpec, protocolOf, traitsOf } from '../random/protocols.js'
@@ -17,6 +18,14 @@ export const forActors = (spec: ProtocolSpec): ProtocolSpec => ({
 
 /** Summaries of the states of one run. */
 export function runOfActors(spec: ProtocolSpec, seed: number, steps: number): string[] {
+  const random = new Random(seed)
+  return choosing(
+    (count) => random.below(count),
+    () => summariesOf(spec, random, steps),
+  )
+}
+
+function summariesOf(spec: ProtocolSpec, random: Random, steps: number): string[] {
   const protocol = protocolOf(spec)
   const nodes = nodesOf(protocol)
   const idsOf = (role: string) => nodes.filter((node) => node.role === role).map(({ id }) => id)
@@ -69,7 +78,6 @@ export function runOfActors(spec: ProtocolSpec, seed: number, steps: number): st
     const view = Object.fromEntries(Object.entries(byRole).map(([role, ids]) => [role, ids.map(nodeView)]))
     return summaryOf(view as unknown as AnyView, traitsOf(spec))
   }
-  const random = new Random(seed)
   const summaries = [summary()]
   for (let next = possible(); next.length > 0 && summaries.length <= steps; next = possible()) {
     next[random.below(next.length)]!()

@@ -13,7 +13,7 @@ import {
   raise,
   sendTo,
 } from 'xstate'
-import { broadcast, invoke, type NodeInput, respond, send, sync } from '../../../protocols/model/index.js'
+import { broadcast, choose, invoke, type NodeInput, respond, send, sync, toss } from '../../../protocols/model/index.js'
 
 /** The context of every random machine. `n` counts modulo 3; the collections hold node ids. */
 export interface RandomContext {
@@ -123,6 +123,9 @@ type Simple = (typeof simpleActions)[keyof typeof simpleActions] extends fc.Arbi
 export type ActionSpec =
   | Simple
   | { readonly do: 'raise' }
+  // Only `withChoices` makes these two, and the guard `toss`.
+  | { readonly do: 'countAny' | 'toggleAny' }
+  | { readonly do: 'sendAny'; readonly type: string; readonly k: number | 'n' }
   | { readonly do: 'sendItself'; readonly type?: string }
   | {
       readonly do: 'enqueue'
@@ -131,7 +134,7 @@ export type ActionSpec =
     }
 
 export type GuardSpec =
-  | { readonly if: 'n' | 'k' | 'size' | 'atLeast' | 'first'; readonly than: number }
+  | { readonly if: 'n' | 'k' | 'size' | 'atLeast' | 'first' | 'toss'; readonly than: number }
   | { readonly if: 'not' | 'and' | 'or'; readonly of: readonly GuardSpec[] }
 
 const simpleGuard: fc.Arbitrary<GuardSpec> = fc.record({
@@ -212,6 +215,8 @@ export function guardOf(spec: GuardSpec): unknown {
       return ({ context }: Arguments) => context.set.size >= spec.than
     case 'first':
       return ({ context }: Arguments) => [...context.set][0] === context.id
+    case 'toss':
+      return ({ context }: Arguments) => toss(context.n === 2 ? 0 : 0.5)
     case 'atLeast':
       return { type: 'atLeast', params: { min: spec.than } }
     case 'not':
@@ -237,6 +242,19 @@ export function actionOf(spec: ActionSpec): unknown {
   switch (spec.do) {
     case 'count':
       return update(({ context }) => ({ n: (context.n + spec.by) % 3 }))
+    case 'countAny':
+      return update(({ context }) => ({ n: (context.n + (toss() ? 0 : choose(1, context.n))) % 3 }))
+    case 'toggleAny':
+      return update(({ context: { set, all } }) => {
+        if (set.size < 2) return { set: new Set(set).add(choose(all)) }
+        const gone = choose(set)
+        return { set: new Set([...set].filter((id) => id !== gone)) }
+      })
+    case 'sendAny':
+      return enqueueActions(({ context, enqueue }) => {
+        const to = others(context)
+        if (to.length > 0) enqueue(send(() => choose(to), message(spec.type, spec.k)))
+      })
     case 'countByParameter':
       return {
         type: 'countBy',

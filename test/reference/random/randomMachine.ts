@@ -1,6 +1,7 @@
 /** Random small statecharts: as plain data, which shrinks and prints well, and as XState machines. */
 import fc from 'fast-check'
 import { type AnyStateMachine, setup } from 'xstate'
+import { choose } from '../../../protocols/model/index.js'
 import {
   type ActionSpec,
   actionOf,
@@ -50,6 +51,8 @@ export interface MachineSpec {
   readonly states: readonly StateSpec[]
   readonly on: readonly TransitionSpec[]
   readonly entry: readonly ActionSpec[]
+  /** Does its `context` function make a choice? */
+  readonly choosesAtStart?: boolean
 }
 
 /** A value in `percent` of all cases, otherwise `undefined`. */
@@ -135,7 +138,7 @@ export const machineSpec: fc.Arbitrary<MachineSpec> = fc.record({
 export function machineOf(spec: MachineSpec): AnyStateMachine {
   const targets = spec.states.flatMap((child, index) => idsIn(child, [`s${index}`]))
   const machine = setup(implementations as never).createMachine({
-    context: initialContextOf,
+    context: (args: never) => ({ ...initialContextOf(args), ...(spec.choosesAtStart && { n: choose(0, 1) }) }),
     initial: 's0',
     entry: spec.entry.map(actionOf),
     on: onOf(spec.on, targets),
