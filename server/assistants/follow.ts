@@ -35,7 +35,7 @@ function describe({ trace, moments, at, enabled, properties, why, fault }: Explo
     .filter((_, index) => moments[at].values[index] === 'violated')
     .map(({ name }) => ({ property: name, why: why[name] }))
   const next = enabled.map(({ step, violates }: EnabledAction) => ({
-    step: stepText(step.action, messages, step.sent),
+    step: stepText(step, messages),
     leadsTo: [step.text, ...nodeChangesTexts(step.changes, shortText)].join('; '),
     ...(violates.length > 0 && { violates }),
   }))

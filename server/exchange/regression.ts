@@ -1,5 +1,5 @@
 /** A trace as a cell that replays it, so that a counterexample becomes a test. */
-import type { JsonValue, Trace, TraceAction, TraceMessage } from '../wire/trace/trace.js'
+import type { JsonValue, Trace, TraceAction, TraceMessage, TraceStep } from '../wire/trace/trace.js'
 
 /**
  * Text of a cell that replays the trace.
@@ -35,9 +35,9 @@ function stepTexts(trace: Trace): string[] {
   }
   add(trace.initial.sent)
   return trace.steps.map((step) => {
-    const text = stepText(step.action, messages, step.sent)
+    const text = stepText(step, messages)
     add(step.sent)
-    return `    ${step.chosen ? `${text.slice(0, -2)}, chosen: ${literal(step.chosen)} }` : text},`
+    return `    ${text},`
   })
 }
 
@@ -52,7 +52,13 @@ export function exploringCell(trace: Trace, steps: number, protocol: string): st
   return [`await explore(${protocol}, {`, '  from: [', ...taken, '  ],', '})'].join('\n')
 }
 
-export function stepText(
+/** A step in the words of `replay`. */
+export function stepText({ action, sent, chosen }: TraceStep, messages: ReadonlyMap<string, TraceMessage>): string {
+  const text = actionText(action, messages, sent)
+  return chosen ? `${text.slice(0, -' }'.length)}, chosen: ${literal(chosen)} }` : text
+}
+
+function actionText(
   action: TraceAction,
   messages: ReadonlyMap<string, TraceMessage>,
   sent: readonly TraceMessage[],

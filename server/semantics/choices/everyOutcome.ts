@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { number } from '../../wire/text/amounts.js'
 import { ImpureError } from '../values/purity.js'
-import { type Choice, type Picker, Tape } from './tape.js'
+import { type Choice, otherChoices, type Picker, Tape } from './tape.js'
 
 /** Limit on the outcomes of a step. Their numbers must fit into an operand; see operands.ts. */
 const mostOutcomes = 10_000
@@ -44,8 +44,11 @@ export function* everyOutcome<T>(work: () => T): Generator<Played<T>, void> {
   }
   for (;;) {
     const choices = begun
-    const result = new Tape(first, choices).play(work)
-    // The machine has caught the error.
+    const tape = new Tape(first, choices)
+    const result = tape.play(work)
+    // Something has remembered the result of an earlier outcome, so the other options would never be tried.
+    if (tape.used < choices.length) refusal ??= otherChoices
+    // A machine may also have caught the error about a limit.
     if (refusal) throw new ProtocolError(`A machine is refused: ${refusal}`)
     yield { result, choices }
     const last = choices.findLastIndex(({ options, index }) => index < options.length - 1)

@@ -25,7 +25,13 @@ export const pickerOf =
   ({ length }, _, place) =>
     (indices[place] ?? 0) % length
 
+export const otherChoices =
+  'the same step made other choices when it ran again. A machine must depend only on its context and the event; ' +
+  'look for a variable outside of the machine that its guards or actions use.'
+
 export class Tape implements Chooser {
+  /** Largest number of choices that a run has made. */
+  used = 0
   #place = 0
   #runs = 0
 
@@ -55,18 +61,14 @@ export class Tape implements Chooser {
 
   choose(options: readonly unknown[], probability: number | undefined): unknown {
     const place = this.#place++
+    this.used = Math.max(this.used, this.#place)
     if (place === this.choices.length && this.#runs <= 1) {
       const index = this.picker(options, probability, place)
       this.choices.push({ options, index })
       return options[index]
     }
     const first = this.choices[place] as Choice | undefined
-    if (first?.options.length !== options.length) {
-      throw new ImpureError(
-        'the same step made other choices when it ran again. A machine must depend only on its context and the event; ' +
-          'look for a variable outside of the machine that its guards or actions use.',
-      )
-    }
+    if (first?.options.length !== options.length) throw new ImpureError(otherChoices)
     // The same options in another order give the same outcomes, so a choice among them does not make the order matter.
     return (isPermutation(options, first.options) ? first.options : options)[first.index]
   }

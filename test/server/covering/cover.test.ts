@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { and, assign, setup } from 'xstate'
-import { type Message, protocol, reply, send } from '../../../protocols/model/index.js'
+import { type Message, protocol, reply, send, toss } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
 import { cover } from '../../../server/execution/cover.js'
 import { neverTaken } from '../../../server/wire/neverTaken.js'
@@ -165,4 +165,25 @@ test('a search that ends early says so', async () => {
   )
   assert.ok(report.vacuity.transitions.length > 1)
   await assert.rejects(cover(counting(), { roles: ['conter' as 'counter'] }), /is not a role; did you mean counter\?/)
+})
+
+test('each outcome of a choice gets its trace', async () => {
+  const machine = setup({ guards: { isLucky: () => toss() } }).createMachine({
+    on: {
+      read: [
+        { guard: 'isLucky', actions: send('client1', { type: 'won' }) },
+        { actions: send('client1', { type: 'lost' }) },
+      ],
+    },
+  })
+  const report = await cover(protocol({ name: 'Luck', nodes: { client: { machine: client }, counter: { machine } } }))
+  assert.deepEqual(
+    Object.values(textsOf(report))
+      .flatMap((texts) => texts ?? [])
+      .sort(),
+    [
+      'counter1 receives read from client1; it chooses false → lost',
+      'counter1 receives read from client1; it chooses true → won',
+    ],
+  )
 })

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { assign, setup } from 'xstate'
-import { type Message, oneOf, protocol, reply, send } from '../../../protocols/model/index.js'
+import { choose, type Message, oneOf, protocol, reply, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
 import { replay } from '../../../server/conformance/index.js'
 import { drive } from '../../../server/driver/index.js'
@@ -259,4 +259,43 @@ test('only a whole counterexample of the protocol can be followed', async () => 
     drive(store, { program: { server: ['node'] }, follow: trace }),
     /follow is a trace of other nodes \(candidate1, candidate2, voter1\) than those of this protocol/,
   )
+})
+
+test('machines choose as in the trace; a program that chooses otherwise is not judged', async () => {
+  const numbers = Array.from({ length: 30 }, (_, index) => index)
+  const asker = setup({
+    types: { context: {} as { first: number }, events: {} as Message<{ type: 'got'; value: number }> },
+  }).createMachine({
+    context: () => ({ first: choose(numbers) }),
+    initial: 'waiting',
+    states: {
+      waiting: {
+        after: {
+          1: {
+            target: 'asking',
+            actions: send('echo1', ({ context }) => ({ type: 'ask', value: context.first + choose(numbers) })),
+          },
+        },
+      },
+      asking: { on: { got: { guard: ({ event }) => event.value === 59, target: 'hit' } } },
+      hit: {},
+    },
+  })
+  const echo = setup({ types: { events: {} as Message<{ type: 'ask'; value: number }> } }).createMachine({
+    on: { ask: { actions: reply(({ event }) => ({ type: 'got', value: event.value + choose(0, 1) })) } },
+  })
+  const echoing = protocol({
+    name: 'An echo',
+    nodes: { asker: { machine: asker }, echo: { machine: echo } },
+    properties: ({ always }) => ({ 'no hit': always(({ asker }) => !asker[0]!.matches('hit')) }),
+  })
+  const follow = (await check(echoing)).properties['no hit'].trace
+  const adding = async (more: number) => {
+    const program = { echo: node(`answer({ type: 'got', value: body.value + ${more} })`) }
+    return (await drive(echoing, { program, follow })).properties[withoutBug]
+  }
+  assert.equal((await adding(1)).judgement, 'violated')
+  const { judgement, text } = await adding(0)
+  assert.equal(judgement, 'not judged')
+  assert.match(text, /may have chosen otherwise/)
 })

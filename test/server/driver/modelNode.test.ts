@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, type EventObject, setup } from 'xstate'
-import { type Message, type Protocol, protocol, reply, send } from '../../../protocols/model/index.js'
+import { choose, type Message, type Protocol, protocol, reply, send } from '../../../protocols/model/index.js'
 import { compared, type NodeEvent } from '../../../server/driver/modelNode.js'
 import { Model, pure } from '../../../server/semantics/index.js'
 
@@ -71,3 +71,15 @@ for (const [what, events, instead] of [
     assert.deepEqual(outcomeOf(events), { outcome: 'impossible', at: events.length - 1, instead })
   })
 }
+
+test('a program may send what any outcome of a choice sends, and nothing else', () => {
+  const answer = reply(() => ({ type: 'sum', value: choose(1, 2) }))
+  const machine = setup({}).createMachine({ on: { add: { actions: answer as never } } })
+  const guessing = protocol({ name: 'Guessing', nodes: { client: adding.nodes.client, adder: { machine } } })
+  const model = pure(() => new Model(guessing as unknown as Protocol))
+  const outcomes = [1, 2, 3].map((value) => pure(() => compared(model, node, [add(client1, 0), sum(client1, value)])))
+  assert.deepEqual(
+    outcomes.map(({ outcome }) => outcome),
+    ['possible', 'possible', 'impossible'],
+  )
+})

@@ -15,6 +15,7 @@ import { type TlaModule, tlaOf } from '../../../server/tla/index.js'
 import { diningPhilosophers } from '../../models/diningPhilosophers.js'
 import { twoPhaseCommit } from '../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
+import { withChoices } from '../../reference/random/withChoices.js'
 import { Evaluator, parsed } from './evaluator.js'
 
 const { TLA2TOOLS: jar, TLA_RUNS: numRuns = 30 } = process.env
@@ -79,7 +80,8 @@ for (const protocol of [diningPhilosophers(3), twoPhaseCommit(3)] as unknown as 
 
 test('the modules of random protocols agree with the checker', async () => {
   let compared = 0
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.asyncProperty(protocolSpec, async (drawn) => {
+    const spec = compared % 3 === 0 ? withChoices(drawn) : drawn
     const { crash, loss: _, ...faults } = { loss: undefined, ...spec.faults }
     const protocol = protocolOf({
       ...{ ...spec, timing: undefined, wait: undefined, membership: undefined, capacity: undefined },

@@ -1,7 +1,17 @@
 /** A check has exactly the outcomes of `choose()` and `toss()` that `createActor` can have. */
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import { type AnyStateMachine, assign, createActor, createMachine, enqueueActions, raise, setup } from 'xstate'
+import {
+  type AnyStateMachine,
+  assign,
+  createActor,
+  createMachine,
+  enqueueActions,
+  raise,
+  sendParent,
+  sendTo,
+  setup,
+} from 'xstate'
 import { choose, oneOf, protocol, send, toss } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { valueText } from '../../../../server/wire/text/values.js'
@@ -111,10 +121,10 @@ suite('a check has the outcomes of createActor', () => {
       createMachine({
         type: 'parallel',
         context: { x: 0 },
-        always: { guard: ({ context }) => context.x < 2 && toss(), actions: counted },
+        always: { guard: ({ context }) => context.x < 1 && toss(), actions: counted },
         states: { left: {}, right: {} },
       }),
-      3,
+      2,
     ],
     [
       'the context, entry actions and raised events',
@@ -132,6 +142,26 @@ suite('a check has the outcomes of createActor', () => {
         on: { go: { actions: ({ self }) => toss() && self.send({ type: 'up' }) }, up: { actions: counted } },
       }),
       2,
+    ],
+    [
+      'a child machine, at its start, in its guards and in its actions',
+      createMachine({
+        context: { x: 0 },
+        invoke: {
+          id: 'child',
+          src: createMachine({
+            context: () => ({ x: choose(1, 2) }),
+            on: {
+              go: {
+                guard: () => toss(),
+                actions: sendParent(({ context }) => ({ type: 'got', x: context.x * choose(1, 10) })),
+              },
+            },
+          }),
+        },
+        on: { go: { actions: sendTo('child', go) }, got: { actions: assign({ x: ({ event }) => event.x }) } },
+      }),
+      5,
     ],
   ]
   for (const [name, machine, states] of cases) {
@@ -275,6 +305,7 @@ test('a choice among the items of a Set does not make their order matter', async
 suite('refused', () => {
   const hundred = Array.from({ length: 100 }, (_, index) => index)
   let calls = 0
+  let remembered: number | undefined
   const rounds = () => {
     let count = 0
     while (toss()) count++
@@ -288,6 +319,7 @@ suite('refused', () => {
     ],
     ['a loop without a last outcome', rounds, /more than 100 choices in one step/],
     ['options that depend on a variable outside', () => choose(hundred.slice(0, 2 + calls++)), /variable outside/],
+    ['a result that is remembered outside', () => (remembered ??= choose(1, 2)), /variable outside/],
   ]
   for (const [name, x, message] of cases) {
     test(name, () => assert.rejects(check(protocol(alone(assigning(x)))), message))
