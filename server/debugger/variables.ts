@@ -151,6 +151,14 @@ function stepVariables(run: Run, number: number): Variable[] {
     ...('handled' in action && !action.handled
       ? [{ name: l10n.t('handled'), text: l10n.t('false: the node has no transition for it') }]
       : []),
+    ...(step.chosen
+      ? [
+          listed(
+            l10n.t('chosen'),
+            step.chosen.map((value) => shown(value)),
+          ),
+        ]
+      : []),
     ...(step.transitions.length
       ? [
           listed(

@@ -14,6 +14,7 @@ import {
   StateMachine,
 } from 'xstate'
 import { isSync, type NodeId, orderOf } from '../../protocols/model/index.js'
+import { withFirstOptions } from './outcomes.js'
 import { type Durable, durableOf, leftAfter, type Storage } from './storage.js'
 import type { Due } from './time/clock.js'
 import { atNode } from './time/nodeClocks.js'
@@ -95,7 +96,7 @@ const nothing = createMachine({})
 
 /** First step of the machine. `durable` holds the keys of the context that a crash left. */
 export function start(node: Node, durable: Durable = {}): LocalStep {
-  const context = initialContext(node, durable)
+  const context = contextAtStart(node, durable)
   const overlaid = new StateMachine(
     { ...node.machine.config, context: () => context } as never,
     node.machine.implementations as never,
@@ -111,8 +112,12 @@ export function step(node: Node, local: Local, event: EventObject): LocalStep {
   return run(node, { snapshot: local.snapshot }, local.timers, local.left, before, event)
 }
 
+/** Context that a node shows while it is down. */
+export const initialContext = (node: Node, durable: Durable): Durable =>
+  withFirstOptions(() => contextAtStart(node, durable))
+
 /** Context with which the machine starts, before any action. */
-export function initialContext({ id, machine, input }: Node, durable: Durable): Durable {
+function contextAtStart({ id, machine, input }: Node, durable: Durable): Durable {
   atNode(id)
   const { context } = machine.config
   const fresh = typeof context === 'function' ? (context as (args: object) => object)({ input }) : context

@@ -3,7 +3,6 @@ import type { AnyStateMachine } from 'xstate'
 import { type NodeId, type NodeView, nodesOf, type Protocol, type View } from '../../protocols/model/index.js'
 import { type GlobalState, isByzantine, nodeOf } from './globalState.js'
 import { initialContext } from './localStep.js'
-import { withFirstOptions } from './outcomes.js'
 import { timeOf } from './time/nodeClocks.js'
 import { isTimed } from './time/timing.js'
 
@@ -31,7 +30,7 @@ export function viewOf(protocol: Protocol, state: GlobalState): AnyView {
         can: (event) => snapshot.status === 'active' && snapshot.can(event),
       }
     }
-    const context = withFirstOptions(() => initialContext(nodeOf(protocol, id, state.inputs[id]), local.durable))
+    const context = initialContext(nodeOf(protocol, id, state.inputs[id]), local.durable)
     return {
       id,
       up: false,
