@@ -9,6 +9,7 @@ import { EncodingError, readText } from '../../../notebooks/format/index.js'
 import { type LinkedCell, tooDeep } from '../../language/cells.js'
 import { partOfNotebook } from '../../language/notebookFile.js'
 import { withoutQuery } from '../../language/project/assets.js'
+import { hiddenNames } from '../../language/project/hiddenNames.js'
 import { tsconfigOf } from '../../language/project/tsconfigs.js'
 import { meansValue } from '../../language/types/declarations.js'
 import { declaringCells } from '../../language/types/importedNotebooks.js'
@@ -21,6 +22,7 @@ import { cellSpecifier } from './cellSpecifier.js'
 import { CannotImport, cellsOfFile, nameImports, refuseCircles, textOfNames, withoutShows } from './importedNotebook.js'
 import { awaitRequires, type Requires } from './requires.js'
 import { addTwins } from './twins.js'
+import { withoutRuns } from './withoutRuns.js'
 
 /**
  * Compiles a cell without syntax errors. The code exports the names that later cells may use.
@@ -82,7 +84,16 @@ interface Compiled {
 
 function compileText(path: string): Compiled {
   const text = readText(readFileSync(path), path)
-  return { text, compiled: compile(text, dialectOf(path)) }
+  let hidden: readonly string[] = []
+  const compiled = compile(text, dialectOf(path), (file, context) => {
+    hidden = hiddenNames(file)
+    return withoutRuns(file, context)
+  })
+  // They are not enumerable, so that `export *` does not pass them on.
+  const offers = hidden.map(
+    (name) => `\n;'${name}' in exports || Reflect.defineProperty(exports, '${name}', { get: () => ${name} })`,
+  )
+  return { text, compiled: { ...compiled, code: compiled.code + offers.join('') } }
 }
 
 /** How a text is read and translated. */
@@ -135,7 +146,7 @@ function compilePart(path: string, part: string, importer: string): Compiled {
 function compile(
   text: string,
   { fileName, options }: Dialect,
-  change = (file: ts.SourceFile) => file,
+  change = (file: ts.SourceFile, _context: ts.TransformationContext) => file,
   prefix = 0,
 ): CompiledModule & { diagnostics: readonly ts.Diagnostic[] } {
   const requires: Requires = { all: new Set(), nested: new Set() }
@@ -153,7 +164,7 @@ function compile(
     transformers: {
       before: [
         (context) => (file) =>
-          replaceImports(nameImports(addTwins(change(file), { file, prefix, context }), context), context),
+          replaceImports(nameImports(addTwins(change(file, context), { file, prefix, context }), context), context),
       ],
       after: [(context) => (file) => awaitRequires(file, context, requires)],
     },

@@ -11,13 +11,24 @@ export interface Requires {
   readonly nested: Set<string>
 }
 
-/** Replaces `require(x)` at the top level by `(await __load(x), require(x))`. */
+const isRequire = (node: ts.Node): node is ts.CallExpression =>
+  ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 'require'
+
+/**
+ * Replaces `require(x)` at the top level by `(await __load(x), require(x))`. If nothing takes the exports, `__ran` gets
+ * them, and makes sure that the module has run to its end.
+ */
 export function awaitRequires(file: ts.SourceFile, context: ts.TransformationContext, found: Requires): ts.SourceFile {
   const { factory } = context
   const call = (name: string, specifier: string) =>
     factory.createCallExpression(factory.createIdentifier(name), undefined, [factory.createStringLiteral(specifier)])
   const visit = (node: ts.Node, isNested: boolean): ts.Node => {
-    if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 'require') {
+    if (ts.isExpressionStatement(node) && isRequire(node.expression) && !isNested) {
+      const required = visit(node.expression, false) as ts.Expression
+      const ran = factory.createCallExpression(factory.createIdentifier('__ran'), undefined, [required])
+      return factory.updateExpressionStatement(node, ran)
+    }
+    if (isRequire(node)) {
       const [specifier] = node.arguments
       if (specifier && ts.isStringLiteralLike(specifier)) {
         found.all.add(specifier.text)

@@ -8,6 +8,7 @@ import { Writable } from 'node:stream'
 // biome-ignore lint/style/noRestrictedImports: `import.meta.url` is what Node.js makes it
 import { pathToFileURL } from 'node:url'
 import { Script } from 'node:vm'
+import { ProtocolError } from '../../../protocols/model/index.js'
 import type { FoundFile } from '../../language/project/findImport.js'
 import { type XStateCopy, xstateAt } from '../../language/project/xstateCopy.js'
 import { twinRegister } from '../../traces/index.js'
@@ -15,6 +16,7 @@ import { fileAddress } from '../../wire/editor/fileAddress.js'
 import type { CompiledCell, CompiledModule, Meaning, ReadFile } from '../kernel/kernelMessages.js'
 import { registerScript, SourceError } from '../kernel/stacks.js'
 import { xstateVersion } from '../xstateVersion.js'
+import { failedModule, reasonOf, throwIfFailed } from './failedModule.js'
 import { type Exports, loadPackage, viewOf } from './packages.js'
 import type { Sources } from './sources.js'
 
@@ -32,6 +34,9 @@ interface LoadedFile extends ReadFile, FoundFile {
   readonly ready: Promise<void>
   /** File that this file waits for. */
   waitsFor?: LoadedFile
+  state: 'loading' | 'loaded' | 'failed'
+  /** True if the author has been told that it failed. */
+  isReported?: boolean
 }
 
 export class Modules {
@@ -41,7 +46,7 @@ export class Modules {
   readonly #quiet: ReadonlyMap<string, Exports>
   readonly #sources: Sources
   readonly #files = new Map<string, LoadedFile>()
-  /** Files that were found unchanged since a cell last imported something. */
+  /** Files that were started or found unchanged since a cell last imported something. */
   readonly #current = new Set<LoadedFile>()
 
   /**
@@ -117,8 +122,19 @@ export class Modules {
     // In a cycle the importer gets the exports that exist so far, as in any CommonJS program.
     if (!isLoading(file, importer)) {
       if (importer) importer.waitsFor = file
-      await file.ready
-      if (importer) delete importer.waitsFor
+      try {
+        await file.ready
+      } catch (error) {
+        const isOfItsCode = !(
+          error instanceof ImportError ||
+          error instanceof SourceError ||
+          error instanceof ProtocolError
+        )
+        if (!importer || isPart(importer) || isPart(file) || !isOfItsCode) throw error
+        return withoutFile(file, error, importer)
+      } finally {
+        if (importer) delete importer.waitsFor
+      }
     }
     note(file)
     return file.module.exports
@@ -131,12 +147,13 @@ export class Modules {
       modified: this.#sources.modified(found.path),
       module: { exports: {} },
       imports: new Set(),
+      state: 'loading',
       // The evaluation starts after this object is complete, because a file may import itself.
       ready: Promise.resolve().then(() => this.#evaluateFile(file)),
     }
-    file.ready.catch(() => {
-      if (this.#files.get(file.source) === file) this.#files.delete(file.source)
-    })
+    const ends = (state: LoadedFile['state']) => () => Object.assign(file, { state })
+    file.ready.then(ends('loaded'), ends('failed'))
+    this.#current.add(file)
     return file
   }
 
@@ -158,6 +175,8 @@ export class Modules {
     const seen = new Set([file])
     for (const each of seen) {
       if (this.#current.has(each)) continue
+      // It gets another try. If a file that others can do without had one, they would all be loaded twice.
+      if (each === file && each.state === 'failed' && !each.isReported) return true
       if ([each, ...each.configs].some(({ path, modified }) => this.#sources.modified(path) !== modified)) return true
       for (const imported of each.imports) seen.add(imported)
     }
@@ -228,7 +247,7 @@ async function run(
     return exports?.__esModule ? exports : viewOf({ default: exports })
   }
   for (const specifier of nestedRequires) await __load(specifier)
-  const all = { ...names, require, __require: require, __load, __import }
+  const all = { ...names, require, __require: require, __ran: throwIfFailed, __load, __import }
   // The code has a function of its own, because it may declare such names as `__dirname` itself.
   const head = `(function (${Object.keys(all).join(', ')}) { return async function () {`
   const script = new Script(`${head}${code}\n}})`, { filename: file, columnOffset: -head.length })
@@ -244,6 +263,13 @@ function atImport(error: unknown): unknown {
   placed.imports = (error instanceof ImportError ? error.imports : '') + placed.stack?.slice(headline.length)
   placed.stack = headline + placed.imports
   return placed
+}
+
+/** Lets the importer go on without a file whose code has thrown an error. */
+function withoutFile(file: LoadedFile, error: unknown, importer: LoadedFile): object {
+  if (!file.isReported) console.warn(`Going on without ${file.path}, which failed while it loaded: ${reasonOf(error)}.`)
+  file.isReported = true
+  return failedModule(file.path, error, file.module.exports, () => importer.state === 'loading')
 }
 
 /** True if `file` waits for `importer`, directly or through other files. The two then import each other. */

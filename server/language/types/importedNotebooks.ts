@@ -8,7 +8,7 @@ import { codeCellsOf, isNotebook } from '../notebookFile.js'
 
 export interface ImportedModule {
   readonly path: string
-  /** Path of the notebook. */
+  /** Path of the notebook, or of the file that this module is a copy of. */
   readonly notebook: string
   /** Text from the start of the notebook to the end of the cell. Generated text follows in `text`. */
   readonly code: string

@@ -10,6 +10,7 @@ import { ambientDeclarations, bundlerDeclarations } from './ambient.js'
 import type { EditedFiles } from './editedFiles.js'
 import { type ImportedModule, ImportedNotebooks } from './importedNotebooks.js'
 import { ModuleResolver } from './moduleResolver.js'
+import { OpenedFiles, openedPath } from './openedFiles.js'
 import type { TypesLayout } from './typesLayout.js'
 
 /** A cell and its virtual module. */
@@ -36,6 +37,7 @@ export class NotebookProgram {
   readonly #libraries: readonly string[]
   readonly #imported = new ImportedNotebooks((path) => this.read(path))
   readonly #included: string[] = []
+  readonly #opened = new OpenedFiles((path) => this.read(path))
   #cells: readonly LinkedCell[] = []
   #version = 0
 
@@ -103,7 +105,7 @@ export class NotebookProgram {
 
   /** To be called when the text of a file in an editor has changed. */
   fileEdited(path: string): void {
-    if (this.program.getSourceFile(path)) this.#version++
+    if (this.program.getSourceFile(path) ?? this.program.getSourceFile(openedPath(path))) this.#version++
   }
 
   /** The code cells, in the order of the notebook. */
@@ -144,9 +146,9 @@ export class NotebookProgram {
     return path !== this.#ambientPath && path !== this.#bundlerPath && !this.moduleAt(path) && !this.importedAt(path)
   }
 
-  /** Module of another notebook, which cells import. */
+  /** Module of another notebook, or copy of a file, which cells import. */
   importedAt(path: string): ImportedModule | undefined {
-    return this.#imported.moduleAt(path)
+    return this.#imported.moduleAt(path) ?? this.#opened.moduleAt(path)
   }
 
   module(id: string): CellModule | undefined {
@@ -201,7 +203,10 @@ export class NotebookProgram {
             this.#imported.resolve(notebookPath(literal.text, containingFile))
           if (path) return { resolvedModule: { resolvedFileName: path, extension: ts.Extension.Ts } }
           const mode = ts.getModeForUsageLocation(file, literal, options)
-          return { resolvedModule: this.#resolver.resolve(literal.text, containingFile, mode) }
+          const resolvedModule = this.#resolver.resolve(literal.text, containingFile, mode)
+          const isOfCell = this.moduleAt(containingFile) ?? this.#imported.moduleAt(containingFile)
+          const opened = resolvedModule && isOfCell && this.#opened.resolve(resolvedModule.resolvedFileName, literal)
+          return { resolvedModule: opened ? { ...resolvedModule, resolvedFileName: opened } : resolvedModule }
         }),
       useCaseSensitiveFileNames: () => ts.sys.useCaseSensitiveFileNames,
       fileExists: (path) => this.read(path) !== undefined,

@@ -212,3 +212,52 @@ test('each file has the XState of its own package, and another version is refuse
     versions.slice(1),
   )
 })
+
+test('a machine need not be exported, and a file does not run it', async (context) => {
+  const files = {
+    'door.ts': `import { createActor, createMachine, fromPromise, toPromise } from 'xstate'
+export const happened: string[] = []
+const door = createMachine({ id: 'door', invoke: { src: fromPromise(async () => happened.push('request')) } })
+export const actor = createActor(door).start()
+createActor(door).start()
+actor.start()
+happened.push('other')
+await toPromise(actor)`,
+    'server.ts': `import { createMachine } from 'xstate'
+const machine = createMachine({ id: 'served' })
+await serve({ services: [machine] })`,
+    'computed.ts': `import { createActor, createMachine } from 'xstate'
+const actor = createActor(createMachine({ initial: 'a', states: { a: { on: { go: 'b' } }, b: {} } })).start()
+actor.send({ type: 'go' })
+export const { value } = actor.getSnapshot()`,
+  }
+  const code = `import { door, happened } from './door'
+import { machine } from './server'
+import { value } from './computed'
+const values = [door.id, happened, machine.id, value]`
+  assert.deepEqual(await valuesOf(context, files, code), ['door', ['other'], 'served', 'b'])
+})
+
+test('a file that needs a browser fails only where it is used', async (context) => {
+  const files = {
+    'router.ts': 'export const size = 1\nexport const router = document.body',
+    'door.ts': "import { size } from './router'\nexport const one = 1\nexport const later = () => size",
+    'bare.ts': "import './router'",
+    'eager.ts': "import { size } from './router'\nexport const twice = 2 * size",
+  }
+  const cells = [
+    "import { one, later } from './door'\none",
+    'later()',
+    "import './eager'",
+    "import './bare'",
+    "import './router'",
+  ]
+  const { texts, errors } = await run(context, files, ...cells)
+  assert.match(texts[0], /^Going on without .*router\.ts.*document is not defined \(.*router\.ts:2\)/)
+  assert.equal(texts[1], '1')
+  assert.match(errors[0].message, /^"size" of .*router\.ts is used, but .*document is not defined/)
+  assert.deepEqual(
+    errors.slice(1).map(({ message }) => message),
+    Array(3).fill('document is not defined'),
+  )
+})

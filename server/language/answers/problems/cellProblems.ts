@@ -1,8 +1,10 @@
 /** TypeScript's diagnostics of a cell. All ranges are in the cell's own text. */
+
 import ts from 'typescript'
 import type { LinkedCell, TextSpan } from '../../cell.js'
 import type { CellProblem, RelatedPlace } from '../../questions.js'
 import type { CellModule, NotebookProgram } from '../../types/notebookProgram.js'
+import { otherXStateIn } from './otherXState.js'
 import { unusedImportsOf } from './unusedImports.js'
 
 /** Cannot find name '{0}'. */
@@ -29,6 +31,9 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
   const module = program.module(id)
   if (!module) return []
   const { cell, path } = module
+  // With another version, all other problems would mislead.
+  const otherXState = otherXStateIn(cell, path)
+  if (otherXState) return [otherXState]
   const problems = cell.syntax.map(
     (problem): CellProblem => ({ ...problem, severity: 'error', unnecessary: false, deprecated: false, related: [] }),
   )

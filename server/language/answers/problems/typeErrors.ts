@@ -2,8 +2,8 @@
  * Type errors that a run reports beside its results: in the cells of a notebook, and in the author's files that they
  * import.
  */
-import { dirname } from 'node:path'
 import ts from 'typescript'
+import { tsconfigOf } from '../../project/tsconfigs.js'
 import type { TypeProblem } from '../../questions.js'
 import type { NotebookProgram } from '../../types/notebookProgram.js'
 import { placeOf } from '../places.js'
@@ -22,7 +22,7 @@ export function typeErrorsOf(program: NotebookProgram): TypeProblem[] {
   })
   const files = program.program
     .getSourceFiles()
-    .filter(({ fileName }) => program.isAuthored(fileName) && program.isFile(fileName) && isStrict(fileName))
+    .filter(({ fileName }) => program.isAuthored(fileName) && program.isFile(fileName) && isCheckedAlike(fileName))
   const inFiles = files.flatMap(({ fileName: path, text }) =>
     program.service
       .getSemanticDiagnostics(path)
@@ -48,7 +48,7 @@ export function typeErrorsOf(program: NotebookProgram): TypeProblem[] {
 const firstSemantic = 2000
 
 /** Codes of diagnostics about a module, or a name of Node.js, without declarations. */
-const missingDeclarations = new Set([2307, 2580, 2591, 2688, 2792, 7016])
+const missingDeclarations = new Set([2307, 2580, 2591, 2688, 2792, 2875, 2882, 7016])
 
 /** Codes of diagnostics about an unknown name. Node.js may know the name at run time. */
 const unknownNames = new Set([2304, 2503, 2552, 2584])
@@ -57,13 +57,12 @@ const unknownNames = new Set([2304, 2503, 2552, 2584])
 const isImplicitAny = (code: number): boolean => code >= 7000 && code < 8000
 
 /**
- * True if the `tsconfig.json` of a file checks `null` strictly, as notebooks do, or if the file has none. Other files
- * would show errors here that their own project does not have.
+ * True if a file has no `tsconfig.json`, or if that checks it much as notebooks are checked. Other files would show
+ * errors here that their own project does not have: it is lenient about `null`, or has declarations for a browser.
  */
-function isStrict(file: string): boolean {
-  const config = ts.findConfigFile(dirname(file), ts.sys.fileExists)
-  if (config === undefined) return true
-  const host = { ...ts.sys, readDirectory: () => [], onUnRecoverableConfigFileDiagnostic() {} }
-  const options = ts.getParsedCommandLineOfConfigFile(config, {}, host)?.options
-  return options?.strictNullChecks ?? options?.strict ?? false
+function isCheckedAlike(file: string): boolean {
+  const options = tsconfigOf(file)?.options
+  if (!options) return true
+  const isForBrowser = options.jsx !== undefined || options.lib?.some((name) => /^lib\.(?:dom|webworker)\b/.test(name))
+  return !isForBrowser && (options.strictNullChecks ?? options.strict ?? false)
 }

@@ -3,10 +3,11 @@ import { test } from 'node:test'
 import { compileCell } from '../../../../server/execution/compile/compile.js'
 import { analyseCells } from '../../../../server/language/cells.js'
 
-test('a comment above an imported name does not hide it from other cells', () => {
+test('a comment above an imported name does not hide it from other cells', async () => {
   const text = "import {\n  // the first\n  first,\n  /* the second */ second,\n} from 'some-package'"
   const [cell] = analyseCells([{ id: 'cell', text }])
   const exports: Record<string, unknown> = {}
-  new Function('exports', 'require', compileCell(cell, 'cell 1').code)(exports, () => ({ first: 1, second: 2 }))
+  const body = `return (async () => {${compileCell(cell, 'cell 1').code}\n})()`
+  await new Function('exports', '__load', '__require', body)(exports, String, () => ({ first: 1, second: 2 }))
   assert.deepEqual([exports.first, exports.second], [1, 2])
 })

@@ -1,0 +1,46 @@
+/**
+ * The file of a machine often imports others only for its actions, and those may need a browser as soon as they load.
+ * Such a file fails only where something of it is used.
+ */
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { cellErrorOf } from '../kernel/stacks.js'
+
+const errors = new WeakMap<object, unknown>()
+
+/**
+ * Exports of a file whose code has thrown an error.
+ *
+ * @param partial its own exports, which files that it imports in a circle may hold already
+ * @param isLoading true while the importer runs its top level. It then fails with the error itself.
+ */
+export function failedModule(path: string, error: unknown, partial: unknown, isLoading: () => boolean): object {
+  const fail = (key: string): never => {
+    if (isLoading()) throw error
+    throw new ProtocolError(
+      `"${key}" of ${path} is used, but that file failed while it loaded: ${reasonOf(error)}. ` +
+        'Replace what uses it with machine.provide({ ... }), or set the globals that it needs before the import and restart the kernel.',
+    )
+  }
+  for (const key of Object.keys(partial ?? {})) Reflect.defineProperty(Object(partial), key, { get: () => fail(key) })
+  const exports = new Proxy(
+    {},
+    {
+      // Promises ask each value for `then`.
+      get: (_, key) => key === '__esModule' || (typeof key === 'string' && key !== 'then' ? fail(key) : undefined),
+      ownKeys: () => fail('*'),
+    },
+  )
+  errors.set(exports, error)
+  return exports
+}
+
+/** An import without names is there for what its file does, so the importer cannot do without it. */
+export function throwIfFailed(exports: unknown): void {
+  if (errors.has(exports as object)) throw errors.get(exports as object)
+}
+
+export function reasonOf(error: unknown): string {
+  const { name, message } = cellErrorOf(error)
+  const place = /\n\s+at (?:.*\()?(.*:\d+):\d+\)?/.exec(String((error as Error | undefined)?.stack))?.[1]
+  return `${name}: ${message.replace(/\.$/, '')}${place ? ` (${place})` : ''}`
+}

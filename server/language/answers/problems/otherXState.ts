@@ -1,0 +1,32 @@
+/** Finds the imports of a cell that lead to a version of XState that is not supported. */
+import { dirname } from 'node:path'
+import { isSupported } from '../../../../protocols/model/validation/xstateVersions.js'
+import type { LinkedCell } from '../../cells.js'
+import { type Found, findImport } from '../../project/findImport.js'
+import { importGraphOf } from '../../project/importGraph.js'
+import { isXState, xstateAt } from '../../project/xstateCopy.js'
+import type { CellProblem } from '../../questions.js'
+
+/** The first such import, with the sentence that a run gives. @param path path of the cell's module */
+export function otherXStateIn({ imports }: LinkedCell, path: string): CellProblem | undefined {
+  for (const { specifier, typeOnly, start, end } of imports) {
+    if (typeOnly || specifier === 'protocol-notebook') continue
+    const found = findImport(specifier, path)
+    const refused = (isXState(specifier) ? [found] : xstatesOf(found)).find((each) => each.kind === 'refused')
+    if (refused) {
+      const { message } = refused
+      return { start, end, message, code, severity: 'error', unnecessary: false, deprecated: false, related: [] }
+    }
+  }
+  return undefined
+}
+
+/** TypeScript's code for a module that cannot be found. A run reports these itself. */
+const code = 2307
+
+/** Following all imports takes too long for each keystroke, unless the file lies beside such a version. */
+function xstatesOf(found: Found): Found[] {
+  const copy = found.kind === 'file' ? xstateAt(dirname(found.path)) : undefined
+  if (found.kind !== 'file' || !copy || isSupported(copy.version)) return []
+  return importGraphOf(found.path).others.flatMap(([specifier, meant]) => (isXState(specifier) ? meant : []))
+}

@@ -1,0 +1,30 @@
+/**
+ * Many files keep their machine to themselves, and export only a hook that uses it. So that they need not change, a
+ * notebook may import all that such a file declares at its top level.
+ */
+import ts from 'typescript'
+
+/** Values that a file with a machine declares at its top level, and does not export under their names. */
+export function hiddenNames(file: ts.SourceFile): string[] {
+  if (!file.text.includes('createMachine') || file.isDeclarationFile) return []
+  const has = (statement: ts.Statement, kind: ts.SyntaxKind) =>
+    ts.canHaveModifiers(statement) && ts.getModifiers(statement)?.some((modifier) => modifier.kind === kind)
+  const names = new Set<string>()
+  for (const statement of file.statements) {
+    const isExported = has(statement, ts.SyntaxKind.ExportKeyword)
+    if (isExported || has(statement, ts.SyntaxKind.DeclareKeyword)) continue
+    for (const { name } of declarationsIn(statement)) if (name && ts.isIdentifier(name)) names.add(name.text)
+  }
+  for (const statement of file.statements) {
+    const clause = ts.isExportDeclaration(statement) ? statement.exportClause : undefined
+    if (clause && ts.isNamedExports(clause)) for (const { name } of clause.elements) names.delete(name.text)
+  }
+  return [...names]
+}
+
+function declarationsIn(statement: ts.Statement): readonly { readonly name?: ts.Node | undefined }[] {
+  if (ts.isVariableStatement(statement)) return statement.declarationList.declarations
+  const isValue =
+    ts.isFunctionDeclaration(statement) || ts.isClassDeclaration(statement) || ts.isEnumDeclaration(statement)
+  return isValue ? [statement] : []
+}

@@ -1,0 +1,39 @@
+/**
+ * Copies of files that also export their hidden names (see `hiddenNames.ts`). A cell that imports such a name gets the
+ * types of the copy, so that the file itself stays as its own project sees it.
+ */
+import ts from 'typescript'
+import { hiddenNames } from '../project/hiddenNames.js'
+import type { ImportedModule } from './importedNotebooks.js'
+
+export const openedPath = (file: string): string => file.replace(/(\.[cm]?tsx?)$/, '.with-hidden-names$1')
+
+export class OpenedFiles {
+  readonly #read: (path: string) => string | undefined
+  readonly #known = new Map<string, ImportedModule & { readonly names: readonly string[] }>()
+
+  /** @param read returns the text of a file */
+  constructor(read: (path: string) => string | undefined) {
+    this.#read = read
+  }
+
+  /** Path of the copy of a file, if an import names something hidden; else `undefined`. */
+  resolve(file: string, { parent }: ts.StringLiteralLike): string | undefined {
+    const bindings = parent && ts.isImportDeclaration(parent) ? parent.importClause?.namedBindings : undefined
+    if (!bindings || !ts.isNamedImports(bindings) || file.includes('/node_modules/')) return undefined
+    const copy = this.moduleAt(openedPath(file))
+    const isHidden = ({ name, propertyName = name }: ts.ImportSpecifier) => copy?.names.includes(propertyName.text)
+    return bindings.elements.some(isHidden) ? copy?.path : undefined
+  }
+
+  moduleAt(path: string): (ImportedModule & { readonly names: readonly string[] }) | undefined {
+    const file = path.replace(/\.with-hidden-names(\.[cm]?tsx?)$/, '$1')
+    const code = file === path ? undefined : this.#read(file)
+    if (code === undefined) return undefined
+    if (this.#known.get(path)?.code !== code) {
+      const names = hiddenNames(ts.createSourceFile(file, code, ts.ScriptTarget.ESNext))
+      this.#known.set(path, { path, notebook: file, code, names, text: `${code}\n;export { ${names.join(', ')} }` })
+    }
+    return this.#known.get(path)
+  }
+}

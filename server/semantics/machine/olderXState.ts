@@ -1,0 +1,138 @@
+/**
+ * Lets machines of older versions of XState 5 take steps as the latest does, where a step relies on it. What the machine
+ * does stays that of its own version.
+ */
+import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine } from 'xstate'
+import { stateNodes, transitionsOf } from '../coverage.js'
+
+type Resolved = readonly [snapshot: unknown, params?: unknown, actions?: readonly unknown[]]
+
+/** An action that XState's creators have made. */
+interface Builtin {
+  readonly type: string
+  resolve(...args: unknown[]): Resolved
+  readonly retryResolve?: unknown
+  execute?(scope: AnyActorScope, params: unknown): void
+}
+
+/** The macrostep that runs, if its machine is adapted. */
+let running: { readonly machine: AnyStateMachine; microstepsLeft: number } | undefined
+
+/** To be called after each microstep. XState limits them itself only from 5.31 on. */
+export function countMicrostep(): void {
+  if (running && --running.microstepsLeft < 0) throw new Error('Infinite loop detected')
+}
+
+/** Changes a machine if its version needs it. Its `options.maxIterations` must be set. */
+export function adaptToVersion(machine: AnyStateMachine): void {
+  const { usesExecutor, keepsFirstError } = traitsOf(machine)
+  const hasLimit = 'options' in (machine as object)
+  if (usesExecutor && keepsFirstError && hasLimit) return
+  if (!hasLimit) Object.assign(machine, { options: machine.config.options })
+  if (!usesExecutor) handActionsOver(machine)
+  for (const name of ['getInitialSnapshot', 'transition', 'microstep'] as const) {
+    const step = machine[name] as (...args: unknown[]) => never
+    machine[name] = (...args: unknown[]) => {
+      const outer = running
+      running = { machine, microstepsLeft: machine.options.maxIterations as number }
+      try {
+        return step.apply(machine, args)
+      } catch (error) {
+        if (name !== 'getInitialSnapshot') throw error
+        return failedAtStart(machine, error) as never
+      } finally {
+        running = outer
+      }
+    }
+  }
+}
+
+function failedAtStart(machine: AnyStateMachine, error: unknown): AnyMachineSnapshot {
+  const context = typeof machine.config.context === 'object' ? machine.config.context : {}
+  return { ...machine.resolveState({ value: {}, context }), status: 'error', error }
+}
+
+/**
+ * Before 5.19, XState runs actions itself instead of handing them to `actionExecutor`, where a step decides whether and
+ * when they run. It does let an action resolve itself. So during its steps it sees actions that hand themselves over.
+ */
+function handActionsOver(machine: AnyStateMachine): void {
+  const replace = <T extends object, K extends keyof T>(owner: T, key: K, other: (plain: T[K]) => unknown) => {
+    const plain = owner[key]
+    const inStep = other(plain)
+    Object.defineProperty(owner, key, { get: () => (running?.machine === machine ? inStep : plain) })
+  }
+  for (const node of stateNodes(machine.root)) {
+    replace(node, 'entry', inline)
+    replace(node, 'exit', inline)
+    if (node.config.initial !== undefined) replace(node.initial, 'actions', inline)
+    for (const transition of transitionsOf(node)) replace(transition, 'actions', inline)
+  }
+  replace(machine, 'implementations', (all) => ({
+    ...all,
+    actions: new Proxy({}, { get: (_, name: string) => handingOver(all.actions[name], name) }),
+  }))
+}
+
+const inline = (actions: readonly unknown[]): unknown[] =>
+  actions.map((action) => (typeof action === 'function' ? handingOver(action, action.name || '(anonymous)') : action))
+
+/** @param action `undefined` for a name without implementation */
+function handingOver(action: object | undefined, name: string): unknown {
+  if (!action || !('resolve' in action)) {
+    const resolve = (scope: AnyActorScope, snapshot: unknown, info: unknown, params: unknown): Resolved => {
+      scope.actionExecutor({ type: name, info, params, exec: action } as never)
+      return [snapshot]
+    }
+    return Object.assign(() => {}, { resolve })
+  }
+  const builtin = action as Builtin
+  // Two of the types were misspelt.
+  const type = builtin.type?.replace(/^x?snapshot\./, 'xstate.')
+  const resolve = (
+    scope: AnyActorScope,
+    snapshot: unknown,
+    info: unknown,
+    given: unknown,
+    _: unknown,
+    extra: unknown,
+  ) => {
+    const [next, params, actions] = builtin.resolve(scope, snapshot, info, given, builtin, extra)
+    const exec = builtin.execute?.bind(null, scope, params)
+    if (exec) scope.actionExecutor({ type, info, params, exec } as never)
+    return [next, params, actions && inline(actions)]
+  }
+  const { retryResolve } = builtin
+  return Object.assign(() => {}, { resolve }, retryResolve ? { retryResolve } : {})
+}
+
+interface Traits {
+  usesExecutor: boolean
+  /** True if an error of the initial transition ends in a snapshot, and is not thrown. */
+  keepsFirstError: boolean
+}
+
+/** By the class of the machine, because a program may have several copies of XState. */
+const known = new WeakMap<object, Traits>()
+
+/** A machine does not tell its version, so a small one of its class is tried. */
+function traitsOf(machine: AnyStateMachine): Traits {
+  const StateMachine = machine.constructor as new (config: object) => AnyStateMachine
+  const before = known.get(StateMachine)
+  if (before) return before
+  const traits = { usesExecutor: false, keepsFirstError: true }
+  const fail = () => {
+    throw new Error('An action fails.')
+  }
+  const actionExecutor = () => {
+    traits.usesExecutor = true
+    fail()
+  }
+  try {
+    new StateMachine({ entry() {} }).getInitialSnapshot({ self: {}, defer: fail, actionExecutor } as never, undefined)
+  } catch {
+    traits.keepsFirstError = false
+  }
+  known.set(StateMachine, traits)
+  return traits
+}
