@@ -1,10 +1,17 @@
 /** The versions of XState whose machines can be checked. This file imports nothing, so that it works with every version. */
 
-/** Before 5.19, XState runs actions itself, without asking the scope of the actor. A check could not hold them back. */
-const oldestMinor = 19
+/** The oldest version for which random machines were compared with its own actors. See `olderXState.ts`. */
+const oldestMinor = 13
 
 export const isSupported = (version: string): boolean => Number(/^5\.(\d+)\./.exec(version)?.[1]) >= oldestMinor
 
 /** @param user subject of the sentence, such as the path of a file */
 export const unsupported = (user: string, version: string): string =>
   `${user} uses XState ${version}, but Protocol Notebook supports only XState 5, from 5.${oldestMinor} on.`
+
+/** The major version of a machine that a package has built with another XState than 5; else `undefined`. */
+export function otherVersionOf(value: unknown): string | undefined {
+  if (typeof value !== 'object' || value === null) return undefined
+  if ('__xstatenode' in value && !('root' in value)) return '4'
+  return 'root' in value && 'initialTransition' in value && 'sources' in value ? '6' : undefined
+}

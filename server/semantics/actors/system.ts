@@ -2,8 +2,10 @@
  * XState's actor system for one node, and the record of what a step does through it: messages, observations, timers and
  * transitions.
  */
+
 import type { AnyStateMachine, EventObject } from 'xstate'
 import { type NodeId, orderOf } from '../../../protocols/model/index.js'
+import { countMicrostep } from '../machine/olderXState.js'
 import type { AnyTransition } from '../machine/stateNode.js'
 import { afterTheEnd, cancelTimer, type Pending, setTimer, type Timer } from '../timers/timers.js'
 import { ImpureError } from '../values/purity.js'
@@ -103,6 +105,7 @@ export class NodeSystem {
         if (children.isRouting) this.handled ||= isHandled
         else if (event.actorRef === self) this.handled ??= isHandled
         this.transitions.push(...event._transitions)
+        countMicrostep()
       },
       _bookId: root.bookId,
       _register() {},

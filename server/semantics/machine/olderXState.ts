@@ -3,6 +3,8 @@
  * does stays that of its own version.
  */
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine } from 'xstate'
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { unsupported } from '../../../protocols/model/validation/xstateVersions.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
 
 type Resolved = readonly [snapshot: unknown, params?: unknown, actions?: readonly unknown[]]
@@ -25,7 +27,9 @@ export function countMicrostep(): void {
 
 /** Changes a machine if its version needs it. Its `options.maxIterations` must be set. */
 export function adaptToVersion(machine: AnyStateMachine): void {
-  const { usesExecutor, keepsFirstError } = traitsOf(machine)
+  const { usesExecutor, keepsFirstError, reportsMicrosteps } = traitsOf(machine)
+  // Only a package can bring such a machine. The version of a project is known before its files run.
+  if (!reportsMicrosteps) throw new ProtocolError(unsupported(`The machine "${machine.id}"`, '5.12 or older'))
   const hasLimit = 'options' in (machine as object)
   if (usesExecutor && keepsFirstError && hasLimit) return
   if (!hasLimit) Object.assign(machine, { options: machine.config.options })
@@ -33,6 +37,7 @@ export function adaptToVersion(machine: AnyStateMachine): void {
   for (const name of ['getInitialSnapshot', 'transition', 'microstep'] as const) {
     const step = machine[name] as (...args: unknown[]) => never
     machine[name] = (...args: unknown[]) => {
+      if (!usesExecutor) showPhase(args, name === 'getInitialSnapshot')
       const outer = running
       running = { machine, microstepsLeft: machine.options.maxIterations as number }
       try {
@@ -45,6 +50,16 @@ export function adaptToVersion(machine: AnyStateMachine): void {
       }
     }
   }
+}
+
+/**
+ * Before 5.19, XState asks `self` whether it runs already. If not, the starts and stops of children wait. A child is a
+ * real actor, and knows it; the `self` of a node is told here.
+ */
+function showPhase(args: readonly unknown[], isStart: boolean): void {
+  const { self } = args[isStart ? 0 : 2] as AnyActorScope
+  if (!('_actorScope' in self))
+    Object.defineProperty(self, '_processingStatus', { value: isStart ? 0 : 1, writable: true })
 }
 
 function failedAtStart(machine: AnyStateMachine, error: unknown): AnyMachineSnapshot {
@@ -110,6 +125,7 @@ interface Traits {
   usesExecutor: boolean
   /** True if an error of the initial transition ends in a snapshot, and is not thrown. */
   keepsFirstError: boolean
+  reportsMicrosteps: boolean
 }
 
 /** By the class of the machine, because a program may have several copies of XState. */
@@ -120,7 +136,7 @@ function traitsOf(machine: AnyStateMachine): Traits {
   const StateMachine = machine.constructor as new (config: object) => AnyStateMachine
   const before = known.get(StateMachine)
   if (before) return before
-  const traits = { usesExecutor: false, keepsFirstError: true }
+  const traits = { usesExecutor: false, keepsFirstError: true, reportsMicrosteps: false }
   const fail = () => {
     throw new Error('An action fails.')
   }
@@ -133,6 +149,12 @@ function traitsOf(machine: AnyStateMachine): Traits {
   } catch {
     traits.keepsFirstError = false
   }
+  const _sendInspectionEvent = ({ type }: { type: string }) => {
+    traits.reportsMicrosteps ||= type === '@xstate.microstep'
+  }
+  const empty = new StateMachine({})
+  const scope = { self: {}, system: { _sendInspectionEvent } }
+  empty.transition(empty.resolveState({ value: {}, context: {} }), { type: 'any' }, scope as never)
   known.set(StateMachine, traits)
   return traits
 }

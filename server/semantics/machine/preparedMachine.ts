@@ -6,6 +6,7 @@ import { withNumbers } from '../timers/randomDelays.js'
 import { FirstMade, outlineOf } from '../values/instances/firstMade.js'
 import { engineName, isActor } from '../values/instances/opaque.js'
 import { watched } from './guardFaults.js'
+import { adaptToVersion } from './olderXState.js'
 
 /**
  * Limit on the microsteps on one event. A machine that needs more is reported as an endless loop. The machine can set
@@ -49,6 +50,7 @@ export function prepareMachine(
     transition.guard &&= watched(transition.guard)
   }
   effects.adopt(prepared)
+  adaptToVersion(prepared)
   return prepared
 }
 

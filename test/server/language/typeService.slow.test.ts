@@ -55,6 +55,14 @@ class Notebook {
   }
 }
 
+async function writeBeside(notebook: Notebook, files: { readonly [name: string]: string }): Promise<void> {
+  for (const [name, text] of Object.entries(files)) {
+    const path = join(dirname(notebook.path), name)
+    await mkdir(dirname(path), { recursive: true })
+    await writeFile(path, text)
+  }
+}
+
 for (const [what, fixture] of fixtures) {
   test(what, async () => {
     const notebook = new Notebook()
@@ -205,10 +213,41 @@ test('an xstate beside the notebook wins over ours', async () => {
   const notebook = new Notebook()
   const own = join(dirname(notebook.path), 'node_modules/xstate')
   await mkdir(own, { recursive: true })
-  await writeFile(join(own, 'package.json'), '{ "name": "xstate", "version": "9.9.9", "types": "./index.d.ts" }')
+  await writeFile(join(own, 'package.json'), '{ "name": "xstate", "version": "5.99.9", "types": "./index.d.ts" }')
   await writeFile(join(own, 'index.d.ts'), 'export declare const version: 9')
   notebook.set([['a', "import { version } from 'xstate'\nconst v: 8 = version"]])
   assert.deepEqual(await notebook.messages('a'), ["Type '9' is not assignable to type '8'."])
+})
+
+test('another version of xstate gets one sentence, also through a file', async () => {
+  const notebook = new Notebook()
+  await writeBeside(notebook, {
+    'node_modules/xstate/package.json': '{ "version": "4.38.3" }',
+    'door.ts': "export { createMachine as door } from 'xstate'",
+  })
+  notebook.set([
+    ['a', "import { setup } from 'xstate'\nconst wrong: string = 1"],
+    ['b', "import { door } from './door'"],
+  ])
+  for (const id of ['a', 'b'])
+    assert.match((await notebook.messages(id)).join('\n'), /^.* uses XState 4\.38\.3, but .*$/)
+})
+
+test('aliases, JSX, assets and hidden machines have types', async () => {
+  const notebook = new Notebook()
+  await writeBeside(notebook, {
+    'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } } }',
+    'src/names.tsx': 'export const size = 1\nexport const View = () => <b />',
+    'src/door.ts': `import { createMachine } from 'xstate'
+export { size } from '@/names'
+const door = createMachine({ id: 'door' })`,
+  })
+  const uses = "import logo from './logo.svg'\nconst a: string[] = [logo, import.meta.env.MODE]\nconst b: string = size"
+  const wrong = "Type 'number' is not assignable to type 'string'."
+  notebook.set([['a', `import { size } from '@/door'\n${uses}`]])
+  assert.deepEqual(await notebook.messages('a'), [wrong])
+  notebook.set([['a', `import { size, door } from '@/door'\n${uses}\nconst c: number = door.id`]])
+  assert.deepEqual(await notebook.messages('a'), [wrong, "Type 'string' is not assignable to type 'number'."])
 })
 
 test("Node's types are used where they are installed", async () => {

@@ -5,12 +5,14 @@
  *
  * A course is known only for steps on a single event, with guards and actions of a few kinds.
  */
+
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import type { Sending } from '../../actors/system.js'
 import { stateNodes, transitionsOf } from '../../coverage.js'
 import type { Pending } from '../../timers/timers.js'
 import { checkDelay } from '../delays.js'
 import type { LocalStepper, Retraced } from '../localStep.js'
+import { adaptToVersion } from '../olderXState.js'
 
 /** Result of a course: the context after it, and its effects. */
 export interface End {
@@ -124,6 +126,7 @@ export class Courses {
         if (transition.guard !== undefined) transition.guard = this.#notingGuard(transition.guard) as never
       }
     }
+    adaptToVersion(this.#machine)
   }
 
   /**
