@@ -65,9 +65,10 @@ export function* traceSteps(
   }
   if (shown.length === steps.length && earlier === 0) return whole(replay, caption, part.initial(), shown)
   const [before, of] = [earlier + first, earlier + steps.length]
-  const text = `${caption.text} Of ${plural(of, 'step')} the ${before > 0 ? 'last' : 'first'} ${number(shown.length)} are shown.`
+  const told = replay.withFailure(caption)
+  const text = `${told.text} Of ${plural(of, 'step')} the ${before > 0 ? 'last' : 'first'} ${number(shown.length)} are shown.`
   const nodes = states.model.nodes.map(({ id, role }) => ({ id, role }))
-  return { ...caption, text, shortest: false, nodes, initial: part.initial(), steps: shown, part: { before, of } }
+  return { ...told, text, shortest: false, nodes, initial: part.initial(), steps: shown, part: { before, of } }
 }
 
 /** @param replay a replay that has taken all steps */

@@ -4,6 +4,7 @@ import { ProtocolError } from '../../protocols/model/index.js'
 import {
   actionOf,
   type CodedAction,
+  MachineError,
   type Model,
   type States,
   type StateVectors,
@@ -106,8 +107,21 @@ export abstract class JudgedStates {
   /** Judges an initial state, which is in the vectors of `successors`. */
   protected judgeInitial(state: number, configuration: number): void {
     const { configuration: locals, network: mailboxes } = this.successors
-    this.#report(this.judge.state(configuration, locals, mailboxes), state)
-    this.#report(this.judge.initial({ configuration, locals, network: mailboxes }), state)
+    try {
+      this.#report(this.judge.state(configuration, locals, mailboxes), state)
+      this.#report(this.judge.initial({ configuration, locals, network: mailboxes }), state)
+    } catch (error) {
+      throw (error instanceof ProtocolError && this.#failedStart(locals)) || error
+    }
+  }
+
+  /** A machine that fails at its start has no context. A property that fails on it must not hide the cause. */
+  #failedStart(locals: Int32Array): ProtocolError | undefined {
+    for (const [node, { id }] of this.model.nodes.entries()) {
+      const { chart } = this.model.localStates.all[locals[node]]
+      if (chart?.status === 'error') return new MachineError(`${id} at its start`, chart.error)
+    }
+    return undefined
   }
 
   /** Judges a new state. */

@@ -1,4 +1,4 @@
-/** Says why `noUnhandledError` is violated: which node has stopped, with which error, and where the error came from. */
+/** Says which node has stopped, with which error, and where the error came from. */
 import { failedNodes } from '../../protocols/model/roles/failedNodes.js'
 import { propertyOf } from '../properties/index.js'
 import type { Failure, Model } from '../semantics/index.js'
@@ -7,9 +7,10 @@ import type { Trace } from '../wire/trace/trace.js'
 import { placeOf } from './sourcePlaces.js'
 
 /**
- * @param state view of a state that violates the property
+ * The first error in a state that a property does not allow; `undefined` if there is none.
+ *
+ * @param state view of the state
  * @param failures by node, the failure of its last step that had one
- * @returns `undefined` if the property is of another kind
  */
 export function failureIn(
   { protocol, nodes }: Pick<Model, 'protocol' | 'nodes'>,
@@ -18,17 +19,23 @@ export function failureIn(
   failures: readonly (Failure | undefined)[],
 ): Pick<Trace, 'text' | 'thrownAt'> | undefined {
   const property = propertyOf(protocol, name)
-  if (property?.kind !== 'noUnhandledError') return undefined
-  const [node] = failedNodes(state, property.errors)
+  const [node] = failedNodes(state, property?.kind === 'noUnhandledError' ? property.errors : undefined)
   if (!node) return undefined
-  const { actor, stack } = failures[nodes.findIndex(({ id }) => id === node.id)] ?? {}
+  const number = nodes.findIndex(({ id }) => id === node.id)
+  const { actor, stack, isAtStart } = failures[number] ?? {}
   const place = placeOf(stack)
   const what = `${errorText(node.error)}${place ? ` (${place.text})` : ''}`
   const text =
     actor === undefined
-      ? `${node.id} stops with an unhandled error: ${what}.`
+      ? `${node.id} stops ${isAtStart ? 'at its start ' : ''}with an unhandled error: ${what}.`
       : `${node.id} stops, because its actor "${actor}" fails and no \`onError\` takes the error: ${what}.`
-  return { text, ...(place?.at && { thrownAt: place.at }) }
+  const { role } = nodes[number]
+  const { input, machine } = protocol.nodes[role]
+  const mayLackInput = isAtStart && !input && typeof machine.config.context === 'function'
+  const hint = mayLackInput
+    ? ` If the machine needs an input, declare it: \`${role}: { machine, input: () => ... }\`.`
+    : ''
+  return { text: text + hint, ...(place?.at && { thrownAt: place.at }) }
 }
 
 const errorText = (error: unknown): string =>

@@ -22,6 +22,7 @@ import {
   type CodedAction,
   chosenAtStart,
   chosenIn,
+  type Failure,
   findStep,
   indexIn,
   loadedVectors,
@@ -48,6 +49,7 @@ import { coneOf } from './explain/cone.js'
 import { explanationOf } from './explain/explanation.js'
 import { isMinimal } from './explain/minimise.js'
 import type { Replayed } from './explain/replayed.js'
+import { failureIn } from './failure.js'
 import { MessagesInFlight } from './messagesInFlight.js'
 import { Pictures } from './pictures.js'
 import { startText } from './startText.js'
@@ -140,8 +142,9 @@ export function explained(replay: Replay, trace: Trace): Trace {
   const { inside, ...cone } = coneOf(trace, replay)
   const steps = trace.steps.map((step, index) => ({ ...step, inCone: inside.has(index) }))
   const explanation = explanationOf(trace, replay)
-  const text = replay.start ? `${trace.text} ${replay.start}` : trace.text
-  return { ...trace, text, steps, cone, ...(explanation && { explanation }) }
+  const told = replay.withFailure(trace)
+  const text = replay.start ? `${told.text} ${replay.start}` : told.text
+  return { ...told, text, steps, cone, ...(explanation && { explanation }) }
 }
 
 const lanes = ({ model }: Run) => ({ nodes: model.nodes.map(({ id, role }) => ({ id, role })) })
@@ -159,6 +162,8 @@ export class Replay implements Replayed {
   /** Sentence about the initial state; empty if the protocol has only one. */
   start = ''
   #steps: number
+  /** By node: the failure of its last step that had one. */
+  readonly #failures: (Failure | undefined)[]
 
   /** @param earlier replay of the same search from whose last state this one continues; it is not changed */
   constructor(
@@ -175,6 +180,17 @@ export class Replay implements Replayed {
     this.views = earlier?.views ?? new Views(search.model)
     this.pictures = new Pictures(search.model.protocol, earlier?.pictures)
     this.#steps = earlier ? earlier.#steps : 0
+    this.#failures = earlier ? [...earlier.#failures] : []
+  }
+
+  /** The caption of a counterexample, with the error of a node in the last state. It often explains other properties, too. */
+  withFailure<T extends Pick<Trace, 'purpose' | 'text'>>(caption: T): T {
+    if (caption.purpose !== 'violation' || this.#failures.length === 0) return caption
+    const { locals, network } = this.states[this.states.length - 1]
+    const failure = failureIn(this.model, this.property, this.views.of(locals, network), this.#failures)
+    if (!failure) return caption
+    const isAboutErrors = propertyOf(this.model.protocol, this.property)?.kind === 'noUnhandledError'
+    return { ...caption, ...failure, text: isAboutErrors ? failure.text : `${caption.text} ${failure.text}` }
   }
 
   /** @param state number of the initial state in which the trace begins */
@@ -188,7 +204,7 @@ export class Replay implements Replayed {
     const chosen = chosenAtStart(this.model, steps)
     // A simulation says itself how its run has started.
     this.start = localStates.isSampled ? '' : startText(this.model, this.model.starts.inputs(start), chosen)
-    for (const [node, step] of steps.entries()) this.#recordObserved(step, node)
+    for (const [node, step] of steps.entries()) this.#record(step, node)
     this.states.push(first)
     const watcher = this.#watcher(first)
     return {
@@ -295,7 +311,7 @@ export class Replay implements Replayed {
     this.states.push(vectorsAfter)
     this.coded.push(coded)
     this.actions.push(actionOf(model, coded, was[coded.a]))
-    if (step) this.#recordObserved(step, actorOf(model, coded.kind, coded.a))
+    if (step) this.#record(step, actorOf(model, coded.kind, coded.a))
     const changed = model.nodes.flatMap((_, node) => (was[node] === became[node] ? [] : [node]))
     const turnsClock = changed.some((node) => clockChange(model, was[node], became[node]).length > 0)
     const chosen = step?.choices && chosenIn(step)
@@ -327,7 +343,8 @@ export class Replay implements Replayed {
     return new ProtocolError(`"${this.model.protocol.name}": a step of the counterexample cannot be repeated.`)
   }
 
-  #recordObserved(step: Step, node: number): void {
+  #record(step: Step, node: number): void {
+    if (step.failure) this.#failures[node] = step.failure
     for (const event of step.observed) this.observed.push({ step: this.#steps, node, event })
   }
 

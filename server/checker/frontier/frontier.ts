@@ -43,6 +43,8 @@ class Exploration {
   #distinct = 0
   /** Has a node that may crash sent several messages in one step? */
   #several = false
+  /** Has a check left out states beyond a bound on children? */
+  #isBounded = false
   /** Faults that cannot happen with the largest budgets. */
   #impossible: readonly ImpossibleFault[] = []
 
@@ -87,6 +89,7 @@ class Exploration {
       checks: this.#checks,
       distinct: this.#distinct,
       several: this.#several,
+      isBounded: this.#isBounded,
       impossible: this.#impossible,
       seconds: this.#seconds,
       limits: [...this.#limits.values()].map((limit) => this.#worded(limit)),
@@ -129,6 +132,7 @@ class Exploration {
     })
     this.#checks++
     this.#distinct += report.statistics.distinct
+    this.#isBounded ||= report.statistics.bounds !== undefined
     this.#several ||= report.assumptions.includes(wholeSteps)
     return report
   }

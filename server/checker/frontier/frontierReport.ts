@@ -22,6 +22,8 @@ interface Made {
   readonly distinct: number
   /** See `StepFacts.sendsSeveral`. */
   readonly several: boolean
+  /** Has a bound on children cut a search? */
+  readonly isBounded: boolean
   readonly impossible: readonly ImpossibleFault[]
   readonly seconds: number
   readonly limits: readonly LimitReport[]
@@ -31,7 +33,7 @@ export function frontierReport(
   box: Box,
   known: ReadonlyMap<string, Known>,
   { expect = {} }: FrontierOptions,
-  { checks, distinct, several, impossible, seconds, limits }: Made,
+  { checks, distinct, several, isBounded, impossible, seconds, limits }: Made,
 ): FrontierReport {
   const { protocol, points, upTo } = box
   const properties: Record<string, FrontierProperty> = {}
@@ -42,7 +44,11 @@ export function frontierReport(
     version: 1,
     protocol: protocol.name,
     upTo,
-    assumptions: [...sharedPhrases(box, impossible), ...(several ? [wholeSteps] : [])],
+    assumptions: [
+      ...sharedPhrases(box, impossible),
+      ...(several ? [wholeSteps] : []),
+      ...(isBounded ? ['only states within the `max` of spawned actors'] : []),
+    ],
     asExpected: Object.values(properties).every((property) => property.asExpected),
     properties,
     statistics: { budgets: points.length, checks, distinct, seconds },

@@ -12,6 +12,7 @@ export interface Failure {
   readonly actor: string | undefined
   /** `undefined` if no code has thrown the error, or if it is no `Error`. */
   readonly stack: string | undefined
+  readonly isAtStart: boolean
 }
 
 /** Failure of a step that ends with the status `error`; `undefined` if the node had that status before. */
@@ -21,7 +22,7 @@ export function failureOf(
 ): Failure | undefined {
   if (before?.chart?.status === 'error') return undefined
   const isThrown = error instanceof Error && (!failedChild || failedChild.hasRun)
-  return { actor: failedChild?.path, stack: isThrown ? error.stack : undefined }
+  return { actor: failedChild?.path, stack: isThrown ? error.stack : undefined, isAtStart: !before }
 }
 
 /** Effects of a step, apart from the next local state. */
@@ -147,7 +148,7 @@ export class AllEffects {
     for (const { place, from, delay } of timers.put) key += `${place},${from},${delay},`
     for (const transition of transitions) key += `;${this.#numberOf(transition)}`
     for (const event of observed) key += `|${this.values.of(event).name}`
-    if (failure) key += `|${failure.actor}|${failure.stack}`
+    if (failure) key += JSON.stringify(failure)
     let known = this.#known.get(key)
     if (!known) {
       known = {

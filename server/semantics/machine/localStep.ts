@@ -176,7 +176,13 @@ export class LocalStepper {
     showClock(this.time, this.#sources)
     // This context is only shown, or compared with the durable keys.
     const spawn = (src: unknown, { id = typeof src === 'string' ? src : 'child' } = {}) => ({ $actor: id, id })
-    return typeof context === 'function' ? context({ input: given(input), self: this.#self, spawn } as never) : {}
+    try {
+      return typeof context === 'function' ? context({ input: given(input), self: this.#self, spawn } as never) : {}
+    } catch (error) {
+      if (!this.logics || this.#refusalFor(error)) throw error
+      // The start has the same error, and reports it.
+      return {}
+    }
   }
 
   #prepareStart(survived: object | undefined): void {

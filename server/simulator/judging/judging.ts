@@ -167,13 +167,13 @@ export class Judging {
     if (property?.isGoal) {
       this.reached.set(name, this.run.now)
       this.run.settle()
-    } else this.run.violate(name, this.#failureText(name) ?? textOf(property!))
+    } else this.run.violate(name, property?.kind === 'noUnhandledError' ? this.#failureText(name) : textOf(property!))
   }
 
-  #failureText(name: string): string | undefined {
+  #failureText(name: string): string {
     const { setting, memory, state } = this.run
     const model = { protocol: setting.protocol, nodes: memory.model.nodes }
-    return failureIn(model, name, memory.views.of(state, currentMessages), this.failures)?.text
+    return failureIn(model, name, memory.views.of(state, currentMessages), this.failures)!.text
   }
 }
 

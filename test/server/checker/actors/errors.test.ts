@@ -84,7 +84,9 @@ test('a state in which an invariant is false is not reported twice', async () =>
       open: always(() => true),
     }),
   })
-  assert.deepEqual(Object.keys((await checked(own)).properties), ['alive', 'open'])
+  const { properties } = await checked(own)
+  assert.deepEqual(Object.keys(properties), ['alive', 'open'])
+  assert.match(properties.alive.text, /is false\. counter1 stops with an unhandled error: RangeError: too far \(/)
   assert.equal((await checked(own, { only: ['open'] })).verdict, 'holds')
 })
 
@@ -127,6 +129,20 @@ test('of two lines that throw the same error in one state, the one of the run is
     return /\((.*)\)/.exec(trace.text)![1]
   }
   assert.notEqual(await placeOf('a'), await placeOf('b'))
+})
+
+test('an error at the start advises an input, and no property that fails on it hides it', async () => {
+  const machine = createMachine({
+    types: { context: {} as { items: string[] }, input: {} as { cart: { items: string[] } } },
+    context: ({ input }) => ({ items: input.cart.items }),
+  })
+  const starting = protocol({ name: 'Start', nodes: { shop: { machine } }, faults: { crash: { max: 1 } } })
+  const { text } = (await checked(starting, { complete: true })).properties[implied]
+  assert.match(text, /^shop1 stops at its start with an unhandled error: TypeError: .* If the machine needs an input/)
+  const reading = starting.with({
+    properties: ({ always }) => ({ few: always(({ shop: [{ context }] }) => context.items.length < 3) }),
+  })
+  await assert.rejects(checked(reading), { message: /^shop1 at its start: .*'items'/ })
 })
 
 test('a rejection that nobody takes names its actor, also through a child, and also beside a goal', async () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine, fromCallback, fromPromise, sendParent, setup } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
-import { check } from '../../../../server/checker/index.js'
+import { check, frontier } from '../../../../server/checker/index.js'
 import { simulate } from '../../../../server/simulator/index.js'
 import { reportText } from '../../../../server/text/index.js'
 import { plainLayout } from '../../../../server/text/style.js'
@@ -53,6 +53,11 @@ test('a state with too many children is outside the bound, and the verdicts name
   } finally {
     machines.remove()
   }
+})
+
+test('a frontier says that the bound on children has cut its searches', async () => {
+  const { assumptions } = await frontier(pool, { only: ['few'], upTo: { crash: 1 } })
+  assert.ok(assumptions.includes('only states within the `max` of spawned actors'))
 })
 
 test('liveness is unknown under the bound on children, and a bound that cuts nothing is not named', async () => {

@@ -57,7 +57,8 @@ const counter = (most: number, failsAt = -1) =>
         guard: ({ context }) => context.count < most,
         actions: assign({
           count: ({ context }) => {
-            if (context.count === failsAt) throw new Error('too far')
+            // An ordinary error would only stop the node.
+            if (context.count === failsAt) throw new ReferenceError('too far')
             return context.count + 1
           },
         }),
