@@ -1,5 +1,5 @@
 import ts from 'typescript'
-import { codeOfAll, isWithin, placeIn } from '../codeOf.js'
+import { codeOfAll, isWithin, placeIn, plainActionsOf } from '../codeOf.js'
 import type { Finding, Rule } from '../rule.js'
 
 const clock = 'Use `after`, or give the timing a `skew`, or the node a fixed time: `now: 0`.'
@@ -14,7 +14,7 @@ const instead: { readonly [name: string]: string } = {
   setInterval: 'Use `after` with a transition that enters the same state again.',
   setImmediate: 'Use `raise`.',
   queueMicrotask: 'Use `raise`.',
-  fetch: 'Send a message to a node that answers.',
+  fetch: 'Invoke a promise, or move it into a plain action of its own.',
   require: 'Import it at the top of a cell.',
 }
 
@@ -34,9 +34,13 @@ export const impureCode: Rule = {
   *find({ index, functions }) {
     const hasMeaning = (called: string) =>
       index.protocols.some(({ node }) => meanings[called]?.test(node.getSourceFile().text))
+    const plain = new Set(index.machines.flatMap(plainActionsOf).map(({ node }) => node))
     for (const code of codeOfAll(index.machines)) {
-      for (const node of functions.within(code.node)) {
-        if (!isWithin(code, node)) continue
+      const nodes = functions.within(code.node)
+      // A check runs neither a plain action that has effects, nor the body of a promise or a stream.
+      const notRun = new Set(nodes.flatMap((node) => (plain.has(node) || isLogic(node) ? functions.within(node) : [])))
+      for (const node of nodes) {
+        if (!isWithin(code, node) || notRun.has(node)) continue
         const message = impurity(node, hasMeaning)
         if (message) yield { ...placeIn(code, node), message } satisfies Finding
       }
@@ -44,9 +48,12 @@ export const impureCode: Rule = {
   },
 }
 
+const isLogic = (node: ts.Node): boolean =>
+  ts.isCallExpression(node) && /^from(Promise|Callback|(Event)?Observable)$/.test(node.expression.getText())
+
 function impurity(node: ts.Node, hasMeaning: (called: string) => boolean): string | undefined {
   if (ts.isAwaitExpression(node))
-    return 'A step of a machine cannot wait. Send a message, and continue when the answer arrives.'
+    return 'A step of a machine cannot wait. Invoke a promise, or send a message and continue when the answer arrives.'
   const isNow = ts.isNewExpression(node) && node.expression.getText() === 'Date' && !node.arguments?.length
   const called = isNow ? 'Date.now' : ts.isCallExpression(node) ? node.expression.getText() : ''
   if (!Object.hasOwn(instead, called) || hasMeaning(called)) return undefined

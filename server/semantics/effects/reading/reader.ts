@@ -187,7 +187,7 @@ class Reader implements Meaning {
       } else if (isBuiltin && this.#lacks(thing, key as string, call.from)) data.push(thing)
       else {
         // Nothing tells whether it is an actor.
-        if (thing.kind === 'unknown' && key === 'send' && !call.from.isOfPackage) this.#found.sends = true
+        if (thing.kind === 'unknown' && key === 'send' && this.#depth <= 1) this.#found.sends = true
         results.push(this.call(this.member([thing], key, call.from), own))
       }
     }
@@ -355,10 +355,12 @@ class Reader implements Meaning {
       .map((each) => (each.kind === 'closure' ? each.node : each))
     if (this.#stack.some((each) => each.node === node && callbacks.every((one) => each.callbacks.includes(one))))
       return nothing
-    if (this.#walker.visited > most.nodes) {
+    const isClosure = typeof parent !== 'function'
+    // Callbacks are read for longer, because they tell whether it sends.
+    if (this.#walker.visited > (isClosure ? 2 : 1) * most.nodes) {
       if (computing === 0) this.#touch(`calls ${call.text}, which is too large to read`, from)
-      this.#found.sends ||= !isOfPackage
-      return unknown
+      this.#found.sends ||= isClosure && !isOfPackage
+      return isClosure ? unknown : this.#unread(call)
     }
     const frame: Frame = { isOfPackage, isEntry: !from.isOfPackage, isUsed, computing, result: nothing }
     this.#stack.push({ node, callbacks })
