@@ -52,6 +52,17 @@ function unstamped({ self }: Args, to: NodeId): { readonly from?: NodeId } {
   return from === undefined ? {} : { from }
 }
 
+/** What the function `to` of a `send` has returned for some arguments. */
+interface Receiver {
+  to?: unknown
+  args?: Args
+  id: NodeId
+}
+
+/** Has one entry. Checks read the variables of actions as part of the protocol, but cannot look into a WeakMap. */
+const lastReceiver = new WeakMap<object, Receiver>()
+lastReceiver.set(lastReceiver, { id: '' })
+
 /**
  * An action that sends a message to one node.
  *
@@ -67,12 +78,15 @@ export function send<
   E extends EventObject,
 >(to: Expression<C, X, E, NodeId, P>, message: Expression<C, X, E, Sent, P>): KitAction<C, X, P, E> {
   // Both functions get the same arguments. They must agree on the receiver, also if it is chosen at random.
-  let last: Args | undefined
-  let id: NodeId
   const receiver = (args: Args, params: unknown): NodeId => {
-    if (args !== last) id = evaluated(to as Expression<MachineContext, EventObject, EventObject, NodeId>, args, params)
-    last = args
-    return id
+    if (typeof to !== 'function') return to
+    const last = lastReceiver.get(lastReceiver) as Receiver
+    if (args !== last.args || to !== last.to) {
+      last.id = to(args as never, params as P)
+      last.args = args
+      last.to = to
+    }
+    return last.id
   }
   const action = sendTo(
     (args: Args, params: unknown) => peer(args, receiver(args, params)),

@@ -4,7 +4,8 @@ import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { test } from 'node:test'
 import { promisify } from 'node:util'
-import { and, assign, not, setup, stateIn } from 'xstate'
+import { and, assign, createActor, createMachine, not, setup, stateIn } from 'xstate'
+import { send } from '../../../../protocols/model/index.js'
 import { digestOf, numbersIn } from '../../../../server/search/checkpoint/closures.js'
 
 const closures = new URL('../../../../server/search/checkpoint/closures.js', import.meta.url).href
@@ -144,4 +145,11 @@ test('another process comes to the same', () => {
   const [first, again, other] = ['2', '2', '3'].map((terms) => digestIn(script, terms))
   assert.equal(first, again)
   assert.notEqual(first, other)
+})
+
+test('a send has the same digest after it has run', () => {
+  const action = send(({ self }) => self.id, { type: 'ping' })
+  const before = digestOf([action])
+  createActor(createMachine({ entry: action as never }), { id: 'a1', systemId: 'a1' }).start()
+  assert.equal(digestOf([action]), before)
 })
