@@ -5,6 +5,7 @@ import type { NodeId } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
 import { engineName } from '../values/instances/opaque.js'
 import { ImpureError } from '../values/purity.js'
+import { phases } from './child.js'
 
 const standIns = new WeakSet<object>()
 
@@ -17,6 +18,8 @@ export function standIn(id: NodeId, why = 'nodes can only send messages to each 
   return {
     id,
     sessionId: id,
+    // `stopChild` of a running actor fails only after the macrostep.
+    _processingStatus: phases.indexOf('running'),
     [engineName]: `node ${id}`,
     ...Object.fromEntries(uses.map((use) => [use, refuse(`${use}()`)])),
   }
