@@ -50,11 +50,13 @@ function neverDrawn(type: ts.Type, given: readonly unknown[], path: string): str
 test('every option of a protocol is drawn, with each of its words', () => {
   const all = specs.map(definitionOf)
   const inAll = (part: 'nodes' | 'capacity' | 'inputs') => all.flatMap((each) => Object.values(each[part] ?? {}).flat())
+  const actors = all.flatMap(({ nodes }) => Object.values(nodes).flatMap(({ actors = {} }) => Object.values(actors)))
   assert.deepEqual(
     [
       ...neverDrawn(typeNamed('Definition'), all, 'protocol'),
       // Their keys are names that the author chooses.
       ...neverDrawn(typeNamed('Role'), inAll('nodes'), 'role'),
+      ...neverDrawn(typeNamed('ActorOptions'), actors, 'actor'),
       ...neverDrawn(typeNamed('Capacity'), inAll('capacity'), 'capacity'),
       ...neverDrawn(typeNamed('Input'), inAll('inputs'), 'input'),
     ],

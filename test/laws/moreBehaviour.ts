@@ -2,7 +2,7 @@
 import type { Budget, Faults, Timing } from '../../protocols/model/index.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec, readsMessages } from './random/properties.js'
-import type { ProtocolSpec } from './random/protocols.js'
+import { type ProtocolSpec, withActorOptions } from './random/protocols.js'
 import { type Law, pick } from './support/law.js'
 import { assertRunsKept, type Variant } from './support/probes.js'
 
@@ -101,10 +101,21 @@ function otherWidenings(spec: ProtocolSpec): Widenings {
   }
 }
 
+function moreOutcomes(spec: ProtocolSpec): Widenings {
+  if (!spec.roles.some(({ machine }) => machine.actors)) return {}
+  return {
+    'promises that hang': { spec: withActorOptions(spec, () => ({ hangs: true })) },
+    // What an actor may do is progress.
+    'actors that fail': { spec: withActorOptions(spec, () => ({ fails: true })), keeps: ofStates },
+    'more actors and events': { spec: withActorOptions(spec, () => ({ max: undefined })), keeps: ofStates },
+    'actors that take any time': { spec: withActorOptions(spec, () => ({ takes: undefined })), keeps: ofStates },
+  }
+}
+
 export const moreBehaviour: Law = {
   protocols: protocolSpec,
   async verify({ spec, choice }) {
-    const others = { ...looserTiming(spec), ...otherWidenings(spec) }
+    const others = { ...looserTiming(spec), ...otherWidenings(spec), ...moreOutcomes(spec) }
     // There are always many faults to add, which would crowd out the rest.
     const widening =
       (choice % 3 > 0 && pick(others, Math.floor(choice / 3))) || pick(moreFaults(spec), Math.floor(choice / 3))!

@@ -4,7 +4,7 @@ import { nodesOf, type SimulationOptions, type TimedFault, uniform } from '../..
 import { Random } from '../../server/search/index.js'
 import { simulate } from '../../server/simulator/index.js'
 import { protocolSpec } from './random/drawProtocols.js'
-import { type ProtocolSpec, protocolOf } from './random/protocols.js'
+import { type ProtocolSpec, protocolOf, withActorOptions } from './random/protocols.js'
 import { forActors, runOfActors } from './support/actors.js'
 import { checked, deniesRun, type Law, type Trial, unlessRefused } from './support/law.js'
 import { aimedAt, missingFrom, watched } from './support/probes.js'
@@ -88,7 +88,10 @@ async function ofActors(trial: Trial): Promise<string | undefined> {
 }
 
 export const runsAreRuns: Law = {
-  protocols: protocolSpec,
+  // Runs know no bound on spawned actors. No random machine exceeds the default.
+  protocols: protocolSpec.map((spec) =>
+    withActorOptions(spec, (actor) => (actor.in === 'spawned' ? { max: undefined } : {})),
+  ),
   verify: (trial) =>
     trial.choice % 3 === 0 || trial.spec.data.holds === 'objects' ? ofActors(trial) : simulated(trial),
 }

@@ -1,6 +1,8 @@
 /** Draws machines and their kind of data. */
 import fc from 'fast-check'
+import { type Role, uniform } from '../../../protocols/model/index.js'
 import { sometimes } from '../../reference/random/randomMachine.js'
+import type { ActorSpec, Reaction } from './actors.js'
 import type { DataSpec } from './data.js'
 import {
   type ActionSpec,
@@ -14,6 +16,7 @@ import {
   type Rule,
   sending,
   timerTypes,
+  withActors,
 } from './machines.js'
 
 export const dataSpec: fc.Arbitrary<DataSpec> = fc.oneof(
@@ -81,10 +84,54 @@ export const fed: fc.Arbitrary<Rule> = watchdog.map((action) => ({
   actions: [action],
 }))
 
-export const machineSpec: fc.Arbitrary<MachineSpec> = fc.record({
+const plainMachine: fc.Arbitrary<MachineSpec> = fc.record({
   entry: fc.array(weighted<ActionSpec>([5, sendSpec], [4, timerSpec], [1, otherSpec]), { maxLength: 2 }),
   rules: fc
     .tuple(fc.array(rule, { minLength: 1, maxLength: 5, size: 'max' }), sometimes(50, motor))
     .map(([rules, last]) => (last ? [...rules, last] : rules)),
   after: delay,
 })
+
+const reaction: fc.Arbitrary<Reaction> = fc.record({
+  guard: sometimes(10, guardSpec),
+  target: sometimes(60, place),
+  actions: fc.array(actionSpec, { maxLength: 2 }),
+})
+
+const actorSpec: fc.Arbitrary<ActorSpec> = fc.record({
+  src: fc.constantFrom('promise', 'promise', 'call', 'call', 'callback', 'observable', 'kid', 'kid'),
+  in: fc.constantFrom('s0', 's0', 's0', 's1', 'every state', 'spawned'),
+  done: reaction,
+  failed: sometimes(70, reaction),
+  options: fc.record({
+    fails: fc.boolean(),
+    hangs: sometimes(30, fc.boolean()),
+    takes: sometimes(60, fc.constantFrom(10, 20, uniform(10, 30))),
+    listens: sometimes(40, fc.boolean()),
+    max: sometimes(70, fc.constantFrom(1, 1, 2)),
+  }),
+})
+
+const withActor = fc.record({ do: fc.constantFrom(...withActors, 'poke' as const), variant: fc.nat(1) })
+
+/** Adds actors to a machine, and to each rule in turn what it does with them. */
+const family = fc.record({
+  actors: fc.uniqueArray(actorSpec, { minLength: 1, maxLength: 2, selector: ({ src }) => src }),
+  actions: fc.array(withActor, { maxLength: 4, size: 'max' }),
+  hasParent: fc.boolean(),
+  random: fc.constantFrom<Role['random']>([0.5], [0, 0.99], [0, 0.99], 'distinct'),
+  meaning: sometimes(50, fc.constantFrom('nothing' as const, 'a vote' as const)),
+})
+
+export const machineSpec: fc.Arbitrary<MachineSpec> = fc
+  .tuple(plainMachine, sometimes(30, family))
+  .map(([machine, added]) => {
+    if (!added) return machine
+    const { actions, ...rest } = added
+    const spawns = rest.actors.some((actor) => actor.in === 'spawned')
+    return {
+      ...{ ...machine, ...rest },
+      entry: spawns ? [{ do: 'spawn', variant: 0 }, ...machine.entry] : machine.entry,
+      rules: machine.rules.map((rule, i) => ({ ...rule, actions: [...rule.actions, ...actions.slice(i, i + 1)] })),
+    }
+  })

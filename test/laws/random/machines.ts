@@ -2,7 +2,19 @@
  * Random machines for the laws, as plain data and as XState machines. They are flat and mostly have few states, so that
  * checks are complete and liveness can hold. `test/reference/random` has the deep statecharts.
  */
-import { type AnyStateMachine, assign, cancel, emit, enqueueActions, raise, setup } from 'xstate'
+import {
+  type AnyActorRef,
+  type AnyStateMachine,
+  assign,
+  cancel,
+  emit,
+  enqueueActions,
+  raise,
+  sendParent,
+  sendTo,
+  setup,
+  stopChild,
+} from 'xstate'
 import {
   adjustClock,
   boot,
@@ -20,6 +32,7 @@ import {
   toss,
   uniform,
 } from '../../../protocols/model/index.js'
+import { type ActorSpec, logics, plainActions, type Reaction, type Surroundings } from './actors.js'
 import { type DataSpec, dataOf } from './data.js'
 
 export const places = ['s0', 's1', 's2'] as const
@@ -43,11 +56,14 @@ export const others = [
   'gamble',
 ] as const
 
+/** Only machines with actors do these. */
+export const withActors = ['poke', 'spawn', 'stop', 'sendParent', 'notify', 'throw', 'stamp'] as const
+
 export type Delay = 10 | 20 | 30 | 'wait' | 'backoff'
 
 export type ActionSpec =
   | { readonly do: (typeof sending)[number]; readonly type: string; readonly to: number }
-  | { readonly do: (typeof others)[number]; readonly variant: number }
+  | { readonly do: (typeof others | typeof withActors)[number]; readonly variant: number }
   /** `restart` cancels the timer of this type and sets it again; `set` adds a timer without an id. */
   | { readonly do: 'restart' | 'set' | 'cancel'; readonly type: string; readonly delay: Delay }
 
@@ -65,10 +81,12 @@ export interface Rule {
   readonly actions: readonly ActionSpec[]
 }
 
-export interface MachineSpec {
+export interface MachineSpec extends Surroundings {
   readonly entry: readonly ActionSpec[]
   readonly rules: readonly Rule[]
   readonly after: Delay
+  /** Each has another `src`. */
+  readonly actors?: readonly ActorSpec[] | undefined
 }
 
 /** What all machines of a protocol have in common. */
@@ -94,7 +112,7 @@ export interface Context {
   readonly peers: readonly string[]
   readonly data: unknown
   readonly votes: ReadonlySet<string>
-  /** Types of the last timers that fired. */
+  /** Types of the last timers that fired; `d` and `e` for an actor that is done or has an error. */
   readonly fired: string
   readonly fuel: number
   /** Value of the replicated register. */
@@ -102,9 +120,18 @@ export interface Context {
   readonly asked: 'read' | 'write' | undefined
   readonly hasWritten: boolean
   readonly turn: Readonly<Record<string, boolean>>
+  /** The actor that was spawned last, and the last error of an actor. */
+  readonly ref?: AnyActorRef | undefined
+  readonly error?: unknown
+  /** An id, a date and a random number, which nothing reads. */
+  readonly stamp?: unknown
 }
 
+/** What the actions of one machine depend on. */
+type Own = Traits & Pick<MachineSpec, 'actors'>
+
 interface Args {
+  readonly system: { get(id: string): AnyActorRef | undefined }
   readonly context: Context
   readonly event: { readonly type: string; readonly from?: string; readonly data?: unknown; readonly value?: number }
 }
@@ -113,13 +140,29 @@ interface Args {
 export const rulesOf = ({ rules }: MachineSpec, state: Place | undefined, on: string): readonly Rule[] =>
   rules.filter((each) => each.on === on && (each.in ?? (on === 'after' ? 's0' : undefined)) === state)
 
-export function machineOf(spec: MachineSpec, traits: Traits): AnyStateMachine {
+export function machineOf(spec: MachineSpec, common: Traits): AnyStateMachine {
+  const { actors = [] } = spec
+  const traits = { ...common, actors }
+  const transition = (state: Place | undefined, on: string, { guard, target, actions }: Reaction) => ({
+    ...(guard && { guard: guardOf(guard, traits) }),
+    ...(target && (state ? { target, reenter: true } : { target: `.${target}` })),
+    actions: [...(on in notes ? [notes[on]] : []), ...actionsOf(actions, on, traits)],
+  })
   const transitions = (state: Place | undefined, on: string) =>
-    rulesOf(spec, state, on).map(({ guard, target, actions }) => ({
-      ...(guard && { guard: guardOf(guard, traits) }),
-      ...(target && (state ? { target, reenter: true } : { target: `.${target}` })),
-      actions: [...(isTimer(on) ? [noteTimer] : []), ...actionsOf(actions, on, traits)],
-    }))
+    rulesOf(spec, state, on).map((rule) => transition(state, on, rule))
+  const invoked = (state?: Place) =>
+    actors
+      .filter((actor) => actor.in === (state ?? 'every state'))
+      .map(({ src, done, failed }) => ({
+        ...{ src, id: src, systemId: src, input: (args: Args) => inputOfActor(args, traits) },
+        [src === 'observable' ? 'onSnapshot' : 'onDone']: transition(state, 'done', done),
+        ...(failed && { onError: transition(state, 'error', failed) }),
+      }))
+  const spawned = actors.find((actor) => actor.in === 'spawned')
+  const ofSpawned = spawned && {
+    'xstate.done.actor.*': transition(undefined, 'done', spawned.done),
+    ...(spawned.failed && { 'xstate.error.actor.*': transition(undefined, 'error', spawned.failed) }),
+  }
   const handlers = (state?: Place) =>
     Object.fromEntries(
       [...messageTypes, ...inputTypes, ...timerTypes].flatMap((on) => {
@@ -130,10 +173,10 @@ export function machineOf(spec: MachineSpec, traits: Traits): AnyStateMachine {
     )
   const stateOf = (state: Place) => {
     const after = transitions(state, 'after')
-    return { on: handlers(state), ...(after.length > 0 && { after: { [spec.after]: after } }) }
+    return { invoke: invoked(state), on: handlers(state), ...(after.length > 0 && { after: { [spec.after]: after } }) }
   }
   const backoff = randomDelay(() => uniform(10, 20))
-  return setup({ delays: { wait: 20, backoff } } as never).createMachine({
+  return setup({ delays: { wait: 20, backoff }, actors: logics, actions: plainActions } as never).createMachine({
     context: ({ input }: { input: NodeInput & { start?: number } }): Context => ({
       id: input.id,
       peers: input.peers,
@@ -143,14 +186,25 @@ export function machineOf(spec: MachineSpec, traits: Traits): AnyStateMachine {
     }),
     initial: 's0',
     entry: actionsOf(spec.entry, 'start', traits),
-    on: handlers(),
+    invoke: invoked(),
+    on: { ...handlers(), ...ofSpawned },
     states: Object.fromEntries(places.map((state) => [state, stateOf(state)])),
   } as never) as unknown as AnyStateMachine
 }
 
-const isTimer = (on: string) => timerTypes.some((type) => type === on)
 const update = (change: (args: Args) => Partial<Context>) => assign(change as never)
-const noteTimer = update(({ context, event }) => ({ fired: (context.fired + event.type).slice(-2) }))
+const fired = ({ fired }: Context, type: string) => ({ fired: (fired + type).slice(-2) })
+const noteTimer = update(({ context, event }) => fired(context, event.type))
+const notes: Record<string, unknown> = {
+  ...Object.fromEntries(timerTypes.map((type) => [type, noteTimer])),
+  done: update(({ context }) => fired(context, 'd')),
+  error: update(({ context, event }) => ({ ...fired(context, 'e'), error: (event as { error?: unknown }).error })),
+}
+
+/** For a promise that calls, it is the message, too. */
+const inputOfActor = ({ context }: Args, { ids, data }: Traits) => {
+  return { type: 'a', data: dataOf(data).sent(context.data), to: ids.find((id) => id !== context.id) }
+}
 
 function guardOf(spec: GuardSpec, { data }: Traits): (args: Args) => boolean {
   if (spec.if === 'data') {
@@ -163,14 +217,15 @@ function guardOf(spec: GuardSpec, { data }: Traits): (args: Args) => boolean {
 }
 
 /** A step may answer a message with one message for free, because the network does not grow by that. */
-function actionsOf(specs: readonly ActionSpec[], on: string, traits: Traits): unknown[] {
+function actionsOf(specs: readonly ActionSpec[], on: string, traits: Own): unknown[] {
   const isAnswer = messageTypes.some((type) => type === on)
   const free = specs.findIndex((spec) => spec.do === 'reply' || (spec.do === 'send' && !traits.symmetric))
   return specs.map((spec, index) =>
     enqueueActions(({ enqueue, ...given }) => {
       const args = given as unknown as Args
       const actions = effectsOf(spec, args, traits)
-      const costs = grows(spec, traits) && !(isAnswer && index === free) && traits.fuel !== undefined
+      const isFree = (isAnswer && index === free) || traits.fuel === undefined
+      const costs = spec.do === 'spawn' || (grows(spec, traits) && !isFree)
       if (actions.length === 0 || (costs && args.context.fuel === 0)) return
       if (costs) enqueue(update(({ context }) => ({ fuel: context.fuel - 1 })) as never)
       for (const action of actions) enqueue(action as never)
@@ -179,11 +234,11 @@ function actionsOf(specs: readonly ActionSpec[], on: string, traits: Traits): un
 }
 
 const grows = (spec: ActionSpec, { data, orders }: Traits): boolean =>
-  [...sending, 'set', ...(orders ? ['boot', 'retire'] : [])].includes(spec.do) ||
+  [...sending, 'set', 'sendParent', 'stamp', ...(orders ? ['boot', 'retire'] : [])].includes(spec.do) ||
   (spec.do === 'adjustClock' && data.holds === 'lease') ||
   (spec.do === 'advance' && data.holds === 'term')
 
-function effectsOf(spec: ActionSpec, args: Args, traits: Traits): unknown[] {
+function effectsOf(spec: ActionSpec, args: Args, traits: Own): unknown[] {
   const { context, event } = args
   const data = dataOf(traits.data)
   const strangers = traits.ids.filter((id) => id !== context.id)
@@ -223,9 +278,36 @@ function effectsOf(spec: ActionSpec, args: Args, traits: Traits): unknown[] {
     case 'retire':
       if (!traits.orders || strangers.length === 0) return recording(spec.variant)
       return [(spec.do === 'boot' ? boot : retire)(strangers.at(-spec.variant)!)]
+    case 'poke':
+    case 'spawn':
+    case 'stop':
+      return onActors(spec.do, args, traits)
+    case 'sendParent':
+      return [sendParent({ type: 'b' })]
+    case 'notify':
+      return ['notify']
+    case 'stamp':
+      return [update(() => ({ stamp: [crypto.randomUUID(), new Date(), Math.random()] }))]
+    case 'throw':
+      return context.fired === '' ? [] : [spec.variant === 0 ? fail : update(fail)]
     case 'adjustClock':
       return traits.data.holds === 'lease' && spec.variant === 1 ? [adjustClock(10)] : recording(spec.variant)
   }
+}
+
+function fail(): never {
+  throw new Error('It fails.')
+}
+
+function onActors(what: 'poke' | 'spawn' | 'stop', args: Args, traits: Own): unknown[] {
+  const { context, system } = args
+  if (what === 'poke') {
+    const refs = [context.ref, system.get('kid'), system.get('callback')]
+    return refs.flatMap((ref) => (ref ? [sendTo(ref, { type: 'poke' })] : []))
+  }
+  if (what === 'stop') return context.ref ? [stopChild(context.ref), update(() => ({ ref: undefined }))] : []
+  const src = traits.actors?.find((actor) => actor.in === 'spawned')?.src
+  return src ? [assign(({ spawn }) => ({ ref: spawn(src, { input: inputOfActor(args, traits) }) }))] : []
 }
 
 const turned = ({ turn }: Context, name: string) => update(() => ({ turn: { ...turn, [name]: !turn[name] } }))
@@ -241,6 +323,8 @@ function sends(
     type: spec.type,
     data: dataOf(traits.data).sent(context.data),
     ...(traits.records && { value: context.value }),
+    // It rejects the promise that has called.
+    ...(spec.do === 'reply' && spec.type === 'b' && '$call' in event && { error: 'refused' }),
     ...(alternates && { turn: !context.turn[spec.type] }),
   })
   const after = alternates ? [turned(context, spec.type)] : []

@@ -1,13 +1,13 @@
 /** Random properties of every kind. They name nodes by position, so that they also fit a protocol with other names. */
 import { createMachine } from 'xstate'
 import { register } from '../../../protocols/library/index.js'
-import type { Action, Fairness, Property, PropertyKinds } from '../../../protocols/model/index.js'
+import type { Action, Fairness, NodeView, Property, PropertyKinds } from '../../../protocols/model/index.js'
 import { type MonitorSpec, monitorOf } from '../../reference/random/randomMonitor.js'
 import type { AnyView } from '../../reference/view.js'
 import { dataOf } from './data.js'
 import { type Context, type Place, places, type Traits } from './machines.js'
 
-export const questions = ['s0', 's1', 's2', 'marked', 'up', 'voted', 'fired t', 'fired ut'] as const
+export const questions = ['s0', 's1', 's2', 'marked', 'up', 'voted', 'fired t', 'fired ut', 'busy'] as const
 export type Question = (typeof questions)[number] | 'voted for itself first'
 
 /** A condition on a global state. */
@@ -83,6 +83,8 @@ function answer(question: Question, node: Node, nodes: readonly Node[], traits: 
     }
     case 'up':
       return node.up
+    case 'busy':
+      return (node as Pick<NodeView<never>, 'children'>).children.kid?.matches('busy') ?? context.fired.endsWith('d')
     case 'voted':
       return context.votes.size > 0
     case 'voted for itself first':

@@ -18,6 +18,7 @@ import {
   type Timing,
 } from '../../../protocols/model/index.js'
 import type { AnyView } from '../../reference/view.js'
+import { type ActorSpec, optionsOfRole } from './actors.js'
 import { dataOf } from './data.js'
 import { type MachineSpec, machineOf, type Traits } from './machines.js'
 import { type Claim, type PropertySpec, predicateOf, propertyOf } from './properties.js'
@@ -69,6 +70,18 @@ export const traitsOf = (spec: ProtocolSpec): Traits => {
   return { data, fuel, records, orders, symmetric, fillsBackwards, alternates, ids }
 }
 
+/** The protocol with other options for each of its actors. */
+export const withActorOptions = (
+  spec: ProtocolSpec,
+  change: (actor: ActorSpec) => Partial<ActorSpec['options']>,
+): ProtocolSpec => ({
+  ...spec,
+  roles: spec.roles.map(({ machine, ...role }) => {
+    const actors = machine.actors?.map((actor) => ({ ...actor, options: { ...actor.options, ...change(actor) } }))
+    return { ...role, machine: { ...machine, actors } }
+  }),
+})
+
 /** Name of a property in the protocol. */
 export const propertyName = ({ kind }: PropertySpec, index: number): string => `${index} ${kind}`
 
@@ -82,7 +95,12 @@ export function definitionOf(spec: ProtocolSpec): Definition<Machines, string> {
     oneOf(...[0, 1].map((start) => ({ id, peers, nodes, start })))
   const roles = spec.roles.map(({ machine, ...role }, index) => [
     [p, q][index],
-    { ...role, machine: machineOf(machine, traits), ...(starts && index === 0 && { input }) },
+    {
+      ...role,
+      ...(machine.actors && optionsOfRole(machine, traits.ids)),
+      machine: machineOf(machine, traits),
+      ...(starts && index === 0 && { input }),
+    },
   ])
   const inputsOf = (role: number) =>
     spec.inputs

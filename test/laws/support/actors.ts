@@ -6,6 +6,7 @@ import { choosing } from '../../reference/outcomes.js'
 import type { AnyView } from '../../reference/view.js'
 import { summaryOf } from '../random/properties.js'
 import { type ProtocolSpec, protocolOf, traitsOf } from '../random/protocols.js'
+import { PlainNode } from './plainNode.js'
 
 /** The protocol without what plain actors do not have: time, faults, queues and conditions. */
 export const forActors = (spec: ProtocolSpec): ProtocolSpec => ({
@@ -31,7 +32,8 @@ function summariesOf(spec: ProtocolSpec, random: Random, steps: number): string[
   const idsOf = (role: string) => nodes.filter((node) => node.role === role).map(({ id }) => id)
   const byRole = Object.fromEntries(Object.keys(protocol.nodes).map((role) => [role, idsOf(role)]))
   const actors = new Map<string, AnyActor>()
-  /** Deliveries and timers. */
+  const plainNodes = new Map<string, PlainNode>()
+  /** Deliveries, timers, and outcomes of actors. */
   const pending = new Set<() => void>()
   const clock = {
     setTimeout(fire: () => void) {
@@ -41,20 +43,28 @@ function summariesOf(spec: ProtocolSpec, random: Random, steps: number): string[
     clearTimeout: (fire: () => void) => void pending.delete(fire),
   }
   // Each node has a system of its own, in which the other nodes are links to the network.
-  const linkTo = (id: string) =>
-    fromCallback(({ receive }) => receive((event: AnyEventObject) => pending.add(() => actors.get(id)!.send(event))))
   for (const { id, role } of nodes) {
+    const post = (to: string, event: AnyEventObject) =>
+      void pending.add(() => plainNodes.get(to)!.receive({ ...event, from: id }, actors.get(to)!))
+    const linkTo = (to: string) => fromCallback(({ receive }) => receive((event) => post(to, event)))
+    const { parent = 'outside' } = protocol.nodes[role]!
+    const node = new PlainNode(protocol.nodes[role]!, pending, post)
+    plainNodes.set(id, node)
     const input = { id, peers: idsOf(role).filter((other) => other !== id), nodes: byRole }
     const links = nodes.flatMap((other) =>
       other.id === id ? [] : [spawnChild(linkTo(other.id), { systemId: other.id })],
     )
     const host = createMachine({
       entry: links,
-      on: { start: { actions: spawnChild(protocol.nodes[role]!.machine, { systemId: id, input }) } },
+      on: {
+        start: { actions: spawnChild(node.machine, { id, systemId: id, input }) },
+        'xstate.*': {},
+        '*': { actions: ({ event }) => parent !== 'outside' && post(parent, event) },
+      },
     } as never)
     const root = createActor(host, { clock }).start()
     root.send({ type: 'start' })
-    actors.set(id, root.system.get(id))
+    actors.set(id, root.getSnapshot().children[id] as AnyActor)
   }
   const inputs = Object.entries(protocol.inputs).flatMap(([role, all]) =>
     all.map(({ event, max }) => ({ role, event, left: max === 'unbounded' ? Number.POSITIVE_INFINITY : max })),

@@ -79,7 +79,7 @@ export function assertFair(trace: Trace, spec: ProtocolSpec, fairness: Fairness)
           return !rule || rule.target !== undefined || rule.actions.some((each) => 'delay' in each)
         }))
     if (!isUp(id) || repeated.some(touchesTimers) || !isFair(fairness.timers, '')) continue
-    const waiting = moments[0]!.nodes[id]!.timers.filter((name) => !name.startsWith('message '))
+    const waiting = moments[0]!.nodes[id]!.timers.filter((name) => !/^message | (sends|completes|fails)\b/.test(name))
     assert.deepEqual(waiting, [], `the loop never fires ${waiting} of ${id}:${story}`)
   }
 }
