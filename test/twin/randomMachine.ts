@@ -1,7 +1,7 @@
 /** Random statecharts with random events, as terms. */
 
 import { Random } from '../../server/search/random.js'
-import type { Case, Happening } from './case.js'
+import { type Case, Dice, type Happening } from './case.js'
 import { quietRegions } from './quietRegions.js'
 import { type Call, call } from './term.js'
 
@@ -35,24 +35,24 @@ const values: readonly unknown[] = [
 
 export function randomCase(seed: number): Case {
   const chance = new Random(seed, 'twin')
-  return chance.below(100) < 10 ? quietRegions(chance) : new Maker(chance).case()
+  return chance.below(100) < 10 ? quietRegions(chance) : new Maker(new Dice(chance)).case()
 }
 
 class Maker {
   #names = 0
   #states: readonly Skeleton[] = []
 
-  constructor(readonly chance: Random) {}
+  constructor(readonly dice: Dice) {}
 
   case(): Case {
-    const root = this.#skeleton('#m', this.#is(15) ? 'parallel' : 'compound', this.#one(depths))
+    const root = this.#skeleton('#m', this.dice.is(15) ? 'parallel' : 'compound', this.dice.one(depths))
     this.#states = all(root).slice(1)
     const { type, initial, states, ...rest } = this.#state(root) as Record<string, unknown>
-    const output = this.#is(40) ? { output: call('result') } : {}
+    const output = this.dice.is(40) ? { output: call('result') } : {}
     return {
       machine: { ...(type ? { type } : { initial }), ...rest, ...output, states },
-      input: this.#is(30) ? this.#one(values) : undefined,
-      script: this.#some(1, 4, () => ({ after: this.#one([0, 0, 1, 1, 2, 4]), event: this.#event(outside) })),
+      input: this.dice.is(30) ? this.dice.one(values) : undefined,
+      script: this.dice.some(1, 4, () => ({ after: this.dice.one([0, 0, 1, 1, 2, 4]), event: this.#event(outside) })),
     }
   }
 
@@ -60,23 +60,24 @@ class Maker {
     if (kind !== 'compound' && kind !== 'parallel') return { kind, path, children: [] }
     const deeper: readonly Kind[] = depth > 0 ? ['compound', 'parallel'] : []
     const kinds: readonly Kind[] = ['atomic', 'atomic', 'atomic', 'atomic', ...deeper]
-    const count = 2 + this.chance.below(path === '#m' ? 2 : 1)
+    const count = 2 + this.dice.chance.below(path === '#m' ? 2 : 1)
     const children = Array.from({ length: count }, (_, index) => {
       const isLast = index === count - 1 && kind === 'compound'
-      const own = isLast && this.#is(40) ? 'final' : this.#one(kinds)
+      const own = isLast && this.dice.is(40) ? 'final' : this.dice.one(kinds)
       return this.#skeleton(`${path}.s${index}`, own, depth - 1)
     })
-    const history = path !== '#m' && this.#is(40) ? [this.#skeleton(`${path}.h`, 'history', 0)] : []
+    const history = path !== '#m' && this.dice.is(40) ? [this.#skeleton(`${path}.h`, 'history', 0)] : []
     return { kind, path, children: [...children, ...history] }
   }
 
   #state({ kind, children }: Skeleton, siblings: readonly Skeleton[] = []): object {
     if (kind === 'history') {
-      const target = this.#is(30) && keyOf(this.#one(siblings.filter((other) => other.kind !== 'history')))
-      return { type: 'history', ...(this.#is(50) && { history: 'deep' }), ...(target && { target }) }
+      const target = this.dice.is(30) && keyOf(this.dice.one(siblings.filter((other) => other.kind !== 'history')))
+      return { type: 'history', ...(this.dice.is(50) && { history: 'deep' }), ...(target && { target }) }
     }
     const isParent = children.length > 0
-    const optional = (percent: number, key: string, make: () => unknown) => (this.#is(percent) ? { [key]: make() } : {})
+    const optional = (percent: number, key: string, make: () => unknown) =>
+      this.dice.is(percent) ? { [key]: make() } : {}
     const actions = () => this.#actions(0, 2)
     const around = { ...optional(30, 'entry', actions), ...optional(25, 'exit', actions) }
     if (kind === 'final') return { type: 'final', ...around, ...optional(40, 'output', () => call('result')) }
@@ -85,9 +86,11 @@ class Maker {
       ...(kind === 'compound' && { initial: this.#initial(children) }),
       ...around,
       ...optional(70, 'on', () =>
-        Object.fromEntries(this.#some(1, 2, () => [this.#descriptor(), this.#transitions()])),
+        Object.fromEntries(this.dice.some(1, 2, () => [this.#descriptor(), this.#transitions()])),
       ),
-      ...optional(35, 'after', () => Object.fromEntries(this.#some(1, 2, () => [this.#delay(), this.#transitions()]))),
+      ...optional(35, 'after', () =>
+        Object.fromEntries(this.dice.some(1, 2, () => [this.#delay(), this.#transitions()])),
+      ),
       ...optional(15, 'always', () => ({ guard: this.#guard(), ...this.#transition() })),
       ...(isParent && optional(50, 'onDone', () => this.#transitions())),
       ...(isParent && {
@@ -97,48 +100,48 @@ class Maker {
   }
 
   #initial(children: readonly Skeleton[]): unknown {
-    const target = keyOf(this.#one(children.filter(({ kind }) => kind !== 'history' && kind !== 'final')))
-    return this.#is(15) ? { target, actions: this.#actions(1, 2) } : target
+    const target = keyOf(this.dice.one(children.filter(({ kind }) => kind !== 'history' && kind !== 'final')))
+    return this.dice.is(15) ? { target, actions: this.#actions(1, 2) } : target
   }
 
   #descriptor(): string {
-    return this.#one(descriptors)
+    return this.dice.one(descriptors)
   }
 
   /**
    * One transition, or two of which the first possible one is taken, or sometimes an empty one that forbids the event.
    */
   #transitions(): unknown {
-    if (this.#is(4)) return {}
-    if (this.#is(70)) return this.#transition()
+    if (this.dice.is(4)) return {}
+    if (this.dice.is(70)) return this.#transition()
     return [
       { guard: this.#guard(), ...this.#transition() },
-      this.#is(50) ? { target: this.#target() } : this.#transition(),
+      this.dice.is(50) ? { target: this.#target() } : this.#transition(),
     ]
   }
 
   #transition(): object {
     return {
-      ...(this.#is(25) && { guard: this.#guard() }),
-      ...(this.#is(75) && { target: this.#target() }),
-      ...(this.#is(20) && { reenter: true }),
-      ...(this.#is(60) && { actions: this.#actions(1, 2) }),
+      ...(this.dice.is(25) && { guard: this.#guard() }),
+      ...(this.dice.is(75) && { target: this.#target() }),
+      ...(this.dice.is(20) && { reenter: true }),
+      ...(this.dice.is(60) && { actions: this.#actions(1, 2) }),
     }
   }
 
   #target(): unknown {
-    const { path, kind, children } = this.#one(this.#states)
-    if (kind !== 'parallel' || this.#is(50)) return path
+    const { path, kind, children } = this.dice.one(this.#states)
+    if (kind !== 'parallel' || this.dice.is(50)) return path
     // One state in each of two regions.
-    return children.slice(0, 2).map((region) => this.#one(all(region)).path)
+    return children.slice(0, 2).map((region) => this.dice.one(all(region)).path)
   }
 
   #actions(least: number, most: number): unknown[] {
-    return this.#some(least, most, () => this.#action())
+    return this.dice.some(least, most, () => this.#action())
   }
 
   #action(): unknown {
-    return this.#one(Maker.#kindsOfActions)(this)
+    return this.dice.one(Maker.#kindsOfActions)(this)
   }
 
   static readonly #kindsOfActions: readonly ((maker: Maker) => unknown)[] = [
@@ -146,59 +149,46 @@ class Maker {
     () => call('look'),
     () => call('negate'),
     () => call('serve'),
-    (maker) => call('add', maker.#one([1, 1, 2, -1])),
-    (maker) => call('join', maker.#one(values)),
-    (maker) => call('enter', maker.#one(simple), maker.#one(values)),
-    (maker) => call('strike', maker.#one(simple)),
-    (maker) => call('put', maker.#one(keys), maker.#one(values)),
-    (maker) => call('emit', maker.#is(30) ? call('counted', 'e') : maker.#event(['e', 'f'])),
-    (maker) => call('raise', maker.#is(20) ? call('counted', 'r') : maker.#event(inside)),
+    (maker) => call('add', maker.dice.one([1, 1, 2, -1])),
+    (maker) => call('join', maker.dice.one(values)),
+    (maker) => call('enter', maker.dice.one(simple), maker.dice.one(values)),
+    (maker) => call('strike', maker.dice.one(simple)),
+    (maker) => call('put', maker.dice.one(keys), maker.dice.one(values)),
+    (maker) => call('emit', maker.dice.is(30) ? call('counted', 'e') : maker.#event(['e', 'f'])),
+    (maker) => call('raise', maker.dice.is(20) ? call('counted', 'r') : maker.#event(inside)),
     (maker) => call('send', maker.#event(inside)),
     ...Array<(maker: Maker) => Call>(3).fill((maker) =>
-      call(maker.#one(['raise', 'send']), maker.#event(later), ...maker.#options(100)),
+      call(maker.dice.one(['raise', 'send']), maker.#event(later), ...maker.#options(100)),
     ),
-    (maker) => call('cancel', maker.#one(ids)),
+    (maker) => call('cancel', maker.dice.one(ids)),
     (maker) => call('tell', maker.#event(outside), ...maker.#options(40)),
-    (maker) => (maker.#is(10) ? 'fail' : call('note', `n${maker.#names++}`)),
+    (maker) => (maker.dice.is(10) ? 'fail' : call('note', `n${maker.#names++}`)),
     (maker) => call('perhaps', maker.#guard(), ...maker.#actions(1, 2)),
     () => 'told',
-    (maker) => ({ type: 'least', params: maker.#is(50) ? call('byCount') : { least: 1 } }),
+    (maker) => ({ type: 'least', params: maker.dice.is(50) ? call('byCount') : { least: 1 } }),
   ]
 
   /** @param percent share of the events that get a delay */
   #options(percent: number): object[] {
-    return this.#is(percent) ? [{ delay: this.#delay(), ...(this.#is(50) && { id: this.#one(ids) }) }] : []
+    return this.dice.is(percent) ? [{ delay: this.#delay(), ...(this.dice.is(50) && { id: this.dice.one(ids) }) }] : []
   }
 
   #guard(depth = 1): unknown {
     const inner = () => this.#guard(depth - 1)
-    return this.#one<() => unknown>([
+    return this.dice.one<() => unknown>([
       () => 'odd',
-      () => ({ type: 'atLeast', params: this.#is(30) ? call('byCount') : { least: this.#one([0, 1, 2]) } }),
-      () => call('stateIn', this.#one(this.#states.filter(({ kind }) => kind !== 'history')).path),
-      ...(depth > 0 ? [() => call('not', inner()), () => call(this.#one(['and', 'or']), [inner(), inner()])] : []),
+      () => ({ type: 'atLeast', params: this.dice.is(30) ? call('byCount') : { least: this.dice.one([0, 1, 2]) } }),
+      () => call('stateIn', this.dice.one(this.#states.filter(({ kind }) => kind !== 'history')).path),
+      ...(depth > 0 ? [() => call('not', inner()), () => call(this.dice.one(['and', 'or']), [inner(), inner()])] : []),
     ])()
   }
 
   #delay(): string | number {
-    return this.#one([0, 100, 100, 200, 300, 'short', 'growing'])
+    return this.dice.one([0, 100, 100, 200, 300, 'short', 'growing'])
   }
 
   #event(types: readonly string[]): Happening['event'] {
-    return { type: this.#one(types), ...(this.#is(30) && { v: this.#one(values) }) }
-  }
-
-  /** @param percent probability of `true` */
-  #is(percent: number): boolean {
-    return this.chance.below(100) < percent
-  }
-
-  #one<T>(list: readonly T[]): T {
-    return list[this.chance.below(list.length)]
-  }
-
-  #some<T>(least: number, most: number, make: () => T): T[] {
-    return Array.from({ length: least + this.chance.below(most - least + 1) }, make)
+    return { type: this.dice.one(types), ...(this.dice.is(30) && { v: this.dice.one(values) }) }
   }
 }
 

@@ -4,17 +4,13 @@
  */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type AnyStateMachine, assign, createMachine, fromPromise, spawnChild } from 'xstate'
+import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import { modelOf, protocolOf, Stepped } from './ours.js'
 
 const go = { type: 'go' }
-const other = fromPromise(async () => 1)
 const onGo = (action: unknown) => ({ on: { go: { actions: action } } })
 
 const refused: Readonly<Record<string, readonly [config: object, message: RegExp]>> = {
-  'an invoked actor': [{ invoke: { src: other } }, /invokes an actor.*Make the actor a node/],
-  'a spawned child': [onGo(spawnChild(other)), /spawn.*Make the actor a node/],
-  'an actor in the context': [onGo(assign(({ spawn }) => ({ child: spawn(other) }))), /spawn.*Make the actor a node/],
   'an action that takes time': [onGo(async () => {}), /is asynchronous.*Send a message instead/],
   'a function that a step makes': [onGo(assign({ run: () => () => 1 })), /context\.run is a new function/],
   'a look into another node': [

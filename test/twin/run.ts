@@ -1,15 +1,17 @@
 /**
- * Tries many random machines: `node out/test/twin/run.js --machines 1000000 --seed 1 --jobs 2`. If the run is stopped,
- * its last line gives the seed to continue with. The exit code is 1 if there was a difference.
+ * Tries many random machines: `node out/test/twin/run.js --machines 1000000 --seed 1 --jobs 2`. With `--actors`, they
+ * invoke and spawn. If the run is stopped, its last line gives the seed to continue with. The exit code is 1 if there
+ * was a difference.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { parseArgs } from 'node:util'
-import { differs, told } from './seeds.js'
+import { families, statecharts } from './seeds.js'
 
 /** Seeds that a job tries at a time. */
 interface Portion {
   readonly from: number
   readonly to: number
+  readonly actors: boolean
   /** Should the job find a small machine that shows the difference? */
   readonly tell: boolean
 }
@@ -33,13 +35,14 @@ if (process.send) process.on('message', (portion: Portion) => process.send?.(tri
 else await runAll()
 
 function tried(portion: Portion): Tried {
+  const trials = portion.actors ? families : statecharts
   const differences: string[] = []
   for (let seed = portion.from; seed < portion.to; seed++) {
     try {
-      const difference = differs(seed)
+      const difference = trials.differs(seed)
       if (!difference) continue
       const isTold = portion.tell && differences.length === 0
-      differences.push(isTold ? told(seed, difference) : `Seed ${seed}, ${difference.way}: ${difference.what}`)
+      differences.push(isTold ? trials.told(seed, difference) : `Seed ${seed}, ${difference.way}: ${difference.what}`)
     } catch (error) {
       differences.push(`Seed ${seed}: ${error instanceof Error ? error.stack : error}`)
     }
@@ -50,7 +53,7 @@ function tried(portion: Portion): Tried {
 async function runAll(): Promise<void> {
   const option = (value: string) => ({ type: 'string', default: value }) as const
   const options = { machines: option('10000'), seed: option('1'), jobs: option('1') }
-  const { values } = parseArgs({ options })
+  const { values } = parseArgs({ options: { ...options, actors: { type: 'boolean', default: false } } })
   const [machines, first, jobs] = [values.machines, values.seed, values.jobs].map((value) => {
     if (/^[1-9]\d*$/.test(value)) return Number(value)
     throw new Error(`${value} is no number from 1 on.`)
@@ -76,7 +79,12 @@ async function runAll(): Promise<void> {
           resolve()
           return
         }
-        const portion = { from: next, to: Math.min(next + portionSize, end), tell: found < mostTold }
+        const portion = {
+          from: next,
+          to: Math.min(next + portionSize, end),
+          actors: values.actors,
+          tell: found < mostTold,
+        }
         next = portion.to
         underWay.add(portion.from)
         job.send(portion)

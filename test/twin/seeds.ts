@@ -2,6 +2,8 @@
  * Compares the product with XState on the random machine of a seed, and finds a small machine that shows a difference.
  */
 
+import { compareFamily } from './actors/compare.js'
+import { randomFamily } from './actors/randomFamily.js'
 import type { Case } from './case.js'
 import { compare } from './compare.js'
 import type { Difference } from './holding.js'
@@ -10,30 +12,44 @@ import { smallest } from './smaller.js'
 import { made, textOf } from './term.js'
 import * as words from './words.js'
 
+/** The trials of one kind of random machines. */
+class Trials<Term extends object> {
+  constructor(
+    readonly draw: (seed: number) => Term,
+    readonly differenceOf: (seed: number, term: Term) => Difference | undefined,
+  ) {}
+
+  /** @returns the difference; `undefined` if there is none */
+  differs(seed: number): Difference | undefined {
+    return this.differenceOf(seed, this.draw(seed))
+  }
+
+  /** Text of a difference with the smallest machine found for it, which can be pasted into a test. */
+  told(seed: number, { way, what }: Difference): string {
+    const small = smallest(this.draw(seed), (term) => {
+      const other = this.differenceOf(seed, term)
+      return other?.way === way && other.what === what
+    })
+    const { after, judge, ours } = this.differenceOf(seed, small) as Difference
+    return [
+      `Seed ${seed}, ${way}: XState and the product differ in the ${what}.`,
+      ...Object.entries(small).map(([name, term]) => `  const ${name} = ${textOf(term)}`),
+      `  after:  ${after.join(', ') || 'the start'}`,
+      `  XState: ${judge}`,
+      `  here:   ${ours}`,
+    ].join('\n')
+  }
+}
+
 /**
  * Ways to run a machine. The seed selects one, because one way for each of many machines finds as many differences as
  * all ways, and is much faster.
  */
 const ways = ['search', 'step', 'simulation', 'step', 'search', 'step', 'simulation', 'search in any order'] as const
 
-const differenceOf = (seed: number, term: Case): Difference | undefined =>
-  compare(made(term, words) as Case, ways[seed % ways.length])
+export const statecharts = new Trials(randomCase, (seed, term) =>
+  compare(made(term, words) as Case, ways[seed % ways.length]),
+)
 
-/** @returns the difference; `undefined` if there is none */
-export const differs = (seed: number): Difference | undefined => differenceOf(seed, randomCase(seed))
-
-/** Text of a difference with the smallest machine found for it, which can be pasted into a test. */
-export function told(seed: number, { way, what }: Difference): string {
-  const small = smallest(randomCase(seed), (term) => {
-    const other = differenceOf(seed, term)
-    return other?.way === way && other.what === what
-  })
-  const { after, judge, ours } = differenceOf(seed, small) as Difference
-  return [
-    `Seed ${seed}, ${way}: XState and the product differ in the ${what}.`,
-    ...Object.entries(small).map(([name, term]) => `  const ${name} = ${textOf(term)}`),
-    `  after:  ${after.join(', ') || 'the start'}`,
-    `  XState: ${judge}`,
-    `  here:   ${ours}`,
-  ].join('\n')
-}
+/** Machines with actors. */
+export const families = new Trials(randomFamily, (seed, term) => compareFamily(term, seed % 16 ? 'step' : 'search'))

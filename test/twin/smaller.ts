@@ -3,19 +3,21 @@ import { Call } from './term.js'
 
 /** @param shows returns whether a smaller term still has the property; an error counts as no */
 export function smallest<T>(term: T, shows: (term: T) => boolean): T {
-  let smaller: T | undefined = term
   let found = term
-  while (smaller !== undefined) {
-    found = smaller
-    smaller = first(smallerThan(found) as Iterable<T>, shows)
+  // Candidates that have just failed mostly fail again, so they are tried again only at the end.
+  for (let from = 0; ; ) {
+    const candidates = [...smallerThan(found)] as T[]
+    const place = first(candidates, from, shows)
+    if (place === undefined && from === 0) return found
+    if (place !== undefined) found = candidates[place]
+    from = place ?? 0
   }
-  return found
 }
 
-function first<T>(candidates: Iterable<T>, shows: (term: T) => boolean): T | undefined {
-  for (const candidate of candidates) {
+function first<T>(candidates: readonly T[], from: number, shows: (term: T) => boolean): number | undefined {
+  for (let place = from; place < candidates.length; place++) {
     try {
-      if (shows(candidate)) return candidate
+      if (shows(candidates[place])) return place
     } catch {
       // XState refuses the machine, because a necessary part is missing.
     }
@@ -28,7 +30,7 @@ function* smallerThan(term: unknown): Iterable<unknown> {
   if (typeof term === 'number' && term > 0) yield term >= 100 ? term - 100 : 0
   if (typeof term !== 'object' || term === null || term instanceof Map || term instanceof Set) return
   if (term instanceof Call) {
-    yield* term.args
+    yield* term.args.filter((arg) => arg instanceof Call)
     for (const args of smallerThan(term.args)) yield new Call(term.word, args as unknown[])
     return
   }

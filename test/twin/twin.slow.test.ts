@@ -4,13 +4,16 @@
  */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { differs, told } from './seeds.js'
+import { families, statecharts } from './seeds.js'
 
-const machines = 2000
-
-test(`${machines} random machines do here what they do as actors`, () => {
-  for (let seed = 1; seed <= machines; seed++) {
-    const difference = differs(seed)
-    assert.ok(!difference, difference && told(seed, difference))
-  }
-})
+for (const [machines, kind, trials] of [
+  [2000, 'statecharts', statecharts],
+  [500, 'machines with actors', families],
+] as const) {
+  test(`${machines} random ${kind} do here what they do in XState`, () => {
+    for (let seed = 1; seed <= machines; seed++) {
+      const difference = trials.differs(seed)
+      assert.ok(!difference, difference && trials.told(seed, difference))
+    }
+  })
+}
