@@ -51,7 +51,7 @@ function refusal(file: string, wanted: string | undefined, machines: readonly Fi
   const names = listed(machines.map(({ name }) => name))
   if (!first) return `${file} has no XState machine. Name the file that calls createMachine.`
   if (wanted !== undefined && first.name !== wanted) return `${file} has no machine "${wanted}"; it has ${names}.`
-  if (!first.obstacle) return `${file} exports several machines: ${names}. Choose one, as in --machine ${first.name}.`
+  if (!first.obstacle) return `${file} has several machines: ${names}. Choose one, as in --machine ${first.name}.`
   const hidden = machines.find(({ obstacle }) => obstacle === 'notExported')
   return hidden
     ? `${hidden.name} in ${file} is not exported, so a notebook cannot import it. Write "export" before its declaration.`

@@ -2,6 +2,7 @@
 import ts from 'typescript'
 import type { FileMachine } from '../../wire/editor/firstNotebook.js'
 import type { Value } from '../machines/reading/follow.js'
+import { hiddenNames } from '../project/hiddenNames.js'
 import { bare, Code } from './code.js'
 import { type MachineCalls, machineCalls } from './machineParts.js'
 
@@ -11,7 +12,7 @@ export interface FoundMachine extends FileMachine {
   readonly declared: ts.Node
   /** The function or method that returns the machine, if it has to be called. */
   readonly factory?: ts.SignatureDeclaration
-  /** Name under which the file exports `declared`: `default` for the default export. */
+  /** Name under which the file exports `declared`: `default` for the default export. See also `hiddenNames.ts`. */
   readonly exportedAs?: string
 }
 
@@ -38,6 +39,7 @@ export function uses({ declared, calls }: FoundMachine, other: FoundMachine): bo
 /** In the order of the text. In a file without machines, exported configurations count as machines. */
 export function machinesIn(file: ts.SourceFile, code: Code): FoundMachine[] {
   const exports = exportsOf(file)
+  const hiddenButImportable = ts.isExternalModule(file) ? hiddenNames(file) : []
   const found: FoundMachine[] = []
   const configs: FoundMachine[] = []
   for (const statement of file.statements) {
@@ -45,7 +47,7 @@ export function machinesIn(file: ts.SourceFile, code: Code): FoundMachine[] {
     const before = found.length
     for (const { name, node, exportedAs = exports.get(name) } of declaredBy(statement)) {
       const hidden = { obstacle: 'notExported' as const, ...(ts.isExternalModule(file) && { exportAt: start }) }
-      const access = exportedAs ? { exportedAs } : hidden
+      const access = exportedAs ? { exportedAs } : hiddenButImportable.includes(name) ? {} : hidden
       if (!ts.isClassLike(node)) {
         const made = madeBy(code, { node, frame: undefined })
         if (made) found.push({ name, start, declared: node, ...made, ...access })

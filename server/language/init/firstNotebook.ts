@@ -15,16 +15,24 @@ export function firstNotebookIn(notebook: NotebookProgram, { path, machine: name
   if (!file) return { machines: [] }
   const study = new Study(program, file)
   const all = machinesIn(file, study.code)
-  const usable = all.filter(({ obstacle }) => !obstacle)
-  const isMeant = (each: FoundMachine) => name === undefined || each.name === name || each.exportedAs === name
-  const matching = (usable.some(isMeant) ? usable : all).filter(isMeant)
-  const outermost = matching.filter((each) => !matching.some((other) => other !== each && uses(other, each)))
-  const meant = outermost.length === 1 ? outermost : matching
-  const [found] = meant
-  if (meant.length !== 1 || found.obstacle) return { machines: (found ? meant : all).map(plainMachine) }
+  const main = mainMachines(all)
+  const named = all.filter((each) => each.name === name || each.exportedAs === name)
+  const [found, ...others] = name === undefined ? main : mainMachines(named).slice(0, 1)
+  if (!found) return { machines: all.map(plainMachine) }
+  if (found.obstacle || others.length > 0) return { machines: [found, ...others].map(plainMachine) }
   const stem = basename(path).replace(/\.[^.]+$/, '')
+  const isMain = main.length === 1 && main[0] === found
   return {
-    path: join(dirname(path), `${stem}${usable.length > 1 ? `.${found.name}` : ''}.protocol.md`),
+    path: join(dirname(path), `${stem}${isMain ? '' : `.${found.name}`}.protocol.md`),
     text: notebookText(proposalFor(study, found)),
   }
+}
+
+/** The machines that a file is about: those that can be imported, that no other one uses, and that are exported. */
+function mainMachines(all: readonly FoundMachine[]): readonly FoundMachine[] {
+  const preferring = (machines: readonly FoundMachine[], test: (machine: FoundMachine) => boolean) =>
+    machines.some(test) ? machines.filter(test) : machines
+  const usable = preferring(all, ({ obstacle }) => !obstacle)
+  const outermost = preferring(usable, (each) => !usable.some((other) => other !== each && uses(other, each)))
+  return preferring(outermost, ({ exportedAs }) => exportedAs !== undefined)
 }

@@ -19,6 +19,8 @@ export interface Proposal {
   /** Values of the machine's `input`. Empty if it takes none. */
   readonly input: readonly string[]
   readonly hasParent: boolean
+  readonly readsTime: boolean
+  readonly random?: string
   readonly actors: ReadonlyMap<string, Outcomes>
   readonly events: readonly string[]
   /** Types of the events that the machine takes, but that come from inside. */
@@ -27,7 +29,7 @@ export interface Proposal {
 }
 
 /** The names that the notebook takes for itself. */
-export const reservedNames = ['check', 'protocol', 'oneOf', 'createMachine', 'model']
+export const reservedNames = ['check', 'choose', 'protocol', 'oneOf', 'createMachine', 'model']
 
 const width = 120
 
@@ -37,7 +39,7 @@ export function notebookText(proposal: Proposal): string {
   const inputs = events.map((event) => `{ event: ${event}, max: 'unbounded' }`)
   const code = [
     ...(proposal.isConfig ? ["import { createMachine } from 'xstate'"] : []),
-    `import { check, ${isChoice ? 'oneOf, ' : ''}protocol } from 'protocol-notebook'`,
+    `import { check, ${proposal.missing.guards.length > 0 ? 'choose, ' : ''}${isChoice ? 'oneOf, ' : ''}protocol } from 'protocol-notebook'`,
     ...(/\.[mc]?jsx?$/.test(file) ? ['// @ts-ignore: JavaScript has no types.'] : []),
     `import ${imports} from ${written(`./${file}`)}`,
     '',
@@ -58,7 +60,7 @@ export function notebookText(proposal: Proposal): string {
     '  }),',
     '})',
     '',
-    'await check(model, { seconds: 30 })',
+    'await check(model, { complete: true, seconds: 30 })',
   ]
   return [
     `# ${name}`,
@@ -81,10 +83,20 @@ export function notebookText(proposal: Proposal): string {
   ].join('\n')
 }
 
-function nodeLines({ role, isConfig, missing, input, hasParent, actors, ...given }: Proposal): string[] {
+function nodeLines({
+  role,
+  isConfig,
+  missing,
+  input,
+  hasParent,
+  readsTime,
+  random,
+  actors,
+  ...given
+}: Proposal): string[] {
   const machine = isConfig ? `createMachine(${given.machine})` : given.machine
   const stubs = Object.entries(missing).flatMap(([kind, names]) => {
-    const stub = kind === 'guards' ? '() => true' : '() => {}'
+    const stub = kind === 'guards' ? '() => choose(true, false)' : '() => {}'
     return names.length === 0 ? [] : [`        ${kind}: ${writtenObject(names.map((name) => [name, stub]))},`]
   })
   const [only] = input
@@ -92,6 +104,10 @@ function nodeLines({ role, isConfig, missing, input, hasParent, actors, ...given
     ...(input.length > 1 ? listLines('      ', 'input: () => oneOf(', input, '),') : []),
     ...(input.length === 1 ? [`      input: () => ${only.startsWith('{') ? `(${only})` : only},`] : []),
     ...(hasParent ? ["      parent: 'outside',"] : []),
+    ...(readsTime
+      ? ['      now: 0, // Time stands still. A machine that compares times needs a timing with clocks.']
+      : []),
+    ...(random ? [`      random: ${random},`] : []),
     ...(actors.size > 0 ? ['      actors: {', ...[...actors].flatMap(actorLines), '      },'] : []),
   ]
   if (options.length + stubs.length === 0)
@@ -126,6 +142,7 @@ function listLines(indent: string, open: string, items: readonly string[], close
 /** Breaks a long line of code after a comma or `&&` that is not in a string. */
 function wrapped(line: string): string[] {
   const indent = `${/^ */.exec(line)?.[0]}  `
+  if (line.includes('// ')) return [line]
   const lines = ['']
   for (const part of line.match(/(?:'(?:\\.|[^'\\])*'|.)*?(?:, |&& |$)/g) ?? []) {
     const last = lines.at(-1)!

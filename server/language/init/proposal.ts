@@ -17,7 +17,8 @@ const maxInputs = 4
 
 export function proposalFor(study: Study, found: FoundMachine): Proposal {
   const { checker, code, samples } = study
-  const { declared, factory, calls, exportedAs } = found
+  const [own] = found.name.split('.')
+  const { declared, factory, calls, exportedAs = own } = found
   const type = factory
     ? checker.getSignatureFromDeclaration(factory)?.getReturnType()
     : checker.getTypeAtLocation(declared)
@@ -25,7 +26,6 @@ export function proposalFor(study: Study, found: FoundMachine): Proposal {
   const { outcomes, sent } = proposedActors(study, machine)
   const outside = outsideEvents(study, machine, sent)
   const file = basename(declared.getSourceFile().fileName)
-  const [own] = found.name.split('.')
   const local = own === 'default' || reservedNames.includes(own) ? `${roleOf(own, file)}Machine` : own
   const values = {
     machine: machineExpression(study, found, local),
@@ -52,6 +52,7 @@ export function proposalFor(study: Study, found: FoundMachine): Proposal {
     hasParent: machine.parts.syntax.some(
       (value) => code.callee(value) === 'sendParent' || (ts.isIdentifier(value.node) && value.node.text === '_parent'),
     ),
+    ...clockAndChance(study),
     actors: outcomes,
     internal: takenEvents(study, machine).filter((each) => !outside.includes(each)),
     bounds: proposedBounds(study, machine),
@@ -103,4 +104,18 @@ function inputOf({ samples, clues }: Study, { types }: StudiedMachine): string[]
   const all = samples.of(types.input, { path, word: 'input' }).slice(0, maxInputs)
   // `oneOf` takes no `undefined`.
   return all.length > 1 ? all.filter((each) => each !== 'undefined' && each !== 'null') : all
+}
+
+function clockAndChance({ syntax }: Study): Pick<Proposal, 'readsTime' | 'random'> {
+  const calls = syntax.flatMap(({ node }) => (ts.isCallExpression(node) || ts.isNewExpression(node) ? [node] : []))
+  const readsTime = calls.some(
+    (call) => !call.arguments?.length && /^(Date|(Date|performance)\.now)$/.test(call.expression.getText()),
+  )
+  const draws = calls.filter((call) => call.expression.getText() === 'Math.random')
+  if (draws.length === 0) return { readsTime }
+  // `Math.random().toString(36)` makes an id.
+  return {
+    readsTime,
+    random: draws.every(({ parent }) => ts.isPropertyAccessExpression(parent)) ? "'distinct'" : '[0, 0.99]',
+  }
 }

@@ -21,6 +21,8 @@ export class Study {
   readonly code: Code
   readonly clues: Clues
   readonly samples: Samples
+  /** The code of all machines that were studied. */
+  readonly syntax: Value[] = []
 
   constructor(program: ts.Program, file: ts.SourceFile) {
     const checker = program.getTypeChecker()
@@ -62,6 +64,7 @@ export class Study {
     clues.noteContext(scope, context, types.context)
     clues.pass(given, rootOf(scope, 'context'), scope)
     clues.study(parts.syntax, scope)
+    for (const value of parts.syntax) this.syntax.push(value)
     return { path, parts, context, types }
   }
 

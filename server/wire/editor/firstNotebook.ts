@@ -16,13 +16,13 @@ export interface FileMachine {
 export interface MachineChoice {
   /** Absolute path of the machine's file. */
   readonly path: string
-  /** Default: the only machine that the file exports. */
+  /** Default: the file's main machine, which uses the others. */
   readonly machine?: string
 }
 
 export type FirstNotebook =
   | { readonly path: string; readonly text: string }
-  /** The choice does not lead to one exported machine. These are the machines that it may mean. */
+  /** The choice does not lead to one machine that can be imported. These are the machines that it may mean. */
   | { readonly machines: readonly FileMachine[] }
 
 /** False for most texts without a machine. It takes no parser. */

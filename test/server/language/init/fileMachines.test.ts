@@ -13,7 +13,7 @@ const cases: readonly (readonly [text: string, machines: readonly string[], file
   ['export default setup({}).createMachine({})', ['default']],
   ['const door = createMachine({})\nexport default door', ['door']],
   ['const door = createMachine({})\nexport { door as gate }', ['door']],
-  ['const door = createMachine({})\nexport const real = door.provide({})', ['door notExported', 'real']],
+  ['const door = createMachine({})\nexport const real = door.provide({})', ['door', 'real']],
   ["import { door } from './door'\nexport const real = door.provide({ actions: {} })", ['real']],
   ['export function makeDoor() { const door = createMachine({}); return door }', ['makeDoor']],
   ['export const makeDoor = <T,>() => createMachine({})', ['makeDoor'], 'door.tsx'],
@@ -35,9 +35,10 @@ for (const [text, machines, file = 'door.ts'] of cases)
   })
 
 test('`export` is offered before the declaration, and only in an ES module', () => {
-  const text = `${imports}/** A door. */\nclass Doors {\n  make() { return createMachine({}) }\n}`
-  const [{ start, exportAt }] = machinesInText('door.ts', text)
-  assert.deepEqual([start, exportAt], [text.indexOf('make()'), text.indexOf('class')])
+  const text =
+    "import { door } from './door'\n/** Doors. */\nclass Doors {\n  make() { return door.provide({ guards: {} }) }\n}"
+  const [{ start, obstacle, exportAt }] = machinesInText('doors.ts', text)
+  assert.deepEqual([start, obstacle, exportAt], [text.indexOf('make()'), 'notExported', text.indexOf('class')])
   assert.equal(machinesInText('door.js', "const door = require('xstate').createMachine({})")[0].exportAt, undefined)
 })
 
