@@ -17,9 +17,12 @@ import {
   type Call,
   type Findings,
   type Frame,
+  isCallback,
+  isFunction,
   type Key,
   listOf,
   made,
+  mayHoldActor,
   noFindings,
   nothing,
   type Path,
@@ -35,8 +38,8 @@ import {
 } from './things.js'
 import { type Meaning, Walker } from './walker.js'
 
-/** Limits on one reading: nodes of syntax in all, and nested calls into packages that are made for their results. */
-const most = { nodes: 200_000, computing: 4 }
+/** Limits on one reading: nodes of syntax, in all and of an effect, and nested calls into packages that are made for their results. */
+const most = { nodes: 200_000, nodesOfEffect: 1000, computing: 4 }
 
 const engine: Frame = { isOfPackage: false, isEntry: false, isUsed: false, computing: 0, result: nothing }
 
@@ -313,8 +316,9 @@ class Reader implements Meaning {
     const { node, variables } = origin
     const isOfPackage = origin.kind === 'package'
     this.#isParticular ||= this.#depth > 0
-    // Once it is an effect, only the author's code can tell whether it also sends.
-    if (isOfPackage && this.#found.touches) return this.#unread(call)
+    // Once it is an effect, it matters only whether it also sends. The author's code tells, if it gets an actor.
+    const isFar = this.#walker.visited > most.nodesOfEffect && !mayHoldActor(union(call.self, argumentsOf(call)))
+    if (this.#found.touches && (isOfPackage || isFar)) return this.#unread(call)
     const around = this.#members.around(variables)
     const isConstructed = call.isNew === true
     const self = isConstructed ? [made([], this.#members.of(callee.prototype))] : call.self
@@ -409,8 +413,3 @@ class Reader implements Meaning {
     this.#found.uses.set(`${how} ${pathText(path)}`, { how, path })
   }
 }
-
-const isCallback = (thing: Thing): boolean => thing.kind === 'closure' && !thing.scope.frame.isOfPackage
-
-const isFunction = (thing: Thing): boolean =>
-  thing.kind === 'outer' ? typeof thing.value === 'function' : ['closure', 'bound', 'builtin'].includes(thing.kind)

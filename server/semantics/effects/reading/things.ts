@@ -54,6 +54,19 @@ export const made = (fields: Iterable<readonly [Key, Things]> = [], bases = noth
 
 export const listOf = (...items: Things[]): Things => [made([[anyKey, union(...items)]])]
 
+/** Is it a function that the author's code makes? */
+export const isCallback = (thing: Thing): boolean => thing.kind === 'closure' && !thing.scope.frame.isOfPackage
+
+export const isFunction = (thing: Thing): boolean =>
+  thing.kind === 'outer' ? typeof thing.value === 'function' : ['closure', 'bound', 'builtin'].includes(thing.kind)
+
+export function mayHoldActor(things: Things, seen = new Set<Thing>()): boolean {
+  return things.some((thing) => {
+    if (thing.kind !== 'made') return !['outer', 'world', 'unknown'].includes(thing.kind)
+    return !seen.has(thing) && mayHoldActor(union(thing.bases, ...thing.fields.values()), seen.add(thing))
+  })
+}
+
 /** One call of a function that is being read. */
 export interface Frame {
   /** True if the function belongs to a package, and not to the author. */
