@@ -395,7 +395,7 @@ export const propertyKinds: PropertyKinds<never> = {
   quiescent: (predicate) => ({ kind: 'quiescent', predicate }),
   noUnhandledError: (errors) => ({
     kind: 'noUnhandledError',
-    predicate: (state) => failedNodes(state, errors).length === 0,
+    predicate: (state) => failedNodes(state, errors?.except).length === 0,
     ...(errors !== undefined && { errors }),
   }),
   monitor: (machine, options) => ({ kind: 'monitor', machine, ...optional(options) }),

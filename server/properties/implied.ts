@@ -66,4 +66,4 @@ export function withBoundOnChildren(protocol: Protocol): Protocol {
 const withoutExcess =
   (within: Predicate | undefined): Predicate =>
   (state) =>
-    !nodesIn(state).some((node: InnerNodeView) => node.hasExcess) && (!within || within(state))
+    !nodesIn<InnerNodeView>(state).some((node) => node.hasExcess) && (!within || within(state))

@@ -19,7 +19,7 @@ export function failureIn(
   failures: readonly (Failure | undefined)[],
 ): Pick<Trace, 'text' | 'thrownAt'> | undefined {
   const property = propertyOf(protocol, name)
-  const [node] = failedNodes(state, property?.kind === 'noUnhandledError' ? property.errors : undefined)
+  const [node] = failedNodes(state, property?.kind === 'noUnhandledError' ? property.errors?.except : undefined)
   if (!node) return undefined
   const number = nodes.findIndex(({ id }) => id === node.id)
   const { actor, stack, isAtStart } = failures[number] ?? {}

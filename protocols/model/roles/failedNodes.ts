@@ -1,10 +1,15 @@
-import type { AnyStateMachine } from 'xstate'
-import type { ErrorOptions, NodeView } from '../properties.js'
 import { truthOf } from '../results.js'
 
-/** All nodes of a state, whatever their roles are. */
-export const nodesIn = (state: object): NodeView<AnyStateMachine>[] => Object.values(state).filter(Array.isArray).flat()
+/** The part of a node's view that says whether it has failed. */
+interface Status {
+  readonly id: string
+  readonly status: string
+  readonly error: unknown
+}
 
-/** Nodes of a state that have stopped with an error which the options do not allow. */
-export const failedNodes = (state: object, { except }: ErrorOptions = {}): NodeView<AnyStateMachine>[] =>
-  nodesIn(state).filter((node) => node.status === 'error' && !(except && truthOf(except(node))))
+/** All nodes of a state, whatever their roles are. */
+export const nodesIn = <Node>(state: object): Node[] => Object.values(state).filter(Array.isArray).flat()
+
+/** Nodes of a state that have stopped with an error which `except` does not allow. */
+export const failedNodes = <Node extends Status>(state: object, except?: (node: Node) => boolean): Node[] =>
+  nodesIn<Node>(state).filter((node) => node.status === 'error' && !(except && truthOf(except(node))))
