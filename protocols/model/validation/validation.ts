@@ -26,6 +26,7 @@ import {
   that,
   whole,
 } from './shape.js'
+import { otherVersionOf, unsupported } from './xstateVersions.js'
 
 /** A fault in a declaration, or in a machine. The message says what to do. */
 export class ProtocolError extends Error {
@@ -141,6 +142,8 @@ const actorShape: Shape<ActorOptions> = (options, path, fail) => {
 
 const roleShape = object<Role>({
   machine: needed((value, path, fail) => {
+    const version = otherVersionOf(value)
+    if (version) fail(unsupported(path, version))
     if (!isMachine(value)) fail(`${path} is not an XState machine (setup(...).createMachine(...)).`)
   }),
   count: whole(1),

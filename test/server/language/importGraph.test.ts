@@ -1,0 +1,31 @@
+/** The files that `--watch` and `--changed-since` look at. */
+import assert from 'node:assert/strict'
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, relative } from 'node:path'
+import { test } from 'node:test'
+import { importGraphOf } from '../../../server/language/project/importGraph.js'
+
+test('imports are followed through aliases, and what decides their meaning is named', (context) => {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'protocol-notebook-')))
+  context.after(() => rmSync(folder, { recursive: true }))
+  mkdirSync(join(folder, 'src'))
+  const texts = {
+    'tsconfig.json': '{ "extends": "./base.json" }',
+    'base.json': '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } } }',
+    'a.protocol.md': "```ts protocol\nimport { door } from '@/door'\n```\n",
+    'src/door.tsx': "import words from '@/words.txt?raw'\nimport 'zod'",
+    'src/words.txt': "import './no-code'",
+  }
+  for (const [name, text] of Object.entries(texts)) writeFileSync(join(folder, name), text)
+  const { files, others, consulted } = importGraphOf(join(folder, 'a.protocol.md'))
+  assert.deepEqual(
+    [...files.keys()].map((path) => relative(folder, path)),
+    ['a.protocol.md', join('src', 'door.tsx'), join('src', 'words.txt')],
+  )
+  assert.deepEqual(
+    others.map(([specifier, { kind }]) => [specifier, kind]),
+    [['zod', 'package']],
+  )
+  for (const name of ['tsconfig.json', 'base.json', 'src/door.ts']) assert.ok(consulted.has(join(folder, name)), name)
+})
