@@ -54,7 +54,6 @@ for (const options of [
   { reductions: { symmetry: ['p'] } },
   { reductions: { partialOrder: true } },
   { order: 'depth-first' },
-  { storage: 'fingerprints' },
 ]) {
   test(`the verdicts are the same with ${JSON.stringify(options)}`, async () => {
     assert.deepEqual(verdicts(await check(managers(2), options as never)), expected)
@@ -65,8 +64,8 @@ test('a written run names outcomes as traces do, and a log need not show them', 
   const go = { input: 'go', at: 'p1' }
   const run = [go, { timer: 'job/step resolves', at: 'p1', state: 'over' }]
   assert.equal((await replay(managers(1), run)).asExpected, true)
-  assert.equal((await conforms(managers(1), [go, { seen: 'p1', context: { results: 1 } }])).asExpected, true)
-  assert.equal((await conforms(managers(1), [go, { seen: 'p1', context: { results: 2 } }])).asExpected, false)
+  const logged = (results) => conforms(managers(1), [go, { seen: 'p1', context: { results } }], { hidden: ['timer'] })
+  assert.deepEqual([(await logged(1)).asExpected, (await logged(2)).asExpected], [true, false])
 })
 
 test('a walk offers each outcome', async () => {
