@@ -15,6 +15,7 @@ import { type ActorState, type ChartState, isStoredRef, type StoredChildren, typ
 export interface WithRefs {
   readonly snapshot: AnyMachineSnapshot
   readonly timers: readonly Pending[]
+  readonly timersSet: Timer[]
   readonly sent: readonly { readonly event: EventObject }[]
   readonly observed: EventObject[]
   readonly synced: object | undefined
@@ -40,20 +41,22 @@ export function stored(children: Children, step: WithRefs, hadTree: boolean): Om
   const actors = kept.map((child) => stateOf(children, child, store)).sort((a, b) => byPath(a, b))
   const observed = store(step.observed)
   const held = [own, pending.map(({ timer }) => timer.event), actors.map(({ snapshot }) => snapshot)]
-  const texts = textsIn(held)
+  let texts: string[] | undefined
+  const occurs = (name: string) => occursIn((texts ??= textsIn(held)), name)
   for (const [index, state] of actors.entries()) {
     const { sessionId } = kept.find(({ ref }) => ref === state.ref) as Child
-    const isHeld = sessionId !== undefined && (sessionId === state.ref.id || occursIn(texts, sessionId))
+    const isHeld = sessionId !== undefined && (sessionId === state.ref.id || occurs(sessionId))
     if (isHeld) actors[index] = { ...state, sessionId }
   }
   const leaving = [...step.sent, ...pending.flatMap(({ timer }) => (timer.to === undefined ? [] : [timer]))]
   for (const { event } of leaving) refuseRefs(children, event)
   names.giveAway([leaving.map(({ event }) => event), observed])
-  const tree: Tree = { actors, children: childrenOf(step.snapshot, store), floors: names.floors }
+  const tree: Tree = { actors, children: childrenOf(step.snapshot, store), floors: { ...names.floors } }
   const isEmpty = !holdsRefs && actors.length + tree.children.length + Object.keys(tree.floors).length === 0
   const needsTree = !isEmpty || pending.some(({ timer }) => isRelay(timer.event))
   const snapshot = { ...step.snapshot, ...own, children: {}, tree: needsTree ? tree : undefined }
-  return { snapshot: snapshot as AnyMachineSnapshot, timers: pending, observed, synced: store(step.synced) }
+  const timersSet = step.timersSet.map((timer) => moved(timer, paths, store))
+  return { snapshot: snapshot as AnyMachineSnapshot, timers: pending, timersSet, observed, synced: store(step.synced) }
 }
 
 const byPath = (a: ActorState, b: ActorState): number => (a.ref.$actor < b.ref.$actor ? -1 : 1)
@@ -159,7 +162,13 @@ function chartOf({ actor: { _snapshot: snapshot }, logic: { charts } }: Child, s
   const key = chartText(snapshot)
   if (!charts.has(key)) charts.set(key, { ...snapshot, context: undefined, children: {} })
   const { value, tags } = charts.get(key) as AnyMachineSnapshot
-  return { key, value, tags: [...tags], children: childrenOf(snapshot, store) }
+  // An object that comes out of two steps would be taken for a constant of the author.
+  return {
+    key,
+    value: typeof value === 'string' ? value : structuredClone(value),
+    tags: [...tags],
+    children: childrenOf(snapshot, store),
+  }
 }
 
 function refuseRefs(children: Children, message: EventObject): void {

@@ -1,7 +1,7 @@
 /** Actors in the engines beside the plain check. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { uniform } from '../../../../protocols/model/index.js'
+import { synchronous, uniform } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { conforms, replay } from '../../../../server/conformance/index.js'
 import { cover } from '../../../../server/execution/cover.js'
@@ -80,6 +80,14 @@ test('a walk offers each outcome', async () => {
 const checkout = declared({
   nodes: { shop: { machine: shop, actors: { charge: { calls: 'bank1' } } }, bank: { machine: bank } },
   properties: ({ always }) => ({ once: always(({ bank }) => bank[0].context.charges <= 1) }),
+})
+
+test('with clocks, a call that is answered in time is not made again', async () => {
+  const timed = (delta) => checkout.with({ timing: synchronous({ delta, skew: 0 }) })
+  assert.deepEqual(
+    [verdicts(await check(timed(25))), verdicts(await check(timed(50)))],
+    [{ once: 'holds' }, { once: 'violated' }],
+  )
 })
 
 test('a TLA+ module has the states of the check', async () => {
