@@ -5,7 +5,7 @@ export { broadcast, type Message, type NodeId, type NodeInput, reply, send } fro
 export { boot, orderOf, retire } from './actions/orders.js'
 export { isSync, sync } from './actions/storage.js'
 export type { Capacity } from './capacity.js'
-export { choose, chooserOfNode, drawnIndex, toss } from './choice.js'
+export { choose, toss } from './choice.js'
 export { adjustClock, clockOfNode, readClock } from './clocks.js'
 export type { Definition, Growing, Machines, Role } from './definition.js'
 export type { Budget, Faults, Input, Network, NetworkLink, PartitionShape } from './environment.js'

@@ -4,10 +4,10 @@
  */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import { drawnIndex } from '../../../protocols/model/choice.js'
 import {
   choicesOf,
   type Delay,
-  drawnIndex,
   type NodeId,
   type NodeInput,
   type Protocol,

@@ -6,7 +6,8 @@
 
 import nodeCrypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
-import { chooserOfNode, clockOfNode } from '../../../protocols/model/index.js'
+import { chooserOfNode } from '../../../protocols/model/choice.js'
+import { clockOfNode } from '../../../protocols/model/index.js'
 import { guardOfEngine } from '../../../protocols/model/validation/machineNames.js'
 import { nodeChooser } from '../choices/nodeChooser.js'
 import { WorldGuard } from '../effects/worldGuard.js'

@@ -1,5 +1,5 @@
 /** Decides the calls of `choose()` and `toss()` in a run. Each node draws from its own stream of random numbers. */
-import { drawnIndex } from '../../../protocols/model/index.js'
+import { drawnIndex } from '../../../protocols/model/choice.js'
 import type { Random } from '../../search/index.js'
 import { type Picker, type Step, shownOption } from '../../semantics/index.js'
 import type { JsonValue, Trace } from '../../wire/trace/trace.js'
