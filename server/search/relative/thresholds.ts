@@ -3,8 +3,8 @@
  * numbers are linear in each of them. A comparison ends such a piece.
  */
 
-import { entriesIn, itemsIn, keysIn } from '../../semantics/index.js'
-import { instanceOf, opaqueName } from '../../wire/text/instances.js'
+import { entriesIn, fieldsOf, itemsIn, keysIn } from '../../semantics/index.js'
+import { opaqueName } from '../../wire/text/instances.js'
 
 /** A plain value, split into its numbers and the rest. */
 interface Sample {
@@ -78,7 +78,7 @@ function add(sample: Sample, value: unknown, key: string): void {
     sample.shape += '#'
   } else if (opaqueName(value) !== undefined) sample.shape += `${opaqueName(value)},`
   else if (typeof value !== 'object' || value === null) sample.shape += `${String(value)},`
-  else if (instanceOf(value)) add(sample, instanceOf(value)?.fields, key)
+  else if (fieldsOf(value)) add(sample, fieldsOf(value), key)
   else {
     const items = value instanceof Map ? entriesIn(value) : value instanceof Set ? itemsIn(value) : value
     sample.shape += '('

@@ -1,7 +1,9 @@
 /** Finds and exchanges the refs of actors inside of values. */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { instanceOf, isOpaque } from '../../wire/text/instances.js'
+import { isOpaque } from '../../wire/text/instances.js'
 import { isPlainObject, partsOf, withParts } from '../values/identity/parts.js'
+import { fieldsOf } from '../values/instances/classes.js'
+import { isActor } from '../values/instances/opaque.js'
 import { isStoredRef } from './tree.js'
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
@@ -12,7 +14,7 @@ const isContainer = (value: object): boolean =>
     value instanceof Set ||
     value instanceof Map ||
     isPlainObject(value) ||
-    instanceOf(value) !== undefined)
+    (!isActor(value) && fieldsOf(value) !== undefined))
 
 /**
  * Visits a value and everything inside of it, each object once.

@@ -59,6 +59,11 @@ export class Tape implements Chooser {
     this.#runs++
   }
 
+  /** Lets the next run add choices, as the first one may. An earlier run may have broken off. */
+  reopen(): void {
+    this.#runs = 0
+  }
+
   choose(options: readonly unknown[], probability: number | undefined): unknown {
     const place = this.#place++
     this.used = Math.max(this.used, this.#place)
@@ -94,7 +99,8 @@ export function beginRun(): void {
 export function repeatable<T>(step: () => T): () => T {
   const chooser = currentChooser()
   return () => {
-    const before = exchangeChooser(chooser instanceof Tape ? new Tape(chooser.picker, chooser.choices) : chooser)
+    if (chooser instanceof Tape) chooser.reopen()
+    const before = exchangeChooser(chooser)
     try {
       return step()
     } finally {

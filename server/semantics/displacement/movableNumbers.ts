@@ -1,5 +1,5 @@
 /** Numbers in plain values that may all move together: the times on clocks, or numbers that only grow. */
-import { type Fields, instanceOf, isOpaque } from '../../wire/text/instances.js'
+import { type Fields, isOpaque } from '../../wire/text/instances.js'
 import { isPlainObject } from '../values/identity/parts.js'
 import { fieldsOf, withFields } from '../values/instances/classes.js'
 import { entriesIn, itemsIn, keysIn } from '../values/orders.js'
@@ -33,8 +33,6 @@ export class MovableNumbers {
   #in(value: unknown, isInside: boolean): readonly number[] {
     if (typeof value === 'number') return isInside && this.isOne(value) ? [value - this.zero] : none
     if (typeof value !== 'object' || value === null || isOpaque(value)) return none
-    const instance = instanceOf(value)
-    if (instance) return this.#in(instance.fields, isInside)
     const known = isInside ? this.#knownInside : this.#known
     let found = known.get(value)
     if (!found) {
@@ -42,8 +40,9 @@ export class MovableNumbers {
       const add = (part: unknown, inside: boolean) => {
         for (const number of this.#in(part, inside)) all.add(number)
       }
+      const fields = isCollection(value) ? value : (fieldsOf(value) ?? value)
       if (isCollection(value)) for (const part of partsOf(value)) add(part, isInside)
-      else for (const key of keysIn(value)) add(value[key as never], isInside || this.#names(key))
+      else for (const key of keysIn(fields)) add(fields[key as never], isInside || this.#names(key))
       found = all.size > 0 ? [...all] : none
       known.set(value, found)
     }
@@ -71,8 +70,8 @@ export class MovableNumbers {
         ]),
       )
     if (value instanceof Set) return new Set(Array.from(itemsIn(value), (item) => this.#moved(item, by, isInside)))
-    const instance = instanceOf(value)
-    if (instance) return withFields(value, this.#moved(instance.fields, by, isInside) as Fields)
+    const fields = fieldsOf(value)
+    if (fields) return withFields(value, this.#moved(fields, by, isInside) as Fields)
     const moved: Record<string, unknown> = {}
     for (const key of keysIn(value)) {
       const part = this.#moved(value[key as never], by, isInside || this.#names(key))

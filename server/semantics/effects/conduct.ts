@@ -1,5 +1,7 @@
 /** What a plain function would do with the arguments that it has got. */
 import { instanceOf, isOpaque } from '../../wire/text/instances.js'
+import { fieldsOf } from '../values/instances/classes.js'
+import { mayChangeState } from '../values/instances/hiddenState.js'
 import type { AnyFunction } from '../values/scopes.js'
 import { isBuiltinMethod, mutators } from './reading/builtins.js'
 import { hasBuiltinMethods, isActorOf, isData, isObject, itemsOf, propertyOf } from './reading/objects.js'
@@ -17,6 +19,8 @@ export interface Conduct {
   touches: string | undefined
   sends: boolean
   changesContext: boolean
+  /** Keys of the clients and stores in the context whose state it may change. */
+  readonly changedClients: Set<string>
 }
 
 export function conductOf(reading: Reading, { context, event, system }: Info, params: unknown): Conduct {
@@ -35,8 +39,10 @@ const methods = new WeakMap<object, Map<string, Reading>>()
 
 /** Follows the paths that a function uses into its arguments. */
 class Uses {
-  readonly conduct: Conduct = { touches: undefined, sends: false, changesContext: false }
+  readonly conduct: Conduct = { touches: undefined, sends: false, changesContext: false, changedClients: new Set() }
   readonly #added: Reading[] = []
+  /** Key of the client into which the latest path has led. */
+  #client: Key | undefined
 
   constructor(
     readonly given: object,
@@ -69,7 +75,10 @@ class Uses {
       if (how === 'calls for its effect' && isOfApp) this.#touch('calls', path)
       return
     }
-    const isForeign = isInClient || (isObject(value) && (isOpaque(value) || !(isData(value) || instanceOf(value))))
+    // An instance that this step has made or copied is not canonical yet.
+    const isInstance = isObject(value) && (path[0] === 'params' ? instanceOf(value) : fieldsOf(value)) !== undefined
+    const isForeign = isInClient || (isObject(value) && (isOpaque(value) || !(isData(value) || isInstance)))
+    if (isForeign && !isInClient) this.#client = path[at - 1]
     if (at === path.length) {
       if (how === 'assigns') this.#change(isForeign, path)
       return
@@ -86,12 +95,13 @@ class Uses {
       if (mutators.has(key as string)) this.#change(isForeign, path.slice(0, -1))
     } else if (key === anyKey && isForeign) this.#touch('calls', path)
     else {
-      const isOfValue = !isForeign && instanceOf(value as object) !== undefined
+      const isOfValue = !isForeign && isInstance
       for (const part of partsAt(value, key)) {
         if (typeof part !== 'function') this.#follow(use, part, at + 1, isForeign)
         else if (isOfValue && value instanceof AbortController) this.#change(false, path)
         // A stand-in for a client may do nothing, but the real one would.
-        else if (how === 'calls for its effect' && !isOfValue) this.#touch('calls', path)
+        else if (how === 'calls for its effect' && !isOfValue)
+          this.#call(part as AnyFunction, value as object, isForeign, path)
         else if (this.#read(part as AnyFunction, path.slice(0, -1)).returnsObject && isForeign)
           this.#touch('calls', path)
       }
@@ -107,8 +117,16 @@ class Uses {
   }
 
   #change(isForeign: boolean, path: Path): void {
-    if (isForeign) this.#touch('changes', path)
-    else this.conduct.changesContext = true
+    if (isForeign) {
+      this.#touch('changes', path)
+      this.conduct.changedClients.add(String(this.#client))
+    } else this.conduct.changesContext = true
+  }
+
+  #call(method: AnyFunction, owner: object, isForeign: boolean, path: Path): void {
+    this.#touch('calls', path)
+    if (path[0] === 'context' && mayChangeState(method, owner))
+      this.conduct.changedClients.add(String(isForeign ? this.#client : path.at(-2)))
   }
 
   #touch(verb: string, path: Path): void {

@@ -156,25 +156,25 @@ export class EffectRules {
     const [name] = names
     if (reading.drops) throw dropped(name, reading.drops)
     if (this.options.runs?.some((each) => names.includes(each))) return unguarded(() => action(info, params))
-    const { touches, sends, changesContext } = conductOf(reading, info, params)
+    const { touches, sends, changesContext, changedClients } = conductOf(reading, info, params)
     if (touches === undefined) return action(info, params)
     if (sends) throw this.#unclear(name, touches, 'send an event', "raise({ type: '...' })")
     if (changesContext) throw this.#unclear(name, touches, 'change the context', 'assign({ ... })')
-    const shared = machine && this.#sharedBy(machine, reading)
+    const shared = machine && this.#sharedBy(machine, reading, changedClients)
     if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
     return new Skip(skipped(name, params))
   }
 
-  /** Name of a variable that an action changes, and that guards or assigners read. */
-  #sharedBy(machine: AnyStateMachine, { written }: Reading): string | undefined {
-    if (written.size === 0) return undefined
+  /** Name of a variable or a client that an action changes, and that guards or assigners read. */
+  #sharedBy(machine: AnyStateMachine, { written }: Reading, clients: ReadonlySet<string>): string | undefined {
+    if (written.size + clients.size === 0) return undefined
     const read = this.#read.get(machine) ?? readBy(machine)
     this.#read.set(machine, read)
     const short = (name: string) => name.replace(/^(exports|\w+_\d+)\./, '')
-    const found = read.find(
+    const found = read.variables.find(
       ([name, value]) => written.has(short(name)) || (typeof value === 'object' && written.has(value!)),
     )
-    return found && short(found[0])
+    return found ? short(found[0]) : [...clients].find((key) => read.words.has(key))
   }
 
   #unclear(name: string, touches: string, might: string, example: string): ImpureError {

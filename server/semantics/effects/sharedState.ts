@@ -6,8 +6,14 @@ import { type AnyFunction, withScopes } from '../values/scopes.js'
 /** Limit on the walk, which may lead into a large package. */
 const mostFunctions = 200
 
-/** Variables that the guards, assigners and delays of a machine read, also in their helpers: their values by name. */
-export function readBy({ root, implementations }: AnyStateMachine): (readonly [name: string, value: unknown])[] {
+/** What the guards, assigners and delays of a machine read, also in their helpers. */
+export interface Read {
+  readonly variables: readonly (readonly [name: string, value: unknown])[]
+  /** Words in their code. `context` counts only where a function in the context is called. */
+  readonly words: ReadonlySet<string>
+}
+
+export function readBy({ root, implementations }: AnyStateMachine): Read {
   const functions = new Set<AnyFunction>()
   const meet = (value: unknown): void => {
     if (typeof value !== 'function' || functions.size >= mostFunctions) return
@@ -37,6 +43,9 @@ export function readBy({ root, implementations }: AnyStateMachine): (readonly [n
         meet(inside[i + 1])
       }
     }
-    return read
+    const code = [...functions].join('\n')
+    const words = new Set(code.match(/[\w$]+/g))
+    if (!/\bcontext\.[\w$]+(\?\.)?\(/.test(code)) words.delete('context')
+    return { variables: read, words }
   })
 }

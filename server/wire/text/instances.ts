@@ -39,13 +39,18 @@ export function opaqueName(value: unknown): string | undefined {
 
 /** Name of the class of an object. */
 export function classNameOf(object: object): string {
-  const name: unknown = object.constructor?.name
-  return typeof name === 'string' && name !== '' ? name : 'Object'
+  const made: unknown = object.constructor
+  if (typeof made === 'function') return made.name || 'Object'
+  // Some libraries put an object in the place of the class. Their texts begin with its name: `Right(1)`.
+  const hasText = typeof object.toString === 'function' && object.toString !== Object.prototype.toString
+  return (hasText && /^[A-Z]\w*/.exec(String(object))?.[0]) || 'Object'
 }
 
-/** As {@link instanceOf}, but also of an error that is no part of a state. */
+/** As {@link instanceOf}, but without methods, and also of an error that is no part of a state. */
 export function shownInstance(object: object): Instance | undefined {
   const known = instanceOf(object)
-  if (known || !(object instanceof Error)) return known
-  return { name: classNameOf(object), fields: { message: object.message } }
+  if (!known)
+    return object instanceof Error ? { name: classNameOf(object), fields: { message: object.message } } : undefined
+  const data = Object.entries(known.fields).filter(([, field]) => typeof field !== 'function')
+  return { name: known.name, fields: Object.fromEntries(data) }
 }

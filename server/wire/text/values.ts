@@ -84,8 +84,8 @@ function specialText(value: unknown, text: (part: unknown) => string): string | 
 /** A first field that is called `message` or `value` is shown without its name. */
 function instanceText(name: string, fields: object, text: (part: unknown) => string): string {
   const parts = Object.entries(fields).flatMap(([key, part], index) => {
-    if (key === 'constructor' || (key === 'name' && part === name)) return []
-    if (index > 0 || (key !== 'message' && key !== 'value')) return `${key}: ${text(part)}`
+    if (key === 'name' && part === name) return []
+    if (index > 0 || !/^(message|_*value)$/.test(key)) return `${key}: ${text(part)}`
     const shown = name === 'Date' && typeof part === 'number' && !isTime(part) ? new Date(part).toJSON() : part
     return typeof shown === 'string' ? JSON.stringify(shown) : text(shown)
   })

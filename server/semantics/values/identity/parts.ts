@@ -1,6 +1,6 @@
 /** Arrays, objects, Sets, Maps and instances alike, as lists of parts. Reading them does not count as seeing their order. */
-import { type Fields, instanceOf, isOpaque } from '../../../wire/text/instances.js'
-import { withFields } from '../instances/classes.js'
+import { type Fields, isOpaque } from '../../../wire/text/instances.js'
+import { fieldsOf, withFields } from '../instances/classes.js'
 import { itemsOf } from '../longLists.js'
 import { entriesIn, itemsIn, keysIn } from '../orders.js'
 
@@ -22,8 +22,8 @@ export function partsOf(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return itemsOf(value)
   if (value instanceof Set) return [...itemsIn(value)]
   if (value instanceof Map) return [...entriesIn(value)].flat()
-  const instance = instanceOf(value)
-  if (instance) return Object.values(instance.fields)
+  const fields = fieldsOf(value)
+  if (fields) return Object.values(fields)
   const parts: unknown[] = keysIn(value)
   for (let i = 0; i < parts.length; i++) parts[i] = value[parts[i] as never]
   return parts
@@ -38,8 +38,8 @@ export function withParts(like: object, parts: unknown[]): object {
     for (let i = 0; i < parts.length; i += 2) map.set(parts[i], parts[i + 1])
     return map
   }
-  const instance = instanceOf(like)
-  if (instance) return withFields(like, withParts(instance.fields, parts) as Fields)
+  const fields = fieldsOf(like)
+  if (fields) return withFields(like, withParts(fields, parts) as Fields)
   const keys = keysIn(like)
   if (keys.includes('__proto__')) return Object.freeze(Object.fromEntries(keys.map((key, i) => [key, parts[i]])))
   const made: Record<string, unknown> = {}

@@ -1,5 +1,4 @@
 /** The objects inside of a context, each with its place and a number that equal objects share. */
-import { instanceOf } from '../../../wire/text/instances.js'
 import { isObject, isPlainObject } from '../identity/parts.js'
 import { fieldsOf } from '../instances/classes.js'
 import { isActor, isCollection } from '../instances/opaque.js'
@@ -22,7 +21,7 @@ function entriesOf(object: object): (readonly [string, unknown])[] {
   if (Array.isArray(object)) return object.map((item) => ['[]', item])
   if (object instanceof Set) return Array.from(itemsIn(object), (item) => ['[]', item])
   if (object instanceof Map) return [...entriesIn(object)].flat().map((item) => ['[]', item])
-  const fields = instanceOf(object)?.fields ?? (isPlainObject(object) ? object : (fieldsOf(object) as object))
+  const fields = fieldsOf(object) ?? object
   return keysIn(fields).map((key) => [`.${key}`, fields[key as never]])
 }
 

@@ -15,13 +15,19 @@ function refuseChange(this: object): never {
   throw new TypeError(`a ${classNameOf(this)} is changed in place, which other states share; use assign with a copy`)
 }
 
+const locks = new WeakMap<object, PropertyDescriptorMap>()
+
 /** Replaces the setters of an instance, and the methods that change it. */
 function lock(instance: object, methods: RegExp): void {
-  const members = Object.getOwnPropertyDescriptors(Object.getPrototypeOf(instance))
-  for (const [name, { get, set }] of Object.entries(members)) {
-    if (set) Object.defineProperty(instance, name, { get, set: refuseChange })
-    else if (methods.test(name)) Object.defineProperty(instance, name, { value: refuseChange })
+  const prototype = Object.getPrototypeOf(instance)
+  if (!locks.has(prototype)) {
+    const members = Object.entries(Object.getOwnPropertyDescriptors(prototype)).flatMap(
+      ([name, { get, set }]): [string, PropertyDescriptor][] =>
+        set ? [[name, { get, set: refuseChange }]] : methods.test(name) ? [[name, { value: refuseChange }]] : [],
+    )
+    locks.set(prototype, Object.fromEntries(members))
   }
+  Object.defineProperties(instance, locks.get(prototype) as PropertyDescriptorMap)
 }
 
 const lockQuery = (query: URLSearchParams): void => lock(query, /^(append|delete|set|sort)$/)
@@ -147,7 +153,7 @@ function findClass(instance: object, prototype: object): unknown {
   if (instance instanceof Error) return instance instanceof DOMException || hidesState(prototype) ? undefined : record
   // Objects of the host have tags, and state that no property shows.
   const isOfHost = Object.prototype.toString.call(instance) !== '[object Object]' && isNative(prototype)
-  return isOfHost || hidesState(prototype) || prototype === Object.prototype ? undefined : record
+  return isOfHost || hidesState(prototype) || Object.getPrototypeOf(prototype) === null ? undefined : record
 }
 
 const constructorsOf = (prototype: object | null): AnyClass[] =>
@@ -174,9 +180,11 @@ export const sourceOfClass = (prototype: object | null): string => constructorsO
 
 const hidesState = (prototype: object): boolean => hiddenState.test(sourceOfClass(prototype))
 
-/** Fields of an instance; `undefined` if it is more than data. */
+/** Fields of an instance; `undefined` if it is more than data, and of a plain object or a collection. */
 export const fieldsOf = (instance: object): Fields | undefined =>
-  instanceOf(instance)?.fields ?? classOf(instance)?.fieldsOf(instance)
+  Object.getPrototypeOf(instance) === Object.prototype
+    ? undefined
+    : (instanceOf(instance)?.fields ?? classOf(instance)?.fieldsOf(instance))
 
 /** Is the instance a value wherever it comes from? Instances of other classes may be clients that happen to look like data. */
 export const isAlwaysValue = (instance: object): boolean =>

@@ -56,6 +56,23 @@ export function objectsIn(constants: readonly unknown[]): ReadonlySet<object> {
   return seen
 }
 
+/** Matches a change of a member of `this`, and a call that changes a collection. */
+const changes =
+  /\bthis\.[\w$#.[\]]+\s*(\+\+|--|[-+*/|&?]*=(?![=>]))|(\+\+|--)this\b|\.(push|pop|shift|unshift|splice|set|add|delete|clear)\(/
+
+const changing = new WeakMap<AnyFunction, boolean>()
+
+/** May a call of this method change what its owner holds, as far as its source shows? */
+export function mayChangeState(method: AnyFunction, owner: object): boolean {
+  if (!changing.has(method)) {
+    const source = Function.prototype.toString.call(method)
+    const others = /\bthis\.#?[\w$]+\(/.test(source) ? sourceOfClass(Object.getPrototypeOf(owner)) : ''
+    const setsVariables = () => withScopes((scopes) => variablesOf(method, scopes).inspect !== undefined)
+    changing.set(method, changes.test(source + others) || setsVariables())
+  }
+  return changing.get(method) as boolean
+}
+
 const areSame = (one: readonly unknown[], other: readonly unknown[]): boolean =>
   one.length === other.length && one.every((part, i) => Object.is(part, other[i]))
 

@@ -63,9 +63,11 @@ export function uniquesIn(value: unknown, found = new Set<Unique>(), seen = new 
 /** Is an instance data through and through? Then it is a value, unless it turns out to be a constant. */
 export function isOnlyData(unique: Unique, above: readonly unknown[] = []): boolean {
   const fields = typeof unique === 'object' && !above.includes(unique) ? fieldsOf(unique) : undefined
-  // Some libraries keep the class in a field.
-  const inner = fields && uniquesIn({ ...fields, constructor: undefined })
-  return inner !== undefined && [...inner].every((each) => isOnlyData(each, [...above, unique]))
+  if (!fields) return false
+  // Some libraries keep the class in a field, or methods under further names.
+  const members = Object.values(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(unique)))
+  const isOfClass = (part: Unique) => part === fields.constructor || members.some(({ value }) => value === part)
+  return [...uniquesIn(fields)].every((each) => isOfClass(each) || isOnlyData(each, [...above, unique]))
 }
 
 export const isActor = (value: unknown): value is { readonly system: unknown } =>

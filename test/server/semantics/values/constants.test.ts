@@ -155,4 +155,13 @@ for (const [name, flag] of Object.entries(flags)) {
     const machine = machineOf(({ input }: Any) => ({ flag: input }), { actions: sets })
     await assert.rejects(checked(machine, { input: flag }), /p1 on input "go": it changes something inside of \[/)
   })
+
+  test(`an action that would change ${name} of a constant which a guard reads is not skipped`, async () => {
+    const go = {
+      guard: ({ context }: Any) => !context.flag.get?.() || true,
+      actions: ({ context }: Any) => context.flag.set(),
+    }
+    const machine = machineOf(({ input }: Any) => ({ flag: input }), go)
+    await assert.rejects(checked(machine, { input: flag }), /may also change (flag|the context)/)
+  })
 }

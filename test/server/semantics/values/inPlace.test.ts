@@ -73,6 +73,13 @@ const followed: Readonly<Record<string, () => AnyStateMachine>> = {
     }),
   'an instance': () =>
     machineOf(() => ({ queue: new Queue() }), { put: assign(({ context }: Any) => ({ queue: context.queue.put(1) })) }),
+  'an instance in a plain action': () =>
+    machineOf(() => ({ queue: new Queue() }), { put: ({ context }: Any) => void context.queue.put(1) }),
+  'an AbortController': () =>
+    machineOf(() => ({ controller: new AbortController() }), {
+      stop: ({ context }: Any) => context.controller.abort(),
+      look: assign({ isStopped: ({ context }: Any) => context.controller.signal.aborted }),
+    }),
   'one list under two keys': () =>
     machineOf(
       () => {

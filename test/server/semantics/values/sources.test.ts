@@ -84,10 +84,10 @@ test('with `now`, time stands still, and the report says so', async () => {
 })
 
 test('with clocks, the present time is that of the node', async () => {
-  const timing = synchronous({ delta: 10, skew: 0, horizon: 20 })
+  const timing = synchronous({ delta: 1, skew: 0, horizon: 1 })
   for (const draw of [() => Date.now(), () => new Date()]) {
     const { lists } = await drawn(draw, {}, { timing })
-    assert.ok(lists.some(([first, second]) => Number(second) - Number(first) === 10))
+    assert.ok(lists.some(([first, second]) => Number(second) - Number(first) === 1))
   }
 })
 
