@@ -44,9 +44,9 @@ export function portraitOf(scene: Scene): Portrait {
   const painter = new Painter(scene, [], [])
   return {
     tree: painter.text(scene.root),
-    // These may name actors that are gone, and the order of what is possible means nothing. So each starts from the tree.
     sent: painter.copy().text(scene.sent),
-    observed: painter.copy().text(scene.observed),
+    observed: painter.copy(true).text(scene.observed),
+    // Their order means nothing, so each starts from the numbers of the tree.
     possible: scene.possible.map(({ owner, kind, value, to }) => painter.copy().text([owner, kind, value, to])),
   }
 }
@@ -60,10 +60,12 @@ class Painter {
     readonly scene: Scene,
     readonly actors: object[],
     readonly ids: string[],
+    /** Shows only the ids of actors, which may be gone. */
+    readonly isShallow = false,
   ) {}
 
-  copy(): Painter {
-    return new Painter(this.scene, [...this.actors], [...this.ids])
+  copy(isShallow = false): Painter {
+    return new Painter(this.scene, [...this.actors], [...this.ids], isShallow)
   }
 
   text(value: unknown): string {
@@ -71,6 +73,7 @@ class Painter {
     if (typeof value !== 'object' || value === null) return String(value)
     if (Array.isArray(value)) return `[${value.map((item) => this.text(item)).join(', ')}]`
     if (value instanceof Error) return `Error(${this.text(value.message.replace(ofGuard, ''))})`
+    if (this.isShallow && 'id' in value) return this.text(value.id)
     const actor = this.scene.actorOf(value)
     if (!actor && 'snapshot' in value) {
       const { type, snapshot } = value as { type: string; snapshot: Facts }
