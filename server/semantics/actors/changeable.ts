@@ -9,7 +9,8 @@ import { isOutcomeEvent } from './outcomes.js'
 function dataOf({ context }: AnyMachineSnapshot, children: Children): { own: object; of: Record<string, object[]> } {
   const of: Record<string, object[]> = {}
   for (const { logic, actor } of children.all) {
-    const { context, output } = actor._snapshot
+    // An actor whose `systemId` is taken gets no snapshot.
+    const { context, output } = actor._snapshot ?? {}
     if (logic.runs) of[logic.key] = [...(of[logic.key] ?? []), { context, output }]
   }
   return { own: context, of }

@@ -43,7 +43,8 @@ function walk(judge: Judge, tables: Tables, choices: readonly number[], start: H
     const right = portraitOf(scene)
     const agreeing = agreeingWith(right, ours, holding)
     const choice = choices[taken]
-    if (choice === undefined || agreeing.length === 0) return
+    const isOver = scene.possible.length === 0 && scene.factsOf(scene.root).status !== 'active'
+    if (choice === undefined || agreeing.length === 0 || isOver) return
     if (choice % 2 === 0 && right.possible.length > 0) {
       const place = (choice / 2) % right.possible.length
       const what = right.possible[place]

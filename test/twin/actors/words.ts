@@ -142,7 +142,7 @@ export const withHeld = ({ context }: Partial<Args>) => ({ boss: context?.ref })
 export const result = ({ context }: Args) => ({ count: context.count, ref: context.ref })
 
 export const start = ({ input }: { input?: Partial<Context> }): Context => {
-  return { log: [], pushed: [], count: input?.count ?? 0, ref: undefined, boss: input?.boss, error: undefined }
+  return { log: [], pushed: [0], count: input?.count ?? 0, ref: undefined, boss: input?.boss, error: undefined }
 }
 
 export const startSpawning = (src: unknown, options?: object) => (args: Args & { input?: Partial<Context> }) => ({

@@ -1,0 +1,20 @@
+/** Small machines with which the product once differed from XState. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { call } from '../term.js'
+import { compareFamily } from './compare.js'
+
+const taking = call('spawnChild', 'reducer', { systemId: 's' })
+
+/** Actions of a machine on its one event. */
+const cases = {
+  'a systemId is taken in a step that changes the context in place': [call('push'), taking, taking],
+  'a machine stops itself as if it were its child': [call('stopChild', call('itself')), call('count')],
+}
+
+for (const [name, actions] of Object.entries(cases)) {
+  test(name, () => {
+    const machines = [{ context: call('start'), on: { '*': { actions } } }]
+    assert.equal(compareFamily({ machines, outcomes: {}, walks: [[1]] }, 'step'), undefined)
+  })
+}
