@@ -1,4 +1,5 @@
 /** The process of a kernel. It receives cells from its parent, and ends together with it. */
+import { lacksGlobal, reasonOf } from '../modules/failedModule.js'
 import { CellServer } from './cellServer.js'
 import type { FromKernel, KernelStart, ToKernel } from './kernelMessages.js'
 import { mapStackTraces } from './stacks.js'
@@ -16,7 +17,10 @@ export function startKernel(): void {
   // Ctrl+C in a terminal may reach this process, too. Only the parent decides what to do then.
   process.on('SIGINT', () => {})
   process.on('uncaughtException', fail)
-  process.on('unhandledRejection', fail)
+  process.on('unhandledRejection', (error) => {
+    if (lacksGlobal(error)) console.warn(`A promise that nothing waits for has failed: ${reasonOf(error)}.`)
+    else fail(error)
+  })
   captureStreams((stream, text) => server.print(stream, text))
   send({ type: 'ready' })
 }

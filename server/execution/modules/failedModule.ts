@@ -39,6 +39,12 @@ export function throwIfFailed(exports: unknown): void {
   if (errors.has(exports as object)) throw errors.get(exports as object)
 }
 
+/** True if an imported file has used a global that Node.js does not have, as work that it starts while it loads may. */
+export function lacksGlobal(error: unknown): boolean {
+  if (!(error instanceof ReferenceError) || !error.message.endsWith(' is not defined')) return false
+  return /^file:[^#]*\.[cm]?[jt]sx?$/.test(cellErrorOf(error).frames[0]?.position?.uri ?? '')
+}
+
 export function reasonOf(error: unknown): string {
   const { name, message } = cellErrorOf(error)
   const place = /\n\s+at (?:.*\()?(.*:\d+):\d+\)?/.exec(String((error as Error | undefined)?.stack))?.[1]

@@ -261,3 +261,10 @@ test('a file that needs a browser fails only where it is used', async (context) 
     Array(3).fill('document is not defined'),
   )
 })
+
+test('work that a file starts for a browser does not end the kernel', async (context) => {
+  const files = { 'door.ts': 'void (async () => chrome.storage)()' }
+  const notebook = await run(context, files, "import './door'\nawait new Promise((done) => setTimeout(done))", '1')
+  assert.deepEqual(notebook.errors, [])
+  assert.match(notebook.printed, /chrome is not defined/)
+})
