@@ -15,9 +15,9 @@ import { ImpureError } from '../values/purity.js'
 import { type Child, freePath, type LiveActor, phaseOf, phases } from './child.js'
 import type { Logic, Logics, Origin } from './logics.js'
 import type { Names } from './names.js'
-import { declaredBy, delayOf, type OutcomeEvent, outcomesOf, standInLogic, withGuardedOutput } from './outcomes.js'
+import { declaredBy, delayOf, outcomesOf, standInLogic, withGuardedOutput } from './outcomes.js'
 import { exchanged } from './refs.js'
-import { idAmongAll, type Relay } from './relays.js'
+import { idAmongAll, type OutcomeEvent, type Relay } from './relays.js'
 import { type ActorState, isStoredRef, type StoredChildren, type Tree } from './tree.js'
 
 /** The node, as its children use it. */

@@ -2,30 +2,15 @@
  * What may come of an actor whose body never runs. Each outcome is a pending timer of its own, and the one that fires
  * ends the actor and so cancels the others. Searches, reductions and traces therefore need not know about promises.
  */
+
 import type { AnyActorLogic, EventObject } from 'xstate'
 import { refusal } from '../../../protocols/model/refusal.js'
-import { numberOfRange } from '../timers/randomDelays.js'
-import { anyTime, type Outcome } from '../timers/timers.js'
+import { anyTime, numberOfRange } from '../timers/randomDelays.js'
+import type { Outcome } from '../timers/timers.js'
 import { FirstMade, outlineOf } from '../values/instances/firstMade.js'
 import { given as withConstants } from '../values/instances/opaque.js'
 import type { Logic } from './logics.js'
-
-/** The event that the timer of an outcome brings to its actor. */
-export interface OutcomeEvent extends EventObject {
-  readonly type: 'xstate.outcome'
-  readonly outcome: Outcome
-  readonly value: unknown
-  /** Present if the author has not declared the value. */
-  readonly isDefault?: true
-}
-
-export const outcomeEvent = (outcome: Outcome, value?: unknown): OutcomeEvent => ({
-  type: 'xstate.outcome',
-  outcome,
-  value,
-})
-
-export const isOutcomeEvent = (event: EventObject): event is OutcomeEvent => event.type === 'xstate.outcome'
+import { isOutcomeEvent, type OutcomeEvent, outcomeEvent } from './relays.js'
 
 /** All outcomes of an actor that starts. */
 export function outcomesOf(logic: Logic, input: unknown): OutcomeEvent[] {

@@ -2,7 +2,7 @@
 import type { EventObject } from 'xstate'
 import { toJson } from '../../wire/text/json.js'
 import { codeText, eventText } from '../../wire/text/values.js'
-import { isOutcomeEvent } from './outcomes.js'
+import type { Outcome } from '../timers/timers.js'
 import type { StoredRef } from './tree.js'
 
 /** Event of such a timer. */
@@ -19,6 +19,23 @@ export interface Relay<Ref = StoredRef> extends EventObject {
 }
 
 export const isRelay = (event: EventObject): event is Relay => event.type === 'xstate.relay'
+
+/** The event that the timer of an outcome brings to its actor. */
+export interface OutcomeEvent extends EventObject {
+  readonly type: 'xstate.outcome'
+  readonly outcome: Outcome
+  readonly value: unknown
+  /** Present if the author has not declared the value. */
+  readonly isDefault?: true
+}
+
+export const outcomeEvent = (outcome: Outcome, value?: unknown): OutcomeEvent => ({
+  type: 'xstate.outcome',
+  outcome,
+  value,
+})
+
+export const isOutcomeEvent = (event: EventObject): event is OutcomeEvent => event.type === 'xstate.outcome'
 
 /** Id of a child's timer among all timers of its node. */
 export const idAmongAll = (owner: string, id: string): string => JSON.stringify([owner, id])

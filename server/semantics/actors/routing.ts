@@ -5,8 +5,7 @@ import { stateNodes } from '../coverage.js'
 import { matches } from '../machine/descriptors.js'
 import { type Child, phaseOf } from './child.js'
 import type { Children } from './children.js'
-import { isOutcomeEvent, outcomeEvent } from './outcomes.js'
-import { isRelay, type Relay } from './relays.js'
+import { isOutcomeEvent, isRelay, outcomeEvent, type Relay } from './relays.js'
 
 type Message = EventObject & { readonly from?: string; readonly $answers?: unknown; readonly error?: unknown }
 

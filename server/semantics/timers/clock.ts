@@ -8,8 +8,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { defaultTick, tolerance } from './defaultTick.js'
 import { driftOf, type Range, realTimes } from './drift.js'
-import { computedRange } from './randomDelays.js'
-import { anyTime } from './timers.js'
+import { anyTime, computedRange } from './randomDelays.js'
 import { Ways } from './ways.js'
 
 /** Time that a pending timer has left, in ticks. If machines read clocks, it is time on the clock of its node. */

@@ -5,6 +5,9 @@
 import { type Range, rangeOf, uniform } from '../../../protocols/model/index.js'
 import { ImpureError } from '../values/purity.js'
 
+/** Delay of an outcome that may come at any time. */
+export const anyTime = Number.POSITIVE_INFINITY
+
 /** First number that stands for a range. Smaller numbers from {@link firstRange} on stand for named delays. */
 const first = 2 ** 52 + 2 ** 51
 /** Longest delay, in milliseconds. Two of them fit into a number. */
@@ -21,7 +24,7 @@ export const withNumbers = (delays: Readonly<Record<string, unknown>>): Record<s
 
 /** Range that a delay from XState stands for; `undefined` if it stands for none. */
 export function computedRange(delay: number): Range | undefined {
-  if (delay < first || !Number.isFinite(delay)) return undefined
+  if (delay < first || delay === anyTime) return undefined
   const both = delay - first
   return uniform(Math.floor(both / (longest + 1)), both % (longest + 1))
 }

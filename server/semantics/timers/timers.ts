@@ -2,16 +2,13 @@
 import type { EventObject } from 'xstate'
 import { type NodeId, uniform } from '../../../protocols/model/index.js'
 import type { Left } from './clock.js'
-import { numberOfRange } from './randomDelays.js'
+import { anyTime, numberOfRange } from './randomDelays.js'
 import { inPresentPhase, phaseOf } from './ties.js'
 
 /** What may come of an actor whose body never runs. A promise owes one of the first three; the others need not happen. */
 export type Outcome = 'resolves' | 'rejects' | 'hangs' | 'sends' | 'completes' | 'fails'
 
 export const isOwed = (outcome: Outcome): boolean => ['resolves', 'rejects', 'hangs'].includes(outcome)
-
-/** Delay of an outcome that may come at any time. */
-export const anyTime = Number.POSITIVE_INFINITY
 
 /** A pending timer. When it fires its event goes to the node itself, or as a message to `to`. */
 export interface Timer {
