@@ -3,7 +3,7 @@ import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Pending } from '../timers/timers.js'
 import type { InPlace } from '../values/inPlace/inPlace.js'
 import type { Children } from './children.js'
-import { isOutcomeEvent } from './outcomes.js'
+import { isOutcomeEvent } from './relays.js'
 
 /** Children of one logic have one place, because their paths change with the order in which they were spawned. */
 function dataOf({ context }: AnyMachineSnapshot, children: Children): { own: object; of: Record<string, object[]> } {

@@ -1,7 +1,7 @@
 /** Runs the same machine in the product. Each step starts from a stored local state, and ends in one. */
 import { type AnyStateMachine, createMachine, type EventObject } from 'xstate'
 import { type Protocol, protocol } from '../../../protocols/model/index.js'
-import type { OutcomeEvent } from '../../../server/semantics/actors/outcomes.js'
+import type { OutcomeEvent } from '../../../server/semantics/actors/relays.js'
 import { isRelay } from '../../../server/semantics/actors/relays.js'
 import { isStoredRef, type StoredRef, treeOf } from '../../../server/semantics/actors/tree.js'
 import { Model, type Step } from '../../../server/semantics/index.js'
