@@ -29,13 +29,13 @@ const outside = 'move it into a plain action, which a check records and does not
 const onlyNodes = 'only the machine of a node may use it, in a check or a simulation.'
 
 /** The time that the role declares, or that on the clock of the node. */
-function now(): number {
+function now(what = 'The present time (Date)'): number {
   const sources = currentSources()
   const declared = sources?.options.now
   if (declared !== undefined) return declared
   if (hasClock()) return nodeClock()
   const instead = `if it only stores times, write \`now: 0\` beside it. If it compares them, ${withoutClocks}`
-  return refuse('The present time (Date.now, new Date, performance.now)', sources ? instead : time)()
+  return refuse(what, sources ? instead : time)()
 }
 
 function random(what: string): number {
@@ -71,11 +71,13 @@ export function replaceIds(): void {
   syncBuiltinESMExports()
 }
 
+const dateNow = (): number => now()
+
 const dateOfNode = (real: DateConstructor): DateConstructor =>
   new Proxy(real, {
     apply: () => String(new real(now())),
     construct: (target, args, newTarget) => Reflect.construct(target, args.length ? args : [now()], newTarget),
-    get: (target, key, receiver) => (key === 'now' ? now : Reflect.get(target, key, receiver)),
+    get: (target, key, receiver) => (key === 'now' ? dateNow : Reflect.get(target, key, receiver)),
   })
 
 type Replacement = { owner: object; key: string | symbol; value: unknown }
@@ -84,7 +86,7 @@ type Replacement = { owner: object; key: string | symbol; value: unknown }
 const replacements: Replacement[] = [
   { owner: Math, key: 'random', value: () => random('Math.random()') },
   { owner: globalThis, key: 'Date', value: dateOfNode(Date) },
-  { owner: globalThis.performance, key: 'now', value: now },
+  { owner: globalThis.performance, key: 'now', value: () => now('performance.now()') },
   { owner: globalThis.crypto ?? {}, key: 'randomUUID', value: randomUUID },
   { owner: globalThis.crypto ?? {}, key: 'getRandomValues', value: getRandomValues },
   { owner: globalThis, key: 'fetch', value: refuse('fetch()', outside) },
