@@ -190,7 +190,9 @@ export class Samples {
     const entries = indexed ? this.#readFields(wanted, first?.key, indexed) : []
     const all = [...(first ? [first] : []), ...fields, ...entries.filter(({ key }) => !type.getProperty(key))]
     const samples = combined(all, (key) => read.has(key))
-    return isPartial ? samples.map(cast) : samples
+    // The type of an input has no `from`, which in a message names the sender.
+    const hasFrom = first !== undefined && all.some(({ key }) => key === 'from')
+    return isPartial || hasFrom ? samples.map(cast) : samples
   }
 
   #field(key: string, type: ts.Type | undefined, { path, around = [] }: Wanted): Field {
