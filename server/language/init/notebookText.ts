@@ -100,8 +100,10 @@ function nodeLines({
     return names.length === 0 ? [] : [`        ${kind}: ${writtenObject(names.map((name) => [name, stub]))},`]
   })
   const [only] = input
+  // Inside `oneOf`, the results of stubs get no type from the machine's input.
+  const hasStubs = input.some((each) => /=>| as never/.test(each))
   const options = [
-    ...(input.length > 1 ? listLines('      ', 'input: () => oneOf(', input, '),') : []),
+    ...(input.length > 1 ? listLines('      ', 'input: () => oneOf(', input, `)${hasStubs ? ' as never' : ''},`) : []),
     ...(input.length === 1 ? [`      input: () => ${only.startsWith('{') ? `(${only})` : only},`] : []),
     ...(hasParent ? ["      parent: 'outside',"] : []),
     ...(readsTime
