@@ -16,7 +16,7 @@ import { type Child, freePath, type LiveActor, phaseOf, phases } from './child.j
 import type { Logic, Logics, Origin } from './logics.js'
 import type { Names } from './names.js'
 import { declaredBy, delayOf, outcomesOf, standInLogic, withGuardedOutput } from './outcomes.js'
-import { exchanged } from './refs.js'
+import { exchanged, withoutFunctions } from './refs.js'
 import { idAmongAll, type OutcomeEvent, type Relay } from './relays.js'
 import { type ActorState, isStoredRef, type StoredChildren, type Tree } from './tree.js'
 
@@ -212,7 +212,11 @@ export class Children {
 
   #runnable(child: Child): object {
     const { runs } = child.logic
-    if (!runs) return standInLogic(child.logic, { start: () => this.#start(child), receive: this.host.observe })
+    if (!runs) {
+      const isActor = (part: object) => part === this.host.self || this.of(part) !== undefined
+      const receive = (event: EventObject) => this.host.observe(withoutFunctions(event, isActor))
+      return standInLogic(child.logic, { start: () => this.#start(child), receive })
+    }
     return {
       config: runs.config,
       start: runs.start?.bind(runs),

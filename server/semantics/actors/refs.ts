@@ -41,16 +41,39 @@ export function exchanged<T>(value: T, otherFor: (part: object) => object | unde
     const other = otherFor(part)
     done.set(part, other ?? part)
     if (other || !isContainer(part)) return other ?? part
-    const parts = partsOf(part)
-    const others = parts.map(exchange)
-    if (others.every((each, i) => Object.is(each, parts[i]))) return part
-    // Nobody watches the order of the copy, so the order of the original has to count as seen.
-    if (part instanceof Set || part instanceof Map) Array.from(part as Iterable<unknown>)
-    else if (!Array.isArray(part)) Object.keys(part)
-    done.set(part, withParts(part, others))
+    done.set(part, replacedParts(part, exchange))
     return done.get(part)
   }
   return exchange(value) as T
+}
+
+/** The container itself if all its parts stay. */
+function replacedParts(container: object, otherFor: (part: unknown) => unknown): object {
+  const parts = partsOf(container)
+  const others = parts.map(otherFor)
+  if (others.every((each, i) => Object.is(each, parts[i]))) return container
+  // Nobody watches the order of the copy, so the order of the original has to count as seen.
+  if (container instanceof Set || container instanceof Map) Array.from(container as Iterable<unknown>)
+  else if (!Array.isArray(container)) Object.keys(container)
+  return withParts(container, others)
+}
+
+/**
+ * An event for a callback, with a text in the place of each function. Only the callback's body would call these, and they
+ * are often new closures, which cannot be compared.
+ */
+export function withoutFunctions<T>(event: T, isActor: (part: object) => boolean): T {
+  const above = new Set<object>()
+  const shown = (part: unknown): unknown => {
+    if (typeof part === 'function') return '[function]'
+    if (!isObject(part) || isActor(part) || above.has(part) || isOpaque(part)) return part
+    if (!Array.isArray(part) && !isPlainObject(part)) return part
+    above.add(part)
+    const other = replacedParts(part, shown)
+    above.delete(part)
+    return other
+  }
+  return shown(event) as T
 }
 
 /** @throws ProtocolError if durable keys hold the ref of a child, which a crash ends */

@@ -189,10 +189,10 @@ suite('a source of events', () => {
     assert.ok((await seen(model({}), logs)).includes('close,data'))
   })
 
-  test('shows monitors what is sent to it', async () => {
+  test('shows monitors what is sent to it, which may hold new functions', async () => {
     const talking = machine({
       invoke: { id: 'out', src: fromCallback(never) },
-      on: { go: { actions: sendTo('out', { type: 'hello' }) } },
+      on: { go: { actions: sendTo('out', () => ({ type: 'hello', options: [{ key: () => 1 }] })) } },
     })
     const watcher = machine({
       initial: 'quiet',
