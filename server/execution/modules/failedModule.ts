@@ -3,6 +3,7 @@
  * Such a file fails only where something of it is used.
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { noteOpaque } from '../../wire/text/instances.js'
 import { cellErrorOf } from '../kernel/stacks.js'
 
 const errors = new WeakMap<object, unknown>()
@@ -31,6 +32,8 @@ export function failedModule(path: string, error: unknown, partial: unknown, isL
     },
   )
   errors.set(exports, error)
+  // A check looks into the objects that a machine's functions can name, which is no use of them.
+  noteOpaque(exports, path)
   return exports
 }
 

@@ -6,6 +6,9 @@ import { type Runtime, Session } from 'node:inspector'
 
 export type AnyFunction = (...args: never) => unknown
 
+/** Source text of a function. `String` would run a `toString` of its own, or ask a proxy for one. */
+export const sourceOf = (value: AnyFunction): string => Function.prototype.toString.call(value)
+
 /** Runs `work` while a session is open. */
 export function withScopes<T>(work: (scopes: Scopes) => T): T {
   const session = new Session()
@@ -76,11 +79,11 @@ export class Scopes {
       (scope) => scope.description !== 'Global' && isOfAuthor(scope),
     )
     const used = new Map<string, unknown>()
-    for (const [, name, member] of String(value).matchAll(names)) {
+    for (const [, name, member] of sourceOf(value).matchAll(names)) {
       const scope = scopes.find(({ object }) => Object.hasOwn(object, name))
       if (!scope) continue
       const found = scope.object[name]
-      if (member !== undefined && isModule(name, found)) used.set(`${name}.${member}`, found[member])
+      if (member !== undefined && isModule(name, found)) used.set(`${name}.${member}`, exportOf(found, member))
       else if (found !== value) used.set(name, found)
     }
     return [...bound, ...[...used].flat()]
@@ -181,6 +184,15 @@ export class Scopes {
       answer = result as R
     })
     return answer as R
+  }
+}
+
+/** `undefined` if the module has not come as far as this export, because it failed while it loaded. */
+function exportOf(module: Readonly<Record<string, unknown>>, name: string): unknown {
+  try {
+    return module[name]
+  } catch {
+    return undefined
   }
 }
 

@@ -262,6 +262,34 @@ test('a file that needs a browser fails only where it is used', async (context) 
   )
 })
 
+test('a check gets past a file that needs a browser, and past a function that is a proxy', async (context) => {
+  const files = {
+    'router.ts': 'export const router = document.body',
+    'door.ts': `import { assign, createMachine } from 'xstate'
+import { router } from './router'
+const styled = new Proxy(() => 1, { get: () => ({}) })
+export const door = createMachine({
+  context: { names: [] },
+  on: {
+    go: { actions: [assign({ names: ({ event }) => event.names }), () => router.navigate('/')] },
+    never: { guard: () => styled.div !== undefined },
+  },
+})`,
+  }
+  const code = `import { check, protocol } from 'protocol-notebook'
+import { door } from './door'
+const { verdict } = await check(protocol({
+  name: 'Door',
+  nodes: { door: { machine: door } },
+  inputs: { door: [{ event: { type: 'go', names: ['a'] }, max: 2 }] },
+  properties: ({ noUnhandledError }) => ({ fine: noUnhandledError() }),
+}), { threads: 1 })
+console.log('verdict:', verdict)`
+  const { errors, printed } = await run(context, files, code)
+  assert.deepEqual(errors, [])
+  assert.match(printed, /verdict: holds/)
+})
+
 test('work that a file starts for a browser does not end the kernel', async (context) => {
   const files = { 'door.ts': 'void (async () => chrome.storage)()' }
   const notebook = await run(context, files, "import './door'\nawait new Promise((done) => setTimeout(done))", '1')

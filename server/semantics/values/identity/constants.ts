@@ -5,7 +5,7 @@ import * as xstate from 'xstate'
 import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
 import type { Canonical } from '../canonical.js'
 import { isAlwaysValue } from '../instances/classes.js'
-import { type AnyFunction, names, type Scopes, withScopes } from '../scopes.js'
+import { type AnyFunction, names, type Scopes, sourceOf, withScopes } from '../scopes.js'
 import { CanonicalValues, NotPlainError } from '../values.js'
 import { isObject, isPlainObject, partsOf } from './parts.js'
 
@@ -81,7 +81,7 @@ export const constantsOfFunction = (value: AnyFunction): Constants => new Consta
 
 /** Is an `async` function among those that a function can call? */
 export const usesAsync = (value: AnyFunction): boolean =>
-  [...withScopes((scopes) => namedIn([[value]], scopes).functions)].some((each) => /\basync\b/.test(String(each)))
+  [...withScopes((scopes) => namedIn([[value]], scopes).functions)].some((each) => /\basync\b/.test(sourceOf(each)))
 
 /** Objects and functions that the declared functions close over or get as parameters, and all inside of these. */
 function namedIn(declaration: readonly object[], scopes: Scopes): { named: Set<object>; functions: Set<AnyFunction> } {
@@ -117,6 +117,6 @@ const usual = new Set('context event params true false null undefined return con
 
 /** Asking the inspector takes time, and many functions only read their arguments. */
 function mayNameVariables(value: AnyFunction): boolean {
-  const withoutKeys = String(value).replace(/([{,]\s*)[\w$]+\s*:/g, '$1')
+  const withoutKeys = sourceOf(value).replace(/([{,]\s*)[\w$]+\s*:/g, '$1')
   return [...withoutKeys.matchAll(names)].some(([, name]) => !usual.has(name))
 }
