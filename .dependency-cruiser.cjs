@@ -31,7 +31,14 @@ const allowed = {
     'protocols/model',
     'server/wire',
   ],
-  'server/covering': ['server/traces', 'server/search', 'server/semantics', 'protocols/model', 'server/wire'],
+  'server/covering': [
+    'server/traces',
+    'server/properties',
+    'server/search',
+    'server/semantics',
+    'protocols/model',
+    'server/wire',
+  ],
   'server/tla': ['server/semantics', 'protocols/model', 'server/wire'],
   'server/explorer': [
     'server/conformance',
