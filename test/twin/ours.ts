@@ -2,7 +2,14 @@
 import { type AnyStateMachine, createMachine, type EventObject } from 'xstate'
 import { type Protocol, protocol, traceDriven, workload } from '../../protocols/model/index.js'
 import { PlainSearch } from '../../server/search/plainSearch.js'
-import { ActionKind, type ForgottenOrders, Model, type Step, Successors } from '../../server/semantics/index.js'
+import {
+  ActionKind,
+  type ForgottenOrders,
+  isSkipped,
+  Model,
+  type Step,
+  Successors,
+} from '../../server/semantics/index.js'
 import { Run } from '../../server/simulator/run/run.js'
 import { toMillis } from '../../server/simulator/run/time.js'
 import { type Options, Setting } from '../../server/simulator/setting.js'
@@ -64,7 +71,9 @@ function momentOf(
     const { to, sent: event } = envelopes.all[envelope]
     return { to: nodes[to].id, event }
   })
-  return { value, context, status, output, emitted: observed, sent: sendings, timers: timers as readonly Pending[] }
+  // An action without an implementation does nothing in XState, and is recorded here.
+  const emitted = observed.filter((event) => !isSkipped(event))
+  return { value, context, status, output, emitted, sent: sendings, timers: timers as readonly Pending[] }
 }
 
 /** Takes single steps of the machine. */

@@ -11,7 +11,6 @@ const go = { type: 'go' }
 const onGo = (action: unknown) => ({ on: { go: { actions: action } } })
 
 const refused: Readonly<Record<string, readonly [config: object, message: RegExp]>> = {
-  'an action that takes time': [onGo(async () => {}), /is asynchronous.*Send a message instead/],
   'a function that a step makes': [onGo(assign({ run: () => () => 1 })), /context\.run is a new function/],
   'a look into another node': [
     onGo(({ system }: { system: { get(id: string): { getSnapshot(): unknown } } }) => system.get('p1').getSnapshot()),

@@ -167,4 +167,7 @@ const isRunning = (actor: object) => (actor as { _processingStatus: number })._p
 
 const actorOf = (value: object) => ('getSnapshot' in value ? value : undefined)
 
-const factsOf = (actor: object): Facts => ({ ...(actor as AnyActor).getSnapshot(), id: (actor as AnyActor).id })
+function factsOf(actor: object): Facts {
+  const { id, _parent } = actor as AnyActor
+  return { ...(actor as AnyActor).getSnapshot(), id, parent: id === 'm1' ? undefined : _parent }
+}

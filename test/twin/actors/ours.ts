@@ -69,9 +69,9 @@ export class Tables {
     const { snapshot, timers } = localStates.all[next]
     const { actors = [], children = [] } = treeOf(snapshot) ?? {}
     const facts = new Map<string, Facts>([['', { ...snapshot!, id: 'm1', children: Object.fromEntries(children) }]])
-    for (const { ref, snapshot, chart } of actors) {
+    for (const { ref, parent, snapshot, chart } of actors) {
       const own = chart && { value: chart.value, children: Object.fromEntries(chart.children) }
-      facts.set(ref.$actor, { ...snapshot, ...own, id: ref.id })
+      facts.set(ref.$actor, { ...snapshot, ...own, id: ref.id, parent: { $actor: parent } })
     }
     const portrait = portraitOf({
       root,

@@ -10,6 +10,8 @@ export interface Facts {
   readonly output?: unknown
   readonly error?: unknown
   readonly children?: object
+  /** The node's own machine has none. */
+  readonly parent?: object | undefined
 }
 
 /** Something that may happen to an actor: a timer that fires, or an outcome of a promise, callback or observable. */
@@ -83,8 +85,8 @@ class Painter {
     const isNew = !this.actors.includes(actor)
     const name = `@${numberIn(this.actors, actor)}`
     if (!isNew) return name
-    const { id, status, value: state, context, output, error, children } = this.scene.factsOf(actor)
-    const facts = { id, status, state, context, output, error, children }
+    const { id, status, value: state, context, output, error, children, parent } = this.scene.factsOf(actor)
+    const facts = { id, status, state, context, output, error, children, parent }
     return name + this.#fields(Object.entries(facts).filter(([, fact]) => fact !== undefined))
   }
 
