@@ -1,11 +1,11 @@
 /** The kit: everything that declares protocols and scenarios. Authors import it from `protocol-notebook`. */
 
+export { choose, toss } from './actions/choice.js'
 export { invoke, type OfProcess, type Outcome, respond, type SequentialSpec } from './actions/linearizability.js'
 export { broadcast, type Message, type NodeId, type NodeInput, reply, send } from './actions/messages.js'
 export { boot, orderOf, retire } from './actions/orders.js'
 export { isSync, sync } from './actions/storage.js'
 export type { Capacity } from './capacity.js'
-export { choose, toss } from './choice.js'
 export { adjustClock, clockOfNode, readClock } from './clocks.js'
 export type { Definition, Growing, Machines, Role } from './definition.js'
 export type { Budget, Faults, Input, Network, NetworkLink, PartitionShape } from './environment.js'

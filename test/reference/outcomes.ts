@@ -1,5 +1,5 @@
 /** Runs a step of a real actor with every sequence of results that its calls of `choose()` and `toss()` can have. */
-import { chooserOfNode } from '../../protocols/model/choice.js'
+import { chooserOfNode } from '../../protocols/model/actions/choice.js'
 
 const global = globalThis as { [chooserOfNode]?: unknown }
 

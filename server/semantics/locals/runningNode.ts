@@ -4,7 +4,7 @@
  */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
-import { drawnIndex } from '../../../protocols/model/choice.js'
+import { drawnIndex } from '../../../protocols/model/actions/choice.js'
 import {
   choicesOf,
   type Delay,

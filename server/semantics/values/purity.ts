@@ -6,7 +6,7 @@
 
 import nodeCrypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
-import { chooserOfNode } from '../../../protocols/model/choice.js'
+import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import { guardOfEngine } from '../../../protocols/model/validation/machineNames.js'
 import { nodeChooser } from '../choices/nodeChooser.js'

@@ -1,11 +1,11 @@
 /** Nodes that stop and start: crashes and restarts, and nodes that leave and join. */
 import { ActionKind, type Step } from '../../semantics/index.js'
+import type { Choices } from '../chance/choices.js'
 import { newestSurvivor } from '../faults/survivors.js'
 import type { Judging } from '../judging/judging.js'
 import { Counter } from '../metrics/counters.js'
 import type { Meter } from '../metrics/meter.js'
 import type { EventLog } from '../record/eventLog.js'
-import type { Choices } from './choices.js'
 import type { Traffic } from './traffic.js'
 import type { World } from './world.js'
 

@@ -2,7 +2,7 @@
 import { choicesOf, nodesOf, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type Step, Successors } from '../../semantics/index.js'
 import { number } from '../../wire/text/amounts.js'
-import type { Choices } from './choices.js'
+import type { Choices } from '../chance/choices.js'
 import { Clocks } from './clocks/clocks.js'
 import { type DrawnClocks, drawnClocks } from './clocks/drawnClocks.js'
 import type { World } from './world.js'

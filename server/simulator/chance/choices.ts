@@ -1,10 +1,10 @@
 /** Decides the calls of `choose()` and `toss()` in a run. Each node draws from its own stream of random numbers. */
-import { drawnIndex } from '../../../protocols/model/choice.js'
+import { drawnIndex } from '../../../protocols/model/actions/choice.js'
 import type { Random } from '../../search/index.js'
 import { type Picker, type Step, shownOption } from '../../semantics/index.js'
 import type { JsonValue, Trace } from '../../wire/trace/trace.js'
+import type { World } from '../run/world.js'
 import { same } from '../shrinking/same.js'
-import type { World } from './world.js'
 
 export class Choices {
   /** What the next step has to choose, if the run follows a trace. Where there is no such option, one is drawn. */
