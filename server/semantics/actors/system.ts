@@ -126,6 +126,7 @@ export class NodeSystem {
       relay: (source, target, event) => this.#relay(source, target, event),
       send: (to, event) => {
         if (!this.ids.includes(to)) throw new ImpureError(`"${event.type}" calls "${to}", but there is no such node.`)
+        if (to === this.root.self.id) throw new ImpureError(`"${event.type}" calls its own node. Call another one.`)
         this.#send(to, event)
       },
       observe: (event) => this.observed.push(event),

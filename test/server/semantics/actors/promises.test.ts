@@ -124,6 +124,11 @@ suite('a promise that calls a node', () => {
     await assert.rejects(check(calling({}, later({ type: 'charged' }))), /"charged" answers no call.*\$answers/s)
   })
 
+  test('cannot call its own node', async () => {
+    const own = calling().with({ nodes: { shop: { actors: { charge: { calls: 'shop1' } } } } } as never)
+    await assert.rejects(check(own), /calls its own node/)
+  })
+
   test('needs a node', () => {
     assert.throws(
       () => calling().with({ nodes: { shop: { actors: { charge: { calls: 'bank' } } } } } as never),
