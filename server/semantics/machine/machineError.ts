@@ -7,9 +7,15 @@ import { NotPlainError } from '../values/values.js'
 export class MachineError extends ProtocolError {
   constructor(where: string, cause: unknown) {
     const message = cause instanceof Error ? cause.message : String(cause)
-    super(`${where}: ${message}${isChangeInPlace(cause) ? `. ${sharedObject}` : ''}`, { cause })
+    super(`${where}: ${message}${adviceOn(cause)}`, { cause })
     if (cause instanceof Error && cause.stack) this.stack = withStackOf(cause, `${this.name}: ${this.message}`)
   }
+}
+
+function adviceOn(cause: unknown): string {
+  if (isChangeInPlace(cause)) return `. ${sharedObject}`
+  if (!(cause instanceof ReferenceError && cause.message.endsWith(' is not defined'))) return ''
+  return '. If only your application has it, replace the guard or action that uses it with machine.provide({ ... }).'
 }
 
 /** Two runs of the same step had different results. */
