@@ -9,7 +9,7 @@ import { ImpureError, unguarded } from '../values/purity.js'
 import type { AnyFunction } from '../values/scopes.js'
 import { conductOf, type Info } from './conduct.js'
 import { type Reading, readAction } from './reading/reader.js'
-import { readBy } from './sharedState.js'
+import { decidersOf, type Read, readBy } from './sharedState.js'
 import { type Skipped, skipped } from './skipped.js'
 
 type Plain = (info: Info, params: unknown) => unknown
@@ -36,8 +36,9 @@ export const rulesOf = (machine: AnyStateMachine): EffectRules => applied.get(ma
 export class EffectRules {
   /** Names of the actions that were skipped so far. */
   readonly skipped = new Set<string>()
-  /** Variables that the functions of each machine read. */
-  readonly #read = new Map<AnyStateMachine, ReturnType<typeof readBy>>()
+  /** The machines of the role as their authors wrote them: its own, and those of the children that were met. */
+  readonly #machines = new Set<AnyStateMachine>()
+  readonly #read = new Map<string, Read>()
   readonly #readings: WeakMap<AnyFunction, Reading>
   /** Readings of enqueued functions by their source, because each step makes new ones, and reading takes time. */
   readonly #general = new Map<string, Reading>()
@@ -64,20 +65,21 @@ export class EffectRules {
     machine: AnyStateMachine,
     path: string,
   ): { config: AnyStateMachine['config']; actions: Record<string, unknown> } {
+    this.#machines.add(machine)
+    this.#read.clear()
     const named = machine.implementations.actions as Record<string, Plain | undefined>
     const actions: Record<string, unknown> = {}
     const ruledAction = (action: Plain | undefined, name: string): unknown => {
       const names = namesOf(path, name)
       const meaning = this.#meaningOf(names)
-      if (meaning === undefined || (meaning === null && this.isProgram))
-        return action && this.#guarded(action, names, machine)
+      if (meaning === undefined || (meaning === null && this.isProgram)) return action && this.#guarded(action, names)
       const record = recording(names[0])
       if (meaning === null) return record
       const parts = [meaning].flat().map((part: WrittenAction, i) => {
         if (typeof part !== 'function') return () => part
         // Only an action with a name gets parameters.
         const type = `meaning ${i + 1} of ${name}`
-        actions[type] = this.#guarded(part as Plain, [type], machine)
+        actions[type] = this.#guarded(part as Plain, [type])
         return (params: unknown) => ({ type, params: () => params })
       })
       return enqueueActions(({ enqueue }, params) => {
@@ -111,7 +113,7 @@ export class EffectRules {
     // The action was enqueued.
     const own = name === '' || name === '(anonymous)' ? action?.name || anonymous : name
     if (!action || this.#meaningOf([own]) === null) return new Skip(skipped(own, params))
-    return this.#decide(action, this.#enqueuedReading(action, info), [own], undefined, info, params)
+    return this.#decide(action, this.#enqueuedReading(action, info), [own], true, info, params)
   }
 
   #readingOf(action: Plain, { system }: Info): Reading {
@@ -138,10 +140,10 @@ export class EffectRules {
     return name === undefined || !Object.hasOwn(effects, name) ? undefined : (effects[name] as WrittenAction | null)
   }
 
-  #guarded(action: Plain, names: readonly string[], machine: AnyStateMachine): unknown {
+  #guarded(action: Plain, names: readonly string[]): unknown {
     if (this.isProgram || typeof action !== 'function' || 'resolve' in action || isSync(action)) return action
     const guarded: Plain = (info, params) =>
-      this.#decide(action, this.#readingOf(action, info), names, machine, info, params)
+      this.#decide(action, this.#readingOf(action, info), names, false, info, params)
     return Object.assign(Object.defineProperty(guarded, 'name', { value: action.name }), { [ruled]: true })
   }
 
@@ -149,7 +151,7 @@ export class EffectRules {
     action: Plain,
     reading: Reading,
     names: readonly string[],
-    machine: AnyStateMachine | undefined,
+    isEnqueued: boolean,
     info: Info,
     params: unknown,
   ): unknown {
@@ -157,24 +159,47 @@ export class EffectRules {
     if (reading.drops) throw dropped(name, reading.drops)
     if (this.options.runs?.some((each) => names.includes(each))) return unguarded(() => action(info, params))
     const { touches, sends, changesContext, changedClients } = conductOf(reading, info, params)
-    if (touches === undefined) return action(info, params)
+    if (touches === undefined) {
+      const result = action(info, params)
+      if (typeof result === 'function' && 'resolve' in result) throw dropped(name, result.name)
+      return result
+    }
     if (sends) throw this.#unclear(name, touches, 'send an event', "raise({ type: '...' })")
     if (changesContext) throw this.#unclear(name, touches, 'change the context', 'assign({ ... })')
-    const shared = machine && this.#sharedBy(machine, reading, changedClients)
+    if (reading.fails) throw this.#unclear(name, touches, 'throw an error', '({ context }) => assert(...)')
+    const shared = this.#shared(reading, changedClients, info, isEnqueued ? String(action) : undefined)
     if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
     return new Skip(skipped(name, params))
   }
 
-  /** Name of a variable or a client that an action changes, and that guards or assigners read. */
-  #sharedBy(machine: AnyStateMachine, { written }: Reading, clients: ReadonlySet<string>): string | undefined {
-    if (written.size + clients.size === 0) return undefined
-    const read = this.#read.get(machine) ?? readBy(machine)
-    this.#read.set(machine, read)
-    const short = (name: string) => name.replace(/^(exports|\w+_\d+)\./, '')
-    const found = read.variables.find(
-      ([name, value]) => written.has(short(name)) || (typeof value === 'object' && written.has(value!)),
-    )
-    return found ? short(found[0]) : [...clients].find((key) => read.words.has(key))
+  /**
+   * Name of a variable or a client that an action changes, and on which steps depend.
+   * @param enqueued source of the action, if it is made by other code of the machine
+   */
+  #shared({ written }: Reading, clients: ReadonlySet<string>, info: Info, enqueued?: string): string | undefined {
+    const isBuiltin = (action: AnyFunction): boolean => 'resolve' in action
+    const matters = (action: AnyFunction): boolean => {
+      if (isBuiltin(action)) return true
+      const { touches, sends, changesContext, asserts, uses } = this.#readingOf(action as Plain, info)
+      const acts = [...uses.values()].some(({ how, path }) => how === 'assigns' || path.at(-1) === 'send')
+      return touches === undefined && (sends || changesContext || asserts || acts)
+    }
+    for (const each of written) {
+      const { state, words } = this.#readBy('variables', matters, enqueued)
+      const global = typeof each === 'string' && /^(?:globalThis|global|process\.env)\.([\w$]+)$/.exec(each)
+      const name = global && words.has(global[1]) ? global[0] : state.get(each)
+      if (name !== undefined) return name
+    }
+    // A plain action that names a client is mostly an effect itself.
+    return [...clients].find((key) => this.#readBy('clients', isBuiltin, enqueued).words.has(key))
+  }
+
+  #readBy(purpose: string, matters: (action: AnyFunction) => boolean, apart: string | undefined): Read {
+    const key = `${purpose} ${apart}`
+    const deciders = () => [...this.#machines].flatMap((machine) => [...decidersOf(machine, matters)])
+    const read = this.#read.get(key) ?? readBy(deciders(), apart)
+    this.#read.set(key, read)
+    return read
   }
 
   #unclear(name: string, touches: string, might: string, example: string): ImpureError {

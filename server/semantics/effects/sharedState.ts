@@ -1,51 +1,141 @@
 /** State outside of a machine through which one of its functions tells something to another. */
+import { types } from 'node:util'
+import type { AnyNode } from 'acorn'
 import type { AnyStateMachine } from 'xstate'
+import { isMachine } from '../actors/kinds.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
-import { type AnyFunction, withScopes } from '../values/scopes.js'
+import { type AnyFunction, isModule, type Scopes, sourceOf, withScopes } from '../values/scopes.js'
+import { isCollection, isObject, itemsOf, propertyOf } from './reading/objects.js'
+import { childrenOf, syntaxOf } from './reading/syntax.js'
 
-/** Limit on the walk, which may lead into a large package. */
-const mostFunctions = 200
+/** Limits on the walk, which may lead into a large package. */
+const most = { functions: 400, objects: 1000 }
 
-/** What the guards, assigners and delays of a machine read, also in their helpers. */
+/** What some functions read, also in their helpers. */
 export interface Read {
-  readonly variables: readonly (readonly [name: string, value: unknown])[]
+  /** Names of variables, and the objects that they lead to, each with the name of its variable. */
+  readonly state: ReadonlyMap<string | object, string>
   /** Words in their code. `context` counts only where a function in the context is called. */
   readonly words: ReadonlySet<string>
 }
 
-export function readBy({ root, implementations }: AnyStateMachine): Read {
+/**
+ * The functions on which the steps of a machine and its children depend: guards, assigners, delays and the like.
+ *
+ * @param matters says whether an action is among them
+ */
+export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) => boolean): Set<AnyFunction> {
   const functions = new Set<AnyFunction>()
   const meet = (value: unknown): void => {
-    if (typeof value !== 'function' || functions.size >= mostFunctions) return
-    if (!('resolve' in value || 'check' in value)) functions.add(value as AnyFunction)
+    if (typeof value !== 'function') {
+      if (isObject(value) && 'params' in value) meet(value.params)
+    } else if (!('resolve' in value || 'check' in value)) functions.add(value as AnyFunction)
     else {
       const { assignment, collect, event, to, delay, guards = [] } = value as unknown as Record<string, object>
       for (const part of [assignment, collect, event, to, delay, ...Object.values({ ...assignment, ...guards })])
         meet(part)
     }
   }
-  const states = stateNodes(root)
-  const transitions = states.flatMap(transitionsOf)
-  const actions = [
-    ...Object.values(implementations.actions),
-    ...states.flatMap(({ entry, exit }) => [...entry, ...exit]),
-    ...transitions.flatMap(({ actions }) => actions),
-  ]
-  for (const action of actions) if ('resolve' in Object(action)) meet(action)
-  for (const each of Object.values({ ...implementations.guards, ...implementations.delays })) meet(each)
-  for (const { guard } of transitions) meet(guard)
-  return withScopes((scopes) => {
-    const read: [string, unknown][] = []
-    for (const each of functions) {
-      const inside = scopes.inside(each)
-      for (let i = inside.length % 2; i < inside.length; i += 2) {
-        if (typeof inside[i] === 'string') read.push([inside[i] as string, inside[i + 1]])
-        meet(inside[i + 1])
-      }
+  const machines = new Set([top])
+  for (const { root, implementations } of machines) {
+    const states = stateNodes(root)
+    const transitions = states.flatMap(transitionsOf)
+    const actions: unknown[] = [
+      ...Object.values(implementations.actions),
+      ...states.flatMap(({ entry, exit }) => [...entry, ...exit]),
+      ...transitions.flatMap(({ actions }) => actions),
+    ]
+    for (const action of actions) {
+      const meant = typeof action === 'function' ? action : implementations.actions[Object(action).type]
+      if (typeof meant === 'function' && matters(meant as AnyFunction)) meet(action)
     }
-    const code = [...functions].join('\n')
+    for (const each of Object.values({ ...implementations.guards, ...implementations.delays })) meet(each)
+    for (const { guard } of transitions) meet(guard)
+    const invoked = states.flatMap(({ config }) => [config.invoke ?? []].flat().map(({ src }) => src))
+    for (const logic of [...Object.values(implementations.actors), ...invoked])
+      if (isObject(logic) && isMachine(logic)) machines.add(logic)
+  }
+  return functions
+}
+
+/** @param apart code that is left out, with the functions that contain it */
+export const readBy = (functions: Iterable<AnyFunction>, apart?: string): Read =>
+  withScopes((scopes) => new Walk(scopes, apart).from(functions))
+
+/** An object that a function can reach, and the variable that leads to it. */
+type Reached = readonly [value: unknown, variable: string]
+
+class Walk {
+  readonly #state = new Map<string | object, string>()
+  /** Functions that were met; methods with their objects. */
+  readonly #functions = new Map<AnyFunction, Reached[]>()
+
+  constructor(
+    readonly scopes: Scopes,
+    readonly apart: string | undefined,
+  ) {}
+
+  from(functions: Iterable<AnyFunction>): Read {
+    for (const each of functions) this.#meet(each)
+    for (const [each, reached] of this.#functions) {
+      const inside = this.scopes.inside(each)
+      for (let i = inside.length % 2; i < inside.length; i += 2) {
+        const [name, value] = [inside[i], inside[i + 1]]
+        const variable = typeof name === 'string' ? name.replace(/^(exports|\w+_\d+)\./, '') : each.name
+        if (typeof name === 'string') this.#state.set(variable, variable)
+        if (typeof value === 'function') this.#meet(value as AnyFunction)
+        reached.push([value, variable])
+      }
+      if (reached.length > 0) this.#follow(reached, membersIn(each))
+    }
+    const code = [...this.#functions.keys()].map(sourceOf).join('\n')
     const words = new Set(code.match(/[\w$]+/g))
     if (!/\bcontext\.[\w$]+(\?\.)?\(/.test(code)) words.delete('context')
-    return { variables: read, words }
-  })
+    return { state: this.#state, words }
+  }
+
+  #meet(value: AnyFunction, owner?: Reached): void {
+    if (this.#functions.size >= most.functions || this.#functions.has(value)) return
+    if (this.apart === undefined || !sourceOf(value).includes(this.apart))
+      this.#functions.set(value, owner ? [owner] : [])
+  }
+
+  /** Goes from the objects of a function on to the members that it names, and to the items of collections. */
+  #follow(reached: Reached[], members: ReadonlySet<string>): void {
+    const seen = new Set<object>()
+    const isPrivate = [...members].some((name) => name.startsWith('#'))
+    for (const [object, variable] of reached) {
+      if (!isObject(object) || seen.has(object) || seen.size >= most.objects) continue
+      seen.add(object)
+      this.#state.set(object, variable)
+      if (types.isProxy(object) || isModule('', object)) continue
+      const hidden = isPrivate ? this.scopes.privateFields(object) : []
+      for (const name of members) {
+        const { get, value = get } = propertyOf(object, name) ?? {}
+        const part = hidden.includes(name) ? hidden[hidden.indexOf(name) + 1] : value
+        if (typeof part === 'function') this.#meet(part as AnyFunction, [object, variable])
+        else reached.push([part, variable])
+      }
+      if (isCollection(object) || members.has(computed))
+        for (const item of itemsOf(object).slice(0, most.objects)) reached.push([item, variable])
+    }
+  }
+}
+
+/** Stands for a member whose name is computed. */
+const computed = '[]'
+
+/** Names of the members that a function reads. A method whose result it drops, such as that of a logger, tells it nothing. */
+function membersIn(value: AnyFunction): Set<string> {
+  const names = new Set<string>()
+  const visit = (node: AnyNode): void => {
+    const call = node.type === 'ExpressionStatement' && node.expression.type === 'CallExpression' && node.expression
+    const key = node.type === 'MemberExpression' ? node.property : node.type === 'Property' ? node.key : undefined
+    if (key && 'computed' in node && node.computed) names.add(computed)
+    else if (key && 'name' in key) names.add(key.type === 'PrivateIdentifier' ? `#${key.name}` : String(key.name))
+    for (const child of call ? call.arguments : childrenOf(node)) visit(child)
+  }
+  const syntax = syntaxOf(sourceOf(value))
+  if (syntax) visit(syntax as AnyNode)
+  return names
 }

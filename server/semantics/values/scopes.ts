@@ -198,6 +198,9 @@ function exportOf(module: Readonly<Record<string, unknown>>, name: string): unkn
 
 /** Is the value a module? Of a module, only the members that the function names are visited. */
 export const isModule = (name: string, value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' &&
-  value !== null &&
-  (name === 'exports' || '__esModule' in value || Object.prototype.toString.call(value) === '[object Module]')
+  // A package that is one function, such as `node:assert`, is a module that can be called.
+  typeof value === 'function'
+    ? Object.hasOwn(value, '__esModule')
+    : typeof value === 'object' &&
+      value !== null &&
+      (name === 'exports' || '__esModule' in value || Object.prototype.toString.call(value) === '[object Module]')

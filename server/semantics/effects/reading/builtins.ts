@@ -25,8 +25,11 @@ export const isVarying = (name: string): boolean =>
 export const isWriting = (name: string): boolean =>
   /^(Object|Reflect)\.(assign|set|definePropert(y|ies)|deleteProperty|setPrototypeOf)$/.test(name)
 
-/** Methods that change their collection. */
-export const mutators = words('push pop shift unshift splice sort reverse fill copyWithin add set delete clear')
+/** Methods that change their collection or date. */
+export const mutators = new Set([
+  ...words('push pop shift unshift splice sort reverse fill copyWithin add set delete clear'),
+  ...Object.getOwnPropertyNames(Date.prototype).filter((name) => name.startsWith('set')),
+])
 
 /** Methods that call a function for each item. */
 export const iterators = words(`forEach map flatMap filter find findLast findIndex findLastIndex some every reduce
@@ -43,6 +46,9 @@ export const isHarmlessInNode = (url: string): boolean =>
   /^node:(util|path|url|querystring|buffer|crypto|internal\/(console|url|buffer|encoding|errors|crypto\/hash|util\/(inspect|comparisons|types)))\b/.test(
     url,
   )
+
+/** The package `debug` only prints, but keeps the time of its last line. */
+export const isOfPrinting = (url: string): boolean => url.includes('/node_modules/debug/')
 
 /** Files of assertions. They keep state and answer through proxies, so reading would take them for clients. */
 export const isOfAssertions = (url: string): boolean =>

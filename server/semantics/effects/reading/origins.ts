@@ -1,7 +1,7 @@
 /** Where the functions that an action calls come from, and what they consist of. */
 import type { Class, Function as FunctionNode } from 'acorn'
 import type { AnyFunction, Inside, Scopes } from '../../values/scopes.js'
-import { exportedName, isHarmlessInNode, isOfAssertions, starters } from './builtins.js'
+import { exportedName, isHarmlessInNode, isOfAssertions, isOfPrinting, starters } from './builtins.js'
 import { syntaxOf } from './syntax.js'
 import type { Things } from './things.js'
 
@@ -42,7 +42,7 @@ export class Origins {
     const isMethod = !self.every((each) => each.kind === 'outer' && 'createMachine' in Object(each.value))
     if (url.includes('/node_modules/xstate/') && !isMethod) return exported(callee.name)
     if (isOfAssertions(url)) return { kind: 'assertion' }
-    if (isHarmlessInNode(url)) return { kind: 'computation' }
+    if (isHarmlessInNode(url) || isOfPrinting(url)) return { kind: 'computation' }
     if (url.startsWith('node:')) return { kind: url.endsWith('crypto/random') ? 'chance' : 'host' }
     return { kind: url.includes('/node_modules/') ? 'package' : 'author', node, variables }
   }

@@ -136,6 +136,12 @@ class Reader implements Meaning {
     if (isMissing && !from.isOfPackage) this.#touch(`uses ${name}`, from)
   }
 
+  fails(from: Frame): void {
+    // An error of an asynchronous function or a callback does not reach the actor.
+    if (this.#stack.length === 1 && !from.isOfPackage && !('async' in this.#stack[0].node && this.#stack[0].node.async))
+      this.#found.fails = true
+  }
+
   throws(from: Frame): void {
     if (!from.isOfPackage) this.#found.asserts = true
     if (from.computing === 0) this.#purposes++
@@ -144,7 +150,7 @@ class Reader implements Meaning {
   assign(name: string, value: Things, from: Frame): void {
     // A store keeps its state in such a variable. Caches lie deeper.
     if (from.computing > 0 && !from.isEntry) return
-    if (!from.isOfPackage) this.#found.written.add(name)
+    this.#found.written.add(name)
     this.#touch(`changes ${name}`, from)
     this.#handOver(value, from)
   }
@@ -309,7 +315,10 @@ class Reader implements Meaning {
         return this.#unread(call)
       case 'assertion':
       case 'computation':
-        if (origin.kind === 'assertion') this.throws(call.from)
+        if (origin.kind === 'assertion') {
+          this.fails(call.from)
+          this.throws(call.from)
+        }
         this.#handOver(argumentsOf(call).filter(isFunction), call.from)
         return nothing
     }

@@ -112,6 +112,8 @@ export interface Findings {
   sends: boolean
   changesContext: boolean
   asserts: boolean
+  /** True if the action itself has an assertion, or does something and then throws. A lone `throw` only guards the effect. */
+  fails?: boolean
   /** True if it reads the clock or draws a random number. */
   varies: boolean
   /** Of a method: true if its result may be an object. */

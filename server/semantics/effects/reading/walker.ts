@@ -32,6 +32,8 @@ export interface Meaning {
   /** A variable of the outside is read, other than by `typeof`. */
   read(name: string, value: Things, from: Frame): void
   throws(from: Frame): void
+  /** A block does something, and then throws. */
+  fails(from: Frame): void
 }
 
 export class Walker {
@@ -198,6 +200,8 @@ export class Walker {
       case 'CatchClause':
         return this.#visit(node.body, blockOf(node, scope))
       default: {
+        if (node.type === 'BlockStatement' && node.body.slice(1).some(({ type }) => type === 'ThrowStatement'))
+          meaning.fails(frame)
         const inner = blockOf(node, scope)
         for (const child of childrenOf(node)) this.#visit(child, inner)
         return nothing

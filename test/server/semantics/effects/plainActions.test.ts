@@ -71,6 +71,7 @@ const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1))
 const handlers: Record<string, Plain> = { go: ({ self }) => self.send(ping) }
 const schema = z.object({ pings: z.number().min(0) })
 const table = new Map([['a', [1, 2]]])
+const pinging = raise(ping)
 const pay = async () => touched.push(await 'pay')
 
 suite('an action that computes and sends runs', () => {
@@ -136,7 +137,9 @@ suite('an action that may touch the world is skipped', () => {
     'an actor of the app in the context': ({ context }) => context.app.send(ping),
     'a client': () => client.charge(),
     'a bound method': client.charge.bind(client),
-    'a client whose answer is used': ({ context }) => assert.equal(context.client.charge(), 'ok'),
+    'a client whose answer is used': ({ context }) => {
+      if (context.client.charge() !== 'ok') throw new Error('Declined.')
+    },
     'a client that the app sets later': () => lateClient?.charge(),
     'a client in the context': ({ context: { client } }) => client.charge(),
     'a client with the method of a Map': ({ context }) => context.client.get(),
@@ -145,7 +148,7 @@ suite('an action that may touch the world is skipped', () => {
     'clients in a Map': () => {
       for (const [, one] of clients) one.send()
     },
-    'a client that a function of the context returns': ({ context }) => assert.ok(context.connect().charge()),
+    'a client that a function of the context returns': ({ context }) => console.log(context.connect().charge()),
     'a method with a computed name': ({ event }) => (client as Any)[event.type]?.(),
     'a field of a client': ({ context }) => {
       context.client.volume = 1
@@ -204,6 +207,22 @@ suite('an action is refused', () => {
       ({ context }) => context.list.push(localStorage.getItem('a')),
       /may also change the context/,
     ],
+    'if it has an effect and changes a date': [
+      ({ context }) => touched.push(context.day.setUTCDate(2)),
+      /change the context/,
+    ],
+    'if it has an effect and asserts': [
+      ({ context }) => assert.equal(touched.push(1), context.pings),
+      /may also throw/,
+    ],
+    'if it throws after its effect': [
+      () => {
+        client.charge()
+        throw new Error('Declined.')
+      },
+      /may also throw/,
+    ],
+    'if it returns an action that exists': [() => pinging, /calls raise\(/],
     'if it returns an assign': [() => assign({ pings: 1 }), /"act" calls assign\(\.\.\.\) inside a plain function/],
     'if it calls raise': [({ context }) => void (context.pings < 0 && raise(ping)), /calls raise\(/],
     'if it returns a list of actions': [() => [sendTo('p1', ping)], /calls sendTo\(/],
@@ -212,7 +231,7 @@ suite('an action is refused', () => {
   }
   for (const [name, [action, message]] of Object.entries(refused)) {
     test(name, async () => {
-      await assert.rejects(checked(doing(action, { client, list: [1] })), message)
+      await assert.rejects(checked(doing(action, { client, list: [1], day: new Date(0) })), message)
       assert.deepEqual(touched, [])
     })
   }

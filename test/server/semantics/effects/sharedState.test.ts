@@ -1,0 +1,58 @@
+/** An action is not skipped if steps depend on what it changes outside of the machine. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { assign, createMachine, enqueueActions, sendTo } from 'xstate'
+import { type Any, checked, type Plain, skippedBy } from './doing.js'
+
+let isOpen = false
+const open = () => {
+  isOpen = true
+}
+const door = { isOpen: () => isOpen }
+const session = { user: { isKnown: false }, visits: [] as number[] }
+
+class Cart {
+  readonly #state = { items: [] as number[] }
+  add(item: number): void {
+    this.#state.items.push(item)
+  }
+  get size(): number {
+    return this.#state.items.length
+  }
+}
+const cart = new Cart()
+
+const machineOf = (entry: unknown, go: object, more: object = {}) =>
+  createMachine({ context: { pings: 0 }, entry, on: { go, ping: { actions: assign({ pings: 1 }) } }, ...more } as Any, {
+    guards: { is: (_, value) => value === true },
+  })
+const childWith = (on: Any) => ({ invoke: { id: 'child', src: createMachine({ on }) } })
+const tell = { actions: sendTo('child', { type: 'go' }) }
+const pingIfOpen: Plain = ({ self }) => isOpen && self.send({ type: 'ping' })
+
+const refused: Record<string, Parameters<typeof machineOf>> = {
+  'a plain action that sends reads it': [open, { actions: pingIfOpen }],
+  'the parameters of a guard read it': [open, { guard: { type: 'is', params: () => isOpen } }],
+  'a method reads it': [open, { guard: () => door.isOpen() }],
+  'a child reads it': [open, tell, childWith({ go: { guard: () => isOpen } })],
+  'a child changes it': [[], { ...tell, guard: () => !isOpen }, childWith({ go: { actions: open } })],
+  'an enqueued action changes it': [enqueueActions(({ enqueue }) => enqueue(open)), { guard: () => isOpen }],
+  'it lies deep in an object': [
+    () => Object.assign(session.user, { isKnown: true }),
+    { guard: () => session.user.isKnown },
+  ],
+  'it lies behind a getter': [() => cart.add(1), { guard: () => cart.size > 0 }],
+  'it is global': [() => delete process.env.IS_OPEN, { guard: () => 'IS_OPEN' in process.env }],
+}
+for (const [name, parts] of Object.entries(refused)) {
+  test(`refused if ${name}`, () => assert.rejects(checked(machineOf(...parts)), /which the machine reads/))
+}
+
+const skipped: Record<string, Parameters<typeof machineOf>> = {
+  'a guard reads another part': [() => session.visits.push(1), { guard: () => session.user.isKnown }],
+  'only an effect reads it': [open, { actions: () => session.visits.push(Number(isOpen)) }],
+  'only the enqueued action names it': [enqueueActions(({ enqueue }) => enqueue(() => cart.add(1))), {}],
+}
+for (const [name, parts] of Object.entries(skipped)) {
+  test(`skipped if ${name}`, async () => assert.notDeepEqual(skippedBy(await checked(machineOf(...parts))), []))
+}
