@@ -87,7 +87,7 @@ function compileText(path: string): Compiled {
   let hidden: readonly string[] = []
   const compiled = compile(text, dialectOf(path), (file, context) => {
     hidden = hiddenNames(file)
-    return withoutRuns(file, context)
+    return withoutRuns(file, context, path)
   })
   // They are not enumerable, so that `export *` does not pass them on.
   const offers = hidden.map(

@@ -7,9 +7,9 @@ import ts from 'typescript'
 /**
  * Leaves out the statements at the top level that start or drive an actor, that wait after an actor was made, or that
  * wait for something that gets a machine, such as `await serve(machine)`. Actors are still made. A file that computes a
- * value with an actor stays as it is.
+ * value with an actor stays as it is, and so does a statement that uses the library. The file warns of what it lacks.
  */
-export function withoutRuns(file: ts.SourceFile, context: ts.TransformationContext): ts.SourceFile {
+export function withoutRuns(file: ts.SourceFile, context: ts.TransformationContext, path: string): ts.SourceFile {
   if (!/create(?:Actor|Machine)/.test(file.text)) return file
   const variables = file.statements.filter(ts.isVariableStatement).flatMap((each) => each.declarationList.declarations)
   const madeBy = (creator: string) =>
@@ -22,10 +22,11 @@ export function withoutRuns(file: ts.SourceFile, context: ts.TransformationConte
   const computes = (each: ts.VariableDeclaration) =>
     !actors.includes(each) && each.initializer && reads(each.initializer, running)
   if (variables.some(computes)) return file
+  const library = namesFromLibrary(file)
   const runs = (statement: ts.Statement): boolean => {
     if (!ts.isExpressionStatement(statement)) return false
     const { expression } = statement
-    if (ts.isBinaryExpression(expression)) return false
+    if (ts.isBinaryExpression(expression) || mentions(expression, library)) return false
     if (mentions(expression, running)) return true
     return (
       ts.isAwaitExpression(expression) &&
@@ -42,9 +43,28 @@ export function withoutRuns(file: ts.SourceFile, context: ts.TransformationConte
     return isAround ? ts.visitEachChild(node, unstarted, context) : node
   }
   const statements = file.statements.filter((statement) => !runs(statement)).map(unstarted) as ts.Statement[]
-  const isSame =
-    statements.length === file.statements.length && statements.every((each, at) => each === file.statements[at])
-  return isSame ? file : context.factory.updateSourceFile(file, statements)
+  const first = file.statements.find((each, at) => each !== statements[at])
+  if (!first) return file
+  const { factory } = context
+  const line = file.getLineAndCharacterOfPosition(first.getStart(file)).line + 1
+  const text =
+    `Left out the top-level code of ${path} that runs an actor, from line ${line} on. ` +
+    'To run it, move it into a function and call that.'
+  const warn = factory.createIdentifier('globalThis.console.warn')
+  const warning = factory.createCallExpression(warn, undefined, [factory.createStringLiteral(text)])
+  return factory.updateSourceFile(file, [...statements, factory.createExpressionStatement(warning)])
+}
+
+function namesFromLibrary(file: ts.SourceFile): Set<string> {
+  const bindings = file.statements
+    .filter(ts.isImportDeclaration)
+    .filter(
+      ({ moduleSpecifier }) => ts.isStringLiteral(moduleSpecifier) && moduleSpecifier.text === 'protocol-notebook',
+    )
+    .flatMap(({ importClause }) => importClause?.namedBindings ?? [])
+  return new Set(
+    bindings.flatMap((each) => (ts.isNamedImports(each) ? [...each.elements] : [each]).map(({ name }) => name.text)),
+  )
 }
 
 function isCallOf(node: ts.Expression, name: string): boolean {

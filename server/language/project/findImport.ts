@@ -113,7 +113,9 @@ function pathOf(
   const declarations = () => resolved(name, {}, exists)
   const exact = resolve(dirname(importer), name)
   const isData = isNotebook(name) || assetKindOf(name) !== undefined
-  if (isData && isPath(name) && exists(exact)) return exact
+  // Only in a TypeScript file does `./a.js` stand for `a.ts` although both exist.
+  const isLiteral = isData || (/\.[cm]?js$/.test(name) && !/\.[cm]?tsx?$/.test(importer))
+  if (isLiteral && isPath(name) && exists(exact)) return exact
   const path =
     code(name) ??
     other() ??

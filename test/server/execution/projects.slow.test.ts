@@ -226,6 +226,11 @@ await toPromise(actor)`,
     'server.ts': `import { createMachine } from 'xstate'
 const machine = createMachine({ id: 'served' })
 await serve({ services: [machine] })`,
+    'helper.ts': `import { createMachine } from 'xstate'
+import { protocol } from 'protocol-notebook'
+export const seen: string[] = []
+const machine = createMachine({})
+await seen.push(protocol({ name: 'Helper', nodes: { p: { machine } } }).name)`,
     'computed.ts': `import { createActor, createMachine } from 'xstate'
 const actor = createActor(createMachine({ initial: 'a', states: { a: { on: { go: 'b' } }, b: {} } })).start()
 actor.send({ type: 'go' })
@@ -234,8 +239,35 @@ export const { value } = actor.getSnapshot()`,
   const code = `import { door, happened } from './door'
 import { machine } from './server'
 import { value } from './computed'
-const values = [door.id, happened, machine.id, value]`
-  assert.deepEqual(await valuesOf(context, files, code), ['door', ['other'], 'served', 'b'])
+import { seen } from './helper'
+JSON.stringify([door.id, happened, machine.id, value, seen])`
+  const { texts, errors, printed } = await run(context, files, code)
+  assert.deepEqual(errors, [])
+  assert.match(texts.join(), /\["door",\["other"\],"served","b",\["Helper"\]\]/)
+  assert.deepEqual(printed.match(/\w+\.ts that runs an actor, from line \d+/g), [
+    'door.ts that runs an actor, from line 4',
+    'server.ts that runs an actor, from line 3',
+  ])
+})
+
+test('a notebook gets the JavaScript file that it names', async (context) => {
+  const files = {
+    'a.js': "export default 'js'",
+    'a.ts': "export default 'ts'",
+    'b.ts': "export { default } from './a.js'",
+  }
+  const code = "import a from './a.js'\nimport b from './b.js'\nconst values = [a, b]"
+  assert.deepEqual(await valuesOf(context, files, code), ['js', 'ts'])
+})
+
+test('an action that calls the default export of node:assert runs', async (context) => {
+  const code = `import assert from 'node:assert'
+import { createMachine } from 'xstate'
+import { check, protocol } from 'protocol-notebook'
+const machine = createMachine({ entry: () => assert(false) })
+const asserting = protocol({ name: 'Asserting', nodes: { p: { machine } }, properties: ({ always }) => ({ any: always(() => true) }) })
+const values = (await check(asserting, { threads: 1 })).verdict`
+  assert.equal(await valuesOf(context, {}, code), 'violated')
 })
 
 test('a file that needs a browser fails only where it is used', async (context) => {
