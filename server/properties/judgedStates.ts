@@ -91,6 +91,14 @@ export abstract class JudgedStates {
       yield isInside ? number : undefined
     }
     if (isAnyInside) return
+    const [excess] = this.model.coverage.excesses.values()
+    if (excess) {
+      const { role, name, max } = excess
+      throw new ProtocolError(
+        `"${this.model.protocol.name}": ${role} spawns more actors "${name}" at its start than the ${max} that may live at ` +
+          `once. Allow more beside its machine: actors: { '${name}': { max: ... } }.`,
+      )
+    }
     const [subject, there] = this.model.starts.areSeveral
       ? ['all initial states are', 'in one of them']
       : ['the initial state is', 'there']

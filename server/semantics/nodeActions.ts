@@ -390,7 +390,7 @@ export class NodeActions extends LoadedState {
 }
 
 /** An event of a callback that nobody takes is no progress, as such an input is none. @param step step of a timer */
-function isProgress(step: Step, local: number): boolean {
+export function isProgress(step: Step, local: number): boolean {
   if (step.handled) return true
   for (const { next, transitions } of step.outcomes?.steps ?? [step]) {
     if (next !== local || transitions.length > 0) return true

@@ -6,6 +6,7 @@ import { nodesOf, type Protocol, ProtocolError } from '../../protocols/model/ind
 import {
   ActionKind,
   ForgottenOrders,
+  isProgress,
   Model,
   OrderMatters,
   outcomeIn,
@@ -136,7 +137,8 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
             break
           }
           case ActionKind.timer:
-            from(a).onTimer.set(b, stepOf(step!))
+            // A step that is no progress changes nothing, and would hide a deadlock.
+            if (isProgress(step!, before[a])) from(a).onTimer.set(b, stepOf(step!))
             break
           case ActionKind.input:
             from(a).onInput.set(b, stepOf(step!))

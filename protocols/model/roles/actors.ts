@@ -16,13 +16,14 @@ export interface ActorOptions {
   readonly hangs?: boolean
   /**
    * Time until a promise settles, or between two events, in milliseconds. Only timed models and simulations use it.
+   * There, an event then has to come when its time is over.
    * Default: any time in a check; in a simulation, up to 100 ms for a promise, and up to a second between events.
    */
   readonly takes?: Delay
   /**
    * Node that a promise calls. Its input travels as a message, whose type is the name of the actor unless the input has
-   * one. The node's `reply` resolves the promise, or rejects it if the reply has a field `error`. The answer to a
-   * promise that was stopped is dropped.
+   * one. The node's `reply` resolves the promise, or rejects it if the reply has a field `error` other than `null` or
+   * `false`. The answer to a promise that was stopped is dropped.
    */
   // biome-ignore lint/suspicious/noExplicitAny: see above.
   readonly calls?: NodeId | ((args: { readonly input: any }) => NodeId)

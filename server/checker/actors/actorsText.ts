@@ -6,6 +6,8 @@ import { knownActors } from './knownActors.js'
 
 /** One phrase for all actors of a role of which the same is assumed. @param nodes see {@link knownActors} */
 export function actorsText(protocol: Protocol, nodes?: Model['nodes']): string[] {
+  const isTimed = protocol.timing.kind !== 'asynchronous'
+  const assumedOf = (logic: Logic) => behaviourOf(logic) + (isTimed ? paceOf(logic) : '')
   return knownActors(protocol, nodes).flatMap(({ role, logics }) => {
     const unrun = logics.filter(({ runs }) => !runs)
     const phrases = [...new Set(unrun.map(assumedOf))].map((assumed) => {
@@ -17,7 +19,14 @@ export function actorsText(protocol: Protocol, nodes?: Model['nodes']): string[]
   })
 }
 
-function assumedOf({ kind, options = {} }: Logic): string {
+/** In a timed model, an event that is due has to come, although it is not owed otherwise. */
+function paceOf({ kind, options: { takes, sends } = {} }: Logic): string {
+  if (takes === undefined) return ''
+  if (kind === 'promise') return ', in the time of `takes`'
+  return sends && !isEmpty(sends) ? ', with an event each time that `takes` is over' : ''
+}
+
+function behaviourOf({ kind, options = {} }: Logic): string {
   const { resolves, rejects, hangs, calls, sends, listens, max } = options
   if (calls !== undefined)
     return `waits for the answer of ${typeof calls === 'string' ? calls : 'the node that it calls'}`

@@ -1,5 +1,6 @@
-/** Warnings about the option `actors`: entries without an actor, and actors that probably lack an entry. */
+/** Warnings about the option `actors`: entries without an actor, options that do not fit theirs, and actors that probably lack an entry. */
 import type { AnyStateMachine } from 'xstate'
+import type { ActorOptions } from '../../../protocols/model/index.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import { type Logic, type Model, stateNodes } from '../../semantics/index.js'
 import { listed } from '../../wire/text/amounts.js'
@@ -15,8 +16,33 @@ export function actorWarnings(
     const { machine, actors = {} } = protocol.nodes[role]
     const names = [...new Set(logics.map(({ name }) => name))]
     const unused = Object.keys(actors).filter((name) => !names.includes(name))
-    return [...unused.map((name) => unusedText(role, name, names)), ...silenceText(role, machine, logics, unsent)]
+    return [
+      ...unused.map((name) => unusedText(role, name, names)),
+      ...names.flatMap((name) =>
+        unfitText(
+          role,
+          name,
+          logics.filter((logic) => logic.name === name),
+        ),
+      ),
+      ...silenceText(role, machine, logics, unsent),
+    ]
   })
+}
+
+/** @param logics all logics that have the name */
+function unfitText(role: string, name: string, logics: readonly Logic[]): string[] {
+  const warning = (options: readonly (keyof ActorOptions)[], why: string) =>
+    options
+      .filter((option) => logics[0].options?.[option])
+      .map((option) => `\`${option}\` of "${name}" (${role}) has no effect, because ${why}`)
+  if (logics.every(({ runs }) => runs)) {
+    const advice = `Declare it for the actors inside, as in '${name}.NAME', or add \`resolves\` to treat it as a promise.`
+    return warning(['hangs', 'takes'], `this actor really runs. ${advice}`)
+  }
+  return logics.every(({ kind }) => kind === 'promise')
+    ? warning(['sends'], 'a promise sends no events. List its outputs in `resolves`.')
+    : []
 }
 
 function unusedText(role: string, name: string, names: readonly string[]): string {

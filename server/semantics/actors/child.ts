@@ -20,6 +20,7 @@ export interface LiveActor {
   _processingStatus: number
   _send(event: EventObject): void
   _stop(): void
+  getSnapshot(): AnyMachineSnapshot
   subscribe(observer: object): unknown
   on: unknown
 }

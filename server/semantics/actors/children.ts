@@ -57,6 +57,8 @@ export class Children {
   #restoring: ActorState | undefined
   /** True if the event of the step has gone to a child. */
   isRouting = false
+  /** True if the event of the step answers a promise that was stopped. */
+  dropsAnswer = false
   /** XState catches every error of an actor, so the first refusal waits here for the end of the step. */
   #refused: { readonly error: unknown } | undefined
   /** The children that have failed in this step, with their errors. */
@@ -71,6 +73,7 @@ export class Children {
   clear(): void {
     this.#refused = undefined
     this.isRouting = false
+    this.dropsAnswer = false
     if (this.all.length === 0) return
     this.#failed = []
     this.#relays = 0
@@ -129,7 +132,8 @@ export class Children {
       this.#refused ??= { error: new ImpureError(`it does not stop: its actors go on sending "${given.type}".`) }
     }
     if (this.#refused) return undefined
-    const event = sender ? withGuardedOutput(sender.logic, given, (error) => this.refuse(error)) : given
+    const isEnd = sender && given.type.startsWith('xstate.done.actor.')
+    const event = isEnd ? withGuardedOutput(sender.logic, given, (error) => this.refuse(error)) : given
     const receiver = this.of(target)
     if (!receiver) return event
     if (phaseOf(receiver) !== 'stopped') receiver.actor._send(event)
@@ -252,6 +256,12 @@ export class Children {
         if (snapshot.status === 'active') host.relay(actor, actor._parent, event)
       }
       actor.subscribe({ next, error() {} })
+    }
+    actor.getSnapshot = () => {
+      const { _snapshot: snapshot } = actor
+      return snapshot?.status === 'done'
+        ? withGuardedOutput(child.logic, snapshot, (error) => this.refuse(error))
+        : snapshot
     }
     actor.subscribe = actor.on = () => {
       throw new ImpureError(

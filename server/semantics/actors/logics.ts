@@ -80,6 +80,13 @@ export class Logics {
     return this.Actor !== undefined || this.listens || this.prefixes.size > 0
   }
 
+  /** May an actor of the role call this node? */
+  mayCall(node: string): boolean {
+    return Object.values(this.declared).some(
+      (options) => typeof options?.calls === 'function' || options?.calls === node,
+    )
+  }
+
   /** The logics that have been met. */
   get all(): readonly Logic[] {
     return [...this.#byKey.values()]

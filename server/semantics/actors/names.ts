@@ -52,9 +52,10 @@ export class Names {
   next(prefix: string): string {
     this.prefixes.add(prefix)
     this.#held ??= textsIn(this.values())
-    const taken = numbersAfter(prefix, this.#held)
+    // Digits may follow a name, as in `id + Date.now()`.
+    const taken = numbersAfter(prefix, this.#held).map(String)
     let number = this.#floors[prefix] ?? 1
-    while (taken.includes(number)) number++
+    while (taken.some((digits) => digits.startsWith(`${number}`))) number++
     this.#held.push(prefix + number)
     return prefix + number
   }
@@ -99,8 +100,10 @@ export function textsIn(value: unknown): string[] {
   return texts
 }
 
+/** A machine may have changed the case of a name. */
 function numbersAfter(prefix: string, texts: readonly string[]): number[] {
   return texts
+    .map((text) => text.toLowerCase())
     .filter((text) => text.includes(prefix))
     .flatMap((text) => text.split(prefix).slice(1))
     .map((rest) => Number.parseInt(rest, 10))

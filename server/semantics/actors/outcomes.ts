@@ -95,20 +95,20 @@ export function standInLogic(
 }
 
 /**
- * An event from an actor. The output of a promise that nobody has declared cannot be read, because `undefined` would
- * hide what the real one leads to.
+ * The last event or snapshot of an actor that is done. The output of a promise that nobody has declared cannot be read,
+ * because `undefined` would hide what the real one leads to.
  */
-export function withGuardedOutput(
+export function withGuardedOutput<T extends object>(
   { name, kind, options }: Logic,
-  event: EventObject,
+  end: T,
   refuse: (error: Error) => never,
-): EventObject {
+): T {
   const isDeclared = options?.resolves !== undefined || options?.calls !== undefined
-  if (kind !== 'promise' || isDeclared || !event.type.startsWith('xstate.done.actor.')) return event
+  if (kind !== 'promise' || isDeclared) return end
   const key = /^[\w$]+$/.test(name) ? name : `'${name}'`
   const message =
     `it reads the output of the promise "${name}", whose body a check never runs. List the outputs that matter ` +
     `beside the machine: actors: { ${key}: { resolves: [...] } }.`
   const get = () => refuse(refusal(new Error(message)))
-  return Object.defineProperty({ ...event }, 'output', { enumerable: true, get })
+  return Object.defineProperty({ ...end }, 'output', { enumerable: true, get })
 }

@@ -1,5 +1,6 @@
 /** Events on their way to a child of a node, or from one: what messages, timers and outcomes do in the tree. */
 import type { AnyStateMachine, EventObject } from 'xstate'
+import type { NodeId } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
 import { stateNodes } from '../coverage.js'
 import { matches } from '../machine/descriptors.js'
@@ -7,31 +8,37 @@ import { type Child, phaseOf } from './child.js'
 import type { Children } from './children.js'
 import { isOutcomeEvent, isRelay, outcomeEvent, type Relay } from './relays.js'
 
-type Message = EventObject & { readonly from?: string; readonly $answers?: unknown; readonly error?: unknown }
+type Message = EventObject & { readonly from: NodeId; readonly $answers?: unknown; readonly error?: unknown }
+
+const isMessage = (event: EventObject, ids: readonly NodeId[]): event is Message =>
+  ids.includes((event as Message).from)
 
 /**
  * Passes the event of a step to the child that it concerns.
  *
+ * @param ids ids of all nodes. An input may have a field `from` that names none.
  * @returns false if it is for the node's own machine
  */
-export function routed(children: Children, event: EventObject): boolean {
+export function routed(children: Children, event: EventObject, ids: readonly NodeId[]): boolean {
   children.isRouting = true
   if (isRelay(event)) fire(children, children.live(event) as Relay<object>)
-  else children.isRouting = routedMessage(children, event)
+  else children.isRouting = isMessage(event, ids) && routedMessage(children, event)
   return children.isRouting
 }
 
 /** A message goes to the promise that it answers, or to the actors that listen. Without them, it is dropped. */
 function routedMessage(children: Children, message: Message): boolean {
   const { from, $answers, ...answer } = message
-  if (from === undefined) return false
   const running = children.all.filter((child) => phaseOf(child) === 'running')
   const callers = running.filter(({ call }) => call?.to === from)
-  if ($answers !== undefined) {
+  // A node that has only passed on the call of another gets the answer as any message.
+  if ($answers !== undefined && children.logics.mayCall(from)) {
     const caller = callers.find(({ call }) => call?.number === $answers)
+    children.dropsAnswer = !caller
     if (!caller) return true
     children.host.handle()
-    caller.actor._send(answer.error == null ? outcomeEvent('resolves', answer) : outcomeEvent('rejects', answer.error))
+    const error = answer.error ?? false
+    caller.actor._send(error === false ? outcomeEvent('resolves', answer) : outcomeEvent('rejects', error))
     return true
   }
   if (children.logics.listens) {
@@ -44,7 +51,8 @@ function routedMessage(children: Children, message: Message): boolean {
   throw refusal(
     new Error(
       `"${callers[0].ref.$actor}" waits for an answer of ${from}, but "${message.type}" answers no call, and no state ` +
-        'takes it. Answer with reply(...). To answer in a later step, keep event.$call, and send it back as $answers.',
+        'takes it. Answer with reply(...). To answer in a later step, keep event.$call, and send it back as $answers. ' +
+        `If it is no answer, let the machine ignore it: on: { '${message.type}': {} }.`,
     ),
   )
 }

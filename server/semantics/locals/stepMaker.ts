@@ -330,7 +330,7 @@ export class StepMaker {
       ...outputs,
       transitions: step.transitions,
       handled: step.handled,
-      silent: next === before && step.sent.length + step.observed.length === 0 && !setsTimers,
+      silent: next === before && step.sent.length + step.observed.length === 0 && !setsTimers && !step.dropsAnswer,
       failure:
         step.snapshot.status === 'error'
           ? failureOf(step, before === undefined ? undefined : this.all[before])

@@ -61,6 +61,8 @@ export interface LocalStep extends Effects {
   readonly turned: number
   /** The child whose error nobody has taken, if that has ended the machine. */
   readonly failedChild?: { readonly path: string; readonly hasRun: boolean }
+  /** True if the message answers a promise that was stopped. It does not wait, as no later state would take it. */
+  readonly dropsAnswer?: boolean
 }
 
 /** Parts of a step that depend on the functions of the author. Its course determines the other parts. */
@@ -220,7 +222,7 @@ export class LocalStepper {
     if (this.inPlace?.isOn) [this.#snapshot, event] = withCopies(this.inPlace, this.#snapshot, children, event, timers)
     this.#system.event = event
     this.#isIdle = true
-    const isRouted = logics.areUsed && routed(children, event)
+    const isRouted = logics.areUsed && routed(children, event, this.ids)
     this.#isIdle = false
     if (!isRouted) {
       this.#take(tree ? children.live(event) : event)
@@ -388,7 +390,8 @@ export class LocalStepper {
     const [synced, turned] = [this.#synced, clockTurned()]
     const step: LocalStep = { snapshot, sent, observed, timersSet, timers, transitions, handled, synced, turned }
     if (!logics.areUsed) return step
-    return { ...step, ...stored(children, step, hadTree), failedChild: children.sourceOf(snapshot) }
+    const { dropsAnswer } = children
+    return { ...step, ...stored(children, step, hadTree), failedChild: children.sourceOf(snapshot), dropsAnswer }
   }
 
   #runDeferred(): void {

@@ -18,7 +18,10 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
   } catch (cause) {
     if (cause instanceof OrderMatters) throw cause
     const fault = cause instanceof Error ? cause.message : String(cause)
-    const error = new ProtocolError(`The property "${name}" failed: ${fault}`, { cause })
+    const advice = fault.includes('getSnapshot is not a function')
+      ? '. In a property, a ref has only its id. The child is node.children[ref.id].'
+      : ''
+    const error = new ProtocolError(`The property "${name}" failed: ${fault}${advice}`, { cause })
     if (cause instanceof Error) error.stack = withStackOf(cause, `${error.name}: ${error.message}`)
     throw error
   }

@@ -2,7 +2,16 @@
  * Actions of single nodes, and the question if two actions of one node commute. Nothing is assumed of machines: both
  * orders are compared step by step, with the steps that the search remembers anyway.
  */
-import { ActionKind, type Model, nowhere, outcomesOf, PairMemo, type Step, slot } from '../../../semantics/index.js'
+import {
+  ActionKind,
+  isProgress,
+  type Model,
+  nowhere,
+  outcomesOf,
+  PairMemo,
+  type Step,
+  slot,
+} from '../../../semantics/index.js'
 import { ContentOrder } from '../../leastPaths/contentOrder.js'
 import { NumberedPairs } from '../numbered.js'
 
@@ -69,6 +78,12 @@ export class LocalActions {
   /** Does the step of an action make choices in a local state? */
   chooses(local: number, action: LocalAction): boolean {
     return action.kind !== ActionKind.crash && this.step(local, action)?.outcomes !== undefined
+  }
+
+  /** Is an action possible in a local state, although the node may be stuck there? */
+  isIdle(local: number, action: LocalAction): boolean {
+    const step = action.kind === ActionKind.timer ? this.step(local, action) : undefined
+    return step !== undefined && !isProgress(step, local)
   }
 
   /**

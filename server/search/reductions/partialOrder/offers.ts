@@ -2,7 +2,8 @@
  * Decides which actions are enough in a state, so that all others can be postponed. An offer has the actions of a set from
  * {@link PersistentSets} if
  *
- * - one of the actions is not a fault, so that no state without successors is missed (Godefroid 1996, theorem 4.3), and
+ * - one of the actions is progress, unlike a fault or an event that nobody takes, so that no deadlock is missed
+ *   (Godefroid 1996, theorem 4.3), and
  * - one of the actions is no fault with a limit, is invisible to all properties and leads to a state that is not expanded
  *   yet, so that no action is postponed for ever (the proviso for breadth-first search of Bošnački, Leue, Lluch Lafuente,
  *   "Partial-Order Reduction for General State Exploring Algorithms", 2009). This is only necessary if a property has a
@@ -216,7 +217,11 @@ export class Offers {
         inside.push(...changes)
       }
     }
-    if (!this.properties.any && !this.bound.any && !this.links) return { set, unseen: [], inside }
+    if (!this.properties.any && !this.bound.any && !this.links) {
+      const isProgress = ({ node, action }: NodeAction) =>
+        action.kind !== ActionKind.crash && !set.locals[node].some((at) => this.sets.actions.isIdle(at, action))
+      return set.actions.some(isProgress) ? { set, unseen: [], inside } : undefined
+    }
     for (const each of set.actions) {
       for (const leader of leadersOf(each)) {
         const { properties } = this
