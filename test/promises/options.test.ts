@@ -13,6 +13,7 @@ declare const simulation: kit.SimulationReport
 declare const figures: kit.FigureKinds
 
 const calls = {
+  ActorOptions: (save: kit.ActorOptions) => protocol.with({ nodes: { server: { actors: { save } } } }),
   AutoScalerOptions: (options: kit.AutoScalerOptions) => kit.autoScaler(options),
   AxisOptions: (x: kit.AxisOptions) => kit.plot.heat(simulation, { x }),
   BusyServerOptions: (options: kit.BusyServerOptions) => kit.busyServer(options),

@@ -1,5 +1,6 @@
 import { assign, setup } from 'xstate'
 import { type Message, type NodeId, reply, type SequentialSpec, send, sync } from '../../model/index.js'
+import { refusal } from '../../model/refusal.js'
 import { type CallMessage, clientOf } from './calls.js'
 
 /** Context of an {@link atMostOnceServer}. */
@@ -62,8 +63,10 @@ function onlyOutcome<State, Operation, Result>(
   const found = spec.apply(state, operation)
   const [outcome, ...others] = 'state' in found ? [found] : found
   if (outcome && others.length === 0) return outcome
-  throw new Error(
-    `atMostOnceServer() needs an object with one outcome for each operation, but ${JSON.stringify(operation)} has ` +
-      `${outcome ? others.length + 1 : 'none'} in a ${spec.name}.`,
+  throw refusal(
+    new Error(
+      `atMostOnceServer() needs an object with one outcome for each operation, but ${JSON.stringify(operation)} has ` +
+        `${outcome ? others.length + 1 : 'none'} in a ${spec.name}.`,
+    ),
   )
 }

@@ -253,7 +253,12 @@ export class Children {
     if (child.syncsSnapshot) {
       const next = (snapshot: AnyMachineSnapshot) => {
         const event = { type: `xstate.snapshot.${actor.id}`, snapshot }
-        if (snapshot.status === 'active') host.relay(actor, actor._parent, event)
+        try {
+          if (snapshot.status === 'active') host.relay(actor, actor._parent, event)
+        } catch (error) {
+          // XState would throw the error of an observer later, outside of the step.
+          this.#refused ??= { error }
+        }
       }
       actor.subscribe({ next, error() {} })
     }

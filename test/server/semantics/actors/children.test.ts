@@ -88,6 +88,13 @@ test('a refusal in a child ends the check, although its parent takes errors', as
   await assert.rejects(check(model), /There is no node "nobody1"/)
 })
 
+test('so does a refusal on the snapshot of a child', async () => {
+  const child = machine({ initial: 'a', states: { a: { after: { 10: 'b' } }, b: {} } })
+  const onSnapshot = { guard: ({ event }) => event.snapshot.matches('b'), actions: send('nobody1', { type: 'hello' }) }
+  const model = declared({ nodes: { p: { machine: machine({ invoke: { src: child, onSnapshot } }) } } })
+  await assert.rejects(check(model), /There is no node "nobody1"/)
+})
+
 test('a child that throws is an error that its parent can take', async () => {
   const child = machine({ after: { 10: { actions: () => assert.fail('broken') } } })
   const p = machine({
