@@ -203,8 +203,8 @@ export class StepMaker {
    * several.
    */
   crashed(local: number): readonly number[] {
-    const { node, context, survivors, shape } = this.all[local]
-    this.#checkDurable(node, context)
+    const { node, context, chart, survivors, shape } = this.all[local]
+    this.#checkDurable(node, context, chart)
     const clock = this.#clockOf(local)
     return (survivors ?? [this.durableOf(node, context)]).map((survivor) =>
       this.down(node, this.withFloorsOf(local, survivor), shape.input, clock),
@@ -213,8 +213,8 @@ export class StepMaker {
 
   /** Local state of the node after it has left. Nothing is lost, because it leaves in order. */
   left(local: number): number {
-    const { node, up, context, survivors, shape } = this.all[local]
-    if (up) this.#checkDurable(node, context)
+    const { node, up, context, chart, survivors, shape } = this.all[local]
+    if (up) this.#checkDurable(node, context, chart)
     const kept = up ? this.durableOf(node, context) : (survivors as readonly Canonical[])[0]
     const found = this.nodes[node].keepsStorage ? kept : this.values.of({})
     return this.down(node, this.withFloorsOf(local, found), shape.input, this.#clockOf(local), true)
@@ -406,7 +406,7 @@ export class StepMaker {
       before === undefined
         ? { context: stepper.freshContext(inputs[input], durable), survivors: undefined }
         : this.all[before]
-    this.#checkDurable(node, context)
+    this.#checkDurable(node, context, step.snapshot)
     return storage.after(survivors ?? [storage.of(context)], context, step.synced, step.snapshot.context)
   }
 
@@ -465,11 +465,13 @@ export class StepMaker {
     return this.table.down(node, survivors, context, input, this.arranged(node, [], clock).list, isAbsent)
   }
 
-  #checkDurable(node: number, context: object) {
+  #checkDurable(node: number, context: object, snapshot: AnyMachineSnapshot | undefined) {
     const { id, durable } = this.nodes[node]
     const missing = durable.find((key) => !(key in context))
     if (missing !== undefined) {
       const keys = Object.keys(context).join(', ')
+      if (keys === '' && snapshot?.status === 'error')
+        throw new MachineError(this.where(node, undefined, 'at its start'), snapshot.error)
       throw new ProtocolError(
         `${id}: "${missing}" is declared durable, but the context has no such key (it has ${keys}).`,
       )

@@ -126,3 +126,12 @@ test('a generated id stays taken in upper case, and with digits after it', async
   const model = declared({ nodes: { p: { machine: p } }, inputs: { p: [{ event: { type: 'add' }, max: 2 }] } })
   assert.deepEqual(await seen(model, logs), ['', 'ID10', 'ID10,ID20'])
 })
+
+test('a node with durable keys whose first context cannot be made is refused with that error', async () => {
+  const p = machine({ context: ({ input }) => ({ n: input.config.n }) })
+  const model = declared({ nodes: { p: { machine: p, durable: ['n'] } }, faults: { crash: { max: 1 } } })
+  await assert.rejects(
+    seen(model, () => ''),
+    /p1 at its start: Cannot read properties of undefined/,
+  )
+})
