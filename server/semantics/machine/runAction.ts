@@ -10,11 +10,13 @@ export interface Action {
   readonly exec?: (info: unknown, params: unknown) => unknown
   readonly info: { readonly context: object }
   readonly params: unknown
-  readonly type: string
+  readonly type: string | undefined
 }
 
 /** @param observed observations of the step. An action that is skipped is added to them. */
 export function runAction({ exec, info, params, type }: Action, rules: EffectRules, observed: EventObject[]): void {
+  // XState passes over what is no action, such as a list inside a list of actions.
+  if (type === undefined) return
   const result = exec && type.startsWith('xstate.') ? exec(info, params) : rules.run(exec, type, info, params)
   if (result === undefined) return
   if (result instanceof Skip) {
