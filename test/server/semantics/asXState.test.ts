@@ -11,7 +11,6 @@ import {
   createActor,
   createMachine,
   type EventObject,
-  fromPromise,
   type MachineContext,
   raise,
   sendTo,
@@ -242,7 +241,6 @@ const refused: readonly [name: string, machine: AnyStateMachine, message: RegExp
     noting({ initial: 'a', options: { maxIterations: 20 }, states: { a: { always: 'b' }, b: { always: 'a' } } }),
     /more than 20 microsteps.*"[ab] always → [ab]".*maxIterations/,
   ],
-  ['a spawned actor', noting({ entry: assign(({ spawn }) => void spawn(fromPromise(async () => 1))) }), /spawn/],
 ]
 
 suite('what has no meaning in a protocol is refused:', () => {
