@@ -1,7 +1,6 @@
 /** `check` and `frontier`: verdicts and their reasons. */
 
 export { actorsText } from './actors/actorsText.js'
-export { actorWarnings } from './actors/warnings.js'
 export { assumptionsOf } from './assumptions.js'
 export { protocolCard } from './card.js'
 export { type CheckOptions, check, checkWith } from './check.js'

@@ -150,6 +150,7 @@ suite('a check has the outcomes of createActor', () => {
         invoke: {
           id: 'child',
           src: createMachine({
+            types: { context: {} as { x: number } },
             context: () => ({ x: choose(1, 2) }),
             on: {
               go: {
@@ -224,6 +225,7 @@ test('inputs of a start may have different numbers of outcomes, and initially se
 
 test('a restart chooses again', async () => {
   const machine = createMachine({
+    types: { context: {} as { first: number | undefined; x: number } },
     context: () => ({ first: undefined as number | undefined, x: choose(1, 2) }),
     entry: assign({ first: ({ context }) => context.first ?? context.x }),
   })

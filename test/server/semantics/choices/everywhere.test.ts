@@ -156,6 +156,7 @@ suite('traces', () => {
 suite('simulations', () => {
   /** Each step has far more outcomes than a check could try. */
   const machine = createMachine({
+    types: { context: {} as { side: string; heads: number; rounds: number } },
     context: () => ({ side: choose('left', 'right'), heads: 0, rounds: 0 }),
     initial: 'tossing',
     states: {

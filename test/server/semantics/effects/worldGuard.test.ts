@@ -82,7 +82,7 @@ test('so are a guard, a context function and a property', async () => {
     checked(createMachine({ context: () => ({ pings: write() }), on: { go: {} } })),
     /Writing a file/,
   )
-  const durable = createMachine({ context: () => ({ kept: write() }) })
+  const durable = createMachine({ types: { context: {} as { kept: unknown } }, context: () => ({ kept: write() }) })
   protocol({ name: 'Durable', nodes: { p: { machine: durable, durable: ['kept'] } } })
   const writing = protocol({
     name: 'Writing',
