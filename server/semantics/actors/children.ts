@@ -5,6 +5,7 @@
 
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import type { NodeId } from '../../../protocols/model/index.js'
+import { number } from '../../wire/text/amounts.js'
 import { stateNodes } from '../coverage.js'
 import { origin } from '../machine/guardFaults.js'
 import { withStackOf } from '../machine/machineError.js'
@@ -44,7 +45,9 @@ export interface Host {
 /** Default of `ActorOptions.max` for spawned actors. */
 const mostSpawned = 3
 /** Limit on the events between the actors of a node in one step. */
-const mostRelays = 100_000
+const mostRelays = 10_000
+/** Limit on the actors of a node in one step, those that have ended in it included. */
+const mostActors = 1000
 
 export class Children {
   /** Parents come before their children. */
@@ -63,7 +66,8 @@ export class Children {
   #refused: { readonly error: unknown } | undefined
   /** The children that have failed in this step, with their errors. */
   #failed: (readonly [Child, unknown])[] = []
-  #relays = 0
+  /** Number of events that have passed through the system in this step while there were children. */
+  relays = 0
 
   constructor(
     readonly host: Host,
@@ -76,7 +80,7 @@ export class Children {
     this.dropsAnswer = false
     if (this.all.length === 0) return
     this.#failed = []
-    this.#relays = 0
+    this.relays = 0
     this.all.length = 0
     this.registered.clear()
     this.#byActor.clear()
@@ -128,7 +132,7 @@ export class Children {
       this.#examine(error)
       this.#failed.push([sender, error])
     }
-    if (++this.#relays > mostRelays) {
+    if (++this.relays > mostRelays) {
       this.#refused ??= { error: new ImpureError(`it does not stop: its actors go on sending "${given.type}".`) }
     }
     if (this.#refused) return undefined
@@ -177,6 +181,13 @@ export class Children {
   /** Takes over an actor that is being constructed, before its logic has done anything. */
   adopt(actor: LiveActor): void {
     this.logics.Actor ??= actor.constructor as Logics['Actor']
+    if (this.all.length === mostActors) {
+      this.refuse(
+        new ImpureError(
+          `it does not stop, or has too many children: one step has more than ${number(mostActors)} actors.`,
+        ),
+      )
+    }
     const parent = this.of(actor._parent)
     const child = this.#restoring ? this.#restored(actor, parent, this.#restoring) : this.#made(actor, parent)
     this.all.push(child)

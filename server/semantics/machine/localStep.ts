@@ -341,8 +341,10 @@ export class LocalStepper {
 
   /** Runs the macrosteps on the events in the mailbox, also on those that come meanwhile. */
   #flush(): void {
+    const { children } = this.#system
     for (let taken = 0; taken < this.#mailbox.length && this.#snapshot?.status === 'active'; taken++) {
-      if (taken >= this.#most) this.#system.children.refuse(this.#endless())
+      // Events between a machine and its children have a limit of their own.
+      if (taken >= this.#most + children.relays) children.refuse(this.#endless())
       this.#take(this.#mailbox[taken])
     }
     if (this.#mailbox.length > 0) this.#mailbox = []

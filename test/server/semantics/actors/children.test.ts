@@ -157,6 +157,10 @@ const refused = {
     assign({ ref: ({ spawn }) => spawn(idle, { id: 'kid' }).subscribe(() => {}) }),
     /a listener on the actor "kid"/,
   ],
+  'a step that spawns for ever': [
+    [spawnChild(machine({ entry: sendParent({ type: 'go' }) }))],
+    /more than 1,000 actors/,
+  ],
   'children that answer each other for ever': [
     [
       spawnChild(machine({ on: { ping: { actions: sendTo(({ self }) => self, { type: 'ping' }) } } }), { id: 'kid' }),
