@@ -241,7 +241,10 @@ export class StepMaker {
 
   /** Step of a machine on an event. */
   #react(local: number, event: EventObject, source: Source): Step {
-    const { inPlace } = this.nodes[this.all[local].node].stepper
+    const { node, chart } = this.all[local]
+    // A simulation first tries to repeat a step, which is quicker than this question.
+    if (!this.courses && isIgnored(chart, event, source)) return this.#ignore(local)
+    const { inPlace } = this.nodes[node].stepper
     return inPlace?.isWatching ? this.#watched(inPlace, local, event, source) : this.#reaction(local, event, source)
   }
 
@@ -253,9 +256,7 @@ export class StepMaker {
     const cause = typeof source === 'number' ? source : event.type
     let step = this.#again(local, event, cause)
     if (!step) {
-      const { chart } = this.all[local]
-      if (typeof source !== 'number' && (chart?.status !== 'active' || ignores(chart, event)))
-        return this.#ignore(local)
+      if (this.courses && isIgnored(this.all[local].chart, event, source)) return this.#ignore(local)
       step = this.#compute(local, event, source, cause)
     }
     this.#identities.ofStep(local, event, source, step)
@@ -494,5 +495,8 @@ export class StepMaker {
 }
 
 const none: readonly never[] = []
+
+const isIgnored = (chart: AnyMachineSnapshot | undefined, event: EventObject, source: Source): boolean =>
+  typeof source !== 'number' && (chart?.status !== 'active' || ignores(chart, event))
 
 const watched = (inPlace: InPlace, step: () => Step): Step => inPlace.take(step, repeatable(step))

@@ -30,6 +30,7 @@ type Levers = { readonly [kind in 'resolves' | 'rejects' | 'sends']?: (value: ne
 
 interface System {
   _relay(source: AnyActor | undefined, target: AnyActor, event: EventObject): void
+  _sendInspectionEvent(event: { type: string; actorRef: AnyActor }): void
   _register(sessionId: string, actor: AnyActor): void
   scheduler: { schedule(source: AnyActor, target: AnyActor, event: EventObject, delay: number, id?: string): void }
 }
@@ -73,6 +74,7 @@ export class Judge {
   observed: unknown[] = []
   #sent: EventObject[] = []
   #events = 0
+  readonly #made: AnyActor[] = []
   readonly #moves = new Set<Move>()
   readonly #peer: AnyActor
   readonly #root: AnyActor
@@ -106,6 +108,10 @@ export class Judge {
     system._relay = (source, target, event) => {
       if (String((event as { error?: unknown }).error).includes('Infinite loop')) this.#events = mostEvents
       if (++this.#events <= mostEvents) _relay(source, target, event)
+    }
+    // An actor may loop while it is made, and be stopped before it tells anybody.
+    system._sendInspectionEvent = ({ type, actorRef }) => {
+      if (type === '@xstate.actor') this.#made.push(actorRef)
     }
     system._register = (sessionId, actor) => {
       actor.on('*', (event: EventObject) => this.observed.push(event))
@@ -149,7 +155,8 @@ export class Judge {
 
   /** The scene since the last call; `undefined` if the step may never end. */
   scene(): Scene | undefined {
-    if (this.#events > mostEvents) return undefined
+    const loops = this.#made.splice(0).some((actor) => String(actor.getSnapshot()?.error).includes('Infinite loop'))
+    if (loops || this.#events > mostEvents) return undefined
     const scene = { root: this.#root, sent: this.#sent, observed: this.observed, possible: this.#possible() }
     this.#events = 0
     this.#sent = []
