@@ -344,6 +344,7 @@ export class LocalStepper {
     const { children } = this.#system
     for (let taken = 0; taken < this.#mailbox.length && this.#snapshot?.status === 'active'; taken++) {
       // Events between a machine and its children have a limit of their own.
+      children.throwRefusal()
       if (taken >= this.#most + children.relays) children.refuse(this.#endless())
       this.#take(this.#mailbox[taken])
     }

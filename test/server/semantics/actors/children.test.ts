@@ -141,6 +141,12 @@ test('a child that reads the order of a Set gets every order', async () => {
   assert.deepEqual(await seen(model, ({ p }) => p[0].context.text), ['', 'a', 'ab', 'b', 'ba'])
 })
 
+test('a machine that tells a child and itself the same for ever is refused', async () => {
+  const again = [sendTo('kid', { type: 'go' }), ({ self }) => self.send({ type: 'go' })]
+  const p = machine({ invoke: { id: 'kid', src: idle }, on: { go: { actions: again } } })
+  await assert.rejects(check(declared({ nodes: { p: { machine: p } }, inputs: given('go') })), /does not stop/)
+})
+
 const refused = {
   'a machine that a step makes': [
     assign({ ref: ({ spawn }) => spawn(machine({ id: 'fresh' })) }),
