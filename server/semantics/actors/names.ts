@@ -26,8 +26,8 @@ export function withoutFloors(survived: object | undefined): object | undefined 
 
 export class Names {
   #floors = noFloors
-  /** Texts that the node holds, and the names that this step has made. Made on demand. */
-  #held: string[] | undefined
+  /** By prefix: the digits after it in what the node holds, and the number of the latest name of this step. */
+  #used: Map<string, { readonly taken: readonly string[]; last: number }> | undefined
 
   /**
    * @param prefixes prefixes that the nodes of the role have used
@@ -45,19 +45,22 @@ export class Names {
   /** Begins a step. */
   begin(floors: Floors = noFloors): void {
     this.#floors = floors
-    this.#held = undefined
+    this.#used = undefined
   }
 
   /** A name that no other object of the node has: the prefix and a number. */
   next(prefix: string): string {
     this.prefixes.add(prefix)
-    this.#held ??= textsIn(this.values())
+    this.#used ??= new Map()
+    const used = this.#used.get(prefix) ?? {
+      taken: numbersAfter(prefix, textsIn(this.values())).map(String),
+      last: (this.#floors[prefix] ?? 1) - 1,
+    }
+    this.#used.set(prefix, used)
     // Digits may follow a name, as in `id + Date.now()`.
-    const taken = numbersAfter(prefix, this.#held).map(String)
-    let number = this.#floors[prefix] ?? 1
-    while (taken.some((digits) => digits.startsWith(`${number}`))) number++
-    this.#held.push(prefix + number)
-    return prefix + number
+    do used.last++
+    while (used.taken.some((digits) => digits.startsWith(`${used.last}`)))
+    return prefix + used.last
   }
 
   /** A number that the node has never used under this name. */
