@@ -1,12 +1,16 @@
 /** Nodes that have a program, but no model. */
+
 import { type AnyStateMachine, setup } from 'xstate'
+import { refusal } from '../refusal.js'
 
 const brand = Symbol.for('protocol-notebook.programOnly')
 
 const machine = setup({}).createMachine({
   context: () => {
-    throw new Error(
-      'This node has no machine: it is a program. Run it with drive(protocol, { program: ... }), or give its role a machine.',
+    throw refusal(
+      new Error(
+        'This node has no machine: it is a program. Run it with drive(protocol, { program: ... }), or give its role a machine.',
+      ),
     )
   },
 })
