@@ -68,6 +68,7 @@ test('in the gallery, only the intended mistakes have warnings', () => {
       .map(({ rule, message }) => `${notebook} ${rule.code} ${message.split(' is ')[0]}`)
   })
   assert.deepEqual(found, [
+    'checkout PN101 The state "unsent"',
     'grading-service PN112 instance: "queue"',
     'raft PN112 server: "votedFor"',
     'scalable-service PN112 server: "carts"',
