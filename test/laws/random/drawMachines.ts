@@ -2,8 +2,8 @@
 import fc from 'fast-check'
 import { type Role, uniform } from '../../../protocols/model/index.js'
 import { sometimes } from '../../reference/random/randomMachine.js'
-import type { ActorSpec, Reaction } from './actors.js'
 import type { DataSpec } from './data.js'
+import type { ActorSpec, Reaction } from './machines.js'
 import {
   type ActionSpec,
   type Delay,

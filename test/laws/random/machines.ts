@@ -15,6 +15,7 @@ import {
   setup,
   stopChild,
 } from 'xstate'
+import type { ActorOptions, Role } from '../../../protocols/model/index.js'
 import {
   adjustClock,
   boot,
@@ -32,8 +33,8 @@ import {
   toss,
   uniform,
 } from '../../../protocols/model/index.js'
-import { type ActorSpec, logics, plainActions, type Reaction, type Surroundings } from './actors.js'
 import { type DataSpec, dataOf } from './data.js'
+import { logics, plainActions } from './logics.js'
 
 export const places = ['s0', 's1', 's2'] as const
 export type Place = (typeof places)[number]
@@ -79,6 +80,29 @@ export interface Rule {
   readonly guard: GuardSpec | undefined
   readonly target: Place | undefined
   readonly actions: readonly ActionSpec[]
+}
+
+export type Reaction = Pick<Rule, 'guard' | 'target' | 'actions'>
+
+export interface ActorSpec {
+  /** `call` is a promise that calls another node. */
+  readonly src: 'promise' | 'call' | 'callback' | 'observable' | 'kid'
+  /** The state that invokes it, unless an action spawns it. */
+  readonly in: Place | 'every state' | 'spawned'
+  readonly done: Reaction
+  /** `undefined`: its error ends the node. */
+  readonly failed: Reaction | undefined
+  /** The actor gets those that fit its kind. */
+  readonly options: Pick<ActorOptions, 'hangs' | 'takes' | 'listens' | 'max'> & { readonly fails: boolean }
+}
+
+export interface Surroundings {
+  /** Does `sendParent` reach the first node, or the outside? */
+  readonly hasParent?: boolean | undefined
+  /** What `Math.random()` gives. */
+  readonly random?: Role['random']
+  /** Of the action `notify`. `undefined`: it is skipped. */
+  readonly meaning?: 'nothing' | 'a vote' | undefined
 }
 
 export interface MachineSpec extends Surroundings {

@@ -18,8 +18,9 @@ import {
   type Timing,
 } from '../../../protocols/model/index.js'
 import type { AnyView } from '../../reference/view.js'
-import { type ActorSpec, optionsOfRole } from './actors.js'
+import { optionsOfRole } from './actors.js'
 import { dataOf } from './data.js'
+import type { ActorSpec } from './machines.js'
 import { type MachineSpec, machineOf, type Traits } from './machines.js'
 import { type Claim, type PropertySpec, predicateOf, propertyOf } from './properties.js'
 

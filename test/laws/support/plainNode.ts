@@ -9,7 +9,7 @@ import {
   type Observer,
 } from 'xstate'
 import type { ActorOptions, Role } from '../../../protocols/model/index.js'
-import { logics } from '../random/actors.js'
+import { logics } from '../random/logics.js'
 
 type Settle = (value: unknown) => void
 type Levers = { readonly [option in 'resolves' | 'rejects' | 'sends']?: Settle }

@@ -1,6 +1,10 @@
 /** Machines of the oldest supported XState, which runs actions itself and has no limit on microsteps. */
+
 import assert from 'node:assert/strict'
+import { existsSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { test } from 'node:test'
 import { protocol, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
@@ -29,9 +33,8 @@ test('the version of a machine decides what it does', async () => {
 })
 
 test('no action with an effect runs, wherever it stands', async () => {
-  const effect = () => {
-    process.env.OLDER_XSTATE_EFFECT = 'has run'
-  }
+  const file = join(tmpdir(), `older-xstate-${process.pid}`)
+  const effect = () => writeFileSync(file, 'has run')
   const child = createMachine({ entry: effect, invoke: { src: fromPromise(async () => effect()), onError: {} } })
   const machine = setup({ actions: { effect }, actors: { child } }).createMachine({
     initial: 'a',
@@ -49,7 +52,7 @@ test('no action with an effect runs, wherever it stands', async () => {
       properties: ({ reachable }) => ({ b: reachable(({ node: [one] }) => one.matches('b')) }),
     }),
   )
-  assert.deepEqual([properties.b.verdict, process.env.OLDER_XSTATE_EFFECT], ['holds', undefined])
+  assert.deepEqual([properties.b.verdict, existsSync(file)], ['holds', false])
 })
 
 test('a machine that a package has built with another major version is refused', () => {

@@ -1,0 +1,45 @@
+/** The actors and the plain actions of random machines. */
+import { createMachine, fromCallback, fromObservable, fromPromise, sendParent } from 'xstate'
+import { send } from '../../../protocols/model/index.js'
+
+const neverRuns = (): never => {
+  throw new Error('The body of an actor runs.')
+}
+
+const promise = fromPromise(neverRuns)
+
+/** It wakes up by a timer or when it is poked, waits for a promise whose error rises, and then tells another node. */
+const kid = createMachine(
+  {
+    context: ({ input }) => ({ to: (input as { to?: string }).to }),
+    initial: 'idle',
+    states: {
+      idle: { on: { poke: 'busy' }, after: { 20: { target: 'busy', actions: sendParent({ type: 'u' }) } } },
+      busy: {
+        invoke: {
+          src: 'promise',
+          onDone: [
+            { guard: ({ context }) => context.to === undefined, target: 'end' },
+            { target: 'end', actions: send(({ context }) => context.to, { type: 'b' }) },
+          ],
+        },
+        on: { poke: { target: 'idle', actions: sendParent({ type: 'j' }) } },
+      },
+      end: { type: 'final' },
+    },
+  },
+  { actors: { promise } },
+)
+
+export const logics = {
+  promise,
+  call: promise,
+  callback: fromCallback(neverRuns),
+  observable: fromObservable(neverRuns),
+  kid,
+}
+
+export const plainActions = {
+  notify: () => clearTimeout(setTimeout(() => {})),
+  idle: () => {},
+}
