@@ -1,5 +1,7 @@
-import { differences, type Relative, StateTable, TupleTree, type VectorPair } from '../../semantics/index.js'
+import { differences, mixPair, type Relative, StateTable, TupleTree, type VectorPair } from '../../semantics/index.js'
 import { copyOf } from '../vectorPairs.js'
+
+const recentConfigurations = 1 << 15
 
 /** The normal forms of stored states, under the numbers of these states. */
 export class NormalForms {
@@ -12,6 +14,8 @@ export class NormalForms {
   /** Normal form of the loaded state. Those of its successors mostly differ from it in few components. */
   readonly #loaded: VectorPair
   #isLoaded = false
+  /** Triples of a configuration, a distance, and the configuration shifted by it. New triples replace old ones. */
+  readonly #recent = new Float64Array(3 * recentConfigurations).fill(-1)
 
   /** @param like any state */
   constructor(
@@ -44,23 +48,41 @@ export class NormalForms {
   /** Number of the stored state with the same normal form; -1 if there is none. */
   numberOf(state: VectorPair): number {
     const normal = this.of(state)
-    return this.#table.find(this.#configurationOf(normal), this.#networkOf(normal))
+    return this.#table.find(this.#configurationOf(normal.configuration), this.#networkOf(normal.network))
   }
 
-  /** @returns `true` if the normal form of the state is new */
-  add(state: VectorPair): boolean {
+  /**
+   * @param configuration number of the state's own configuration
+   * @returns `true` if the normal form of the state is new
+   */
+  add(state: VectorPair, configuration: number): boolean {
+    const { relative } = this
+    const recent = this.#recent
+    const by = relative.evenDistance(state)
+    const at = 3 * (mixPair(configuration, by ?? 0) & (recentConfigurations - 1))
+    if (by !== undefined && recent[at] === configuration && recent[at + 1] === by) {
+      this.isCheap = true
+      const network = relative.shifts.shiftNetwork(state.network, by, this.#room.network)
+      return this.#table.add(recent[at + 2] | 0, this.#networkOf(network), -1)
+    }
     const normal = this.of(state)
-    return this.#table.add(this.#configurationOf(normal), this.#networkOf(normal), -1)
+    const shifted = this.#configurationOf(normal.configuration)
+    if (by !== undefined) {
+      recent[at] = configuration
+      recent[at + 1] = by
+      recent[at + 2] = shifted
+    }
+    return this.#table.add(shifted, this.#networkOf(normal.network), -1)
   }
 
-  #configurationOf({ configuration }: VectorPair): number {
+  #configurationOf(configuration: Int32Array): number {
     return this.#configurations.internChanged(
       configuration,
       this.#isLoaded ? differences(configuration, this.#loaded.configuration) : -1,
     )
   }
 
-  #networkOf({ network }: VectorPair): number {
+  #networkOf(network: Int32Array): number {
     return this.#networks.internChanged(network, this.#isLoaded ? differences(network, this.#loaded.network) : -1)
   }
 }

@@ -142,7 +142,10 @@ export class TableStore implements StateStore {
     }
     const normal = this.#normal!
     if (!normal.isCheap && this.#table.find(this.#configuration, this.#selectedNetwork()) >= 0) return false
-    return normal.add(this.#selected) && this.#table.add(this.#configuration, this.#selectedNetwork(), predecessor)
+    return (
+      normal.add(this.#selected, this.#configuration) &&
+      this.#table.add(this.#configuration, this.#selectedNetwork(), predecessor)
+    )
   }
 
   find(configuration: number, network: number): number {

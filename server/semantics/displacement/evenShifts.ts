@@ -1,14 +1,50 @@
+import { emptyMailbox } from '../environment/network.js'
 import { copyVector } from '../interning/hash.js'
+import type { Displacement } from './movableNumbers.js'
 import type { MovedParts, VectorPair } from './movedParts.js'
 
-/** What is known of a local state, a mailbox or the state of an observer. */
-interface Facts {
-  /** Its least and its largest shiftable number; infinite if it has none. */
-  readonly least: number
-  readonly most: number
-  /** The distance by which it was last shifted, and the result. */
-  by: number
-  moved: number
+/** Places in a row of {@link PartShifts}: the least and the largest number, the last distance, and the part at it. */
+const [leastAt, mostAt, byAt, movedAt, rowWidth] = [0, 1, 2, 3, 4]
+
+/** What is known of local states, of mailboxes, or of the states of one observer: a row for each. */
+class PartShifts {
+  /** NaN in the rows of unknown parts. A part without numbers has the empty range, from infinity to minus infinity. */
+  rows = new Float64Array(0)
+
+  constructor(
+    readonly numbersIn: (part: number) => readonly number[],
+    readonly move: (part: number, by: Displacement) => number,
+  ) {}
+
+  /** Index of a part's row. The call may replace `rows`. */
+  rowOf(part: number): number {
+    const row = part * rowWidth
+    if (row >= this.rows.length || Number.isNaN(this.rows[row + leastAt])) this.#learn(part, row)
+    return row
+  }
+
+  shifted(part: number, by: number): number {
+    const row = this.rowOf(part)
+    const { rows } = this
+    if (rows[row + leastAt] > rows[row + mostAt]) return part
+    if (rows[row + byAt] !== by) this.#shift(part, row, by)
+    return rows[row + movedAt]
+  }
+
+  #shift(part: number, row: number, by: number): void {
+    this.rows[row + movedAt] = this.move(part, () => by)
+    this.rows[row + byAt] = by
+  }
+
+  #learn(part: number, row: number): void {
+    if (row >= this.rows.length) {
+      const larger = new Float64Array(2 * (row + rowWidth)).fill(Number.NaN)
+      larger.set(this.rows)
+      this.rows = larger
+    }
+    const numbers = this.numbersIn(part)
+    this.rows.set([Math.min(...numbers), Math.max(...numbers), 0, part], row)
+  }
 }
 
 /**
@@ -19,96 +55,82 @@ export class EvenShifts {
   /** The least and the largest shiftable number in the measured state. */
   least = 0
   most = 0
-  /** Indexes of the components with numbers, in the order of {@link MovedParts.state}. Mailboxes follow the configuration. */
-  readonly #components: readonly number[]
-  /** For each of these components: the facts of all values, and its value in the measured state with its facts. */
-  readonly #known: readonly (Facts | undefined)[][]
-  readonly #values: Int32Array
-  readonly #facts: Facts[] = []
+  /** Indexes of the nodes that are not Byzantine. */
+  readonly #nodes: Int32Array
+  readonly #locals: PartShifts
+  readonly #mailboxes: PartShifts
+  readonly #observers: readonly PartShifts[]
+  readonly #firstObserver: number
 
-  constructor(readonly parts: MovedParts) {
-    const { nodes, observers, width } = parts.model
-    this.#components = [
-      ...nodes.flatMap(({ byzantine }, node) => (byzantine ? [] : [node, width + node])),
-      ...observers.all.map((_, index) => observers.first + index),
-    ]
-    const [locals, mailboxes]: Facts[][] = [[], []]
-    this.#known = this.#components.map((component) =>
-      component >= width ? mailboxes : component < nodes.length ? locals : [],
+  constructor(parts: MovedParts) {
+    const { nodes, observers } = parts.model
+    this.#nodes = Int32Array.from(nodes.flatMap(({ byzantine }, node) => (byzantine ? [] : [node])))
+    this.#locals = new PartShifts(
+      (local) => parts.ofLocal(local),
+      (local, by) => parts.local(local, by),
     )
-    this.#values = new Int32Array(this.#components.length).fill(-1)
+    this.#mailboxes = new PartShifts(
+      (mailbox) => parts.ofMailbox(mailbox),
+      (mailbox, by) => parts.mailbox(mailbox, by),
+    )
+    this.#observers = observers.all.map(
+      (_, index) =>
+        new PartShifts(
+          (state) => parts.ofObserver(index, state),
+          (state, by) => parts.observer(index, state, by),
+        ),
+    )
+    this.#firstObserver = observers.first
   }
 
   measure({ configuration, network }: VectorPair): this {
-    const components = this.#components
-    const width = configuration.length
-    let least = nothing.least
-    let most = nothing.most
-    for (let at = 0; at < components.length; at++) {
-      const component = components[at]
-      const value = component < width ? configuration[component] : network[component - width]
-      if (value !== this.#values[at]) {
-        this.#facts[at] = this.#known[at][value] ?? this.#learn(at, value)
-        this.#values[at] = value
-      }
-      const facts = this.#facts[at]
-      if (facts.least < least) least = facts.least
-      if (facts.most > most) most = facts.most
+    const nodes = this.#nodes
+    this.least = Number.POSITIVE_INFINITY
+    this.most = Number.NEGATIVE_INFINITY
+    for (let at = 0; at < nodes.length; at++) {
+      const node = nodes[at]
+      this.#include(this.#locals, configuration[node])
+      if (network[node] !== emptyMailbox) this.#include(this.#mailboxes, network[node])
     }
-    this.least = least
-    this.most = most
+    for (let index = 0; index < this.#observers.length; index++) {
+      this.#include(this.#observers[index], configuration[this.#firstObserver + index])
+    }
     return this
   }
 
-  /** Shifts the state that was measured last. @returns `into` */
+  #include(kind: PartShifts, part: number): void {
+    const row = kind.rowOf(part)
+    const { rows } = kind
+    if (rows[row + leastAt] < this.least) this.least = rows[row + leastAt]
+    if (rows[row + mostAt] > this.most) this.most = rows[row + mostAt]
+  }
+
+  /** Shifts the parts of a state in the order of {@link MovedParts.state}, on which their ids depend. @returns `into` */
   shift(state: VectorPair, by: number, into: VectorPair): VectorPair {
     const { configuration, network } = into
-    const width = configuration.length
+    const nodes = this.#nodes
     copyVector(state.configuration, configuration)
     copyVector(state.network, network)
     if (by === 0) return into
-    for (let at = 0; at < this.#components.length; at++) {
-      const facts = this.#facts[at]
-      if (facts === nothing) continue
-      const component = this.#components[at]
-      if (facts.by !== by) {
-        facts.moved = this.#moved(component, this.#values[at], by)
-        facts.by = by
-      }
-      if (component < width) configuration[component] = facts.moved
-      else network[component - width] = facts.moved
+    for (let at = 0; at < nodes.length; at++) {
+      const node = nodes[at]
+      configuration[node] = this.#locals.shifted(configuration[node], by)
+      if (network[node] !== emptyMailbox) network[node] = this.#mailboxes.shifted(network[node], by)
+    }
+    for (let index = 0; index < this.#observers.length; index++) {
+      const at = this.#firstObserver + index
+      configuration[at] = this.#observers[index].shifted(configuration[at], by)
     }
     return into
   }
 
-  #learn(at: number, value: number): Facts {
-    const numbers = this.#numbersIn(this.#components[at], value)
-    const facts =
-      numbers.length === 0 ? nothing : { least: Math.min(...numbers), most: Math.max(...numbers), by: 0, moved: value }
-    const known = this.#known[at]
-    // An array with wide gaps would become a slow dictionary.
-    while (known.length < value) known.push(undefined)
-    known[value] = facts
-    return facts
-  }
-
-  #numbersIn(component: number, value: number): readonly number[] {
-    const { observers, width } = this.parts.model
-    if (component >= width) return this.parts.ofMailbox(value)
-    return component < observers.first
-      ? this.parts.ofLocal(value)
-      : this.parts.ofObserver(component - observers.first, value)
-  }
-
-  #moved(component: number, value: number, distance: number): number {
-    const { observers, width } = this.parts.model
-    const by = () => distance
-    if (component >= width) return this.parts.mailbox(value, by)
-    return component < observers.first
-      ? this.parts.local(value, by)
-      : this.parts.observer(component - observers.first, value, by)
+  /** Like {@link shift}, for the network alone. Byzantine nodes have empty mailboxes. */
+  shiftNetwork(network: Int32Array, by: number, into: Int32Array): Int32Array {
+    if (by === 0) return network
+    for (let node = 0; node < network.length; node++) {
+      const mailbox = network[node]
+      into[node] = mailbox === emptyMailbox ? mailbox : this.#mailboxes.shifted(mailbox, by)
+    }
+    return into
   }
 }
-
-/** Facts of all parts without shiftable numbers. */
-const nothing: Facts = { least: Number.POSITIVE_INFINITY, most: Number.NEGATIVE_INFINITY, by: 0, moved: 0 }

@@ -16,23 +16,18 @@ export abstract class Relative {
   /** The shift that moves the times (or terms) of a state to those of its normal form. */
   abstract toNormal(state: VectorPair): Displacement
 
-  /**
-   * Distance by which {@link toNormal} shifts all numbers of a state; `undefined` if they may move differently.
-   *
-   * @param least the least of these numbers
-   */
-  protected abstract evenDistance(state: VectorPair, least: number): number | undefined
+  /** Distance by which {@link toNormal} shifts all numbers of a state; `undefined` if they may move differently. */
+  abstract evenDistance(state: VectorPair): number | undefined
 
-  protected measure(state: VectorPair): EvenShifts {
+  get shifts(): EvenShifts {
     this.#shifts ??= new EvenShifts(this.parts)
-    return this.#shifts.measure(state)
+    return this.#shifts
   }
 
   /** @param room vectors that may be used for the result */
   normal(state: VectorPair, room?: VectorPair): VectorPair {
-    const measured = this.measure(state)
-    const by = this.evenDistance(state, measured.least)
-    return room && by !== undefined ? measured.shift(state, by, room) : this.parts.state(state, this.toNormal(state))
+    const by = this.evenDistance(state)
+    return room && by !== undefined ? this.shifts.shift(state, by, room) : this.parts.state(state, this.toNormal(state))
   }
 
   /** Are the state's growing numbers, such as terms, no further apart than the protocol allows? */

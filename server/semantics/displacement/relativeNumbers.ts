@@ -22,11 +22,11 @@ export class RelativeNumbers extends Relative {
   }
 
   override now(state: VectorPair): number {
-    return aheadBy(this.measure(state).least)
+    return aheadBy(this.shifts.measure(state).least)
   }
 
-  protected override evenDistance(_state: VectorPair, least: number): number {
-    return 0 - aheadBy(least)
+  override evenDistance(state: VectorPair): number {
+    return 0 - this.now(state)
   }
 
   override toNormal(state: VectorPair): Displacement {
@@ -37,7 +37,7 @@ export class RelativeNumbers extends Relative {
   override isInside(state: VectorPair): boolean {
     const { apart } = this.growing
     if (apart === undefined) return true
-    const { least, most } = this.measure(state)
+    const { least, most } = this.shifts.measure(state)
     return most - least <= apart
   }
 }

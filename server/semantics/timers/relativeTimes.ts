@@ -47,9 +47,10 @@ export class RelativeTimes extends Relative {
     return (time) => closed.findLast(({ latest }) => time <= latest)?.moved ?? first
   }
 
-  protected override evenDistance(state: VectorPair, least: number): number | undefined {
+  override evenDistance(state: VectorPair): number | undefined {
     const now = this.now(state)
-    return now - least < this.horizon ? 0 - this.#whole(now) : undefined
+    const isEven = this.horizon === Number.POSITIVE_INFINITY || now - this.shifts.measure(state).least < this.horizon
+    return isEven ? 0 - this.#whole(now) : undefined
   }
 
   #whole(time: number): number {
