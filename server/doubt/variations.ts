@@ -61,7 +61,7 @@ function faultsLeftOut(protocol: Protocol): Variation[] {
   return all.filter(([isLeftOut]) => isLeftOut).map(([, name, changes]) => ({ kind: 'fault', name, changes }))
 }
 
-function largerBudgets({ inputs, timers, network, faults, growing }: Protocol): Variation[] {
+function largerBudgets({ inputs, timers, network, faults, membership, growing }: Protocol): Variation[] {
   const all: Variation[] = []
   const raise = (what: string, old: unknown, changes: (max: number) => object) => {
     if (typeof old === 'number' && old > 0)
@@ -70,7 +70,7 @@ function largerBudgets({ inputs, timers, network, faults, growing }: Protocol): 
   for (const [role, list = []] of Object.entries(inputs))
     for (const [i, input] of list.entries())
       raise(`inputs.${role}[${i}].max`, input.max, (max) => ({ inputs: { [role]: list.with(i, { ...input, max }) } }))
-  for (const [group, budgets = {}] of Object.entries({ timers, network, faults }))
+  for (const [group, budgets = {}] of Object.entries({ timers, network, faults, membership }))
     for (const [key, budget] of Object.entries(budgets))
       raise(`${group}.${key}.max`, Object(budget).max, (max) => ({ [group]: { [key]: { max } } }))
   raise('growing.apart', growing?.apart, (apart) => ({ growing: { apart } }))

@@ -54,7 +54,7 @@ export function sitesOf({ config, implementations }: AnyStateMachine, hasMeaning
       return [{ kind, ...around, what: name ?? actionText(implementation!), path, written, implementation }]
     })
   const inState = (node: unknown, at: Path, names: Path): Site[] => {
-    const { entry, exit, on = {}, after = {}, always, onDone, invoke, states = {} } = Object(node)
+    const { entry, exit, initial, on = {}, after = {}, always, onDone, invoke, states = {} } = Object(node)
     const state = names.join('.')
     const transitions = (list: unknown, keys: Path, on: string) =>
       itemsOf(list, [...at, ...keys]).flatMap(([each, path], order) => {
@@ -69,6 +69,7 @@ export function sitesOf({ config, implementations }: AnyStateMachine, hasMeaning
     return [
       ...actions(entry, [...at, 'entry'], { where: `${state} entry`.trim() }),
       ...actions(exit, [...at, 'exit'], { where: `${state} exit`.trim() }),
+      ...actions(Object(initial).actions, [...at, 'initial', 'actions'], { where: `${state} initial`.trim() }),
       ...Object.entries({ on, after }).flatMap(([key, all]) =>
         Object.entries(all).flatMap(([name, list]) => transitions(list, [key, name], `${key} ${name}`)),
       ),

@@ -87,6 +87,32 @@ test('a bound that hides a mutant, or a real mistake, is named', async () => {
   )
 })
 
+test('the actions of an initial transition are left out', async () => {
+  const drain = assign({ n: -1 })
+  const drained = machineOf(
+    { actions: 'increment' },
+    { initial: { target: 'open', actions: drain }, states: { open: {} } },
+  )
+  assert.equal(outcomes(await doubt(tankOf(drained), mutantsOnly))['tank: initial without assign n'], 'killed')
+})
+
+test('the budgets of joins and leaves are raised', async () => {
+  const tap = createMachine({ entry: send('tank1', { type: 'add' }) })
+  const fed = tankOf(machineOf({ actions: 'increment' })).with({
+    nodes: { tap: { machine: tap } },
+    inputs: { tank: [] },
+    membership: { join: { max: 1, nodes: ['tap'] }, leave: { max: 2, nodes: ['tap'] } },
+  })
+  const { bounds } = await doubt(fed, { ...mutantsOnly, wider: true })
+  assert.deepEqual(
+    bounds.map(({ name, outcome }) => [name, outcome]),
+    [
+      ['membership.join.max: 2', 'breaks'],
+      ['membership.leave.max: 3', 'holds'],
+    ],
+  )
+})
+
 test('an undeclared fault comes with its trace, and a declared one that never happens is named', async () => {
   const tap = createMachine({ entry: [send('tank1', { type: 'add' }), send('tank1', { type: 'add' })] })
   const fed = tankOf(machineOf({ actions: 'increment' })).with({
