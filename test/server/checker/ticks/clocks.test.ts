@@ -60,7 +60,7 @@ const age = (start: number) => readClock() - start
 const anything = () => true
 
 async function grainOf(declared: Protocol): Promise<number | undefined> {
-  const driver = await SearchDriver.begin(declared, {}, undefined, false, 0)
+  const driver = await SearchDriver.begin(declared, {}, undefined, false, performance.now())
   await driver.run()
   const premises = new Premises()
   const properties = { right: { kind: 'always', verdict: 'holds', text: '', asExpected: true } } as const

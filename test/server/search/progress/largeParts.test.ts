@@ -41,7 +41,7 @@ const isFine = (role: unknown): boolean =>
   !Array.isArray(role) || role.every(({ context }: { context: { count: number } }) => context.count >= 0)
 
 async function partsOf(model: object, states?: number): Promise<{ found: LargeParts | undefined; size: number }> {
-  const driver = await SearchDriver.begin(model as never, { states, threads: 1 }, undefined, false, 0)
+  const driver = await SearchDriver.begin(model as never, { states, threads: 1 }, undefined, false, performance.now())
   try {
     await driver.run()
     return { found: largePartsOf(driver.search, undefined), size: driver.search.states.size }
