@@ -22,13 +22,15 @@ export const variationsOf = (protocol: Protocol): Variation[] => [
 /** Does a budget allow anything? */
 export const allows = (budget: unknown): boolean => budget === 'unbounded' || Object(budget).max > 0
 
-/** A protocol with a subset of the runs. Unbounded duplication stays, because it makes the network a set. */
+/** A protocol with a subset of the runs: no faults, no drift. Unbounded duplication stays, because it makes the network a set. */
 export function withoutFaults(protocol: Protocol): Protocol {
-  const { network, faults } = protocol
+  const { network, faults, timing } = protocol
   const duplication = network.duplication === 'unbounded' ? network.duplication : undefined
   return protocol.with({
     network: { loss: undefined, duplication },
     faults: { partition: undefined, crash: faults.crash && { max: 0 } },
+    // The tick stays, so that a counterexample replays with the declared timing.
+    ...('drift' in timing && timing.drift && { timing: { ...timing, drift: 0, tick: clockOf(protocol)?.tick } }),
   })
 }
 

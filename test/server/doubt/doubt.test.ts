@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { type AnyStateMachine, and, assign, createMachine, or, raise } from 'xstate'
-import { type Protocol, protocol, send, sync } from '../../../protocols/model/index.js'
+import { type Protocol, protocol, send, sync, synchronous } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
 import { Examiner } from '../../../server/doubt/examiner.js'
 import { doubt } from '../../../server/doubt/index.js'
@@ -130,6 +130,19 @@ test('an undeclared fault comes with its trace, and a declared one that never ha
     impossibleFaults.map(({ fault }) => fault),
     ['partition'],
   )
+})
+
+test('a fault that is tried alone is tried with exact clocks', async () => {
+  const tap = createMachine({ initial: 'shut', states: { shut: { after: { 100: 'open' } }, open: {} } })
+  const statesOf = async (drift: number, isAlone: boolean) => {
+    const timing = synchronous({ delta: 0, drift, tick: 10 })
+    const examiner = new Examiner(tankOf(machine, 0).with({ nodes: { tap: { machine: tap, count: 2 } }, timing }))
+    const variation = examiner.variations.findIndex(({ name }) => name === 'one partition')
+    return (await examiner.examine({ variation, isAlone, options: { only: ['fits'], threads: 1 } })).distinct!
+  }
+  const exact = await statesOf(0, false)
+  assert.equal(await statesOf(0.2, true), exact)
+  assert.ok((await statesOf(0.2, false)) > exact)
 })
 
 test('a sync() and a durable key are left out, and one run kills both', async () => {
