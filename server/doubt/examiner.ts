@@ -11,7 +11,7 @@ import { firstViolated } from './firstViolated.js'
 import { Mutator } from './mutants/mutator.js'
 import { allStatesIn } from './plan.js'
 import { runOf } from './runs.js'
-import { type Variation, variationsOf, withAnyMessages, withoutFaults } from './variations.js'
+import { type Variation, variationsOf, withAnyMessages, withOnlyFault } from './variations.js'
 
 export interface Task {
   /** Index of a mutant; or the machines with probes; or a copy of them without a change. Default: the originals. */
@@ -93,9 +93,11 @@ export class Examiner {
     { tick }: Leash,
   ): Promise<Result> {
     const { mutator } = this
-    const changes = variation === undefined ? {} : this.variations[variation].changes
-    const declared = isAlone ? withoutFaults(this.#protocol) : this.#protocol
-    const original = declared.with({ ...changes, name: this.#protocol.name })
+    const varied = variation === undefined ? undefined : this.variations[variation]
+    const original =
+      varied && isAlone
+        ? withOnlyFault(this.#protocol, varied.name)
+        : this.#protocol.with({ ...varied?.changes, name: this.#protocol.name })
     const infected = new Set<number>()
     const mutant = typeof machines === 'number' ? mutator.mutants[machines] : undefined
     const protocol =

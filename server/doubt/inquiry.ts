@@ -8,7 +8,7 @@ import type { Mutant } from './mutants/mutant.js'
 import type { DoubtOptions } from './options.js'
 import type { Plan } from './plan.js'
 import type { Examine, Job, Team } from './threads.js'
-import { allows } from './variations.js'
+import { allows, declaresFaults } from './variations.js'
 
 type Fate = Pick<MutantReport, 'outcome' | 'text' | 'property' | 'raise'>
 
@@ -16,6 +16,8 @@ type Fate = Pick<MutantReport, 'outcome' | 'text' | 'property' | 'raise'>
 const mostRuns = 12
 /** Walks may find new states ever more rarely, so a limit on states alone might not end a hunt. */
 const huntSeconds = 30
+/** Share of the limit on states for a hunt, whose states cost more than those of a search. */
+const huntShare = 1 / 6
 /** Share of the limit on states for a first round, in which most mutants that can be killed are. */
 const quickShare = 1 / 50
 /** With fewer states, a search costs little more than its start, so that round saves nothing. */
@@ -170,13 +172,13 @@ export class Inquiry {
   /** Looks deeper into a fault with too many states: without the declared faults, and then by a hunt. */
   async #hunt(examine: Examine, variation: number): Promise<void> {
     if (this.varied.get(variation)?.outcome !== 'undecided') return
-    const options = { ...this.#withoutGoals, states: Math.ceil(this.#withoutGoals.states! / 3) }
+    const options = this.#withoutGoals
     const task = { variation, isAlone: true, options }
-    let result = await examine(task)
-    if (result.outcome === 'undecided' && (result.distinct ?? 0) >= options.states)
+    let result = declaresFaults(this.protocol) ? await examine(task) : undefined
+    if (!result || (result.outcome === 'undecided' && (result.distinct ?? 0) >= options.states!))
       result = await examine({
         ...task,
-        options: { ...options, order: 'hunt', states: Math.ceil(options.states / 3), seconds: huntSeconds },
+        options: { ...options, order: 'hunt', states: Math.ceil(options.states! * huntShare), seconds: huntSeconds },
       })
     if (result.trace && result.trace.loop === undefined) this.#record(variation, result)
   }

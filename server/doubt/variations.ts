@@ -22,8 +22,21 @@ export const variationsOf = (protocol: Protocol): Variation[] => [
 /** Does a budget allow anything? */
 export const allows = (budget: unknown): boolean => budget === 'unbounded' || Object(budget).max > 0
 
+/** A protocol in which the named fault, one of {@link variationsOf}, is the only one. */
+export function withOnlyFault(protocol: Protocol, fault: string): Protocol {
+  const faultless = withoutFaults(protocol)
+  const { changes } = faultsLeftOut(faultless).find(({ name }) => name === fault)!
+  return faultless.with({ ...changes, name: protocol.name })
+}
+
+/** Does {@link withOnlyFault} leave anything out? */
+export const declaresFaults = ({ network, faults, timing }: Protocol): boolean =>
+  [network.loss, faults.partition, faults.crash].some(allows) ||
+  (network.duplication !== 'unbounded' && allows(network.duplication)) ||
+  ('drift' in timing && Boolean(timing.drift))
+
 /** A protocol with a subset of the runs: no faults, no drift. Unbounded duplication stays, because it makes the network a set. */
-export function withoutFaults(protocol: Protocol): Protocol {
+function withoutFaults(protocol: Protocol): Protocol {
   const { network, faults, timing } = protocol
   const duplication = network.duplication === 'unbounded' ? network.duplication : undefined
   return protocol.with({

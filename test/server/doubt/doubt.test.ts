@@ -8,6 +8,7 @@ import { type Protocol, protocol, send, sync, synchronous } from '../../../proto
 import { check } from '../../../server/checker/index.js'
 import { Examiner } from '../../../server/doubt/examiner.js'
 import { doubt } from '../../../server/doubt/index.js'
+import { withOnlyFault } from '../../../server/doubt/variations.js'
 import { textOfReport } from '../../../server/text/index.js'
 import type { DoubtReport } from '../../../server/wire/doubt/doubt.js'
 import { longTest } from '../../effort.js'
@@ -143,6 +144,28 @@ test('a fault that is tried alone is tried with exact clocks', async () => {
   const exact = await statesOf(0, false)
   assert.equal(await statesOf(0.2, true), exact)
   assert.ok((await statesOf(0.2, false)) > exact)
+})
+
+test('slower messages are tried alone with exact clocks, too', () => {
+  const timing = synchronous({ delta: 0, drift: 0.2, tick: 10 })
+  const drifting = tankOf(machine, 0).with({ nodes: { tank: { count: 2 } }, timing })
+  assert.deepEqual(withOnlyFault(drifting, 'messages that take up to 10 ms').timing, { ...timing, delta: 10, drift: 0 })
+})
+
+test('a fault that the declared ones bury in states is found alone, with the whole limit', async () => {
+  const pinger = createMachine({ entry: Array.from({ length: 7 }, (_, n) => send('counter1', { type: 'ping', n })) })
+  const counter = createMachine({
+    context: { n: 0 },
+    on: { ping: { actions: assign({ n: ({ context }) => context.n + 1 }) } },
+  })
+  const pings = protocol({
+    name: 'Pings',
+    nodes: { pinger: { machine: pinger }, counter: { machine: counter } },
+    properties: ({ always }) => ({ 'at most seven': always(({ counter }) => counter[0].context.n <= 7) }),
+  })
+  const lossy = pings.with({ network: { loss: 'unbounded' } })
+  const { faults } = await doubt(lossy, { threads: 1, states: 300, wider: false })
+  assert.equal(faults.find(({ name }) => name === 'one duplicated message')!.outcome, 'breaks')
 })
 
 test('a sync() and a durable key are left out, and one run kills both', async () => {
