@@ -2,5 +2,5 @@
 
 export { disagreementOf } from './disagreement.js'
 export { checkHistory, type HistoryReport } from './history.js'
-export { type HistoryEvent, type Operation, operationsOf } from './operations.js'
+export { checkEventType, failedOperationsOf, type HistoryEvent, type Operation, operationsOf } from './operations.js'
 export { UnjudgedOperations, type Violation, violationOf } from './violation.js'

@@ -7,9 +7,22 @@ export type HistoryEvent = {
   readonly time?: number
 } & (
   | { readonly type: 'invoke'; readonly operation: unknown }
-  /** Response to the last operation that the process invoked. */
-  | { readonly type: 'respond'; readonly result?: unknown }
+  /**
+   * End of the last operation that the process invoked. As in Jepsen, `ok` (or `respond`) means that it took effect and
+   * returned `result`, `fail` that it had no effect, and `info` that it may take effect at any later time, or never.
+   */
+  | { readonly type: 'respond' | 'ok' | 'fail' | 'info'; readonly result?: unknown }
 )
+
+const eventTypes: readonly HistoryEvent['type'][] = ['invoke', 'respond', 'ok', 'fail', 'info']
+
+/** @param place of the event, for the message @throws ProtocolError if the event has an unknown type */
+export function checkEventType({ type }: HistoryEvent, place: () => string): void {
+  if (eventTypes.includes(type)) return
+  throw new ProtocolError(
+    `${place()}: unknown type ${JSON.stringify(type)}. Use "invoke" for a call, and "ok" (or "respond"), "fail" or "info" for its end.`,
+  )
+}
 
 /** An operation with its invocation and its response. */
 export interface Operation {
@@ -24,23 +37,30 @@ export interface Operation {
 }
 
 /**
- * Operations of a history, in the order of their invocations. If a process invokes an operation before the response to
- * its last one, the last one is abandoned and never gets a response.
+ * Operations of a history that may have taken effect, in the order of their invocations. If a process invokes an
+ * operation before the end of its last one, the last one is abandoned and never gets a response.
  *
- * @throws ProtocolError if a response has no invocation, or if times decrease
+ * @throws ProtocolError if an event has an unknown type or ends no operation, or if times decrease
  */
-export function operationsOf(events: readonly HistoryEvent[]): Operation[] {
-  const operations: Operation[] = []
+export const operationsOf = (events: readonly HistoryEvent[]): Operation[] => pairedEvents(events).operations
+
+/** Operations that ended with `fail`, in the order of their invocations. They have no response. */
+export const failedOperationsOf = (events: readonly HistoryEvent[]): Operation[] => pairedEvents(events).failed
+
+function pairedEvents(events: readonly HistoryEvent[]): { operations: Operation[]; failed: Operation[] } {
+  const all: Operation[] = []
+  const failed = new Set<Operation>()
   const underWay = new Map<string, number>()
   let latest = Number.NEGATIVE_INFINITY
   events.forEach((event, place) => {
     const { process, time } = event
+    checkEventType(event, () => `Event ${place + 1} of the history`)
     if (time !== undefined && time < latest) {
       throw new ProtocolError(`Event ${place + 1} of the history is earlier than the one before it: sort it by time.`)
     }
     latest = time ?? latest
     if (event.type === 'invoke') {
-      underWay.set(process, operations.push({ process, operation: event.operation, invoked: place }) - 1)
+      underWay.set(process, all.push({ process, operation: event.operation, invoked: place }) - 1)
       return
     }
     const number = underWay.get(process)
@@ -50,9 +70,12 @@ export function operationsOf(events: readonly HistoryEvent[]): Operation[] {
       )
     }
     underWay.delete(process)
-    operations[number] = { ...operations[number], responded: place, result: event.result }
+    const { operation, invoked } = all[number]
+    if (event.type === 'fail') failed.add(all[number])
+    else if (event.type !== 'info')
+      all[number] = { process, operation, invoked, responded: place, result: event.result }
   })
-  return operations
+  return { operations: all.filter((one) => !failed.has(one)), failed: all.filter((one) => failed.has(one)) }
 }
 
 /**

@@ -19,7 +19,8 @@ export type OperationEvent = {
   readonly time?: number
 } & (
   | { readonly type: 'invoke'; readonly operation: JsonValue }
-  | { readonly type: 'respond'; readonly result?: JsonValue }
+  /** `fail`: the operation had no effect. `info`: it may still take effect. A logged `ok` is read as `respond`. */
+  | { readonly type: 'respond' | 'fail' | 'info'; readonly result?: JsonValue }
 )
 
 /** One entry of a system's log. */

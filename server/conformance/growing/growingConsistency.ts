@@ -21,6 +21,8 @@ export interface GrowingOperation extends Omit<LoggedOperation, 'invoked'> {
 export interface GrowingConsistency {
   called(operation: GrowingOperation): void
   answered(operation: GrowingOperation): Violation | undefined
+  /** Takes back an operation that had no effect. Earlier responses may have depended on it. */
+  failed(operation: GrowingOperation): Violation | undefined
   /** Called at the end of the log, to check the remaining operations. */
   ended(): Violation | undefined
 }
@@ -32,6 +34,7 @@ const firstJudged = 64
 /** Keeps all operations, and rechecks the history whenever it has doubled, which amortises the cost per operation. */
 export class WholeHistory implements GrowingConsistency {
   readonly #operations: GrowingOperation[] = []
+  readonly #failed = new Set<GrowingOperation>()
   #answers = 0
   #next = firstJudged
 
@@ -53,8 +56,14 @@ export class WholeHistory implements GrowingConsistency {
     return this.ended()
   }
 
+  failed(operation: GrowingOperation): Violation | undefined {
+    this.#failed.add(operation)
+    return this.answered()
+  }
+
   ended(): Violation | undefined {
-    return pure(() => violationOf(this.kind, sequentialOf(this, new CanonicalValues()), this.#operations))
+    const operations = this.#operations.filter((operation) => !this.#failed.has(operation))
+    return pure(() => violationOf(this.kind, sequentialOf(this, new CanonicalValues()), operations))
   }
 }
 
@@ -93,6 +102,10 @@ export class GrowingLinearizability implements GrowingConsistency {
     return this.#partOf(operation).answered(operation)
   }
 
+  failed(operation: GrowingOperation): Violation | undefined {
+    return this.#partOf(operation).failed(operation)
+  }
+
   ended(): Violation | undefined {
     for (const part of this.#parts.values()) {
       const violation = part.ended()
@@ -128,6 +141,8 @@ class Part implements GrowingConsistency {
   #now: Era
   #history: Linearizations
   #state: number
+  /** Calls and responses of this era, each with the state before it, so that a failed call can be taken back. */
+  #events: { readonly operation: GrowingOperation; readonly isCall: boolean; readonly before: number }[] = []
   readonly #open = new Set<string>()
   /** Fallback checker, used once there are too many linearizations to track. */
   #whole: WholeHistory | undefined
@@ -146,15 +161,28 @@ class Part implements GrowingConsistency {
     this.#now.operations.push(operation)
     this.#open.add(operation.lane)
     if (this.#open.size > maxOpen) this.#whole = new WholeHistory('linearizable', this.#now.spec, this.#now.operations)
-    else this.#state = pure(() => this.#history.invoke(this.#state, operation.lane, operation.operation))
+    else this.#take(operation, true)
   }
 
   answered(operation: GrowingOperation): Violation | undefined {
     if (this.#whole) return this.#whole.answered()
     this.#open.delete(operation.lane)
-    this.#state = pure(() => this.#history.respond(this.#state, operation.lane, operation.result))
+    this.#take(operation, false)
     if (this.#state === unexplained) return this.#reason()
     if (this.#now.operations.length >= eraLength) this.#beginEra()
+    return undefined
+  }
+
+  failed(operation: GrowingOperation): Violation | undefined {
+    if (this.#whole) return this.#whole.failed(operation)
+    this.#open.delete(operation.lane)
+    this.#now.operations.splice(this.#now.operations.lastIndexOf(operation), 1)
+    const [call, ...later] = this.#events.splice(this.#events.findLastIndex((event) => event.operation === operation))
+    this.#state = call.before
+    for (const event of later) {
+      this.#take(event.operation, event.isCall)
+      if (this.#state === unexplained) return this.#reason()
+    }
     return undefined
   }
 
@@ -162,9 +190,19 @@ class Part implements GrowingConsistency {
     return this.#whole?.ended()
   }
 
+  #take(operation: GrowingOperation, isCall: boolean): void {
+    const before = this.#state
+    this.#events.push({ operation, isCall, before })
+    this.#state = pure(() =>
+      isCall
+        ? this.#history.invoke(before, operation.lane, operation.operation)
+        : this.#history.respond(before, operation.lane, operation.result),
+    )
+  }
+
   /** A specification that starts in the current state; `undefined` if that is ambiguous or an operation is pending. */
   certain(): SequentialSpec | undefined {
-    if (this.#whole) return undefined
+    if (this.#whole || this.#open.size > 0) return undefined
     if (this.#state === this.#history.initial) return this.#now.spec
     const [part] = this.#history.content(this.#state) as Set<
       [unknown, Map<string, unknown>, Set<[unknown, unknown, Map<unknown, number>]>]
@@ -180,6 +218,7 @@ class Part implements GrowingConsistency {
     const spec = this.certain()
     if (!spec) return
     this.#before = this.#now
+    this.#events = []
     this.#now = { spec, operations: [] }
     this.#history = historyOf(spec)
     this.#state = this.#history.initial

@@ -1,6 +1,6 @@
 /** Checks the operations of a live log against the protocol's consistency models. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import type { HistoryEvent } from '../../history/index.js'
+import { checkEventType, type HistoryEvent } from '../../history/index.js'
 import { propertiesOf } from '../../properties/index.js'
 import type { PropertyReport } from '../../wire/report.js'
 import { satisfiedConsistency, violatedConsistency } from '../operations/consistency.js'
@@ -79,6 +79,7 @@ export class GrowingOperations {
   /** Pairs a response with its invocation. Events must be passed in the order of the log. */
   #joined({ event, place }: LoggedEvent): Pick<Held, 'operation' | 'event'> {
     const { process } = event
+    checkEventType(event, () => `${this.file}, ${place}`)
     if (event.type === 'invoke') {
       const operation = { process, operation: event.operation, invoked: 0, called: place, lane: process }
       this.#open.set(process, operation)
@@ -91,7 +92,7 @@ export class GrowingOperations {
         `${this.file}, ${place}: ${process} gets an answer, but has no open operation. Log the call before it.`,
       )
     this.#open.delete(process)
-    operation.answered = place
+    if (event.type !== 'info') operation.answered = place
     return { event, operation }
   }
 
@@ -108,7 +109,7 @@ export class GrowingOperations {
     const last = this.#held.findLastIndex(({ read }) => read <= until)
     if (last < 0) return
     const due = this.#held.slice(0, last + 1).reduce((most, { event }) => Math.max(most, event.time!), 0)
-    const rank = ({ event }: Held) => Number(event.type === 'respond')
+    const rank = ({ event }: Held) => Number(event.type !== 'invoke')
     const sorted = this.#held.toSorted((a, b) => a.event.time! - b.event.time! || rank(a) - rank(b))
     const count = sorted.findIndex(({ event }) => event.time! > due)
     const released = count < 0 ? sorted : sorted.slice(0, count)
@@ -124,9 +125,14 @@ export class GrowingOperations {
       for (const { name, judge } of this.#models) if (!(name in this.broken)) judge.called(operation)
       return
     }
+    if (event.type === 'info') return
+    this.#lanes.delete(operation.lane)
+    if (event.type === 'fail') {
+      for (const { name, kind, judge } of this.#models) this.#judged(name, kind, () => judge.failed(operation))
+      return
+    }
     operation.responded = this.#moment++
     operation.result = withoutNull(event.result)
-    this.#lanes.delete(operation.lane)
     for (const { name, kind, judge } of this.#models) this.#judged(name, kind, () => judge.answered(operation))
   }
 

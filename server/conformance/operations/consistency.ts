@@ -6,7 +6,7 @@ import { CanonicalValues, pure, sequentialOf, UnknownAccess } from '../../semant
 import type { PropertyReport } from '../../wire/report.js'
 import { listed, plural } from '../../wire/text/amounts.js'
 import { answersFit } from '../claims.js'
-import type { LoggedOperation } from './loggedOperations.js'
+import type { LoggedHistory, LoggedOperation } from './loggedOperations.js'
 import { returningNoNull, withoutNull } from './nothing.js'
 import { conflictTrace } from './operationsTrace.js'
 
@@ -18,11 +18,7 @@ type Reports = { readonly [name: string]: PropertyReport }
  *
  * @param file name of the log; `undefined` for a list of entries
  */
-export function consistencyVerdicts(
-  protocol: Protocol,
-  operations: readonly LoggedOperation[],
-  file?: string,
-): Reports {
+export function consistencyVerdicts(protocol: Protocol, { operations, failed }: LoggedHistory, file?: string): Reports {
   const given = operations.map((operation) => ({ ...operation, result: withoutNull(operation.result) }))
   const log = file ?? 'the run'
   const broken = propertiesOf(protocol).flatMap(([name, property]) => {
@@ -35,7 +31,10 @@ export function consistencyVerdicts(
     return report ? [[name, report] as const] : []
   })
   const reports = Object.fromEntries(broken)
-  return { ...satisfiedConsistency(protocol, operations.length, log, (name) => !(name in reports)), ...reports }
+  return {
+    ...satisfiedConsistency(protocol, operations.length + failed.length, log, (name) => !(name in reports)),
+    ...reports,
+  }
 }
 
 /** Verdict on a consistency model that is violated or cannot be judged; `undefined` if it is satisfied. */

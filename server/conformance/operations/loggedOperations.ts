@@ -1,6 +1,6 @@
 /** Pairs the invocations and responses in a log into operations. */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import type { HistoryEvent, Operation } from '../../history/index.js'
+import { checkEventType, type HistoryEvent, type Operation } from '../../history/index.js'
 
 /** The call or the answer of an operation, with its place in the log. */
 export interface LoggedEvent {
@@ -15,6 +15,14 @@ export interface LoggedOperation extends Operation {
   readonly answered?: string
 }
 
+/** The operations of a log, each list in the order of the calls. */
+export interface LoggedHistory {
+  /** Operations that may have taken effect. */
+  readonly operations: readonly LoggedOperation[]
+  /** Operations that ended with `fail`. */
+  readonly failed: readonly LoggedOperation[]
+}
+
 /** An invocation and its response as indices into the events, before their order in the history is known. */
 interface Joined {
   process: string
@@ -23,24 +31,30 @@ interface Joined {
 }
 
 /**
- * Operations of a log, in the order of their calls.
+ * Pairs the events of a log.
  *
  * @param events in the order in which they are written; the events of one entry stand together
  * @param byTime true to order the events by timestamp, provided that all have one. Of two events at the same time, a
  *   call comes first, because nobody knows which was earlier. Without times, the written order counts.
- * @throws ProtocolError if an answer has no call
+ * @throws ProtocolError if an answer has no call, or an event has an unknown type
  */
-export function operationsOfLog(events: readonly LoggedEvent[], byTime: boolean, file?: string): LoggedOperation[] {
+export function operationsOfLog(events: readonly LoggedEvent[], byTime: boolean, file?: string): LoggedHistory {
   const momentOf = momentsOf(events, byTime)
-  return joined(events, file)
-    .map(({ process, call, answer }): LoggedOperation => {
-      const { operation } = events[call].event as HistoryEvent & { type: 'invoke' }
-      const called = { process, operation, invoked: momentOf[call], called: events[call].place }
-      if (answer === undefined) return called
-      const { result } = events[answer].event as HistoryEvent & { type: 'respond' }
-      return { ...called, responded: momentOf[answer], result, answered: events[answer].place }
-    })
-    .sort((one, other) => one.invoked - other.invoked)
+  const operations: LoggedOperation[] = []
+  const failed: LoggedOperation[] = []
+  const all = joined(events, file).sort((one, other) => momentOf[one.call] - momentOf[other.call])
+  for (const { process, call, answer } of all) {
+    const { operation } = events[call].event as HistoryEvent & { type: 'invoke' }
+    const called = { process, operation, invoked: momentOf[call], called: events[call].place }
+    if (answer === undefined || events[answer].event.type === 'info') {
+      operations.push(called)
+      continue
+    }
+    const { type, result } = events[answer].event as Exclude<HistoryEvent, { type: 'invoke' }>
+    if (type === 'fail') failed.push({ ...called, answered: events[answer].place })
+    else operations.push({ ...called, responded: momentOf[answer], result, answered: events[answer].place })
+  }
+  return { operations, failed }
 }
 
 /** Pairs each response with the invocation in the same log entry, or else with the last one of its process. */
@@ -50,6 +64,8 @@ function joined(events: readonly LoggedEvent[], file: string | undefined): Joine
   const free = new Map<string, number>()
   for (const [index, { event, place }] of events.entries()) {
     const { process, type } = event
+    const where = () => (file === undefined ? `${place} of the run` : `${file}, ${place}`)
+    checkEventType(event, where)
     if (type === 'invoke') {
       const operation: Joined = { process, call: index }
       all.push(operation)
@@ -58,8 +74,9 @@ function joined(events: readonly LoggedEvent[], file: string | undefined): Joine
     }
     const operation = open.get(process)
     if (!operation) {
-      const where = file === undefined ? `${place} of the run` : `${file}, ${place}`
-      throw new ProtocolError(`${where}: ${process} gets an answer, but has no open operation. Log the call before it.`)
+      throw new ProtocolError(
+        `${where()}: ${process} gets an answer, but has no open operation. Log the call before it.`,
+      )
     }
     open.delete(process)
     operation.answer = index
@@ -91,7 +108,7 @@ function freeProcess(
 function momentsOf(events: readonly LoggedEvent[], byTime: boolean): readonly number[] {
   const indices = events.map((_, index) => index)
   if (!byTime || events.some(({ event }) => event.time === undefined)) return indices
-  const rank = ({ event }: LoggedEvent) => Number(event.type === 'respond')
+  const rank = ({ event }: LoggedEvent) => Number(event.type !== 'invoke')
   const order = indices.sort(
     (a, b) => events[a].event.time! - events[b].event.time! || rank(events[a]) - rank(events[b]) || a - b,
   )

@@ -19,28 +19,30 @@ export function jsonLinesIn(lines: readonly string[], file: string): LogEntry[] 
     lines.reduce((count, content) => (content.trim() === '' ? count : count + 1), 0),
     file,
   )
+  const calling = new Set<string>()
   return lines.flatMap((content, index) => {
-    return content.trim() === '' ? [] : [jsonLineIn(content, file, index + 1)]
+    return content.trim() === '' ? [] : [jsonLineIn(content, file, index + 1, calling)]
   })
 }
 
-/** Parses one line into a log entry. */
-export function jsonLineIn(content: string, file: string, line: number): LogEntry {
+/** Parses one line into a log entry. @param calling see `operationEventIn` */
+export function jsonLineIn(content: string, file: string, line: number, calling: Set<string>): LogEntry {
   const value = parsed(content, file, line)
   checkLevels(value, file, `line ${line}`)
-  return entryIn(value, file, `line ${line}`)
+  return entryIn(value, file, `line ${line}`, calling)
 }
 
 /** The entries of a log that is one JSON array. */
 export function jsonEntriesIn(values: readonly unknown[], file: string): LogEntry[] {
   checkEntries(values.length, file)
-  return values.map((value, index) => entryIn(value, file, `entry ${index + 1}`))
+  const calling = new Set<string>()
+  return values.map((value, index) => entryIn(value, file, `entry ${index + 1}`, calling))
 }
 
-function entryIn(value: unknown, file: string, place: string): LogEntry {
+function entryIn(value: unknown, file: string, place: string, calling: Set<string>): LogEntry {
   if (!isObject(value))
     throw new LogError(file, place, 'an entry must be an object, such as { "deliver": "vote", "to": "server1" }.')
-  const event = operationEventIn(value)
+  const event = operationEventIn(value, calling)
   if (event) {
     const { time } = event
     return { place, ...entryOfOperation(event), causes: [], ...(time !== undefined && { time }) }

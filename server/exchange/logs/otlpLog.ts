@@ -82,7 +82,8 @@ export function otlpEntriesIn(documents: readonly OtlpDocument[], file: string, 
     const time = nanoseconds === undefined ? {} : { time: millisecondsAt(nanoseconds) }
     const { [entryAttribute]: entry, ...fields } = attributes
     const words = typeof entry === 'string' ? parsed(entry, file) : undefined
-    const event = isObject(words) && operationEventIn(words)
+    // The attribute holds only our own words, so there `ok`, `fail` and `info` always end an operation.
+    const event = isObject(words) && operationEventIn(words, new Set([String(words.process).normalize()]))
     if (event) return { place, ...entryOfOperation({ ...event, ...time }), causes: remoteCauses, ...time }
     if (isObject(words) && usesWords(words)) {
       return {

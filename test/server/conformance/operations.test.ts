@@ -168,3 +168,19 @@ test('a log in which no entry is a step proves nothing', async () => {
   const { properties, asExpected } = await conforms(map, log, { entry: () => undefined })
   assert.deepEqual([properties[explains].verdict, asExpected], ['unknown', false])
 })
+
+test('ok, fail and info end an open operation as in Jepsen', async () => {
+  const readable = async (type: string) => {
+    const logs = [null, 1].map((seen) => [call('a', put(1)), { process: 'a', type }, call('b', get), answer('b', seen)])
+    return (await Promise.all(logs.map((log) => verdictsOf(log)))).map(([, asExpected]) => asExpected)
+  }
+  assert.deepEqual(await readable('ok'), [false, true])
+  assert.deepEqual(await readable('fail'), [true, false])
+  assert.deepEqual(await readable('info'), [true, true])
+  await assert.rejects(readable('done'), /line 2/)
+  const other = logOf([{ process: 'b', type: 'ok' }, call('a', get), { process: 'a', type: 'info', msg: 'retrying' }])
+  assert.deepEqual(
+    other.entries.map(({ text }) => text),
+    ['ok', 'calls get(a)', 'retrying'],
+  )
+})

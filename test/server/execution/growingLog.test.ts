@@ -187,6 +187,21 @@ test('operations are judged as they come, however many there were', async (conte
   assert.match(bad.properties['like one map'].text, /^a's get\(a\) returned 398, although .* after line 1602 of run/)
 })
 
+test('an operation that fails is taken back, also after a read has seen it', async (context) => {
+  const file = newLog(context)
+  const ending = (type: string) => [
+    { process: 'a', type: 'invoke', operation: { type: 'put', key: 'a', value: 1 } },
+    { process: 'b', type: 'invoke', operation: { type: 'get', key: 'a' } },
+    { process: 'b', type: 'ok', result: 1 },
+    { process: 'a', type },
+  ]
+  writeFileSync(file, lines(...ending('info')))
+  assert.deepEqual(verdictsIn(await followed(map, file, [[4, nothing]])), { [answersFit]: 'holds' })
+  writeFileSync(file, lines(...ending('fail')))
+  const bad = await followed(map, file, [[Number.POSITIVE_INFINITY, nothing]])
+  assert.match(bad.properties['like one map'].text, /^b's get\(a\) returned 1\. No order fits/)
+})
+
 test('what is no entry is reported with its line', async (context) => {
   const file = newLog(context)
   writeFileSync(file, `${lines(work(1))}{"deliver": "wo\n`)

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { kvMap, queue, register } from '../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../protocols/model/index.js'
-import { checkHistory, type HistoryEvent, operationsOf } from '../../../server/history/index.js'
+import { checkHistory, failedOperationsOf, type HistoryEvent, operationsOf } from '../../../server/history/index.js'
 import { hasOrder, randomHistory } from './randomHistory.js'
 
 const verdicts = { yes: 0, no: 0 }
@@ -155,4 +155,13 @@ test('a history that makes no sense is refused in words', () => {
     () => checkHistory(register(0), [invoke('a', { type: 'raed' }), respond('a', 0)]),
     /failed on the operation .*"raed".*it has read, write/,
   )
+})
+
+test('ok, fail and info mean what they mean in Jepsen, and other words are refused', () => {
+  const history = (type: string, seen: number) =>
+    [invoke('a', write(1)), { process: 'a', type }, invoke('b', read), respond('b', seen)] as HistoryEvent[]
+  const readable = (end: string) => [0, 1].filter((seen) => checkHistory(register(0), history(end, seen)).linearizable)
+  assert.deepEqual(['respond', 'ok', 'fail', 'info'].map(readable), [[1], [1], [0], [0, 1]])
+  assert.deepEqual(failedOperationsOf(history('fail', 0)), [{ process: 'a', operation: write(1), invoked: 0 }])
+  assert.throws(() => readable('done'), /Event 2 of the history: unknown type "done"/)
 })

@@ -8,6 +8,7 @@ import { GrowingSpans } from './growingSpans.js'
 
 export class GrowingEntries {
   /** `undefined` until the first line has shown the format. */
+  readonly #calling = new Set<string>()
   #format: 'jsonl' | 'otlp' | undefined
   readonly #spans: GrowingSpans
 
@@ -27,7 +28,7 @@ export class GrowingEntries {
     const entries = lines.flatMap(({ text, number }) => {
       if (text.trim() === '') return []
       this.#format ??= this.#formatOf(text, number)
-      if (this.#format === 'jsonl') return [jsonLineIn(text, this.file, number)]
+      if (this.#format === 'jsonl') return [jsonLineIn(text, this.file, number, this.#calling)]
       this.#spans.add({ value: parsed(text, this.file, number), line: number }, now)
       return []
     })
