@@ -2,6 +2,7 @@
 export { type AppendOnlyLogOperation, appendOnlyLog } from './appendOnlyLog.js'
 export { type CompareAndSetOperation, compareAndSet } from './compareAndSet.js'
 export { type KvMapOperation, kvMap } from './kvMap.js'
+export { type ListMapOperation, listMap } from './listMap.js'
 export { maelstrom } from './maelstrom/index.js'
 export * from './parts/index.js'
 export { type QueueOperation, queue } from './queue.js'

@@ -1,7 +1,14 @@
 /** The library: everything that declares protocols and scenarios. Authors import it from `protocol-notebook`. */
 
 export { choose, toss } from './actions/choice.js'
-export { invoke, type OfProcess, type Outcome, respond, type SequentialSpec } from './actions/linearizability.js'
+export {
+  invoke,
+  type OfProcess,
+  type Outcome,
+  type RespondOptions,
+  respond,
+  type SequentialSpec,
+} from './actions/linearizability.js'
 export { broadcast, type Message, type NodeId, type NodeInput, reply, send } from './actions/messages.js'
 export { boot, orderOf, retire } from './actions/orders.js'
 export { isSync, sync } from './actions/storage.js'
@@ -18,6 +25,7 @@ export type {
   ChildView,
   EnvelopeView,
   ErrorOptions,
+  IsolationLevel,
   MonitorInput,
   NodeView,
   Observation,

@@ -153,6 +153,9 @@ export type WeakPromise =
   | 'serializable'
   | 'snapshotIsolation'
 
+/** Isolation levels of transactions, from the weakest to the strongest. */
+export type IsolationLevel = 'readCommitted' | 'snapshotIsolation' | 'serializable' | 'strictlySerializable'
+
 /** A property of a protocol with states of type `S`. The functions of {@link PropertyKinds} make properties. */
 export type Property<S> = ReasonOptions<never[]> &
   (
@@ -194,7 +197,7 @@ export type Property<S> = ReasonOptions<never[]> &
         readonly options?: PathOptions | undefined
       }
     | { readonly kind: 'causally'; readonly relation: (earlier: never, later: never) => boolean }
-    | { readonly kind: 'linearizable' | WeakPromise; readonly spec: SequentialSpec }
+    | { readonly kind: 'linearizable' | WeakPromise | IsolationLevel; readonly spec: SequentialSpec }
     | ({ readonly kind: 'refines'; readonly spec: AnyStateMachine } & RefinementMapping<
         S,
         StateValue,
@@ -358,11 +361,26 @@ export interface PropertyKinds<S, Type extends string = string, Observed = Obser
    */
   serializable(spec: SequentialSpec, options?: ReasonOptions<[state: S]>): Property<S>
   /**
+   * Strict serializability: like `serializable`, and a transaction that ended before another one began comes first in
+   * the serial order.
+   *
+   * @param spec see `serializable`
+   */
+  strictlySerializable(spec: SequentialSpec, options?: ReasonOptions<[state: S]>): Property<S>
+  /**
+   * Read committed: the writes of the transactions take effect in one serial order, and each read sees the state after
+   * some of the earlier transactions, or what its own transaction has written (Adya's PL-2). So updates may be lost,
+   * and two reads of one transaction may see different states.
+   *
+   * @param spec see `serializable`; it needs `accessOf`
+   */
+  readCommitted(spec: SequentialSpec, options?: ReasonOptions<[state: S]>): Property<S>
+  /**
    * Snapshot isolation: every transaction reads from a snapshot: the state after some of the earlier transactions. If
    * it writes a value, no other transaction has written that value since the snapshot (Berenson et al., 1995). So each
    * of two transactions may miss what the other writes (write skew).
    *
-   * @param spec see `serializable`; its operations must only read or only write
+   * @param spec see `serializable`; its operations must only read, only write or only append
    */
   snapshotIsolation(spec: SequentialSpec, options?: ReasonOptions<[state: S]>): Property<S>
   /**
@@ -451,6 +469,8 @@ const plainKinds: PropertyKinds<never> = {
   readYourWrites: (spec) => ({ kind: 'readYourWrites', spec }),
   monotonicReads: (spec) => ({ kind: 'monotonicReads', spec }),
   serializable: (spec) => ({ kind: 'serializable', spec }),
+  strictlySerializable: (spec) => ({ kind: 'strictlySerializable', spec }),
+  readCommitted: (spec) => ({ kind: 'readCommitted', spec }),
   snapshotIsolation: (spec) => ({ kind: 'snapshotIsolation', spec }),
   refines: (spec, mapping) => ({ kind: 'refines', spec, events: mapping?.events, map: mapping?.map }),
 }

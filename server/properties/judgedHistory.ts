@@ -1,5 +1,12 @@
 import type { EventObject } from 'xstate'
-import { disagreementOf, type HistoryEvent, operationsOf, violationOf } from '../history/index.js'
+import {
+  disagreementOf,
+  failedOperationsOf,
+  type HistoryEvent,
+  type Operation,
+  operationsOf,
+  violationOf,
+} from '../history/index.js'
 import { historyObservation, type Model, sequentialOf } from '../semantics/index.js'
 import { operationText } from '../wire/text/operations.js'
 import { valueText } from '../wire/text/values.js'
@@ -31,24 +38,32 @@ export function judgedHistory(
     const historyEvent = historyObservation(event, model.nodes[node].id)
     return historyEvent ? [{ step, event: historyEvent }] : []
   })
-  const operations = operationsOf(history.map(({ event }) => event))
+  const events = history.map(({ event }) => event)
+  const [operations, failed] = [operationsOf(events), failedOperationsOf(events)]
   const sequential = sequentialOf(property, model.values)
-  const isRepeated = ({ responded }: (typeof operations)[number]) =>
+  const isRepeated = ({ responded }: Operation) =>
     loop !== undefined && responded !== undefined && history[responded].step > loop
   const violation =
     property.kind === 'eventuallyConsistent'
       ? disagreementOf(sequential, operations, isRepeated)
-      : violationOf(property.kind, sequential, operations)
+      : violationOf(property.kind, sequential, operations, failed)
   const conflict = violation?.conflict.map(({ invoked }) => invoked) ?? []
+  const withFailure = (one: Operation): Operation => ({
+    ...one,
+    responded: events.findIndex(({ process }, at) => at > one.invoked && process === one.process),
+    result: 'failed',
+  })
   return {
     text: violation?.text,
-    operations: operations.map(({ process, operation, invoked, responded, result }) => ({
-      process,
-      text: operationText(operation),
-      invoked: history[invoked].step,
-      ...(responded !== undefined && { responded: history[responded].step }),
-      ...(result !== undefined && { result: valueText(result) }),
-      conflicting: conflict.includes(invoked),
-    })),
+    operations: [...operations, ...failed.map(withFailure)]
+      .sort((one, other) => one.invoked - other.invoked)
+      .map(({ process, operation, invoked, responded, result }) => ({
+        process,
+        text: operationText(operation),
+        invoked: history[invoked].step,
+        ...(responded !== undefined && { responded: history[responded].step }),
+        ...(result !== undefined && { result: valueText(result) }),
+        conflicting: conflict.includes(invoked),
+      })),
   }
 }

@@ -16,7 +16,15 @@ export { finalStates, isResultIn } from './consistency/finalStates.js'
 export { Histories, tooManyOrders } from './consistency/histories.js'
 export { breaksCausality, judges } from './consistency/judges.js'
 export { mostWork, type Work } from './consistency/order.js'
-export { sequentialOf } from './consistency/transactions.js'
+export { byKey, type Change, type Move, Moves, type Part, SpecifiedPart } from './consistency/transactions/moves.js'
+export { serialOrder, type Task } from './consistency/transactions/serialOrder.js'
+export {
+  isIsolationLevel,
+  type Step as TransactionStep,
+  sequentialOf,
+  singleOf,
+  stepsOf,
+} from './consistency/transactions/transactions.js'
 export {
   type Gaps,
   guardText,

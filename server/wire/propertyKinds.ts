@@ -64,6 +64,8 @@ export const propertyKinds = {
   eventuallyConsistent: { decidedBy: 'observations', ofOperations: true, demand: 'right answers' },
   readYourWrites: { decidedBy: 'observations', ofOperations: true },
   serializable: { decidedBy: 'observations', ofOperations: true },
+  strictlySerializable: { decidedBy: 'observations', ofOperations: true },
+  readCommitted: { decidedBy: 'observations', ofOperations: true },
   snapshotIsolation: { decidedBy: 'observations', ofOperations: true },
 } as const satisfies { readonly [kind: string]: PropertyTraits }
 

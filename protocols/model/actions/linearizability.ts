@@ -44,9 +44,14 @@ export interface SequentialSpec<State = unknown, Operation = unknown, Result = u
   /**
    * Returns `'read'` for an operation that returns a value and changes nothing, `'write'` for an operation that
    * replaces the value, whatever it was before, and `undefined` for any other operation. `causallyConsistent`,
-   * `monotonicReads`, `readYourWrites` and `snapshotIsolation` need this function.
+   * `monotonicReads`, `readYourWrites`, `readCommitted` and `snapshotIsolation` need this function.
    */
   accessOf?(operation: Operation): 'read' | 'write' | undefined
+  /**
+   * True for an operation that adds one item to the end of the list that reads return. Isolation levels count it as a
+   * write. `accessOf` returns `undefined` for it, because it does not replace the value.
+   */
+  isAppend?(operation: Operation): boolean
 }
 
 /**
@@ -64,16 +69,27 @@ export interface OfProcess<C extends MachineContext, X extends EventObject, E ex
   readonly process?: Expression<C, X, E, string>
 }
 
+/** Options of {@link respond}. */
+export interface RespondOptions<C extends MachineContext, X extends EventObject, E extends EventObject>
+  extends OfProcess<C, X, E> {
+  /**
+   * True if the operation certainly did not take effect, such as an aborted transaction. Nobody may then see its
+   * writes, and its result is not judged. If the outcome is unknown, as after a timeout, do not respond at all.
+   */
+  readonly failed?: Expression<C, X, E, boolean>
+}
+
 function observing<C extends MachineContext, X extends EventObject, P extends Params, E extends EventObject>(
   type: 'invoke' | 'respond',
   key: 'operation' | 'result',
   value: unknown,
-  { process }: OfProcess<C, X, E>,
+  { process, failed }: RespondOptions<C, X, E>,
 ): KitAction<C, X, P, E> {
   const action = emit((args: Args) => ({
     type,
     [key]: evaluated(value, args),
     ...(process !== undefined && { process: evaluated<unknown>(process, args) }),
+    ...(Boolean(evaluated<unknown>(failed, args)) && { failed: true }),
   }))
   return madeBy(type, action) as unknown as KitAction<C, X, P, E>
 }
@@ -104,7 +120,7 @@ export const invoke = <
  *
  * @param result a plain value, or a function of `{ context, event }` that returns one; `undefined` if the operation
  *   returns nothing
- * @param of `process`: name of the process, if the node hosts several
+ * @param of `process`: name of the process, if the node hosts several. `failed`: the operation did not take effect.
  * @example on: { got: { actions: respond(({ event }) => event.value) } }
  */
 export const respond = <
@@ -114,5 +130,5 @@ export const respond = <
   E extends EventObject = never,
 >(
   result?: Expression<C, X, E, Plain>,
-  of: OfProcess<C, X, E> = {},
+  of: RespondOptions<C, X, E> = {},
 ): KitAction<C, X, P, E> => observing('respond', 'result', result, of)

@@ -179,6 +179,7 @@ const promisesAboutReads: readonly Property<never>['kind'][] = [
   'monotonicReads',
   'eventuallyConsistent',
   'readYourWrites',
+  'readCommitted',
   'snapshotIsolation',
 ]
 

@@ -63,7 +63,7 @@ export class WholeHistory implements GrowingConsistency {
 
   ended(): Violation | undefined {
     const operations = this.#operations.filter((operation) => !this.#failed.has(operation))
-    return pure(() => violationOf(this.kind, sequentialOf(this, new CanonicalValues()), operations))
+    return pure(() => violationOf(this.kind, sequentialOf(this, new CanonicalValues()), operations, [...this.#failed]))
   }
 }
 

@@ -26,7 +26,7 @@ export function consistencyVerdicts(protocol: Protocol, { operations, failed }: 
     const { kind, spec } = property
     const report = violatedConsistency(name, kind, log, () => {
       const sequential = sequentialOf({ kind, spec: returningNoNull(spec) }, new CanonicalValues())
-      return pure(() => violationOf(kind, sequential, given))
+      return pure(() => violationOf(kind, sequential, given, failed))
     })
     return report ? [[name, report] as const] : []
   })

@@ -67,9 +67,7 @@ export class Agreements {
   respond(state: number, process: string, given: unknown): number {
     const { sequential } = this
     const { count, writes, waiting, believed } = this.#states[state]
-    const operation = waiting.get(process)
-    if (operation === undefined)
-      throw new ProtocolError(`${process} responds, but has no open operation: emit its invocation first.`)
+    const operation = this.#waitingOf(state, process)
     const others = new Map([...waiting].filter(([other]) => other !== process))
     const result = sequential.result(given)
     if (sequential.accessOf(operation) === 'write') {
@@ -99,6 +97,27 @@ export class Agreements {
       believed: next === undefined ? believed : new Map([...believed, [key, next]]),
       mistake: Number(next === undefined || (believed.has(key) && next !== believed.get(key))),
     })
+  }
+
+  /** State after the waiting operation of a process has failed without an effect. Throws like {@link respond}. */
+  fail(state: number, process: string): number {
+    const { count, writes, waiting, believed } = this.#states[state]
+    const operation = this.#waitingOf(state, process)
+    const isWrite = this.sequential.accessOf(operation) === 'write'
+    const latest = writes.findLastIndex((write) => write.process === process)
+    return this.#intern({
+      count,
+      writes: isWrite ? writes.toSpliced(latest, 1) : writes,
+      waiting: new Map([...waiting].filter(([other]) => other !== process)),
+      believed: isWrite ? this.#without(believed, operation) : believed,
+      mistake: 0,
+    })
+  }
+
+  #waitingOf(state: number, process: string): number {
+    const operation = this.#states[state].waiting.get(process)
+    if (operation !== undefined) return operation
+    throw new ProtocolError(`${process} responds, but has no open operation: emit its invocation first.`)
   }
 
   /**

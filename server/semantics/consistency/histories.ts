@@ -1,9 +1,9 @@
-import { ProtocolError, type WeakPromise } from '../../../protocols/model/index.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
 import { unexplained } from '../linearizability/linearizations.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
-import { judges } from './judges.js'
+import { judges, type Timeless } from './judges.js'
 import { mostWork } from './order.js'
-import { isOfTransactions } from './transactions.js'
+import { isIsolationLevel } from './transactions/transactions.js'
 
 export const tooManyOrders =
   'the operations have too many possible orders to try them all. Let the clients invoke fewer operations.'
@@ -32,7 +32,7 @@ export class Histories {
   readonly #numbers = new Map<string, number>()
 
   constructor(
-    readonly promise: WeakPromise,
+    readonly promise: Timeless,
     readonly sequential: Sequential,
   ) {
     this.#intern([])
@@ -54,10 +54,20 @@ export class Histories {
    * @throws ProtocolError if the process has no waiting operation, or if the consistency model cannot be judged
    */
   respond(state: number, process: string, result: unknown): number {
+    return this.#ended(state, process, (operation) => [{ operation, result: this.sequential.result(result) }])
+  }
+
+  /** State after the waiting operation of a process has failed without an effect. Throws like {@link respond}. */
+  fail(state: number, process: string): number {
+    return this.#ended(state, process, () => [])
+  }
+
+  /** @param entriesOf what remains of the waiting operation */
+  #ended(state: number, process: string, entriesOf: (operation: number) => Entry[]): number {
     const { past, waiting: operation } = this.#sessionOf(state, process)
     if (operation === undefined)
       throw new ProtocolError(`${process} responds, but has no open operation: emit its invocation first.`)
-    const answered = [...past, { operation, result: this.sequential.result(result) }]
+    const answered = [...past, ...entriesOf(operation)]
     const isKept = judges[this.promise](
       this.sequential,
       this.#with(state, { process, past: answered, waiting: undefined }).flatMap(operationsOf),
@@ -122,7 +132,7 @@ export class Histories {
       isRead(entry) && entry.operation === before?.operation && entry.result === before.result
     const withoutRepeated = (entries: readonly Entry[]) =>
       entries.filter((entry, at) => !isRepeated(entry, entries[at - 1]))
-    if (isOfTransactions(promise)) return past
+    if (isIsolationLevel(promise)) return past
     if (promise === 'sequentiallyConsistent' || promise === 'causallyConsistent') return withoutRepeated(past)
     const writes = this.#byPart(past.filter((entry) => !isRead(entry)))
     if (promise === 'readYourWrites') return writes
@@ -155,7 +165,7 @@ export class Histories {
 
   /** Id of a state. */
   #intern(given: readonly Session[]): number {
-    const sessions = isOfTransactions(this.promise) ? this.#withoutProcesses(given) : given
+    const sessions = isIsolationLevel(this.promise) ? this.#withoutProcesses(given) : given
     const sorted = sessions
       .filter(({ past, waiting }) => past.length > 0 || waiting !== undefined)
       .sort((a, b) => (a.process < b.process ? -1 : 1))

@@ -4,7 +4,7 @@ import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { UnknownAccess } from './accesses.js'
 import { hasOrder, type Work } from './order.js'
 import { areReadsExplained, type ConstraintOf } from './reads.js'
-import { hasSnapshots, isSerializable } from './transactions.js'
+import { isIsolated } from './transactions/isIsolated.js'
 
 /**
  * Does a history satisfy the consistency model?
@@ -52,9 +52,13 @@ export function breaksCausality(sequential: Sequential, operations: readonly Rec
   }
 }
 
-export const judges: Record<WeakPromise, Judge> = {
-  serializable: isSerializable,
-  snapshotIsolation: hasSnapshots,
+/** The consistency models that ignore real time. */
+export type Timeless = WeakPromise | 'readCommitted'
+
+export const judges: Record<Timeless, Judge> = {
+  serializable: (...history) => isIsolated('serializable', ...history),
+  snapshotIsolation: (...history) => isIsolated('snapshotIsolation', ...history),
+  readCommitted: (...history) => isIsolated('readCommitted', ...history),
   sequentiallyConsistent: (sequential, operations, work) =>
     !breaksCausality(sequential, operations) && hasOrder(sequential, operations, work),
   causallyConsistent: isCausal,

@@ -98,13 +98,22 @@ export class Linearizations {
    * @throws ProtocolError if the process has no waiting operation
    */
   respond(state: number, process: string, result: unknown): number {
+    return this.#ended(state, process, this.sequential.result(result))
+  }
+
+  /** State after the waiting operation of a process has failed without an effect. Throws like {@link respond}. */
+  fail(state: number, process: string): number {
+    return this.#ended(state, process, open)
+  }
+
+  /** Keeps the possibilities in which the waiting operation of a process has the result `answered`. */
+  #ended(state: number, process: string, answered: number): number {
     if (state === unexplained) return state
     const parts = this.#states[state]
     const at = parts.findIndex(({ waiting }) => waiting.some((other) => other.process === process))
     if (at < 0) throw new ProtocolError(`${process} responds, but has no open operation: emit its invocation first.`)
     const { key, waiting, possible } = parts[at]
     const place = waiting.findIndex((other) => other.process === process)
-    const answered = this.sequential.result(result)
     const foreseen = possible
       .filter(({ results }) => results[place] === answered)
       .map(({ results, ...rest }) => ({ ...rest, results: results.toSpliced(place, 1) }))

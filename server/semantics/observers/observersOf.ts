@@ -32,6 +32,8 @@ export function observersOf(
       case 'readYourWrites':
       case 'eventuallyConsistent':
       case 'serializable':
+      case 'strictlySerializable':
+      case 'readCommitted':
       case 'snapshotIsolation':
         return [new RecordedHistory(name, property, ids, values)]
       case 'causally':

@@ -1,8 +1,14 @@
 import type { EventObject } from 'xstate'
-import { type NodeId, type Property, ProtocolError, type WeakPromise } from '../../../protocols/model/index.js'
+import {
+  type IsolationLevel,
+  type NodeId,
+  type Property,
+  ProtocolError,
+  type WeakPromise,
+} from '../../../protocols/model/index.js'
 import { Agreements } from '../consistency/agreements.js'
 import { Histories } from '../consistency/histories.js'
-import { sequentialOf } from '../consistency/transactions.js'
+import { sequentialOf } from '../consistency/transactions/transactions.js'
 import { Linearizations, unexplained } from '../linearizability/linearizations.js'
 import type { Sequential } from '../linearizability/sequential.js'
 import type { CanonicalValues } from '../values/values.js'
@@ -12,6 +18,8 @@ import type { Observer, ObserverContent } from './observer.js'
 export type HistoryObservation =
   | { readonly type: 'invoke'; readonly process: string; readonly operation: unknown }
   | { readonly type: 'respond'; readonly process: string; readonly result: unknown }
+  /** The operation certainly did not take effect. */
+  | { readonly type: 'fail'; readonly process: string }
 
 /**
  * The invocation or response that an observation stands for; `undefined` if it is another kind of observation. Users
@@ -27,6 +35,7 @@ export function historyObservation(event: EventObject, from: NodeId): HistoryObs
     throw new ProtocolError(`${from} emits "${event.type}" with a process that is not a string.`)
   }
   if (event.type === 'respond') {
+    if ('failed' in event && event.failed === true) return { type: 'fail', process }
     return { type: 'respond', process, result: (event as { result?: unknown }).result }
   }
   if (!('operation' in event)) {
@@ -48,15 +57,15 @@ export function namingProperty<T>(property: string, judge: () => T): T {
 /** A consistency model for the operations that nodes record, such as `linearizable(spec)`. */
 export type OperationsProperty = Extract<
   Property<never>,
-  { kind: 'linearizable' | 'eventuallyConsistent' | WeakPromise }
+  { kind: 'linearizable' | 'eventuallyConsistent' | WeakPromise | IsolationLevel }
 >
 
 /** An incremental history checker whose states are ids. The violating state {@link unexplained} is absorbing. */
-type GrowingHistory = Pick<Linearizations, 'initial' | 'invoke' | 'respond' | 'content' | 'renamed'> &
+type GrowingHistory = Pick<Linearizations, 'initial' | 'invoke' | 'respond' | 'fail' | 'content' | 'renamed'> &
   Partial<Pick<Agreements, 'mistake' | 'ended'>>
 
 function growingHistory(kind: OperationsProperty['kind'], sequential: Sequential): GrowingHistory {
-  if (kind === 'linearizable') return new Linearizations(sequential)
+  if (kind === 'linearizable' || kind === 'strictlySerializable') return new Linearizations(sequential)
   return kind === 'eventuallyConsistent' ? new Agreements(sequential) : new Histories(kind, sequential)
 }
 
@@ -79,11 +88,11 @@ export class RecordedHistory implements Observer {
   after(state: number, node: number, observation: EventObject): number {
     const event = historyObservation(observation, this.ids[node])
     if (!event) return state
-    return namingProperty(this.property, () =>
-      event.type === 'invoke'
-        ? this.#history.invoke(state, event.process, event.operation)
-        : this.#history.respond(state, event.process, event.result),
-    )
+    return namingProperty(this.property, () => {
+      if (event.type === 'invoke') return this.#history.invoke(state, event.process, event.operation)
+      if (event.type === 'fail') return this.#history.fail(state, event.process)
+      return this.#history.respond(state, event.process, event.result)
+    })
   }
 
   ended(passed: readonly number[]): number {

@@ -1,7 +1,13 @@
 /** Properties that are judged by the observations of nodes: monitors, and histories of operations. */
 import type { AnyStateMachine, EventObject } from 'xstate'
 import { nodesOf, type Protocol, type SimulationOptions } from '../../../protocols/model/index.js'
-import { disagreementOf, type HistoryEvent, operationsOf, violationOf } from '../../history/index.js'
+import {
+  disagreementOf,
+  failedOperationsOf,
+  type HistoryEvent,
+  operationsOf,
+  violationOf,
+} from '../../history/index.js'
 import { propertiesOf } from '../../properties/index.js'
 import {
   CanonicalValues,
@@ -184,7 +190,9 @@ export class Watchers {
     for (const { name, property } of this.#promises) {
       if (this.#decided.has(name)) continue
       const sequential = sequentialOf(property, new CanonicalValues())
-      const violation = namingProperty(name, () => violationOf(property.kind, sequential, operationsOf(this.#history)))
+      const violation = namingProperty(name, () =>
+        violationOf(property.kind, sequential, operationsOf(this.#history), failedOperationsOf(this.#history)),
+      )
       if (!violation) continue
       this.#decided.add(name)
       violated(name, violation.text)

@@ -67,6 +67,8 @@ export const kinds: Record<
   readYourWrites: { about: 'states', share: 1, records: 'operations' },
   monotonicReads: { about: 'states', share: 1, records: 'operations' },
   serializable: { about: 'states', share: 1, records: 'transactions' },
+  strictlySerializable: { about: 'states', share: 1, records: 'transactions' },
+  readCommitted: { about: 'states', share: 1, records: 'transactions' },
   snapshotIsolation: { about: 'states', share: 1, records: 'transactions' },
 }
 

@@ -3,7 +3,7 @@
  * operations.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { Outcome, SequentialSpec, WeakPromise } from '../../../protocols/model/index.js'
+import type { IsolationLevel, Outcome, SequentialSpec, WeakPromise } from '../../../protocols/model/index.js'
 import type { Operation } from '../../../server/history/index.js'
 
 /** Must the first operation come before the second? */
@@ -81,7 +81,11 @@ export function agreeInTheEnd(
 }
 
 /** Do the operations keep the promise? */
-export function keeps(promise: WeakPromise, spec: SequentialSpec, operations: readonly Operation[]): boolean {
+export function keeps(
+  promise: WeakPromise | IsolationLevel,
+  spec: SequentialSpec,
+  operations: readonly Operation[],
+): boolean {
   const isRead = ({ operation }: Operation) => spec.accessOf?.(operation) === 'read'
   const writes = operations.filter((one) => !isRead(one))
   const reads = operations.filter((one) => isRead(one) && one.responded !== undefined)
@@ -98,6 +102,10 @@ export function keeps(promise: WeakPromise, spec: SequentialSpec, operations: re
     }
     case 'serializable':
       return hasOrder(transactionsOf(spec), operations, () => false)
+    case 'strictlySerializable':
+      return isLinearizable(transactionsOf(spec), operations)
+    case 'readCommitted':
+      return readsCommitted(spec, operations, [spec.initial])
     case 'snapshotIsolation':
       return hasSnapshots(spec, operations)
     case 'readYourWrites':
@@ -134,6 +142,28 @@ const transactionsOf = (spec: SequentialSpec): SequentialSpec => ({
     ),
 })
 
+/**
+ * Tries all orders of commits. Until a transaction writes a key, it may read that key in any committed state.
+ *
+ * @param states the state after each commit so far
+ */
+function readsCommitted(spec: SequentialSpec, waiting: readonly Operation[], states: readonly unknown[]): boolean {
+  if (waiting.every(({ responded }) => responded === undefined)) return true
+  return waiting.some((transaction) => {
+    let state = states.at(-1)
+    const written = new Set<string>()
+    const fits = (transaction.operation as Single[]).every((single, index) => {
+      if (spec.accessOf?.(single) !== 'read') written.add(single.key)
+      const outcomes = (written.has(single.key) ? [state] : states).map((one) => spec.apply(one, single) as Outcome)
+      if (written.has(single.key)) state = outcomes[0]!.state
+      if (transaction.responded === undefined) return true
+      return outcomes.some(({ result }) => isDeepStrictEqual(result, (transaction.result as unknown[])[index]))
+    })
+    const rest = waiting.filter((other) => other !== transaction)
+    return fits && readsCommitted(spec, rest, [...states, state])
+  })
+}
+
 interface Begun {
   readonly transaction: Operation
   /** Keys that other transactions have written since this one began. */
@@ -144,7 +174,7 @@ interface Begun {
 function hasSnapshots(spec: SequentialSpec, operations: readonly Operation[]): boolean {
   const whole = transactionsOf(spec)
   const writesOf = ({ operation }: Operation) =>
-    (operation as Single[]).filter((single) => spec.accessOf?.(single) === 'write')
+    (operation as Single[]).filter((single) => spec.accessOf?.(single) !== 'read')
   const next = (state: unknown, waiting: readonly Operation[], begun: readonly Begun[]): boolean => {
     if ([...waiting, ...begun.map(({ transaction }) => transaction)].every(({ responded }) => responded === undefined))
       return true

@@ -6,6 +6,7 @@ import type {
   Action,
   Fairness,
   FairnessLevel,
+  IsolationLevel,
   NodeView,
   Property,
   PropertyKinds,
@@ -35,7 +36,7 @@ type StepClaim =
  * Kinds of properties that random protocols have. The others have references of their own: `causally` forbids faults
  * that random protocols have, and the weaker promises are compared with all orders of random histories.
  */
-type Kind = Exclude<Property<AnyView>['kind'], 'causally' | 'eventuallyConsistent' | WeakPromise>
+type Kind = Exclude<Property<AnyView>['kind'], 'causally' | 'eventuallyConsistent' | WeakPromise | IsolationLevel>
 
 export interface PropertySpec {
   readonly kind: Kind

@@ -8,7 +8,7 @@ import { CanonicalValues, Histories, sequentialOf, unexplained } from '../../../
 import { keeps } from '../../reference/judging/promises.js'
 
 const spec = kvMap<number>({ x: 0, y: 0 })
-const promises = ['serializable', 'snapshotIsolation'] as const
+const promises = ['serializable', 'snapshotIsolation', 'readCommitted'] as const
 const sequential = (kind: string) => sequentialOf({ kind, spec }, new CanonicalValues())
 
 const key = fc.constantFrom('x', 'y')
@@ -61,7 +61,7 @@ test('random transactions: judged as all orders of begins and commits say', () =
     }),
     { numRuns: 800, seed: 3 },
   )
-  for (const kept of ['true,true', 'false,true', 'false,false'])
+  for (const kept of ['true,true,true', 'false,true,true', 'false,false,true', 'false,false,false'])
     assert.ok((told.get(kept) ?? 0) > 5, `${kept}: ${told.get(kept)}`)
 })
 
@@ -92,7 +92,7 @@ test('known anomalies', () => {
   assert.equal(none, undefined, 'write skew is allowed under snapshot isolation')
   assert.equal(
     skew,
-    "t2's [get(x), get(y), put(y, 1)] returned [0, 0, undefined], although t1 did [get(x), get(y), put(x, 1)] → [0, 0, undefined]. No serial order of the transactions explains all results.",
+    "Write skew. T1 is t1's [get(x), get(y), put(x, 1)]. T2 is t2's [get(x), get(y), put(y, 1)]. T1 comes before T2: T1's get(y) returned 0, and so missed T2's put(y, 1). T2 comes before T1: T2's get(x) returned 0, and so missed T1's put(x, 1).",
   )
   const lost = verdicts('x→0 x=1', 'x→0 x=2')
   assert.ok(lost[0] && lost[1], 'a lost update is allowed under neither')
