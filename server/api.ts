@@ -26,6 +26,7 @@ export { conforms, type LogOptions, type ReplayOptions, replay } from './conform
 export { type DoubtOptions, doubt } from './doubt/index.js'
 export { type DriveOptions, drive } from './driver/index.js'
 export { type CoverOptions, cover } from './execution/cover.js'
+export { type HistoryOptions, type HistoryVerdict, judgeHistory } from './execution/logs/judgeHistory.js'
 export { type OpenOptions, openLog } from './execution/logs/openLog.js'
 export { simulate, sweep, type Threads } from './execution/nodeSimulations.js'
 export { show } from './execution/show.js'
@@ -39,6 +40,7 @@ export type { DoubtReport, MutantReport, VariationReport } from './wire/doubt/do
 export type { Estimate } from './wire/estimate.js'
 export type { EnabledAction, Exploration, Moment, PropertyValue } from './wire/exploring/exploring.js'
 export type { Breaking, Budgets, FrontierProperty, FrontierReport } from './wire/frontier.js'
+export type { HistoryModel } from './wire/historyModels.js'
 export type { LogEntry, LogFormat, OperationEvent, SeenNode, SystemLog } from './wire/log.js'
 export type {
   CheckProgress,

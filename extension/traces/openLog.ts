@@ -1,10 +1,11 @@
 /**
  * "Protocol: Open Log in Notebook...": adds a cell that shows the log of a real system, or checks the log
- * against a protocol of the notebook.
+ * against a protocol of the notebook. For a Jepsen history, the cell judges it.
  */
-import { dirname, relative } from 'node:path'
+import { basename, dirname, relative } from 'node:path'
 import { commands, type Disposable, l10n, type NotebookDocument, Uri, window, workspace } from 'vscode'
 import { notebookType } from '../../server/wire/editor/messages.js'
+import { historyModels } from '../../server/wire/historyModels.js'
 import { activeNotebook } from '../notebook/activeNotebook.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { openUntitled } from '../notebook/untitled.js'
@@ -26,14 +27,28 @@ export function registerOpenLog(controller: NotebookController): Disposable {
     const notebook = isFile ? await chooseNotebook() : activeNotebook(context)
     const file = notebook && (wanted ?? (await chooseFile(notebook)))
     if (!file) return
-    const protocol = named ?? (await chooseProtocol(notebook))
-    if (protocol === undefined) return
-    const read = `await openLog(${quoted(pathOf(file, notebook))})`
-    const text = protocol ? `await conforms(${protocol}, ${read})` : read
-    const names = protocol ? 'conforms, openLog' : 'openLog'
-    const cell = await addCell(notebook, notebook.cellCount, `import { ${names} } from 'protocol-notebook'\n\n${text}`)
+    const path = quoted(pathOf(file, notebook))
+    const isHistory = /\.edn$|^history\.(txt|json)$/.test(basename(file.fsPath))
+    const text = await (isHistory ? historyCell(path) : logCell(path, notebook, named))
+    if (text === undefined) return
+    const cell = await addCell(notebook, notebook.cellCount, text)
     if (cell) await revealResult(cell, () => controller.run(notebook, [cell]))
   })
+}
+
+async function logCell(path: string, notebook: NotebookDocument, named?: string): Promise<string | undefined> {
+  const protocol = named ?? (await chooseProtocol(notebook))
+  if (protocol === undefined) return undefined
+  const read = `await openLog(${path})`
+  const text = protocol ? `await conforms(${protocol}, ${read})` : read
+  return `import { ${protocol ? 'conforms, openLog' : 'openLog'} } from 'protocol-notebook'\n\n${text}`
+}
+
+async function historyCell(path: string): Promise<string | undefined> {
+  const model = await window.showQuickPick(historyModels, { placeHolder: l10n.t('Select the model of the history') })
+  return (
+    model && `import { judgeHistory } from 'protocol-notebook'\n\nawait judgeHistory(${path}, { model: '${model}' })`
+  )
 }
 
 /** The notebook for the log. If none is open, a new one. */
@@ -54,7 +69,7 @@ async function chooseFile(notebook: NotebookDocument): Promise<Uri | undefined> 
   const chosen = await window.showOpenDialog({
     title: l10n.t('Open Log'),
     openLabel: l10n.t('Open Log'),
-    filters: { [l10n.t('Logs')]: ['jsonl', 'ndjson', 'json', 'log', 'txt'], [l10n.t('All files')]: ['*'] },
+    filters: { [l10n.t('Logs')]: ['jsonl', 'ndjson', 'json', 'log', 'txt', 'edn'], [l10n.t('All files')]: ['*'] },
     ...(!notebook.isUntitled && { defaultUri: notebook.uri }),
   })
   return chosen?.[0]

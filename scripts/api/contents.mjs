@@ -9,7 +9,7 @@ export const sections = {
   Workloads: 'workload poisson steady bursts diurnal traceDriven zipf equalKeys',
   Distributions: 'constant uniform normal logNormal exponential pareto empirical',
   Plots: 'show plot',
-  'Programs and logs': 'drive cover programOnly maelstrom openLog conforms checkHistory',
+  'Programs and logs': 'drive cover programOnly maelstrom openLog conforms checkHistory judgeHistory',
   Parts: `retryingClient atMostOnceServer keyValueMachine durableLog busyServer loadBalancer failureDetector
     leaseServer leaseHolder quorumClient quorumReplica workQueue queueWorker autoScaler`,
 }

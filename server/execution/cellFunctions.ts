@@ -11,6 +11,7 @@ export const cellFunctions = [
   'replay',
   'conforms',
   'openLog',
+  'judgeHistory',
   'show',
 ] as const
 

@@ -1,8 +1,7 @@
 import type { Sequential } from '../semantics/index.js'
 import { operationText } from '../wire/text/operations.js'
 import { valueText } from '../wire/text/values.js'
-import { isImpossible } from './isImpossible.js'
-import type { Demand } from './linearize.js'
+import { type Demand, Linearization } from './linearize.js'
 import type { Operation } from './operations.js'
 
 /** One operation of a conflict, and the facts about it that matter. */
@@ -24,7 +23,7 @@ export type Conflict = readonly Culprit[]
 /** Bit flags for the constraints on one operation: that it took effect, when, and with which result. */
 const Asked = { nothing: 0, effect: 1, moment: 2, answer: 4, all: 7 } as const
 
-/** Budget for minimising one conflict, in operations visited. */
+/** Budget for minimising one conflict, in the units of a search. */
 const workBudget = 1_000_000
 
 /**
@@ -35,6 +34,7 @@ const workBudget = 1_000_000
  */
 export function explain(sequential: Sequential, operations: readonly Operation[]): Conflict {
   const work = { left: workBudget }
+  const whole = operations.map((operation) => demandOf(sequential, operation))
   let asked: readonly number[] = operations.map(() => Asked.all)
   /**
    * Relaxes the constraints on operations `from` to `to` if the history stays non-linearizable.
@@ -45,8 +45,9 @@ export function explain(sequential: Sequential, operations: readonly Operation[]
     if (work.left < 0) return false
     const weaker = asked.map((now, index) => (index >= from && index < to ? now & mask : now))
     if (weaker.every((now, index) => now === asked[index])) return true
-    const demands = operations.map((operation, index) => demandOf(sequential, operation, weaker[index]))
-    const isStillImpossible = isImpossible(sequential, demands, work)
+    const demands = whole.map((demand, index) => relaxed(demand, weaker[index]))
+    work.left -= demands.length
+    const isStillImpossible = new Linearization(sequential, demands, true).search(work) === false
     if (isStillImpossible) asked = weaker
     return isStillImpossible
   }
@@ -84,16 +85,21 @@ export function removeRanges(length: number, remove: (from: number, to: number) 
 /**
  * Constraints on an operation, as the search needs them. An operation without a response need not take effect, but
  * cannot take effect before its invocation.
- *
- * @param asked constraints that are kept, as bits
  */
-export function demandOf(sequential: Sequential, given: Operation, asked: number = Asked.all): Demand {
-  const { invoked, responded, result } = given
+export const demandOf = (sequential: Sequential, { operation, invoked, responded, result }: Operation): Demand => ({
+  operation: sequential.operation(operation),
+  result: responded === undefined ? undefined : sequential.result(result),
+  invoked,
+  responded,
+})
+
+/** @param asked constraints that are kept, as bits */
+function relaxed({ operation, result, invoked, responded }: Demand, asked: number): Demand {
   const timed = (asked & Asked.moment) !== 0
   const must = responded !== undefined && (asked & Asked.effect) !== 0
   return {
-    operation: sequential.operation(given.operation),
-    result: must && (asked & Asked.answer) !== 0 ? sequential.result(result) : undefined,
+    operation,
+    result: must && (asked & Asked.answer) !== 0 ? result : undefined,
     invoked: timed ? invoked : Number.NEGATIVE_INFINITY,
     responded: must ? (timed ? responded : Number.POSITIVE_INFINITY) : undefined,
   }

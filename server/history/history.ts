@@ -1,8 +1,9 @@
 import type { SequentialSpec } from '../../protocols/model/index.js'
-import { CanonicalValues, Sequential } from '../semantics/index.js'
+import { CanonicalValues, Sequential, tooManyOrders } from '../semantics/index.js'
 import { conflictText, demandOf, explain } from './explain.js'
-import { linearize } from './linearize.js'
+import { Linearization } from './linearize.js'
 import { type HistoryEvent, type Operation, operationsOf, shortestFailing } from './operations.js'
+import { UnjudgedOperations } from './unjudged.js'
 
 /** Result of {@link checkHistory}. */
 export type HistoryReport =
@@ -32,7 +33,8 @@ export type HistoryReport =
  *
  * @param spec sequential specification of the object. With `keyOf`, each part of the object is checked separately.
  * @param events invocations and responses, in the order in which they were recorded
- * @throws ProtocolError if the history or the specification is malformed
+ * @throws ProtocolError if the history or the specification is malformed, or if the operations have too many possible
+ * orders to try them all
  * @example
  * checkHistory(register(0), [
  *   { process: 'a', type: 'invoke', operation: { type: 'write', value: 1 } },
@@ -45,23 +47,56 @@ export function checkHistory(spec: SequentialSpec, events: readonly HistoryEvent
   return judge(new Sequential(spec, new CanonicalValues()), operationsOf(events))
 }
 
-/** Judges the operations of a history: see {@link checkHistory}. @param operations in the order of their invocations */
-export function judge(sequential: Sequential, operations: readonly Operation[]): HistoryReport {
-  const orders: Operation[][] = []
-  for (const part of partsOf(sequential, operations)) {
-    const order = linearize(
-      sequential,
-      part.map((operation) => demandOf(sequential, operation)),
-    )
-    const demandsOf = (some: readonly Operation[]) => some.map((operation) => demandOf(sequential, operation))
-    if (!order)
-      return refusal(
-        sequential,
-        shortestFailing(part, (some) => !linearize(sequential, demandsOf(some))),
-      )
-    orders.push(order.map((index) => part[index]))
+/** Work after which the search gives up. It bounds the memory, too. A long history gets more for each operation. */
+const mostWork = 100_000_000
+const workPerOperation = 1000
+/** Work of one part, before the next one has its turn. */
+const workPerTurn = 20_000
+
+/**
+ * Judges the operations of a history: see {@link checkHistory}. The parts of the object take turns, so that one with
+ * many possible orders does not hide a plain violation in another.
+ *
+ * @param operations in the order of their invocations
+ * @throws UnjudgedOperations if the work is used up before a verdict
+ */
+export function judge(
+  sequential: Sequential,
+  operations: readonly Operation[],
+  work = mostWork + workPerOperation * operations.length,
+): HistoryReport {
+  const parts = partsOf(sequential, operations)
+  const orders: Operation[][] = parts.map(() => [])
+  const searches = new Map<number, Linearization | undefined>(parts.map((_, index) => [index, undefined]))
+  let left = work
+  while (searches.size > 0) {
+    if (left <= 0) throw new UnjudgedOperations(`Linearizability cannot be checked: ${tooManyOrders}`)
+    for (const [index, begun] of searches) {
+      const part = parts[index]
+      const search = begun ?? searchOf(sequential, part)
+      const turn = { left: workPerTurn }
+      const isPossible = search.search(turn)
+      left -= workPerTurn - turn.left
+      if (isPossible === false) return refusal(sequential, failingPrefix(sequential, part, search))
+      if (isPossible) {
+        orders[index] = search.order.map((demand) => part[demand])
+        searches.delete(index)
+      } else searches.set(index, search)
+    }
   }
   return { linearizable: true, order: merged(orders) }
+}
+
+const searchOf = (sequential: Sequential, operations: readonly Operation[]): Linearization =>
+  new Linearization(
+    sequential,
+    operations.map((operation) => demandOf(sequential, operation)),
+  )
+
+/** The shortest prefix that is not linearizable, or a longer one if finding it takes too long. */
+function failingPrefix(sequential: Sequential, part: readonly Operation[], { reached }: Linearization): Operation[] {
+  const work = { left: mostWork / 10 + workPerOperation * part.length }
+  return shortestFailing(part, (some) => searchOf(sequential, some).search(work) === false, reached)
 }
 
 /** Groups operations by the part of the object on which they work. */

@@ -3,4 +3,6 @@
 export { disagreementOf } from './disagreement.js'
 export { checkHistory, type HistoryReport } from './history.js'
 export { checkEventType, failedOperationsOf, type HistoryEvent, type Operation, operationsOf } from './operations.js'
-export { UnjudgedOperations, type Violation, violationOf } from './violation.js'
+export { UnjudgedOperations } from './unjudged.js'
+export { type Violation, violationOf } from './violation.js'
+export { violationIn } from './violationIn.js'

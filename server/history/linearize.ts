@@ -1,4 +1,5 @@
-import type { Sequential } from '../semantics/index.js'
+import type { Sequential, Work } from '../semantics/index.js'
+import { type Configuration, Configurations } from './configurations.js'
 
 /** An operation with the constraints that a linearization must satisfy. */
 export interface Demand {
@@ -12,153 +13,173 @@ export interface Demand {
   readonly responded: number | undefined
 }
 
-/** Invocation or response of an operation, in the list of those that the search has not passed yet. */
-interface End {
-  /** Index of its operation in `demands`. */
+/** A configuration, with the way to it. */
+interface Node extends Configuration {
+  readonly parent: Node | undefined
+  /** Index of the demand that took effect last. */
   readonly demand: number
-  readonly isResponse: boolean
-  before: End | undefined
-  after: End | undefined
+  /** Number of operations of `open` that were tried next. */
+  tried: number
 }
 
+/** Work for an outcome that the specification has to compute, and whose state is kept. A cached one counts 1. */
+const workOfApplying = 50
+
 /**
- * Finds an order of operations that a sequential specification explains. In this order, each operation takes effect
- * between its invocation and its response. This is the search of Wing and Gong (Testing and Verifying Concurrent
- * Objects, 1993). As proposed by Lowe (Testing for Linearizability, 2017), it remembers each pair of finished
- * operations and state, so that none is visited twice.
- *
- * @returns indices of the demands in an order that fits; `undefined` if there is none
+ * Searches an order of operations that a sequential specification explains. In this order, each operation takes effect
+ * between its invocation and its response. This is the depth-first search of Wing and Gong (Testing and Verifying
+ * Concurrent Objects, 1993). As proposed by Lowe (Testing for Linearizability, 2017), it remembers each pair of finished
+ * operations and state, so that none is visited twice. The search can be paused, so that several can take turns.
  */
-export function linearize(sequential: Sequential, demands: readonly Demand[]): number[] | undefined {
-  const list = new Ends(demands)
-  const visited = new Visited(demands)
-  const order: { call: End; state: number; next: number }[] = []
-  let missing = demands.filter(({ responded }) => responded !== undefined).length
-  let state = sequential.initial
-  let at = list.first
-  let tried = 0
-  while (missing > 0) {
-    if (at && !at.isResponse) {
-      const { operation, result, responded } = demands[at.demand]
-      const outcomes = sequential.outcomes(state, operation)
-      let taken: number | undefined
-      for (; tried < outcomes.length && taken === undefined; tried++) {
-        const fits = result === undefined || outcomes[tried].result === result
-        if (fits && visited.add(at.demand, outcomes[tried].state)) taken = tried
+export class Linearization {
+  /** `undefined` until the search has ended. */
+  isPossible: boolean | undefined
+  /** No order was found that gets beyond the response at this moment. */
+  reached = Number.NEGATIVE_INFINITY
+  /** In the order of their responses, because the operation that ends first has probably taken effect first. */
+  readonly #answered: Answered[] = []
+  /** Equal operations stand together, in the order of their invocations. */
+  readonly #unanswered: Unanswered[] = []
+  readonly #configurations: Configurations
+  #stack: Node[] = []
+  /** If `isFewestFirst`: nodes with one more unanswered operation than those on the stack. */
+  #later: Node[] = []
+  #found: Node | undefined
+  #work: Work = { left: 0 }
+
+  /**
+   * @param isFewestFirst true to use one more unanswered operation only when all orders with fewer have failed. Then no
+   * visit is wasted if there is no order, but an order is found later.
+   */
+  constructor(
+    readonly sequential: Sequential,
+    demands: readonly Demand[],
+    readonly isFewestFirst = false,
+  ) {
+    demands.forEach(({ operation, result, invoked, responded }, demand) => {
+      const isRead = sequential.spec.accessOf?.(sequential.operationAt(operation)) === 'read'
+      if (responded !== undefined) this.#answered.push({ demand, operation, result, invoked, responded, isRead })
+      else if (!isRead) this.#unanswered.push({ demand, operation, invoked })
+    })
+    this.#answered.sort((a, b) => ascending(a.responded, b.responded))
+    this.#unanswered.sort((a, b) => a.operation - b.operation || ascending(a.invoked, b.invoked))
+    this.#configurations = new Configurations(this.#answered)
+    if (this.#answered.some(({ invoked, responded }) => responded < invoked)) return
+    this.#add(this.#stack, undefined, -1, this.#configurations.first, [], sequential.initial)
+  }
+
+  /** Indices of the demands in the order that was found. */
+  get order(): number[] {
+    const order: number[] = []
+    for (let node = this.#found; node?.parent; node = node.parent) order.push(node.demand)
+    return order.reverse()
+  }
+
+  /** Goes on until the search ends or the work is used up. @returns `isPossible` */
+  search(work: Work): boolean | undefined {
+    this.#work = work
+    while (this.isPossible === undefined && work.left > 0) {
+      const node = this.#stack.pop()
+      if (!node) {
+        this.#stack = this.#later
+        this.#later = []
+        if (this.#stack.length === 0) this.isPossible = false
+      } else if (node.open.length === 0) {
+        this.#found = node
+        this.isPossible = true
+      } else this.#expand(node)
+    }
+    return this.isPossible
+  }
+
+  #expand(node: Node): void {
+    const { open, used } = node
+    if (node.tried === 0) {
+      const due = this.#answered[open[0]].responded
+      if (due > this.reached) this.reached = due
+      if (this.#takeRead(node)) return
+    }
+    if (node.tried === open.length) {
+      this.#takeUnanswered(node)
+      return
+    }
+    const at = node.tried++
+    this.#stack.push(node)
+    const { demand, operation, result } = this.#answered[open[at]]
+    for (const outcome of this.#outcomes(node.state, operation)) {
+      if (result === undefined || outcome.result === result)
+        this.#add(this.#stack, node, demand, this.#configurations.after(open, at), used, outcome.state)
+    }
+  }
+
+  /** A read that fits now changes nothing for the other operations, so no other choice has to be tried. */
+  #takeRead(node: Node): boolean {
+    const { open, used, state } = node
+    for (let at = 0; at < open.length; at++) {
+      const { demand, operation, result, isRead } = this.#answered[open[at]]
+      if (!isRead) continue
+      for (const outcome of this.#outcomes(state, operation)) {
+        if (outcome.state !== state || (result !== undefined && outcome.result !== result)) continue
+        this.#add(this.#stack, node, demand, this.#configurations.after(open, at), used, state)
+        return true
       }
-      if (taken === undefined) {
-        at = at.after
-        tried = 0
+    }
+    return false
+  }
+
+  /** Adds all successors at once, so that a write after another unanswered write is known to add nothing. */
+  #takeUnanswered(node: Node): void {
+    const { open, used, state } = node
+    const due = this.#answered[open[0]].responded
+    const into = this.isFewestFirst ? this.#later : this.#stack
+    let place = 0
+    let latest = -1
+    this.#work.left -= this.#unanswered.length
+    for (let index = 0; index < this.#unanswered.length; index++) {
+      if (used[place] === index) {
+        place++
         continue
       }
-      order.push({ call: at, state, next: taken + 1 })
-      visited.done(at.demand, true)
-      list.lift(at)
-      if (responded !== undefined) missing--
-      state = outcomes[taken].state
-      at = list.first
-      tried = 0
-    } else {
-      // A response is reached before its operation is in the order, or no operation is left. So the last choice was
-      // wrong, and is undone.
-      const last = order.pop()
-      if (!last) return undefined
-      visited.done(last.call.demand, false)
-      list.unlift(last.call)
-      if (demands[last.call.demand].responded !== undefined) missing++
-      state = last.state
-      at = last.call
-      tried = last.next
-    }
-  }
-  return order.map(({ call }) => call.demand)
-}
-
-/**
- * Linked list of invocations and responses in the order of time, so that operations are removed and restored quickly.
- */
-class Ends {
-  first: End | undefined
-  readonly #response = new Map<End, End>()
-
-  constructor(demands: readonly Demand[]) {
-    const ends = demands.flatMap(({ invoked, responded }, demand) => {
-      const call: End = { demand, isResponse: false, before: undefined, after: undefined }
-      if (responded === undefined) return [{ time: invoked, end: call }]
-      const response: End = { demand, isResponse: true, before: undefined, after: undefined }
-      this.#response.set(call, response)
-      return [
-        { time: invoked, end: call },
-        { time: responded, end: response },
-      ]
-    })
-    // Compare instead of subtracting: times may be infinite, and Infinity - Infinity is NaN.
-    ends.sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0))
-    ends.forEach(({ end }, index) => {
-      end.before = ends[index - 1]?.end
-      end.after = ends[index + 1]?.end
-    })
-    this.first = ends[0]?.end
-  }
-
-  lift(call: End): void {
-    this.#out(call)
-    const response = this.#response.get(call)
-    if (response) this.#out(response)
-  }
-
-  /** Undoes the last {@link lift}. */
-  unlift(call: End): void {
-    const response = this.#response.get(call)
-    if (response) this.#in(response)
-    this.#in(call)
-  }
-
-  #out({ before, after }: End): void {
-    if (before) before.after = after
-    else this.first = after
-    if (after) after.before = before
-  }
-
-  #in(end: End): void {
-    if (end.before) end.before.after = end
-    else this.first = end
-    if (end.after) end.after.before = end
-  }
-}
-
-/** The operations linearized so far, and the visited set of (linearized operations, state) pairs. */
-class Visited {
-  readonly #done: boolean[]
-  readonly #pairs = new Set<string>()
-  /** Index of the first operation that is not done. */
-  #prefix = 0
-  #highest = -1
-
-  constructor(demands: readonly Demand[]) {
-    this.#done = demands.map(() => false)
-  }
-
-  done(demand: number, done: boolean): void {
-    this.#done[demand] = done
-    if (done) {
-      this.#highest = Math.max(this.#highest, demand)
-      while (this.#done[this.#prefix]) this.#prefix++
-    } else {
-      this.#prefix = Math.min(this.#prefix, demand)
+      const { demand, operation, invoked } = this.#unanswered[index]
+      // Of several equal operations, only the first unused one is tried.
+      if (operation === latest || invoked > due) continue
+      latest = operation
+      for (const outcome of this.#outcomes(state, operation)) {
+        if (outcome.state !== state) this.#add(into, node, demand, open, used.toSpliced(place, 0, index), outcome.state)
+      }
     }
   }
 
-  /** Marks as visited the pair reached by linearizing `demand` next. @returns true if the pair is new */
-  add(demand: number, state: number): boolean {
-    let key = `${state}`
-    let prefix = this.#prefix
-    while (prefix === demand || this.#done[prefix]) prefix++
-    key += `:${prefix}`
-    // List only the finished operations beyond the contiguous prefix. They are few, so the key stays short.
-    for (let i = prefix + 1; i <= Math.max(this.#highest, demand); i++)
-      if (i === demand || this.#done[i]) key += `,${i}`
-    const known = this.#pairs.size
-    return this.#pairs.add(key).size > known
+  #add(
+    into: Node[],
+    parent: Node | undefined,
+    demand: number,
+    open: Node['open'],
+    used: Node['used'],
+    state: number,
+  ): void {
+    const node = { open, used, state, parent, demand, tried: 0 }
+    this.#work.left -= 4 + used.length
+    if (this.#configurations.visit(node, this.#work)) into.push(node)
+  }
+
+  #outcomes(state: number, operation: number): ReturnType<Sequential['outcomes']> {
+    const { applied } = this.sequential
+    const outcomes = this.sequential.outcomes(state, operation)
+    this.#work.left -= this.sequential.applied === applied ? 1 : workOfApplying
+    return outcomes
   }
 }
+
+interface Unanswered extends Pick<Demand, 'operation' | 'invoked'> {
+  /** Its index among the demands. */
+  readonly demand: number
+}
+
+interface Answered extends Unanswered, Pick<Demand, 'result'> {
+  readonly responded: number
+  readonly isRead: boolean
+}
+
+/** Compares instead of subtracting: times may be infinite, and Infinity - Infinity is NaN. */
+const ascending = (a: number, b: number): number => (a < b ? -1 : a > b ? 1 : 0)

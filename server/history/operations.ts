@@ -83,14 +83,21 @@ function pairedEvents(events: readonly HistoryEvent[]): { operations: Operation[
  *
  * @param operations a history that violates the consistency model
  * @param fails tests whether a prefix violates it
+ * @param likely index of a response to try first. All prefixes that end before it must be consistent.
  */
 export function shortestFailing(
   operations: readonly Operation[],
   fails: (some: readonly Operation[]) => boolean,
+  likely?: number,
 ): Operation[] {
   const ends = operations.flatMap(({ responded }) => (responded === undefined ? [] : [responded])).sort((a, b) => a - b)
   let low = 0
   let high = ends.length - 1
+  if (likely !== undefined && ends.includes(likely)) {
+    const prefix = upTo(operations, likely)
+    if (fails(prefix)) return prefix
+    low = Math.min(ends.indexOf(likely) + 1, high)
+  }
   while (low < high) {
     const middle = (low + high) >> 1
     if (fails(upTo(operations, ends[middle]))) high = middle

@@ -1,4 +1,4 @@
-import { type IsolationLevel, ProtocolError, type WeakPromise } from '../../protocols/model/index.js'
+import type { IsolationLevel, WeakPromise } from '../../protocols/model/index.js'
 import {
   breaksCausality,
   isIsolationLevel,
@@ -17,6 +17,7 @@ import { judge as judgeLinearizable } from './history.js'
 import { type Operation, shortestFailing } from './operations.js'
 import { type Anomaly, anomalyOf, type CycleEdge } from './transactions/anomalies.js'
 import { judgeIsolation } from './transactions/isolation.js'
+import { UnjudgedOperations } from './unjudged.js'
 
 /** Why a history violates a consistency model. */
 export interface Violation {
@@ -32,9 +33,6 @@ export interface Violation {
   /** The dependencies that make the anomaly, if it is a cycle. */
   readonly cycle?: readonly CycleEdge[]
 }
-
-/** Error for operations that cannot be judged because they have too many possible orders. */
-export class UnjudgedOperations extends ProtocolError {}
 
 /**
  * Judges the operations of a history.

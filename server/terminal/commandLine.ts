@@ -43,6 +43,8 @@ export async function commandLine(options: CommandLineOptions): Promise<ExitCode
       return (await import('../nodes/clusterCommand.js')).runCluster(command, { signal })
     case 'worker':
       return (await import('../execution/cluster/workerCommand.js')).runWorker(command, options)
+    case 'history':
+      return (await import('./historyCommand.js')).history(command, options)
     case 'init':
       return (await import('./initCommand.js')).init(command, options)
     case 'tla':

@@ -1,5 +1,6 @@
 /** Types of the commands that the command line understands. */
 import type { WorkerCommand } from '../execution/cluster/workerCommand.js'
+import type { HistoryOptions } from '../execution/logs/judgeHistory.js'
 import type { ClusterCommand } from '../nodes/clusterCommand.js'
 import type { NodeCommand } from '../nodes/nodeCommand.js'
 import type { PaletteName } from '../wire/text/palettes.js'
@@ -131,7 +132,16 @@ export interface TlaCommand {
   readonly folder: string
 }
 
+/** Arguments of `protocol-notebook history`. */
+export interface HistoryCommand extends HistoryOptions {
+  readonly type: 'history'
+  readonly file: string
+  /** True if the verdict is printed as JSON. */
+  readonly json: boolean
+}
+
 export type Command =
+  | HistoryCommand
   | InitCommand
   | TlaCommand
   | NodeCommand

@@ -27,6 +27,7 @@ await check(lamp)`
 fs.writeFileSync(file(notebook), `\`\`\`ts protocol\n${cell}\n\`\`\`\n`)
 fs.writeFileSync(file('plain.md'), '```ts protocol\n1\n```\n')
 fs.writeFileSync(file('run.jsonl'), '{"seen":"lamp1"}\n')
+fs.writeFileSync(file('history.edn'), '{:process 0, :type :invoke, :f :read}\n')
 fs.mkdirSync(file('node_modules/names'), { recursive: true })
 fs.writeFileSync(file('node_modules/names/index.js'), "exports.name = 'Lamp'")
 fs.writeFileSync(file('node_modules/names/index.d.ts'), 'export const name: string')
@@ -41,6 +42,7 @@ const starts = {
   doubt: { args: ['--threads', '1', notebook], prints: /Lamp: the check kills/ },
   simulate: { args: ['--runs', '1', notebook], prints: /Lamp/ },
   validate: { args: [notebook, 'run.jsonl'], prints: /holds/ },
+  history: { args: ['history.edn', '--model', 'register'], prints: /holds/ },
   lint: { args: [notebook] },
   types: { args: [effort('plain.md', notebook)] },
   merge: { args: ['run.json'], prints: /Lamp/ },

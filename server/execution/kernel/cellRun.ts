@@ -36,6 +36,7 @@ import type { CheckProgress, CheckReport } from '../../wire/report.js'
 import type { SimulationReport, SweepReport } from '../../wire/simulation/simulation.js'
 import type { CellFunctions } from '../cellFunctions.js'
 import { type CoverOptions, cover } from '../cover.js'
+import { type HistoryOptions, type HistoryVerdict, judgeHistory } from '../logs/judgeHistory.js'
 import { type OpenOptions, openLog } from '../logs/openLog.js'
 import { isReport, outputOf, type Report } from './display.js'
 import type { Outcome, Trial } from './kernelMessages.js'
@@ -233,6 +234,11 @@ export class CellRun implements CellFunctions {
   openLog(file: string, options?: OpenOptions): Promise<SystemLog | GrowingLog> {
     if (this.#settings.trial) return Promise.reject(new Interrupted())
     return this.#call(() => openLog(resolve(this.#settings.folder, file), options))
+  }
+
+  judgeHistory(file: string, options: HistoryOptions): Promise<HistoryVerdict> {
+    if (this.#settings.trial) return Promise.reject(new Interrupted())
+    return this.#call(() => judgeHistory(resolve(this.#settings.folder, file), options))
   }
 
   /** Shows each report only once in a run. */

@@ -22,6 +22,8 @@ export interface NumberedOutcome {
 /** A sequential specification whose states, operations and results are numbers, so that outcomes are cached. */
 export class Sequential {
   readonly initial: number
+  /** Number of pairs of state and operation whose outcomes were computed. */
+  applied = 0
   readonly #states: Numbers
   readonly #operations: Numbers
   readonly #results: Numbers
@@ -29,8 +31,8 @@ export class Sequential {
   readonly #keys = new Map<string, unknown>()
   /** Results of `accessOf`, by operation. */
   readonly #accesses = new Map<number, 'read' | 'write' | undefined>()
-  /** Cached outcomes, indexed by state id and then by operation id. */
-  readonly #outcomes: (readonly NumberedOutcome[] | undefined)[][] = []
+  /** Cached outcomes, by operation id and then by state id. In a long history, an operation meets few of the states. */
+  readonly #outcomes: Map<number, readonly NumberedOutcome[]>[] = []
 
   constructor(
     readonly spec: SequentialSpec,
@@ -135,17 +137,17 @@ export class Sequential {
    * @throws ProtocolError if the specification fails, or is not a function of its arguments
    */
   outcomes(state: number, operation: number): readonly NumberedOutcome[] {
-    this.#outcomes[state] ??= []
-    let outcomes = this.#outcomes[state][operation]
+    this.#outcomes[operation] ??= new Map()
+    let outcomes = this.#outcomes[operation].get(state)
     if (!outcomes) {
       outcomes = this.#apply(state, operation)
-      this.#outcomes[state][operation] = outcomes
+      this.#outcomes[operation].set(state, outcomes)
+      this.applied++
     }
     return outcomes
   }
 
   #apply(state: number, operation: number): NumberedOutcome[] {
-    const isSame = (one: NumberedOutcome[], other: NumberedOutcome[]) => JSON.stringify(one) === JSON.stringify(other)
     const outcomes = inAnyOrder(() => this.#applyOnce(state, operation), isSame)
     if (!isSame(this.#applyOnce(state, operation), outcomes)) {
       const what = this.values.of(this.#operations.at(operation)).key
@@ -158,21 +160,23 @@ export class Sequential {
 
   #applyOnce(state: number, operation: number): NumberedOutcome[] {
     const given = this.#operations.at(operation)
-    const outcomes = this.#run(
-      given,
-      () => [finished(this.spec.apply(this.#states.at(state), given))].flat() as Outcome[],
-    )
+    const returned = this.#run(given, () => finished(this.spec.apply(this.#states.at(state), given)))
+    if (!Array.isArray(returned)) return [this.#numbered(returned as Outcome)]
     const distinct = new Map<string, NumberedOutcome>()
-    for (const outcome of outcomes) {
-      if (typeof outcome !== 'object' || outcome === null || !('state' in outcome)) {
-        throw new ProtocolError(
-          `The specification "${this.spec.name}": apply must return { state, result }, or an array of them.`,
-        )
-      }
-      const numbered = { state: this.#states.of(outcome.state), result: this.#results.of(outcome.result) }
+    for (const outcome of returned) {
+      const numbered = this.#numbered(outcome)
       distinct.set(`${numbered.state}:${numbered.result}`, numbered)
     }
     return [...distinct.values()]
+  }
+
+  #numbered(outcome: Outcome): NumberedOutcome {
+    if (typeof outcome !== 'object' || outcome === null || !('state' in outcome)) {
+      throw new ProtocolError(
+        `The specification "${this.spec.name}": apply must return { state, result }, or an array of them.`,
+      )
+    }
+    return { state: this.#states.of(outcome.state), result: this.#results.of(outcome.result) }
   }
 
   #run<T>(operation: unknown, run: () => T): T {
@@ -189,10 +193,16 @@ export class Sequential {
   }
 }
 
+const isSame = (one: readonly NumberedOutcome[], other: readonly NumberedOutcome[]): boolean =>
+  one.length === other.length &&
+  one.every(({ state, result }, index) => state === other[index].state && result === other[index].result)
+
 /** Gives each distinct value an id from 0. */
 class Numbers {
   readonly #all: unknown[] = []
   readonly #numbers = new Map<string, number>()
+  /** A string is its own key. Serialising it would dominate the search if states are long texts. */
+  readonly #strings = new Map<string, number>()
 
   constructor(
     readonly values: CanonicalValues,
@@ -202,11 +212,16 @@ class Numbers {
   ) {}
 
   of(given: unknown): number {
-    const { [this.by]: key, value } = this.values.of(given, this.name)
-    let number = this.#numbers.get(key)
+    if (typeof given === 'string') return this.#numberIn(this.#strings, given, given)
+    const canonical = this.values.of(given, this.name)
+    return this.#numberIn(this.#numbers, canonical[this.by], canonical.value)
+  }
+
+  #numberIn(numbers: Map<string, number>, key: string, value: unknown): number {
+    let number = numbers.get(key)
     if (number === undefined) {
       number = this.#all.push(value) - 1
-      this.#numbers.set(key, number)
+      numbers.set(key, number)
     }
     return number
   }

@@ -1,5 +1,6 @@
 /** Builds a command from its parsed options. */
 import { totalmem } from 'node:os'
+import { historyModels } from '../../wire/historyModels.js'
 import type { NotebookChoice } from '../chosenNotebooks.js'
 import type { Command, RunningCommand } from '../commands.js'
 import { type ReporterChoice, reportersOf } from '../reporters/choices.js'
@@ -33,6 +34,10 @@ const makers: { readonly [Name in CommandName]: (values: Values<Name>, operands:
       ...(protocol !== undefined && { protocol }),
       ...(reading !== undefined && { reading }),
     }
+  },
+  history: ({ model, ...values }, [file]) => {
+    if (!model) throw new Error(`Say with --model what the clients use: ${historyModels.join(', ')}.`)
+    return { type: 'history', file, model, ...values }
   },
   lint: (values, files) => ({
     ...{ type: 'lint', reporters: reporters(values), ...choice(values, files) },

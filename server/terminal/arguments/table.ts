@@ -2,6 +2,7 @@
  * The commands and their options. Parsing, help and suggestions read this table, and a test compares
  * docs/command-line.md with it.
  */
+import { historyModels, isolationLevels } from '../../wire/historyModels.js'
 import { typeErrors } from '../commands.js'
 import { reporterNames } from '../reporters/choices.js'
 import {
@@ -196,6 +197,22 @@ export const commands = {
       follow: { short: 'f', help: 'keep reading as the log grows, until a violation or Ctrl+C' },
       timeout,
       ...running,
+    },
+  },
+  history: {
+    summary: 'judge a Jepsen history, without a notebook',
+    operands: ['FILE'],
+    misuse: 'Name one history',
+    options: {
+      model: { value: 'NAME', read: oneOf(historyModels), help: `what the clients use: ${historyModels.join(', ')}` },
+      consistency: {
+        value: 'NAME',
+        read: oneOf(isolationLevels),
+        help: `for transactions: ${isolationLevels.join(', ')}`,
+        otherwise: 'strictlySerializable',
+      },
+      independent: { help: 'values are [key value] tuples; each key is an object of its own' },
+      json: { help: 'print the verdict as JSON' },
     },
   },
   lint: {

@@ -15,7 +15,7 @@ export type Unknown = 'files' | 'programs' | 'world'
 export interface Reach {
   /** Literal specifiers of all imports, including type-only imports and `require`. */
   readonly specifiers: readonly string[]
-  /** Literal paths in calls of `openLog`. */
+  /** Literal paths in calls of `openLog` and `judgeHistory`. */
   readonly logs: readonly string[]
   /** Literal paths in calls such as `writeFileSync`. */
   readonly written: readonly string[]
@@ -44,6 +44,7 @@ const reachingMembers = new Map<string, Unknown>([
   ['drive', 'programs'],
   ['cover', 'programs'],
   ['openLog', 'files'],
+  ['judgeHistory', 'files'],
   ['require', 'files'],
   ['getBuiltinModule', 'files'],
   ['loadEnvFile', 'files'],
@@ -79,7 +80,7 @@ export function reachOf(cell: LinkedCell): Reach {
     if (loadingGlobals.has(global) && !isCallee(node, 'require')) unknowns.add('files')
     const isRandom = global === 'Math' && !(ts.isPropertyAccessExpression(parent) && parent.name.text !== 'random')
     if (isRandom || global === 'Date' || global === 'Intl') unknowns.add('world')
-    if (text === 'openLog') {
+    if (text === 'openLog' || text === 'judgeHistory') {
       const [path] = isCallee(node, text) ? (parent as ts.CallExpression).arguments : []
       if (path && ts.isStringLiteralLike(path)) logs.push(path.text)
       else if (!ts.isImportSpecifier(parent) || parent.propertyName) unknowns.add('files')

@@ -4,7 +4,15 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { kvMap, queue, register } from '../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../protocols/model/index.js'
-import { checkHistory, failedOperationsOf, type HistoryEvent, operationsOf } from '../../../server/history/index.js'
+import { judge } from '../../../server/history/history.js'
+import {
+  checkHistory,
+  failedOperationsOf,
+  type HistoryEvent,
+  operationsOf,
+  UnjudgedOperations,
+} from '../../../server/history/index.js'
+import { CanonicalValues, Sequential } from '../../../server/semantics/index.js'
 import { hasOrder, randomHistory } from './randomHistory.js'
 
 const verdicts = { yes: 0, no: 0 }
@@ -164,4 +172,16 @@ test('ok, fail and info mean what they mean in Jepsen, and other words are refus
   assert.deepEqual(['respond', 'ok', 'fail', 'info'].map(readable), [[1], [1], [0], [0, 1]])
   assert.deepEqual(failedOperationsOf(history('fail', 0)), [{ process: 'a', operation: write(1), invoked: 0 }])
   assert.throws(() => readable('done'), /Event 2 of the history: unknown type "done"/)
+})
+
+test('a key with too many orders gives no verdict, and does not hide a violation in another key', () => {
+  const put = (value: number) => ({ type: 'put', key: 'hard', value })
+  const clients = Array.from({ length: 70 }, (_, at) => `client${at}`)
+  const wrongRead = (key: string) => [invoke('a', { type: 'get', key }), respond('a', -1)]
+  const writes = [...clients.map((client, at) => invoke(client, put(at))), ...clients.map((client) => respond(client))]
+  const judged = (events: readonly HistoryEvent[]) =>
+    judge(new Sequential(kvMap(), new CanonicalValues()), operationsOf(events), 100_000).linearizable
+  assert.equal(judged(writes), true)
+  assert.throws(() => judged([...writes, ...wrongRead('hard')]), UnjudgedOperations)
+  assert.equal(judged([...writes, ...wrongRead('hard'), ...wrongRead('easy')]), false)
 })

@@ -1,0 +1,8 @@
+/** Names by which `judgeHistory` and the command `history` are told how to judge a history. */
+
+export const historyModels = ['register', 'cas-register', 'kv', 'rw-register', 'list-append'] as const
+
+/** The object that the clients of a Jepsen history use. */
+export type HistoryModel = (typeof historyModels)[number]
+
+export const isolationLevels = ['readCommitted', 'snapshotIsolation', 'serializable', 'strictlySerializable'] as const
