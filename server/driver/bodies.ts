@@ -9,6 +9,7 @@ import { instanceOf, opaqueName } from '../wire/text/instances.js'
 import { toJson } from '../wire/text/json.js'
 import { eventText, valueText } from '../wire/text/values.js'
 import type { JsonValue } from '../wire/trace/trace.js'
+import { isLongInteger, jsonText, parseJson } from './processes/exactJson.js'
 import type { Body } from './processes/lines.js'
 
 /**
@@ -49,7 +50,7 @@ export class Bodies {
   ofMachine(message: EventObject, from: number, to: number, hasCopy: boolean): Body {
     const body = bodyOf(plainBody(message))
     if (body.msg_id !== undefined) return body
-    const key = `${from}>${to} ${JSON.stringify(body)}`
+    const key = `${from}>${to} ${jsonText(body)}`
     const copies = this.#copies.get(key) ?? []
     const msg_id = copies.shift() ?? ++this.#last
     if (hasCopy) copies.push(msg_id)
@@ -77,14 +78,15 @@ export function plainBody(message: EventObject): Body {
     if (
       !isSpecial &&
       !isCollection &&
-      typeof value !== 'bigint' &&
+      // A shorter bigint would arrive as a number.
+      (typeof value !== 'bigint' || isLongInteger(String(value))) &&
       !(typeof value === 'number' && !Number.isFinite(value))
     )
       return value
     const what = isCollection ? `a ${value.constructor.name}` : valueText(value)
     throw new ProtocolError(`${eventText(message)} has ${what} in "${key}", but messages to programs are JSON.`)
   }
-  return JSON.parse(JSON.stringify(message, checked))
+  return parseJson(jsonText(message, checked)) as Body
 }
 
 /**

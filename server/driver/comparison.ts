@@ -40,15 +40,15 @@ export class Comparison {
   async differenceIn(run: Run): Promise<Difference | undefined> {
     const { log } = run
     const differences: Difference[] = []
-    for (const [node, { id, role }] of this.#model.nodes.entries()) {
-      if (!this.isProgram(role)) continue
-      if (isProgramOnly(this.protocol.nodes[role].machine)) {
-        const { nodes } = this.#model
-        const ids = nodes.map(({ id }) => id)
-        const wrong = wrongAnswer(node, log.recorded ?? [], ids, (other) => this.isProgram(nodes[other].role))
-        if (wrong) differences.push(wrong)
-        continue
-      }
+    const { nodes } = this.#model
+    const blackBoxes = new Set(
+      nodes.flatMap(({ role }, node) => (isProgramOnly(this.protocol.nodes[role].machine) ? [node] : [])),
+    )
+    const ids = nodes.map(({ id }) => id)
+    const wrong = wrongAnswer(blackBoxes, log.recorded ?? [], ids, (node) => this.isProgram(nodes[node].role))
+    if (wrong) differences.push(wrong)
+    for (const [node, { id, role }] of nodes.entries()) {
+      if (!this.isProgram(role) || blackBoxes.has(node)) continue
       const happened = (log.recorded ?? []).flatMap((event, index) => {
         const seen = eventAt(node, event)
         return seen ? [{ index, seen }] : []

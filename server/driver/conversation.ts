@@ -1,6 +1,7 @@
 /**
- * Rules for programs without a model: a program answers requests, each of them once. Only what it sends to clients and
- * other machines is judged, because programs may talk to each other as they like.
+ * Rules for programs without a model: they answer requests, each of them once. Any program may give the answer, because
+ * a request can be passed on. Only what they send to clients and other machines is judged, because programs may talk to
+ * each other as they like.
  */
 import type { EventObject } from 'xstate'
 import type { Happening } from '../simulator/index.js'
@@ -12,12 +13,13 @@ interface Numbered extends EventObject {
 }
 
 /**
- * A program's first invalid reply: its index in `events`, and a description.
+ * The first invalid reply of these programs: its index in `events`, and a description.
  *
+ * @param judged indices of the programs without a model
  * @param isProgram is the node a program?
  */
 export function wrongAnswer(
-  node: number,
+  judged: ReadonlySet<number>,
   events: readonly Happening[],
   ids: readonly string[],
   isProgram: (node: number) => boolean,
@@ -26,13 +28,13 @@ export function wrongAnswer(
   const open = new Map<string, number>()
   const senders = new Set<number>()
   for (const [index, event] of events.entries()) {
-    if ((event.type === 'deliver' || event.type === 'duplicate') && event.to === node) {
+    if ((event.type === 'deliver' || event.type === 'duplicate') && judged.has(event.to)) {
       const { msg_id } = event.message as Numbered
       if (msg_id === undefined) continue
       const key = `${event.from} ${msg_id}`
       senders.add(event.from)
       open.set(key, (open.get(key) ?? 0) + 1)
-    } else if (event.type === 'lie' && event.node === node && !isProgram(event.to) && senders.has(event.to)) {
+    } else if (event.type === 'lie' && judged.has(event.node) && !isProgram(event.to) && senders.has(event.to)) {
       const { in_reply_to } = event.message as Numbered
       const key = `${event.to} ${in_reply_to}`
       const count = open.get(key)
@@ -40,7 +42,7 @@ export function wrongAnswer(
         open.set(key, count - 1)
         continue
       }
-      const what = `${ids[node]} sends ${eventText(event.message)} to ${ids[event.to]}`
+      const what = `${ids[event.node]} sends ${eventText(event.message)} to ${ids[event.to]}`
       if (in_reply_to === undefined) return { event: index, text: `${what} without "in_reply_to".` }
       const why = count === undefined ? 'There was no such request.' : 'It had answered this request before.'
       return { event: index, text: `${what}. ${why}` }

@@ -4,17 +4,18 @@
  * network.
  */
 import { join } from 'node:path'
-import { nodesOf, orderOf, ProtocolError } from '../../protocols/model/index.js'
+import { isProgramOnly, nodesOf, orderOf, ProtocolError } from '../../protocols/model/index.js'
 import { now, pure } from '../semantics/index.js'
-import type { Happening, PacedRuns, Run } from '../simulator/index.js'
+import { Directed, type Happening, type PacedRuns, type Run } from '../simulator/index.js'
 import { bytes, number, plural } from '../wire/text/amounts.js'
 import { eventText } from '../wire/text/values.js'
 import { Bodies, bodyOf, messageOf } from './bodies.js'
+import { Names } from './names.js'
 import { followsModel } from './options.js'
 import type { Pace } from './pace/pace.js'
 import type { ProgramTimer } from './pace/programTimers.js'
 import type { Keeper } from './processes/keeper.js'
-import type { Body } from './processes/lines.js'
+import { type Body, untyped } from './processes/lines.js'
 import { memoryOf } from './processes/memory.js'
 import { Program, responseTimeoutMs } from './processes/program.js'
 import type { Visible } from './visible.js'
@@ -71,11 +72,11 @@ class DrivenRun {
   /** By index of the node; `undefined` for machines. */
   readonly #programs: readonly (Program | undefined)[]
   readonly #ids: readonly string[]
-  /** Indices of the nodes, by their ids. */
-  readonly #numbers: ReadonlyMap<string, number>
-  /** For each program: the aliases by which it addressed nodes. Replies carry the same alias as their sender. */
-  readonly #calledAs: readonly Map<number, string>[]
+  readonly #names: Names
   readonly #bodies = new Bodies()
+  /** The run, from the start of the programs on. */
+  #prepared: Run | undefined
+  /** The run, while its time passes. */
   #run: Run | undefined
   #started = 0
   /** Number of recorded events that have been forwarded to the programs. */
@@ -110,10 +111,9 @@ class DrivenRun {
     readonly place: Place,
   ) {
     const nodes = nodesOf(visible.protocol)
-    const ids = nodes.flatMap(({ id, role }) => (place.commands[role] ? [id] : []))
     this.#ids = nodes.map(({ id }) => id)
-    this.#numbers = new Map(nodes.map(({ id }, node) => [id, node]))
-    this.#calledAs = nodes.map(() => new Map())
+    this.#names = new Names(visible.given)
+    const ids = this.#names.listed(nodes.flatMap(({ role }, node) => (place.commands[role] ? [node] : [])))
     this.#programs = nodes.map(({ id, role }, node) => {
       const command = place.commands[role]
       if (!command) return undefined
@@ -121,10 +121,15 @@ class DrivenRun {
         this.#held.push({ node, change })
         this.#release()
       }
-      return new Program({ id, ids, command, folder: join(place.folder, id) }, place.keeper, {
+      const isBlackBox = isProgramOnly(visible.given.nodes[role].machine)
+      const options = { id, name: this.#names.all[node], ids, command, folder: join(place.folder, id) }
+      return new Program(options, place.keeper, {
         catchUp: () => this.timeWaits || this.#catchUp(),
-        // After a crash in the middle of a step, the rest of the program's output does not count.
-        message: (to, body) => hear((run) => run.isUp(node) && this.#sent(run, node, to, body)),
+        message: (to, body) => {
+          if (isBlackBox && this.#isAskingInInit(node, to, body)) this.#answerAtOnce(node, to, body)
+          // After a crash in the middle of a step, the rest of the program's output does not count.
+          else hear((run) => run.isUp(node) && this.#sent(run, node, to, body))
+        },
         timer: (name, after, request) =>
           hear((run) => run.isUp(node) && this.#set(run, node, { node: id, name, request }, after)),
         finished: () => {
@@ -153,15 +158,16 @@ class DrivenRun {
     const measuring = setInterval(() => void this.#measure(), measureIntervalMs)
     try {
       const run = this.paced.begin(seed, this.place.pace.trace?.initial.chosen)
-      // The programs of absent nodes start when their nodes join.
-      const present = this.#programs.flatMap((program, node) => (program && run.isUp(node) ? [program] : []))
-      await Promise.all(present.map((program) => program.start()))
-      if (this.#failed !== undefined) throw new ProtocolError(this.#failed)
-      this.timeWaits = present.length > 0 && present.every((program) => program.reports)
+      this.#prepared = run
       const ended = new Promise<void>((resolve, reject) => {
         this.#finish = resolve
         this.#fail = reject
       })
+      // The programs of absent nodes start when their nodes join.
+      const present = this.#programs.flatMap((program, node) => (program && run.isUp(node) ? [program] : []))
+      await Promise.race([Promise.all(present.map((program) => program.start())), ended])
+      if (this.#failed !== undefined) throw new ProtocolError(this.#failed)
+      this.timeWaits = present.length > 0 && present.every((program) => program.reports)
       this.#run = run
       this.#started = now()
       this.#finishedAt = this.#started
@@ -227,7 +233,8 @@ class DrivenRun {
   /** Ends the run because a program did not report "done" in time. */
   #hang(run: Run): void {
     const node = this.#programs.findIndex((program) => program?.isBusy)
-    broke(run, node, `${this.#ids[node]} did not say "done" within ${this.#responseTimeoutMs / 1000} s.`)
+    const late = `${this.#ids[node]} did not say "done" within ${this.#responseTimeoutMs / 1000} s.`
+    broke(run, node, late + this.#programs[node]?.missingLineBreak)
   }
 
   /** Performs the deferred actions of the programs, unless they must still wait. */
@@ -323,10 +330,10 @@ class DrivenRun {
           return
         }
         const hasCopy = event.type === 'duplicate'
-        program.send(
-          this.#calledAs[to].get(from) ?? this.#ids[from],
-          sender ? bodyOf(message as unknown as Body) : this.#bodies.ofMachine(message, from, to, hasCopy),
-        )
+        const body = sender
+          ? bodyOf(message as unknown as Body)
+          : this.#names.translated(this.#bodies.ofMachine(message, from, to, hasCopy))
+        program.send(this.#names.of(to, from), body)
         return
       }
       case 'input':
@@ -364,29 +371,56 @@ class DrivenRun {
     run.later(run.now + Math.round(1000 * (least + (most - least) * chance.unit())), () => timers.fire(timer))
   }
 
-  /**
-   * Index of the node that a program addresses as `name`. A role's only node can also be addressed by the role's name.
-   */
-  #receiver(node: number, name: string): number | undefined {
-    const receiver = this.#numbers.get(name)
-    if (receiver !== undefined) return receiver
-    const only = this.#numbers.get(`${name}1`)
-    if (only === undefined || this.#numbers.has(`${name}2`)) return undefined
-    this.#calledAs[node].set(only, name)
-    return only
+  /** Is this a request to a machine, such as a store, from a program that has not answered `init` yet? */
+  #isAskingInInit(node: number, to: string, { msg_id }: Body): boolean {
+    if (msg_id === undefined || !this.#programs[node]?.isStarting) return false
+    const receiver = this.#names.find(node, to)
+    return receiver !== undefined && !this.#programs[receiver]
+  }
+
+  /** Delivers a request and its reply in no time, because time may be waiting for the program that asks. */
+  #answerAtOnce(node: number, to: string, body: Body): void {
+    const run = this.#prepared
+    if (!run || run.ended) return
+    const directed = new Directed(run)
+    const deliver = (end: 'from' | 'to', field: 'msg_id' | 'in_reply_to') => {
+      const found = directed.messages.find(
+        (each) => each[end] === node && (each.message as Body)[field] === body.msg_id,
+      )
+      if (found) pure(() => directed.deliver(found.slot, false))
+    }
+    try {
+      this.#sent(run, node, to, body)
+      deliver('from', 'msg_id')
+      deliver('to', 'in_reply_to')
+      this.#obey(run)
+      if (this.#run) this.#wait(run)
+    } catch (error) {
+      this.#run = undefined
+      this.#fail(error)
+    }
   }
 
   /** A program has sent a message. */
   #sent(run: Run, node: number, to: string, body: Body): void {
     if (to === outside) return
-    const receiver = this.#receiver(node, to)
-    if (receiver === undefined) {
-      broke(run, node, `${this.#ids[node]} sends ${eventText(body)} to "${to}", which is not a node.`)
+    const receiver = this.#names.find(node, to)
+    const fault = receiver === undefined ? ', which is not a node' : this.#faultIn(body, node, receiver)
+    if (receiver === undefined || fault) {
+      const what = eventText(body.type === untyped ? body.body : body)
+      broke(run, node, `${this.#ids[node]} sends ${what} to "${to}"${fault}.`)
       return
     }
     const own = messageOf(body)
     const message = this.#programs[receiver] ? own : this.#bodies.toMachine(receiver, own)
     pure(() => run.faults.survivesSend(node) && run.lie(node, receiver, message))
+  }
+
+  /** The end of a sentence that says why a message cannot be sent; `undefined` if it can. */
+  #faultIn({ type, src_: src }: Body, node: number, receiver: number): string | undefined {
+    if (src !== undefined && src !== outside && this.#names.find(node, src) === undefined)
+      return ` with "${src}" in "src", which is not a node`
+    return type === untyped && !this.#programs[receiver] ? ' without a "type"' : undefined
   }
 }
 

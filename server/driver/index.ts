@@ -3,6 +3,7 @@
 export { plainBody } from './bodies.js'
 export { drive } from './drive.js'
 export type { DriveOptions } from './options.js'
+export { jsonText, parseJson } from './processes/exactJson.js'
 export { Keeper } from './processes/keeper.js'
 export type { Command } from './processes/launch.js'
 export type { Body } from './processes/lines.js'

@@ -1,5 +1,5 @@
 /** Messages between programs: one JSON object in each line, as nodes for Maelstrom read and print them. */
-import type { Body } from '../driver/index.js'
+import { type Body, jsonText, parseJson } from '../driver/index.js'
 import { shortened } from '../wire/text/amounts.js'
 
 export interface WireMessage {
@@ -19,14 +19,14 @@ const maxQuoted = 200
 /** Maximum number of characters in a line. */
 const maxCharacters = 2 ** 24
 
-export const lineOf = (message: WireMessage): string => `${JSON.stringify(message)}\n`
+export const lineOf = (message: WireMessage): string => `${jsonText(message)}\n`
 
 /** @returns a sentence that says what is wrong if the line is not a message */
 function messageIn(line: string): WireMessage | string {
   const form = 'A message is one line, such as {"src": "client", "dest": "server1", "body": {"type": "read"}}.'
   const fault = `${JSON.stringify(shortened(line, maxQuoted))} is not a message. ${form}`
   try {
-    const message = JSON.parse(line) as Partial<WireMessage> | null
+    const message = parseJson(line) as Partial<WireMessage> | null
     const isMessage =
       typeof message?.src === 'string' && typeof message.dest === 'string' && typeof message.body?.type === 'string'
     return isMessage ? (message as WireMessage) : fault

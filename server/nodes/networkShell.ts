@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type NodeOfRole, nodesOf, type Protocol } from '../../protocols/model/index.js'
-import { type Body, type Command, Keeper } from '../driver/index.js'
+import { type Body, type Command, jsonText, Keeper } from '../driver/index.js'
 import { listed } from '../wire/text/amounts.js'
 import { eventText, stateText, valueText } from '../wire/text/values.js'
 import type { EndCode } from './commandEnd.js'
@@ -196,7 +196,7 @@ export class NetworkShell {
   #news(id: string, context: object): object {
     const peers = this.#ids.filter((other) => other !== id && roleIn(other) === roleIn(id))
     const known: { readonly [key: string]: unknown } = { id, peers }
-    const isNews = ([key, value]: [string, unknown]) => JSON.stringify(value) !== JSON.stringify(known[key])
+    const isNews = ([key, value]: [string, unknown]) => jsonText([value]) !== jsonText([known[key]])
     return Object.fromEntries(Object.entries(context).filter(isNews))
   }
 }

@@ -1,7 +1,7 @@
-import { assign, emit, setup } from 'xstate'
-import { invoke, type Message, type NodeId, type NodeInput, reply, respond, send } from '../../model/index.js'
+import { assign, emit, enqueueActions, setup } from 'xstate'
+import { invoke, type Message, type NodeId, type NodeInput, reply, send } from '../../model/index.js'
 import { chance } from './chance.js'
-import type { Body, Exercise } from './exercise.js'
+import { type Body, type Exercise, hasFailed, isResult } from './exercise.js'
 
 interface ClientContext<Known> {
   readonly id: NodeId
@@ -18,22 +18,27 @@ interface ClientContext<Known> {
   readonly end: Message<Body> | undefined
 }
 
+/** What a request without an answer counts as: Maelstrom's indefinite error. */
+const timeout: Body = { type: 'error', code: 0, text: 'timeout' }
+
 /**
  * A Maelstrom client: sends requests to one node, one at a time. `control1` starts and stops it.
  *
  * - Delays: `pause` between a response and the next request; `patience`, the request timeout.
  */
-export const client = <Known>({ request, known, learn }: Exercise<string, Known>) =>
-  setup({
+export const client = <Known>(exercise: Exercise<string, Known>) => {
+  const { request, known, learn, consistency, resultCodes, fault, pauseMs = 10 } = exercise
+  return setup({
     types: {
       context: {} as ClientContext<Known>,
       input: {} as NodeInput,
       events: {} as Message<Body>,
+      emitted: {} as Body,
     },
-    delays: { pause: 10, patience: 5000 },
+    delays: { pause: pauseMs, patience: 5000 },
     guards: {
       isOver: ({ context }) => context.end !== undefined,
-      isAnswer: ({ context, event }) => event.from === context.node && event.in_reply_to === context.number,
+      isAnswer: ({ context, event }) => event.in_reply_to === context.number,
     },
     actions: {
       choose: assign(({ context }) => {
@@ -42,15 +47,25 @@ export const client = <Known>({ request, known, learn }: Exercise<string, Known>
         const draw = (limit: number, purpose = 0) => Math.floor(limit * chance(seed, own, number, purpose))
         return { number: number + 1, request: request({ unique: number * clients + own, draw, known }) }
       }),
-      recordRequest: invoke(({ context }) => context.request),
+      recordRequest: invoke(({ context }) => consistency?.operationOf(context.request) ?? context.request),
+      announce: emit(({ context }) => ({ type: 'asked', request: context.request })),
       ask: send(
         ({ context }) => context.node,
         ({ context }) => ({ ...context.request, msg_id: context.number }),
       ),
-      recordAnswer: respond(({ event }) => bodyOf(event)),
-      learn: assign(({ context, event }) =>
-        learn ? { known: learn(context.known, context.request, bodyOf(event)) } : {},
-      ),
+      conclude: enqueueActions(({ context: { id, node, request, number, known }, event, enqueue }) => {
+        const isAnswered = event.in_reply_to === number
+        const answer = isAnswered ? bodyOf(event) : timeout
+        const exchange = { client: id, node, request, answer, isLast: false }
+        enqueue.emit({ type: 'answered', exchange })
+        if (learn) enqueue.assign({ known: learn(known, request, answer) })
+        if (!consistency) {
+          if (isAnswered) enqueue.emit({ type: 'respond', result: answer })
+        } else if (isResult(request, answer, resultCodes)) {
+          if (answer.type === 'error' || !fault(exchange, [], []))
+            enqueue.emit({ type: 'respond', result: consistency.resultOf(request, answer) })
+        } else if (hasFailed(answer)) enqueue.emit({ type: 'respond', result: undefined, failed: true })
+      }),
       giveUp: emit(({ context: { id, node, request } }) => ({
         type: 'unanswered',
         text: `${node} does not answer ${JSON.stringify(request)} of ${id}.`,
@@ -85,20 +100,21 @@ export const client = <Known>({ request, known, learn }: Exercise<string, Known>
         on: { begin: { actions: 'confirm' }, end: { actions: 'stop' } },
       },
       asking: {
-        entry: ['choose', 'recordRequest', 'ask'],
-        after: { patience: { target: 'resting', actions: 'giveUp' } },
+        entry: ['choose', 'recordRequest', 'announce', 'ask'],
+        after: { patience: { target: 'resting', actions: ['giveUp', 'conclude'] } },
         on: {
           begin: { actions: 'confirm' },
           end: { actions: 'stop' },
-          '*': { guard: 'isAnswer', target: 'resting', actions: ['recordAnswer', 'learn'] },
+          '*': { guard: 'isAnswer', target: 'resting', actions: 'conclude' },
         },
       },
       ended: { entry: 'confirmEnd', on: { end: { actions: 'confirm' } } },
     },
   })
+}
 
 /** A message without its sender and correlation ids. */
 export function bodyOf(message: Message<Body>): Body {
-  const { from: _, msg_id: __, in_reply_to: ___, ...body } = message
+  const { from: _, src_: _src, msg_id: _id, in_reply_to: _request, ...body } = message
   return body
 }

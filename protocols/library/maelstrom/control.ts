@@ -1,7 +1,7 @@
 import { assign, emit, enqueueActions, setup } from 'xstate'
-import { broadcast, type Message, type NodeId, type NodeInput } from '../../model/index.js'
+import { broadcast, type Message, type NodeId, type NodeInput, send } from '../../model/index.js'
 import { bodyOf } from './client.js'
-import type { Body, Exercise } from './exercise.js'
+import { type Body, type Exchange, type Exercise, same } from './exercise.js'
 
 interface ControlContext {
   readonly nodes: NodeInput['nodes']
@@ -12,9 +12,16 @@ interface ControlContext {
   readonly waiting: readonly NodeId[]
   /** What the clients know, by client. */
   readonly known: { readonly [client: NodeId]: unknown }
+  /** The final requests so far. The one with index `i` has the `msg_id` `firstFinalId + i`. */
+  readonly asked: readonly { readonly node: NodeId; readonly request: Body }[]
+  /** By node: what its answers to the final requests have shown. */
+  readonly shown: { readonly [node: NodeId]: unknown }
   /** Each node's latest response to the final request. */
-  readonly answers: { readonly [node: NodeId]: Body }
+  readonly answers: { readonly [node: NodeId]: Exchange }
 }
+
+/** Above the numbers of all rounds. A final request has an id of its own, because any node may answer it. */
+const firstFinalId = 1_000_000
 
 /**
  * Coordinates a Maelstrom workload: initialises the nodes, starts and stops the clients, then repeats the final request
@@ -23,24 +30,31 @@ interface ControlContext {
  * - Delays: `work`, how long the clients run; `settling`, the time limit for convergence; `patience`, the response
  *   timeout; `again`, the retransmission interval.
  */
-export const control = ({ first, last }: Pick<Exercise<string, never>, 'first' | 'last'>) =>
-  setup({
+export const control = <Known>({ first, last, known, learn, workMs = 2000 }: Exercise<string, Known>) => {
+  const shownBy = (node: NodeId, { shown }: ControlContext) => (shown[node] ?? known) as Known
+  const requestTo = (node: NodeId, context: ControlContext) => last?.request(shownBy(node, context)) as Body
+  /** The exchange that a message completes, unless it is an error or answers an outdated request. */
+  const exchangeOf = (context: ControlContext, event: Message<Body>): Exchange | undefined => {
+    const asked = context.asked[event.in_reply_to - firstFinalId]
+    if (!asked || event.type === 'error' || !same(asked.request, requestTo(asked.node, context))) return undefined
+    return { ...asked, client: 'control1', answer: bodyOf(event), isLast: true }
+  }
+  return setup({
     types: {
       context: {} as ControlContext,
       input: {} as Pick<ControlContext, 'nodes' | 'seed'>,
       events: {} as Message<Body>,
       emitted: {} as Body,
     },
-    delays: { work: 2000, settling: 10_000, patience: 5000, again: 1000 },
+    delays: { work: workMs, settling: 10_000, patience: 5000, again: 1000 },
     guards: {
       isAnswer: ({ context, event }) =>
         event.in_reply_to === context.round && event.type !== 'error' && context.waiting.includes(event.from),
       haveAnswered: ({ context }) => context.waiting.length === 0,
       allAreKnown: ({ context }) => context.nodes.n.every((node) => context.answers[node]),
-      areSettled: ({ context: { waiting, answers, known } }) =>
-        waiting.length === 0 &&
-        last !== undefined &&
-        last.isSettled(Object.values(answers), Object.values(known) as never[]),
+      areSettled: ({ context: { nodes, answers, known } }) =>
+        nodes.n.every((node) => answers[node]) &&
+        Boolean(last?.isSettled(Object.values(answers), Object.values(known) as Known[])),
     },
     actions: {
       awaitNodes: assign(({ context }) => ({ round: context.round + 1, waiting: context.nodes.n })),
@@ -50,20 +64,41 @@ export const control = ({ first, last }: Pick<Exercise<string, never>, 'first' |
       prepare: toWaiting((node, { nodes }) => first?.(node, nodes.n)),
       begin: toWaiting((_, { seed }) => ({ type: 'begin', seed })),
       end: toWaiting(() => ({ type: 'end' })),
-      ask: toWaiting(() => last?.request),
-      remember: assign(({ context, event }) => ({ answers: { ...context.answers, [event.from]: bodyOf(event) } })),
-      report: enqueueActions(({ context: { nodes, answers }, enqueue }) => {
-        const request = last?.request
-        for (const node of last ? nodes.n : []) {
-          const answer = answers[node]
-          const text = `${node} does not answer ${JSON.stringify(request)} of control1.`
-          enqueue.emit(answer ? { type: 'last', node, request, answer } : { type: 'unanswered', text })
+      ask: enqueueActions(({ context, enqueue }) => {
+        const more = context.nodes.n.map((node) => ({ node, request: requestTo(node, context) }))
+        for (const [index, { node, request }] of more.entries())
+          enqueue(send(node, { ...request, msg_id: firstFinalId + context.asked.length + index }) as never)
+        enqueue.assign({ asked: [...context.asked, ...more] })
+      }),
+      remember: enqueueActions(({ context, event, enqueue }) => {
+        const exchange = exchangeOf(context, event)
+        if (!exchange) return
+        const { node } = exchange
+        const seen = learn?.(shownBy(node, context), exchange.request, exchange.answer) ?? shownBy(node, context)
+        const request = last?.request(seen) as Body
+        if (same(request, exchange.request))
+          return enqueue.assign({ answers: { ...context.answers, [node]: exchange } })
+        // The node has more to show.
+        const { [node]: _, ...answers } = context.answers
+        enqueue.emit({ type: 'answered', exchange: { ...exchange, isLast: false } })
+        enqueue(send(node, { ...request, msg_id: firstFinalId + context.asked.length }) as never)
+        enqueue.assign({
+          answers,
+          shown: { ...context.shown, [node]: seen },
+          asked: [...context.asked, { node, request }],
+        })
+      }),
+      report: enqueueActions(({ context, enqueue }) => {
+        for (const node of last ? context.nodes.n : []) {
+          const exchange = context.answers[node]
+          const text = `${node} does not answer ${JSON.stringify(requestTo(node, context))} of control1.`
+          enqueue.emit(exchange ? { type: 'answered', exchange } : { type: 'unanswered', text })
         }
       }),
       finish: emit({ type: 'over' }),
     },
   }).createMachine({
-    context: ({ input }) => ({ ...input, round: 0, waiting: [], known: {}, answers: {} }),
+    context: ({ input }) => ({ ...input, round: 0, waiting: [], known: {}, asked: [], shown: {}, answers: {} }),
     initial: first ? 'preparing' : 'beginning',
     states: {
       preparing: {
@@ -86,23 +121,24 @@ export const control = ({ first, last }: Pick<Exercise<string, never>, 'first' |
         initial: 'asking',
         states: {
           asking: {
-            entry: ['awaitNodes', 'ask'],
+            entry: 'ask',
             after: { again: { target: 'asking', reenter: true } },
           },
         },
-        on: { '*': { guard: 'isAnswer', actions: ['remember', 'crossOff'] } },
+        on: { '*': { actions: 'remember' } },
         always: { guard: 'areSettled', target: 'done' },
         after: { settling: 'listening' },
       },
-      // Every node gets the time for one answer.
+      // The timeout starts again with each answer, so a node has time to show a long log.
       listening: {
-        on: { '*': { guard: 'isAnswer', actions: ['remember', 'crossOff'] } },
+        on: { '*': { target: 'listening', reenter: true, actions: 'remember' } },
         always: { guard: 'allAreKnown', target: 'done' },
         after: { patience: 'done' },
       },
       done: { type: 'final', entry: ['report', 'finish'] },
     },
   })
+}
 
 /** A state that keeps resending a message to the nodes that have not answered. */
 const sending = <const Send extends string, const Learn extends string = never>(action: Send, ...learn: Learn[]) =>

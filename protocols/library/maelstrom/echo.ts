@@ -1,4 +1,4 @@
-import { same } from './exercise.js'
+import { same, textOf } from './exercise.js'
 import { protocolOf } from './protocolOf.js'
 
 /** Echo workload: each node sends back what it receives. */
@@ -10,5 +10,5 @@ export const echo = protocolOf({
   fault: ({ client, node, request, answer }) =>
     same(request.echo, answer.echo)
       ? undefined
-      : `${node} answers ${JSON.stringify(request.echo)} of ${client} with ${JSON.stringify(answer.echo)}.`,
+      : `${node} answers ${textOf(request.echo)} of ${client} with ${textOf(answer.echo)}.`,
 })

@@ -1,8 +1,7 @@
 /**
  * An exercise is a Maelstrom workload: the requests that clients send, and the property that responses must satisfy.
  */
-import type { NodeId } from '../../model/index.js'
-import type { History } from './history.js'
+import type { IsolationLevel, NodeId, Property, PropertyKinds } from '../../model/index.js'
 
 /** Body of a request or response, without the correlation ids. */
 export interface Body {
@@ -31,24 +30,42 @@ export interface Turn<Known> {
   readonly known: Known
 }
 
+/** A workload whose operations are judged by a consistency model. */
+export interface Consistency {
+  readonly model: <S>(kinds: Pick<PropertyKinds<S>, 'linearizable' | IsolationLevel>) => Property<S>
+  /** A request as an operation of the model's specification. */
+  readonly operationOf: (request: Body) => object
+  /** The result of that operation, given a well-formed answer that is no failure. */
+  readonly resultOf: (request: Body, answer: Body) => unknown
+}
+
 export interface Exercise<Promised extends string, Known = undefined> {
   readonly name: string
-  /** Number of nodes, and of clients. */
+  /** Number of nodes. */
   readonly count: number
+  /** How long the clients work. Default: 2 seconds. */
+  readonly workMs?: number
+  /** How long a client waits between a response and its next request. Default: 10 ms. */
+  readonly pauseMs?: number
+  /** Codes of the errors that are regular results, such as 20 for a key that does not exist. */
+  readonly resultCodes?: readonly number[]
   /** First request to each node, before the clients begin. */
   readonly first?: (node: NodeId, nodes: readonly NodeId[]) => Body
   readonly request: (turn: Turn<Known>) => Body
   /** Last request to each node, after the clients have ended. */
   readonly last?: {
-    readonly request: Body
+    /** @param known what the node's answers to this request have shown. If that changes it, the node is asked on */
+    readonly request: (known: Known) => Body
     /** Do the latest answers show that the nodes agree? @param known what the clients know */
-    readonly isSettled: (answers: readonly Body[], known: readonly Known[]) => boolean
+    readonly isSettled: (exchanges: readonly Exchange[], known: readonly Known[]) => boolean
   }
   /** Knowledge of a client before its first request. */
   readonly known?: Known
   readonly learn?: (known: Known, request: Body, answer: Body) => Known
   /** Name of the property that the answers must have. */
   readonly promise: Promised
+  /** If given, this is the property `promise`, and `fault` only checks the form of responses. */
+  readonly consistency?: Consistency
   /**
    * Checks a successful response.
    *
@@ -56,11 +73,29 @@ export interface Exercise<Promised extends string, Known = undefined> {
    * @param requests all requests so far, also those without an answer
    * @returns a sentence that says what is wrong; `undefined` if nothing is
    */
-  readonly fault: (exchange: Exchange, earlier: History<Exchange>, requests: History<Body>) => string | undefined
+  readonly fault: (exchange: Exchange, earlier: readonly Exchange[], requests: readonly Body[]) => string | undefined
 }
 
-/** Are two plain values equal? */
-export const same = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
+/** A JSON value as text, with the keys of objects sorted. Integers of 64 bits are bigints. */
+export function textOf(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return typeof value === 'string' ? JSON.stringify(value) : `${value}`
+  if (Array.isArray(value)) return `[${value.map(textOf)}]`
+  return `{${Object.entries(value)
+    .map(([key, part]) => `${JSON.stringify(key)}:${textOf(part)}`)
+    .sort()}}`
+}
+
+/** Are two JSON values equal? */
+export const same = (one: unknown, other: unknown): boolean => textOf(one) === textOf(other)
+
+/** The codes that Maelstrom calls definite. After any other error, the operation may still take effect. */
+const definiteCodes: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 22, 30]
+
+export const hasFailed = ({ type, code }: Body): boolean => type === 'error' && definiteCodes.includes(code)
+
+/** Does an answer give the result of its request? */
+export const isResult = (request: Body, answer: Body, resultCodes: readonly number[] = []): boolean =>
+  answer.type === `${request.type}_ok` || (answer.type === 'error' && resultCodes.includes(answer.code))
 
 /** Are all these plain values equal? */
 export const areSame = (values: readonly unknown[]): boolean => values.every((value) => same(value, values[0]))

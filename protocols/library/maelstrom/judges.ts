@@ -1,102 +1,101 @@
 /** Monitors that judge the answers of an exercise. */
 import { assign, setup } from 'xstate'
-import type { Message, MonitorInput, NodeId } from '../../model/index.js'
-import type { Body, Exchange, Exercise } from './exercise.js'
-import { extended, type History } from './history.js'
-
-interface Judging {
-  readonly requests: History<Body>
-  readonly exchanges: History<Exchange>
-  /** By client: its latest request. */
-  readonly asked: { readonly [client: NodeId]: Body }
-  readonly nodes: readonly NodeId[]
-  readonly fault: string | undefined
-}
+import type { Message } from '../../model/index.js'
+import { type Body, type Exchange, type Exercise, isResult, textOf } from './exercise.js'
+import { extended, type History, packed, unpacked } from './history.js'
 
 type Seen = Message<
-  | { type: 'invoke'; operation: Body }
-  | { type: 'respond'; result: Body }
-  | { type: 'last'; node: NodeId; request: Body; answer: Body }
+  | { type: 'asked'; request: Body }
+  | { type: 'answered'; exchange: Exchange }
+  | { type: 'unanswered'; text: string }
   | { type: 'over' }
 >
 
-/** Watches all requests and answers. Its output says what is wrong. */
-export const answersJudge = ({ fault }: Pick<Exercise<string, never>, 'fault'>) => {
-  const judged: typeof fault = (exchange, ...others) =>
-    exchange.answer.type === 'error' ? undefined : fault(exchange, ...others)
-  return setup({
-    types: { context: {} as Judging, events: {} as Seen, input: {} as MonitorInput, output: {} as string },
+/** By type of request: its errors so far; `null` once one has succeeded. */
+type Errors = { readonly [type: string]: { readonly count: number; readonly text: string } | null }
+
+interface Judging {
+  readonly errors: Errors
+  readonly requests: History<string>
+  readonly exchanges: History<string>
+  readonly fault: string | undefined
+}
+
+type Rules = Pick<Exercise<string, never>, 'fault' | 'resultCodes' | 'consistency'>
+
+/**
+ * A monitor whose output is the first fault.
+ *
+ * @param remembers whether it keeps all requests and answers, which makes each step slower
+ * @param faultIn gets an event, and what came before it
+ */
+const judge = (rules: Rules, remembers: boolean, faultIn: (event: Seen, before: Judging) => string | undefined) =>
+  setup({
+    types: { context: {} as Judging, events: {} as Seen, output: {} as string },
     guards: { isWrong: ({ context }) => context.fault !== undefined },
     actions: {
-      request: assign(({ context, event }) => {
-        if (event.type !== 'invoke') return {}
-        const { from, operation } = event
-        return { requests: extended(context.requests, operation), asked: { ...context.asked, [from]: operation } }
-      }),
-      judge: assign(({ context, event }) => {
-        const { requests, exchanges } = context
-        const exchange = exchangeOf(context, event)
-        return {
-          exchanges: extended(exchanges, exchange),
-          fault: wrongForm(exchange, exchanges) ?? judged(exchange, exchanges, requests),
-        }
-      }),
+      judge: assign(({ context, event }) => ({
+        fault: faultIn(event, context),
+        ...(event.type === 'answered' && { errors: tallied(context.errors, event.exchange, rules) }),
+        ...(remembers && event.type === 'asked' && { requests: extended(context.requests, packed(event.request)) }),
+        ...(remembers &&
+          event.type === 'answered' && { exchanges: extended(context.exchanges, packed(event.exchange)) }),
+      })),
     },
   }).createMachine({
-    context: ({ input }) => ({ requests: [], exchanges: [], asked: {}, nodes: input.nodes.n, fault: undefined }),
+    context: { errors: {}, requests: [], exchanges: [], fault: undefined },
     output: ({ context }) => context.fault ?? '',
     initial: 'watching',
     states: {
       watching: {
         tags: 'pending',
         on: {
-          invoke: { actions: 'request' },
-          respond: { actions: 'judge' },
-          last: { actions: 'judge' },
-          over: 'ended',
+          asked: { actions: 'judge' },
+          answered: { actions: 'judge' },
+          unanswered: { actions: 'judge' },
+          over: { target: 'ended', actions: 'judge' },
         },
         always: { guard: 'isWrong', target: 'wrong' },
       },
-      ended: {},
+      ended: { always: { guard: 'isWrong', target: 'wrong' } },
       wrong: { type: 'final', tags: 'violation' },
     },
   })
+
+function wrongAnswer({ fault }: Rules, event: Seen, { errors, exchanges, requests }: Judging): string | undefined {
+  if (event.type === 'over') return onlyErrors(errors)
+  if (event.type !== 'answered' || event.exchange.answer.type === 'error') return undefined
+  const { node, request, answer } = event.exchange
+  return isResult(request, answer)
+    ? fault(event.exchange, unpacked(exchanges), unpacked(requests))
+    : `${node} answers "${request.type}" with "${answer.type}". It must be "${request.type}_ok" or "error".`
 }
 
-/** How many requests of one type a node may fail before its first success. */
+/** Judges all answers of a workload that has no consistency model. */
+export const answersJudge = (rules: Rules) => judge(rules, true, (event, before) => wrongAnswer(rules, event, before))
+
+/** Judges timeouts, and for a consistency model also the form of the answers, which the model cannot see. */
+export const formJudge = (rules: Rules) =>
+  judge(rules, false, (event, before) => {
+    if (event.type === 'unanswered') return event.text
+    return rules.consistency && wrongAnswer(rules, event, before)
+  })
+
+/** How many requests of one type may fail in a run in which only other types succeed. */
 const mostErrors = 10
 
-/** Describes a failure common to all workloads: a response of the wrong type, or nothing but errors. */
-function wrongForm({ node, request, answer }: Exchange, earlier: History<Exchange>): string | undefined {
+function tallied(errors: Errors, { node, request, answer }: Exchange, { resultCodes }: Rules): Errors {
   const { type } = request
-  if (answer.type === `${type}_ok`) return undefined
-  if (answer.type !== 'error')
-    return `${node} answers "${type}" with "${answer.type}". It must be "${type}_ok" or "error".`
-  const alike = earlier.flat().filter((one) => one.node === node && one.request.type === type)
-  if (alike.length < mostErrors || alike.some((one) => one.answer.type !== 'error')) return undefined
-  return `${node} answers "${type}" with errors only: ${JSON.stringify(answer)}.`
+  const before = errors[type]
+  if (before === null) return errors
+  if (isResult(request, answer, resultCodes)) return { ...errors, [type]: null }
+  const text = `${node} answers "${type}" with errors only: ${textOf(answer)}.`
+  return { ...errors, [type]: { count: (before?.count ?? 0) + 1, text } }
 }
 
-function exchangeOf({ asked, nodes }: Judging, event: Seen): Exchange {
-  if (event.type === 'last') {
-    const { from, node, request, answer } = event
-    return { client: from, node, request, answer, isLast: true }
-  }
-  const { from } = event
-  const node = nodes[(Number(from.slice(1)) - 1) % nodes.length]
-  const answer = event.type === 'respond' ? event.result : { type: 'none' }
-  return { client: from, node, request: asked[from], answer, isLast: false }
+/** Nodes that refuse everything break no other rule. Judged at the end, because a cluster may first elect a leader. */
+function onlyErrors(errors: Errors): string | undefined {
+  const all = Object.values(errors)
+  const allowed = all.includes(null) ? mostErrors : 0
+  return all.find((one) => one && one.count > allowed)?.text
 }
-
-/** Monitor for request timeouts. Its output names the node that did not respond. */
-export const silenceJudge = setup({
-  types: { context: {} as { text: string }, events: {} as Message<{ type: 'unanswered'; text: string }> },
-}).createMachine({
-  context: { text: '' },
-  output: ({ context }) => context.text,
-  initial: 'watching',
-  states: {
-    watching: { on: { unanswered: { target: 'wrong', actions: assign({ text: ({ event }) => event.text }) } } },
-    wrong: { type: 'final', tags: 'violation' },
-  },
-})

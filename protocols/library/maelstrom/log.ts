@@ -1,10 +1,29 @@
-import { areSame, type Body, type Exchange } from './exercise.js'
+import { type Body, type Exchange, textOf } from './exercise.js'
 import { protocolOf } from './protocolOf.js'
 
 type Entry = readonly [offset: number, message: unknown]
 type Offsets = { readonly [key: string]: number }
 
+interface Known {
+  /** The next offset to poll, by key. */
+  readonly next: Offsets
+  /** The highest offset that was confirmed or polled, by key. */
+  readonly highest: Offsets
+}
+
 const keys = ['k1', 'k2', 'k3']
+
+const isEntry = (entry: unknown): boolean => Array.isArray(entry) && entry.length === 2 && Number.isInteger(entry[0])
+
+const hasEntries = ({ msgs }: Body): boolean =>
+  typeof msgs === 'object' &&
+  msgs !== null &&
+  keys.every((key) => Array.isArray(msgs[key] ?? []) && (msgs[key] ?? []).every(isEntry))
+
+const pollFrom = ({ next }: Known): Body => ({
+  type: 'poll',
+  offsets: Object.fromEntries(keys.map((key) => [key, next[key] ?? 0])),
+})
 
 /** Entries of a key that an answer shows. */
 function entriesIn(request: Body, answer: Body, key: string): readonly Entry[] {
@@ -16,8 +35,7 @@ function entriesIn(request: Body, answer: Body, key: string): readonly Entry[] {
 export const log = protocolOf({
   name: 'Log',
   count: 2,
-  /** The next offset to poll, by key. */
-  known: {} as Offsets,
+  known: { next: {}, highest: {} } as Known,
   request({ draw, unique, known }) {
     switch (draw(5)) {
       case 0:
@@ -25,9 +43,9 @@ export const log = protocolOf({
         return { type: 'send', key: keys[draw(keys.length, 1)], msg: unique }
       case 2:
       case 3:
-        return { type: 'poll', offsets: Object.fromEntries(keys.map((key) => [key, known[key] ?? 0])) }
+        return pollFrom(known)
       default: {
-        const read = Object.entries(known).map(([key, next]) => [key, next - 1])
+        const read = Object.entries(known.next).map(([key, next]) => [key, next - 1])
         return read.length > 0 && draw(2, 1) === 0
           ? { type: 'commit_offsets', offsets: Object.fromEntries(read) }
           : { type: 'list_committed_offsets', keys }
@@ -35,25 +53,34 @@ export const log = protocolOf({
     }
   },
   learn(known, request, answer) {
-    if (answer.type !== 'poll_ok') return known
-    const ends = keys.flatMap((key) =>
-      entriesIn(request, answer, key)
-        .slice(-1)
-        .map(([offset]) => [key, offset + 1]),
-    )
-    return { ...known, ...Object.fromEntries(ends) }
+    if (answer.type === 'poll_ok' && !hasEntries(answer)) return known
+    const [next, highest] = [{ ...known.next }, { ...known.highest }]
+    for (const key of keys) {
+      const [offset] = entriesIn(request, answer, key).at(-1) ?? []
+      if (offset === undefined) continue
+      highest[key] = Math.max(highest[key] ?? 0, Number(offset))
+      if (answer.type === 'poll_ok') next[key] = offset + 1
+    }
+    return { next, highest }
   },
   last: {
-    request: { type: 'poll', offsets: Object.fromEntries(keys.map((key) => [key, 0])) },
-    isSettled: (answers) => areSame(answers.map(({ msgs }) => keys.map((key) => msgs?.[key] ?? []))),
+    // Each node is polled from the start until it shows nothing more.
+    request: pollFrom,
+    isSettled: (exchanges, known) =>
+      keys.every((key) => {
+        const ends = exchanges.map(({ request }) => request.offsets[key])
+        const needed = Math.max(...ends, ...known.map(({ highest }) => (highest[key] ?? -1) + 1))
+        return ends.every((end) => end === needed)
+      }),
   },
   promise: 'no entry is lost',
-  fault(exchange, history, requests) {
+  fault(exchange, earlier, requests) {
     const { node, request, answer } = exchange
     if (answer.type === 'send_ok' && !Number.isInteger(answer.offset))
       return `${node} answers a send without an "offset".`
-    if (answer.type === 'list_committed_offsets_ok') return inventedCommit(exchange, requests.flat())
-    const earlier = history.flat()
+    if (answer.type === 'poll_ok' && !hasEntries(answer))
+      return `${node} answers a poll without lists of [offset, message] in "msgs".`
+    if (answer.type === 'list_committed_offsets_ok') return inventedCommit(exchange, requests)
     for (const key of keys) {
       const shown = entriesIn(request, answer, key)
       if (shown.length === 0 && !exchange.isLast) continue
@@ -61,7 +88,14 @@ export const log = protocolOf({
       const moved = shown.find(([offset, message]) => known.has(offset) && known.get(offset) !== message)
       if (moved) {
         const [offset, message] = moved
-        return `${node} has ${message} at offset ${offset} of ${key}, where ${known.get(offset)} was before.`
+        return `${node} has ${textOf(message)} at offset ${offset} of ${key}, where ${known.get(offset)} was before.`
+      }
+      const offsets = new Map([...known, ...shown].toReversed().map(([offset, message]) => [message, offset]))
+      const sent = new Set(requests.flatMap((one) => (one.key === key ? [one.msg] : [])))
+      for (const [offset, message] of shown) {
+        const what = `${node} has ${textOf(message)} at offset ${offset} of ${key}`
+        if (!sent.has(message)) return `${what}, but nobody has sent it there.`
+        if (offsets.get(message) !== offset) return `${what}, and also at offset ${offsets.get(message)}.`
       }
       const text = answer.type === 'poll_ok' ? skipped(exchange, key, known) : tooLate(exchange, key, earlier)
       if (text) return text
@@ -103,7 +137,8 @@ function tooLate({ node, request, answer }: Exchange, key: string, earlier: read
 function inventedCommit({ node, answer }: Exchange, requests: readonly Body[]) {
   const committed = requests.filter(({ type }) => type === 'commit_offsets')
   const wrong = Object.entries(answer.offsets ?? {}).find(
-    ([key, offset]) => !committed.some(({ offsets }) => offsets[key] === offset),
+    // Maelstrom's client takes 0 for a key without a commit.
+    ([key, offset]) => offset !== 0 && !committed.some(({ offsets }) => offsets[key] === offset),
   )
   return wrong && `${node} says that offset ${wrong[1]} of ${wrong[0]} was committed. Nobody has committed it.`
 }

@@ -1,15 +1,19 @@
 import type { AnyStateMachine } from 'xstate'
-import { oneOf, type Protocol, programOnly, protocol } from '../../model/index.js'
+import { oneOf, type Protocol, protocol } from '../../model/index.js'
+import { maelstromNode } from '../../model/roles/programOnly.js'
 import { client } from './client.js'
 import { control } from './control.js'
 import type { Exercise } from './exercise.js'
-import { answersJudge, silenceJudge } from './judges.js'
-import { lastWriteWinsStore, linearizableStore, sequentialStore } from './services.js'
+import { answersJudge, formJudge } from './judges.js'
+import { lastWriteWinsStore, linearizableStore, sequentialStore, timestampOracle } from './services.js'
 
 /** Number of distinct request sequences. The run's seed selects one. */
 const loads = 100
 
-type Roles = { readonly [role in 'c' | 'n' | 'lin-kv' | 'seq-kv' | 'lww-kv' | 'control']: AnyStateMachine }
+/** A race inside a node shows only if requests overlap there. */
+const clientsPerNode = 2
+
+type Roles = { readonly [role in 'c' | 'n' | 'lin-kv' | 'seq-kv' | 'lww-kv' | 'lin-tso' | 'control']: AnyStateMachine }
 
 /** A Maelstrom workload: `n1`, `n2`, ... are programs, and the clients `c1`, `c2`, ... send them requests. */
 export type MaelstromExercise<Promised extends string> = Protocol<Roles, Promised | 'every request is answered'>
@@ -21,18 +25,19 @@ export const protocolOf = <const Promised extends string, Known>(
   protocol<Roles, string>({
     name: exercise.name,
     nodes: {
-      c: { machine: client(exercise), count: exercise.count },
-      n: { machine: programOnly, count: exercise.count },
+      c: { machine: client(exercise), count: clientsPerNode * exercise.count },
+      n: { machine: maelstromNode, count: exercise.count },
       'lin-kv': { machine: linearizableStore },
       'seq-kv': { machine: sequentialStore },
       'lww-kv': { machine: lastWriteWinsStore },
+      'lin-tso': { machine: timestampOracle },
       control: {
         machine: control(exercise),
         input: (_id, _peers, nodes) => oneOf(...Array.from({ length: loads }, (_, seed) => ({ nodes, seed }))),
       },
     },
-    properties: ({ monitor }) => ({
-      [exercise.promise]: monitor(answersJudge(exercise)),
-      'every request is answered': monitor(silenceJudge),
+    properties: (kinds) => ({
+      [exercise.promise]: exercise.consistency?.model(kinds) ?? kinds.monitor(answersJudge(exercise)),
+      'every request is answered': kinds.monitor(formJudge(exercise)),
     }),
   }) as MaelstromExercise<Promised>

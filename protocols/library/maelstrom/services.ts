@@ -1,8 +1,8 @@
-/** Maelstrom's key-value services `lin-kv`, `seq-kv` and `lww-kv`. They support `read`, `write` and `cas`. */
+/** Maelstrom's key-value services `lin-kv`, `seq-kv` and `lww-kv`. They support `read`, `write` and `cas`. `lin-tso` gives timestamps. */
 import { assign, setup } from 'xstate'
-import { type Message, type NodeId, reply } from '../../model/index.js'
+import { type Message, type NodeId, send } from '../../model/index.js'
 import { chance } from './chance.js'
-import { type Body, same } from './exercise.js'
+import { type Body, same, textOf } from './exercise.js'
 
 /** Values by key, as JSON texts. */
 interface Values {
@@ -14,7 +14,7 @@ const failure = (code: number, text: string): Body => ({ type: 'error', code, te
 /** Answer to a request, and the value that it writes. */
 function handled(values: Values, request: Body): { readonly answer: Body; readonly written?: unknown } {
   const { type, key, value, from_: expected, to, create_if_not_exists: creates } = request
-  const name = JSON.stringify(key)
+  const name = textOf(key)
   const exists = Object.hasOwn(values, name)
   const missing = failure(20, `There is no key ${name}.`)
   switch (type) {
@@ -25,7 +25,7 @@ function handled(values: Values, request: Body): { readonly answer: Body; readon
     case 'cas':
       if (!exists && !creates) return { answer: missing }
       if (exists && !same(values[name], expected))
-        return { answer: failure(22, `${name} is ${JSON.stringify(values[name])}, not ${JSON.stringify(expected)}.`) }
+        return { answer: failure(22, `${name} is ${textOf(values[name])}, not ${textOf(expected)}.`) }
       return { answer: { type: 'cas_ok' }, written: to }
     default:
       return { answer: failure(10, `This store has read, write and cas, but not ${type}.`) }
@@ -49,7 +49,11 @@ const service = <Store>(initial: Store, handle: Handler<Store>) =>
         const [store, answer] = handle(context.store, event, draw)
         return { store, requests, answer: { ...answer, in_reply_to: event.msg_id } }
       }),
-      answer: reply(({ context }) => context.answer),
+      // A client's request that a node has passed on is answered to the client.
+      answer: send(
+        ({ event }) => (/^c\d+$/.test(event.src_) ? event.src_ : event.from),
+        ({ context }) => context.answer,
+      ),
     },
   }).createMachine({
     context: { store: initial, requests: 0, answer: { type: 'none' } },
@@ -58,7 +62,7 @@ const service = <Store>(initial: Store, handle: Handler<Store>) =>
 
 const withValue = (values: Values, { key }: Body, value: unknown): Values => ({
   ...values,
-  [JSON.stringify(key)]: value,
+  [textOf(key)]: value,
 })
 
 /** A linearizable store. */
@@ -66,6 +70,11 @@ export const linearizableStore = service<Values>({}, (values, request) => {
   const { answer, ...change } = handled(values, request)
   return ['written' in change ? withValue(values, request, change.written) : values, answer]
 })
+
+/** A timestamp oracle: each `ts` gets the next integer, from 0. */
+export const timestampOracle = service(0, (ts, { type }) =>
+  type === 'ts' ? [ts + 1, { type: 'ts_ok', ts }] : [ts, failure(10, `This service has ts, but not ${type}.`)],
+)
 
 /** Number of old states that clients may still see. */
 const remembered = 32
@@ -87,7 +96,7 @@ export const sequentialStore = service(
     const latest = first + states.length - 1
     const least = Math.max(first, seen[from] ?? 0)
     const chosen = least + draw(latest - least + 1)
-    const name = JSON.stringify(request.key)
+    const name = textOf(request.key)
     const old = handled(states[chosen - first], request)
     const changesNothing = !('written' in old) || same(states[chosen - first][name], old.written)
     if (changesNothing) return [{ states, first, seen: { ...seen, [from]: chosen } }, old.answer]
@@ -133,7 +142,7 @@ export const lastWriteWinsStore = service<readonly Copy[]>(
     const changed = {
       clock: clock + 1,
       values: withValue(values, request, change.written),
-      times: { ...times, [JSON.stringify(request.key)]: clock + 1 },
+      times: { ...times, [textOf(request.key)]: clock + 1 },
     }
     return [met.with(asked, changed), answer]
   },

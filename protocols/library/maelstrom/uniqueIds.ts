@@ -1,8 +1,5 @@
-import type { Exchange } from './exercise.js'
-import { Index } from './history.js'
+import { textOf } from './exercise.js'
 import { protocolOf } from './protocolOf.js'
-
-const byId = new Index<Exchange>(({ answer }) => [JSON.stringify(answer.id)])
 
 /** Unique id workload: no id may be issued twice. */
 export const uniqueIds = protocolOf({
@@ -11,9 +8,9 @@ export const uniqueIds = protocolOf({
   request: () => ({ type: 'generate' }),
   promise: 'no id is given twice',
   fault({ client, node, answer }, earlier) {
-    if (answer.id === undefined) return `${node} gives ${client} no id.`
-    const id = JSON.stringify(answer.id)
-    const [taken] = byId.find(earlier, id)
+    if (answer.id === undefined || answer.id === null) return `${node} gives ${client} no id.`
+    const id = textOf(answer.id)
+    const taken = earlier.find((one) => one.answer.type === 'generate_ok' && textOf(one.answer.id) === id)
     return taken && `${node} gives ${client} the id ${id}, which ${taken.node} gave ${taken.client} before.`
   },
 })

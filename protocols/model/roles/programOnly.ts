@@ -25,3 +25,8 @@ export const programOnly: typeof machine = Object.assign(machine, { [brand]: tru
 
 /** Does the machine stand for a program without a model? */
 export const isProgramOnly = (machine: AnyStateMachine): boolean => brand in machine
+
+/** {@link programOnly} for the nodes of a Maelstrom workload, whose programs expect the names `n0`, `n1`, ... */
+export const maelstromNode: AnyStateMachine = Object.assign(machine.provide({}), { [brand]: 'maelstrom' })
+
+export const isMaelstromNode = (machine: AnyStateMachine): boolean => Reflect.get(machine, brand) === 'maelstrom'

@@ -6,13 +6,16 @@ import { mkdirSync } from 'node:fs'
 import { now } from '../../semantics/index.js'
 import { number } from '../../wire/text/amounts.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
+import { jsonText } from './exactJson.js'
 import type { Keeper } from './keeper.js'
 import { type Command, killTree, launch, signalGroup } from './launch.js'
 import { type Body, lineOf, messageIn, quoted, readLines } from './lines.js'
 
 export interface ProgramOptions {
   readonly id: string
-  /** Ids of all nodes that are programs. */
+  /** What the program is told that it is called. Default: `id`. */
+  readonly name?: string
+  /** Names of all nodes that are programs. */
   readonly ids: readonly string[]
   readonly command: Command
   /** The node's data folder, which survives restarts. */
@@ -65,6 +68,9 @@ export class Program {
   #process: ChildProcessWithoutNullStreams | undefined
   /** Lines that wait until the program has answered `init`; `undefined` if it has, or if the node is down. */
   #waiting: string[] | undefined
+  /** The `msg_id`s that the program has sent before `init_ok`. Their replies do not wait. */
+  readonly #askedInInit = new Set<unknown>()
+  #openLine: () => string = () => ''
   /** Latest lines on stderr. */
   readonly #said: string[] = []
   /** Number of messages for which the program has not yet reported "done". */
@@ -89,11 +95,12 @@ export class Program {
   async start(): Promise<void> {
     const turn = ++this.#turn
     this.#waiting = []
+    this.#askedInInit.clear()
     this.#unfinished = 1
     // Wait for the node's previous process to exit, because it may still be using the node's files.
     await this.#ended
     if (turn !== this.#turn) return
-    const { id, ids, command, folder } = this.options
+    const { id, name = id, ids, command, folder } = this.options
     mkdirSync(folder, { recursive: true })
     const isCurrent = () => turn === this.#turn
     const catchUp = () => {
@@ -131,7 +138,10 @@ export class Program {
       return isCurrent()
     }
     await new Promise<void>((resolve) => {
-      const late = setTimeout(() => fail(`did not answer "init" within ${wait / 1000} s.`), wait)
+      const late = setTimeout(
+        () => fail(`did not answer "init" within ${wait / 1000} s.${this.missingLineBreak}`),
+        wait,
+      )
       const settle = () => {
         clearTimeout(late)
         resolve()
@@ -146,16 +156,19 @@ export class Program {
       }
       const read = (line: string) => {
         if (!isCurrent() || !counted(line)) return
-        const message = messageIn(line, id)
+        const message = messageIn(line, name)
         if (typeof message === 'string') fail(message)
-        else if (message.dest !== driver) this.listener.message(message.dest, message.body)
-        else if (message.body.type === 'timer') setTimer(message.body)
+        else if (message.dest !== driver) {
+          const { dest, body } = message
+          if (this.isStarting && body.msg_id !== undefined) this.#askedInInit.add(body.msg_id)
+          this.listener.message(dest, body)
+        } else if (message.body.type === 'timer') setTimer(message.body)
         else if (message.body.type === 'done') {
           // In virtual time, the output limit applies per message instead of per second.
           lines = 0
           this.#unfinished = Math.max(0, this.#unfinished - 1)
           this.listener.finished()
-        } else if (message.body.type !== 'init_ok') fail(`answers "init" with ${quoted(JSON.stringify(message.body))}.`)
+        } else if (message.body.type !== 'init_ok') fail(`answers "init" with ${quoted(jsonText(message.body))}.`)
         else {
           this.reports = message.body.time === 'driver'
           const waiting = this.#waiting ?? []
@@ -169,9 +182,11 @@ export class Program {
         if (this.#said.length > maxStderrLines) this.#said.shift()
         if (isCurrent() && counted(line)) this.listener.said(quoted(line))
       }
-      readLines(child.stdout, catchUp, read, () => fail('prints a line that never ends. A message is one line.'))
+      this.#openLine = readLines(child.stdout, catchUp, read, () =>
+        fail('prints a line that never ends. A message is one line.'),
+      )
       readLines(child.stderr, catchUp, say, () => {})
-      child.stdin.write(lineOf(driver, id, { type: 'init', msg_id: 1, node_id: id, node_ids: [...ids] }))
+      child.stdin.write(lineOf(driver, name, { type: 'init', msg_id: 1, node_id: name, node_ids: [...ids] }))
     })
   }
 
@@ -200,6 +215,17 @@ export class Program {
     })
   }
 
+  /** Has the program yet to answer `init`? */
+  get isStarting(): boolean {
+    return this.#waiting !== undefined
+  }
+
+  /** A sentence to append if the program seems silent only because its last line has not ended; otherwise empty. */
+  get missingLineBreak(): string {
+    const line = this.#openLine()
+    return line.trim() ? ` It has printed ${quoted(line)} without a line break. End each message with one.` : ''
+  }
+
   /** Has the program yet to report "done" for some message? */
   get isBusy(): boolean {
     return this.#unfinished > 0
@@ -209,8 +235,8 @@ export class Program {
   send(from: string, body: Body): void {
     if (!this.#process && !this.#waiting) return
     this.#unfinished++
-    const line = lineOf(from, this.options.id, body)
-    if (this.#waiting) {
+    const line = lineOf(from, this.options.name ?? this.options.id, body)
+    if (this.#waiting && !this.#askedInInit.has(body.in_reply_to)) {
       this.#waiting.push(line)
       return
     }

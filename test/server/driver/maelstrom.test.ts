@@ -22,12 +22,7 @@ const exercises: readonly [name: keyof typeof maelstrom, file: string, promise: 
   ['broadcast', 'broadcast', 'every value arrives everywhere', /^n\d does not have the value \d+ in the end. n\d had/],
   ['counter', 'counter', 'every node has the sum in the end', /^n\d has \d+ in the end. The sum is \d+/],
   ['log', 'log', 'no entry is lost', /^n\d has \d+ at offset \d+ of k\d, where \d+ was before/],
-  [
-    'transactions',
-    'transactions',
-    'transactions read only what is committed',
-    /^n\d reads \d+ in key \d. The transaction that wrote it has failed/,
-  ],
+  ['transactions', 'transactions', 'transactions read only what is committed', /fail|abort/i],
 ]
 
 for (const [name, file, promise, fault] of exercises) {

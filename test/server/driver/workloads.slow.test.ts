@@ -1,0 +1,72 @@
+/** Each workload catches nodes with one planted mistake, and passes the same nodes without it. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { maelstrom } from '../../../protocols/library/index.js'
+import type { Protocol } from '../../../protocols/model/index.js'
+import { drive } from '../../../server/driver/index.js'
+import { effort, longTest } from '../../effort.js'
+import { nodeFor, type Workload } from './plantedMistakes.js'
+
+const ofSets = { forgets: /does not have the value/, invents: /nobody has sent/, 'works alone': /does not have/ }
+const ofCounters = { 'adds what it refuses': /The sum is/, 'adds twice': /The sum is/, 'works alone': /The sum is/ }
+const ofTransactions = { 'stores nothing': /./, 'writes first': /./, 'keeps what it aborts': /./ }
+
+/** By workload: the mistakes that violate its own property. `npm test` tries the first. */
+const mistakes: Record<Workload, Record<string, RegExp>> = {
+  echo: { 'refuses everything': /errors only/, shouts: /PLEASE ECHO/ },
+  uniqueIds: { 'reorders keys': /gave c\d before/, 'wraps around': /gave c\d before/, 'works alone': /before/ },
+  broadcast: ofSets,
+  gSet: ofSets,
+  counter: ofCounters,
+  pnCounter: { 'drops the sign': /The sum is/, ...ofCounters },
+  log: {
+    'keeps 2 entries': /does not show control1 offset 2 /,
+    skips: /does not show \w+ offset 1 /,
+    reverses: /out of order/,
+    invents: /nobody has sent it/,
+    'appends twice': /and also at offset/,
+    'fills gaps late': /had already read on/,
+    'invents a commit': /Nobody has committed it/,
+    'polls numbers': /without lists/,
+    'works alone': /was before/,
+  },
+  transactions: ofTransactions,
+  listAppend: { 'reads an old snapshot': /./, 'works alone': /./, ...ofTransactions },
+  linKv: { 'reads an old snapshot': /./, 'does not compare': /./, 'writes what it refuses': /./, 'works alone': /./ },
+}
+
+/** The long tests use the default options. */
+const nodes = effort<Record<string, { count: number }>>({ n: { count: 2 }, c: { count: 4 } }, {})
+const delays = effort<object>({ work: 200, settling: 1, pause: 10 }, {})
+
+const driven = (workload: Workload, mistake: string, runs = 1) =>
+  drive((maelstrom[workload] as unknown as Protocol).with({ nodes }), {
+    program: { n: nodeFor(workload, mistake) },
+    ...{ delays, runs, stop: true, shrink: 0 },
+  } as never)
+
+for (const [workload, planted] of Object.entries(mistakes) as [Workload, Record<string, RegExp>][]) {
+  const [promise] = Object.keys(maelstrom[workload].properties)
+
+  test(`${workload}: a right node passes`, async () => {
+    const { properties } = await driven(workload, '', effort(1, 100))
+    for (const { judgement, text } of Object.values(properties)) assert.equal(judgement, 'not violated', text)
+  })
+
+  for (const [index, [mistake, fault]] of Object.entries(planted).entries()) {
+    const declare = index === 0 ? test : longTest
+    declare(`${workload}: a node that ${mistake} is caught`, async () => {
+      const { judgement, text } = (await driven(workload, mistake)).properties[promise]
+      assert.equal(judgement, 'violated')
+      assert.match(text, fault)
+    })
+  }
+}
+
+test('a consistency model does not hide answers that are malformed, or all errors', async () => {
+  for (const [mistake, fault] of [
+    ['omits an operation', /^n\d answers \[\[/],
+    ['refuses everything', /errors only/],
+  ] as const)
+    assert.match((await driven('transactions', mistake)).properties['every request is answered'].text, fault)
+})
