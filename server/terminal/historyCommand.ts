@@ -6,6 +6,7 @@ import type { CommandLineOptions } from './commandLineOptions.js'
 import type { HistoryCommand } from './commands.js'
 import { pollSignals } from './ending/ending.js'
 import { killable } from './ending/processEnding.js'
+import { historyText } from './historyText.js'
 import type { ExitCode } from './result.js'
 
 const exitCodes = { holds: 0, violated: 1, unknown: 3 } as const
@@ -19,10 +20,9 @@ export async function history(
   if (signal.aborted) return 130
   try {
     const report = await killable(() => judgeHistory(command.file, command))
-    const places = report.conflict.map(
-      ({ line, process, operation }) => `${command.file}:${line}: process ${process} calls ${operation}`,
-    )
-    out.write(`${command.json ? JSON.stringify(report) : printableLines([report.text, ...places].join('\n'))}\n`)
+    const { verdict, text, anomaly, conflict, cycle } = report
+    const json = JSON.stringify({ verdict, text, anomaly, conflict, cycle })
+    out.write(`${command.json ? json : printableLines(historyText(command.file, report))}\n`)
     return exitCodes[report.verdict]
   } catch (error) {
     errors.write(`protocol-notebook: ${printableLines(fault(error))}\n`)

@@ -9,16 +9,30 @@ export interface JepsenEntry {
   readonly fields: Readonly<Record<string, unknown>>
 }
 
-/** A client's line in history.txt or in Jepsen's log: `3 :ok :cas [1 2]`. An error may follow after a tab. */
-const textLine = /^(?:.*?\bjepsen\.\w+\s*[-:]?)?\s*(\d+)\s+:(\S+)\s+:?(\S+)\s*([^\t]*)/
+/** What Jepsen's logger writes before an entry. */
+const logPrefix = /^.*?\bjepsen\.[\w.-]+\s*[-:]?(?=\s)/
+/** Beginnings that only a client's line has. Such a line is never skipped, because that could hide a violation. */
+const clientLine = /^\s*(?:\d+\s+:|\w[\w.-]*(?:\s+:|\s*\t)(?:invoke|ok|fail|info)(?:\s|$))/
+/** The columns of history.txt: `3 :ok :cas [1 2]`. An error may follow after a tab. */
+const columns = /^\s*(\S+)\s+:?(\S+)\s+:?(\S+)\s+(\S[^\t]*)/
 const tokens = /"(?:[^"\\]|\\.)*"|;.*|\\.|#_|[{}]/g
 /** What may stand between entries: the brackets of a list of them, commas, and tags such as `#jepsen.history.Op`. */
 const filler = /^(?:[\s,[\]()]|#[a-z][\w./-]*(?![\w./-]))*$/i
+/** Without `objectKeysAs`, all keys of a map that are no atoms would become the same text. */
+const ednOptions = {
+  mapAs: 'object',
+  objectKeysAs: 'string',
+  keywordAs: 'string',
+  listAs: 'array',
+  setAs: 'set',
+} as const
 
 export class JepsenEntries {
   #line = 0
   #isText: boolean | undefined
   #depth = 0
+  /** Number of lists around the entries that have not ended. */
+  #lists = 0
   /** The beginning of an entry that goes on in the next line. */
   #begun = { line: 0, text: '' }
 
@@ -26,26 +40,32 @@ export class JepsenEntries {
   constructor(readonly file: string) {}
 
   /** The entries that end in the next line. @throws LogError if one is malformed */
-  of(text: string): JepsenEntry[] {
-    this.#line++
+  of(text: string, line: number): JepsenEntry[] {
+    this.#line = line
     if (/^\s*(;|$)/.test(text)) return []
     this.#isText ??= !/^\s*([[(]\s*)?([{#;\])]|$)/.test(text)
     return this.#isText ? this.#ofColumns(text) : this.#ofMaps(text)
   }
 
-  /** @throws LogError if the last entry is incomplete */
+  /** @throws LogError if the last entry or the list of entries is incomplete */
   end(): void {
     if (this.#depth > 0)
       throw new LogError(this.file, `line ${this.#begun.line}`, 'this entry has no end. Was the file cut?')
+    if (this.#lists > 0) throw new LogError(this.file, '', 'the list of entries has no end. Was the file cut?')
   }
 
   #ofColumns(text: string): JepsenEntry[] {
-    const [, process, type, f, value] = textLine.exec(text) ?? []
-    if (process === undefined) return []
+    const entry = text.replace(logPrefix, '')
+    if (!clientLine.test(entry)) return []
     const line = this.#line
-    return [
-      { line, fields: { process, type, f, value: type === 'fail' || type === 'info' ? null : this.#edn(value, line) } },
-    ]
+    const [, process, type, f, written] = columns.exec(entry) ?? []
+    if (written === undefined)
+      throw new LogError(this.file, `line ${line}`, 'expected four columns, such as 0 :ok :read 1. Was the line cut?')
+    // The value of an entry that has no result may be any text.
+    const values = type === 'fail' || type === 'info' ? [null] : (this.#edn(`[${written}\n]`, line) as unknown[])
+    if (values.length !== 1)
+      throw new LogError(this.file, `line ${line}`, 'expected one value in the fourth column. Put a tab after it.')
+    return [{ line, fields: { process, type, f, value: values[0] } }]
   }
 
   /** Cuts out the outermost maps, so that each has its line, and a list of them is never parsed as a whole. */
@@ -56,7 +76,7 @@ export class JepsenEntries {
     for (const { 0: token, index } of text.matchAll(tokens)) {
       if (token[0] === ';') end = index
       else if (token === '{' && this.#depth++ === 0) {
-        this.#checkFiller(text.slice(from, index))
+        this.#passFiller(text.slice(from, index))
         this.#begun = { line: this.#line, text: '' }
         from = index
       } else if (token === '}' && this.#depth > 0 && --this.#depth === 0) {
@@ -68,24 +88,25 @@ export class JepsenEntries {
       }
     }
     if (this.#depth > 0) this.#begun.text += `${text.slice(from, end)}\n`
-    else this.#checkFiller(text.slice(from, end))
+    else this.#passFiller(text.slice(from, end))
     return entries
   }
 
-  #checkFiller(text: string): void {
+  #passFiller(text: string): void {
     if (!filler.test(text))
       throw new LogError(
         this.file,
         `line ${this.#line}`,
         'expected an entry such as {:process 0, :type :invoke, :f :read}.',
       )
+    for (const char of text) this.#lists += '[('.includes(char) ? 1 : '])'.includes(char) ? -1 : 0
   }
 
   #edn(text: string, line: number): unknown {
     try {
-      const value = parseEDNString(text, { mapAs: 'object', keywordAs: 'string', listAs: 'array', setAs: 'set' })
+      const value = parseEDNString(text, ednOptions)
       // The parser returns null for a form that it could not finish.
-      if (value === null && !/^nil\b/.test(text)) throw new Error('a value is missing or incomplete')
+      if (value === null) throw new Error('a value is missing or incomplete')
       return value
     } catch (error) {
       const reason = error instanceof TypeError ? 'its brackets do not match' : (error as Error).message

@@ -236,9 +236,10 @@ export class CellRun implements CellFunctions {
     return this.#call(() => openLog(resolve(this.#settings.folder, file), options))
   }
 
+  /** Shows the report, and fails the cell if the report is not as expected. */
   judgeHistory(file: string, options: HistoryOptions): Promise<HistoryVerdict> {
     if (this.#settings.trial) return Promise.reject(new Interrupted())
-    return this.#call(() => judgeHistory(resolve(this.#settings.folder, file), options))
+    return this.#call(async () => this.#shown(await judgeHistory(resolve(this.#settings.folder, file), options)))
   }
 
   /** Shows each report only once in a run. */

@@ -1,14 +1,7 @@
 /** Reads the lines of a file while somebody writes it, as `tail -F` does. */
 import { type FileHandle, open, stat } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { TextDecoder } from 'node:util'
-import { decodeFile, EncodingError } from '../../../notebooks/format/index.js'
-
-/** A line that is complete. Its number counts from 1. */
-export interface FileLine {
-  readonly text: string
-  readonly number: number
-}
+import { type FileLine, LineDecoder } from './fileLines.js'
 
 /** Lines that are new; none if nothing was written for a moment. */
 export interface NewLines {
@@ -76,17 +69,16 @@ class OpenFile {
   #position = 0
   /** The last bytes read before `#position`. They are read again to detect a rewritten file. */
   #known = Buffer.alloc(0)
-  #decoder: TextDecoder | undefined
-  /** Start of the line that is not complete yet. */
-  #rest = ''
-  #number = 1
+  readonly #lines: LineDecoder
   #isOther = false
 
   constructor(
     readonly handle: FileHandle,
     readonly identity: string,
-    readonly name: string,
-  ) {}
+    name: string,
+  ) {
+    this.#lines = new LineDecoder(name, maxLineLength)
+  }
 
   /** Lines that are new and complete. Empty at the end of the file. */
   async read(): Promise<FileLine[]> {
@@ -100,25 +92,25 @@ class OpenFile {
       const news = bytes.subarray(this.#known.length)
       if (this.#isOther || news.length === 0) break
       // Wait for four bytes: detecting the encoding takes two UTF-16 characters.
-      if (!this.#decoder && news.length < 4) break
+      if (this.#position === 0 && news.length < 4) break
       this.#position += news.length
       this.#known = Buffer.from(bytes.subarray(-overlapBytes))
-      lines.push(...this.#linesIn(this.#decoded(news)))
+      lines.push(...this.#lines.of(news))
     }
     return lines
   }
 
   /** The last line if it is a whole JSON object: it is then complete, although it has no line break yet. */
   unended(): FileLine[] {
-    const text = this.#rest
+    const text = this.#lines.rest
     if (!text.trimEnd().endsWith('}')) return []
     try {
       JSON.parse(text)
     } catch {
       return []
     }
-    this.#rest = ''
-    return [{ text, number: this.#number }]
+    this.#lines.rest = ''
+    return [{ text, number: this.#lines.number }]
   }
 
   /** Is there another file at the path, or other content in the same file? */
@@ -136,26 +128,5 @@ class OpenFile {
 
   close(): Promise<void> {
     return this.handle.close()
-  }
-
-  #decoded(bytes: Buffer): string {
-    this.#decoder ??= new TextDecoder(decodeFile(bytes.subarray(0, 4)).encoding, { fatal: true })
-    try {
-      return this.#decoder.decode(bytes, { stream: true })
-    } catch {
-      throw new EncodingError(`${this.name} is not UTF-8 (after line ${this.#number}); write it as UTF-8.`)
-    }
-  }
-
-  #linesIn(text: string): FileLine[] {
-    const [first, ...others] = text.split('\n')
-    this.#rest += first
-    if (this.#rest.length > maxLineLength)
-      throw new EncodingError(`${this.name}, line ${this.#number}: the line is too long. Is this a log?`)
-    return others.map((next) => {
-      const line = { text: this.#rest, number: this.#number++ }
-      this.#rest = next
-      return line
-    })
   }
 }

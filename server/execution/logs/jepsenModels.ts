@@ -1,5 +1,5 @@
 /** The objects that Jepsen's tests use: their specifications, and how their entries become operations. */
-import { compareAndSet, kvMap, listMap, register } from '../../../protocols/library/index.js'
+import { compareAndSet, register } from '../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../protocols/model/index.js'
 import type { HistoryModel } from '../../wire/historyModels.js'
 
@@ -15,11 +15,11 @@ export interface JepsenModel {
   specFor(results: readonly unknown[]): SequentialSpec
   readonly isOfTransactions?: true
   /** @throws Error if the model has no such operation */
-  operationOf(invoke: Call): object
+  operationOf(call: Call): object
   resultOf(ok: Call): unknown
 }
 
-export function pairOf(value: unknown, form: string): readonly [unknown, unknown] {
+function pairOf(value: unknown, form: string): readonly [unknown, unknown] {
   if (Array.isArray(value) && value.length === 2) return value as [unknown, unknown]
   throw new Error(`the value must be ${form}.`)
 }
@@ -29,20 +29,29 @@ function among(f: unknown, names: readonly string[]): string {
   throw new Error(`the model has no operation "${f}". It has ${names.join(', ')}.`)
 }
 
+function given(value: unknown): unknown {
+  if (value !== undefined) return value
+  throw new Error('the entry has no value. Add what it writes.')
+}
+
+/** One object of the specification for each `key`. */
+const keyed = (spec: SequentialSpec): SequentialSpec => ({ ...spec, keyOf: (operation) => (operation as Call).key })
+
 const registerModel = (spec: SequentialSpec, names: readonly string[]): JepsenModel => ({
-  specFor: () => spec,
-  operationOf({ f, value }) {
+  specFor: () => keyed(spec),
+  operationOf({ f, key, value }) {
     const type = among(f, names)
-    if (type === 'write') return { type, value }
+    const place = key === undefined ? {} : { key }
+    if (type === 'write') return { type, ...place, value: given(value) }
     if (type === 'read') {
-      if (Array.isArray(value) && value[1] === null)
+      if (key === undefined && Array.isArray(value) && value[1] === null)
         throw new Error('this read names a key. Use the option independent for [key value] tuples.')
-      return { type }
+      return { type, ...place }
     }
     const [expected, next] = pairOf(value, '[expected new]')
-    return { type: 'compareAndSet', expected, value: next }
+    return { type: 'compareAndSet', ...place, expected, value: next }
   },
-  resultOf: ({ f, value }) => (f === 'read' ? value : f === 'cas' ? true : undefined),
+  resultOf: ({ f, value }) => (f === 'read' ? (value ?? null) : f === 'cas' ? true : undefined),
 })
 
 /**
@@ -78,7 +87,8 @@ const kv: JepsenModel = {
   operationOf({ f, key, value }) {
     const type = among(f, ['get', 'put', 'append'])
     if (key === undefined) throw new Error('the entry has no key. Add one, or use the option independent.')
-    return type === 'get' ? { type, key } : { type, key, value }
+    if (type === 'append' && typeof value !== 'string') throw new Error('the value must be the text to append.')
+    return type === 'get' ? { type, key } : { type, key, value: given(value) }
   },
   resultOf: ({ f, value }) => (f === 'get' ? (value ?? '') : undefined),
 }
@@ -88,23 +98,32 @@ function partsOf(value: unknown): readonly unknown[][] {
   throw new Error('the value must be a transaction, such as [[:r 1 nil] [:append 1 2]].')
 }
 
-/** @param nothing what the specification returns where Jepsen reads nil */
-const transactionModel = (spec: SequentialSpec, write: string, type: string, nothing: unknown): JepsenModel => ({
-  specFor: () => spec,
+const list: SequentialSpec<readonly unknown[], { type: string; value?: unknown }> = {
+  name: 'list',
+  initial: [],
+  apply: (state, { type, value }) =>
+    type === 'read' ? { state, result: state } : { state: [...state, value], result: undefined },
+  accessOf: ({ type }) => (type === 'read' ? 'read' : undefined),
+  isAppend: ({ type }) => type === 'append',
+}
+
+/** @param spec of one key. Jepsen reads nil for its initial state. */
+const transactionModel = (spec: SequentialSpec, write: string, type: string): JepsenModel => ({
+  specFor: () => keyed(spec),
   isOfTransactions: true,
   operationOf: ({ value }) =>
     partsOf(value).map(([f, key, written]) =>
-      among(f, ['r', write]) === 'r' ? { type: 'get', key: String(key) } : { type, key: String(key), value: written },
+      among(f, ['r', write]) === 'r' ? { type: 'read', key } : { type, key, value: written },
     ),
-  resultOf: ({ value }) => partsOf(value).map(([f, , read]) => (f === 'r' ? (read ?? nothing) : undefined)),
+  resultOf: ({ value }) => partsOf(value).map(([f, , read]) => (f === 'r' ? (read ?? spec.initial) : undefined)),
 })
 
 export const jepsenModels: { readonly [name in HistoryModel]: JepsenModel } = {
   register: registerModel(register(null), ['read', 'write']),
   'cas-register': registerModel(compareAndSet(null), ['read', 'write', 'cas']),
   kv,
-  'rw-register': transactionModel(kvMap(), 'w', 'put', undefined),
-  'list-append': transactionModel(listMap(), 'append', 'append', []),
+  'rw-register': transactionModel(register(null), 'w', 'write'),
+  'list-append': transactionModel(list, 'append', 'append'),
 }
 
 /** Many objects of a model, whose entries have `[key value]` in place of the value, as jepsen.independent writes. */
@@ -114,11 +133,8 @@ export function independently({ specFor, operationOf, resultOf }: JepsenModel): 
     return { f, key, value }
   }
   return {
-    specFor: (results) => ({ ...specFor(results), keyOf: (operation) => (operation as Call).key }),
-    operationOf(invoke) {
-      const call = unwrapped(invoke)
-      return { key: call.key, ...operationOf(call) }
-    },
+    specFor,
+    operationOf: (call) => operationOf(unwrapped(call)),
     resultOf: (ok) => resultOf(unwrapped(ok)),
   }
 }

@@ -1,13 +1,14 @@
 /** `judgeHistory`: judges the file of a Jepsen history, without a protocol. */
-import { open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import type { IsolationLevel } from '../../../protocols/model/index.js'
-import { JepsenEntries, type JepsenEntry } from '../../exchange/histories/jepsenEntries.js'
-import { LogError } from '../../exchange/logs/logError.js'
-import { type HistoryEvent, UnjudgedOperations, violationIn } from '../../history/index.js'
+import { violatedConsistency } from '../../conformance/index.js'
+import { failedOperationsOf, type Operation, operationsOf, type Violation, violationIn } from '../../history/index.js'
 import { type HistoryModel, historyModels, isolationLevels } from '../../wire/historyModels.js'
-import { plural } from '../../wire/text/amounts.js'
+import { type CheckReport, unknownVacuity, type Verdict } from '../../wire/report.js'
+import { number, plural } from '../../wire/text/amounts.js'
 import { operationText } from '../../wire/text/operations.js'
+import { valueText } from '../../wire/text/values.js'
+import { type JepsenEvent, jepsenEvents } from './jepsenEvents.js'
 import { independently, type JepsenModel, jepsenModels } from './jepsenModels.js'
 
 /** Options of `judgeHistory`. */
@@ -18,52 +19,84 @@ export interface HistoryOptions {
   readonly consistency?: IsolationLevel | undefined
   /** True if each value is a tuple `[key value]`, and each key an object of its own. Default: false. */
   readonly independent?: boolean
+  /** Verdict that is expected. Any other one fails the cell. Default: `holds`. */
+  readonly expect?: Verdict
 }
 
-/** Result of `judgeHistory`. */
-export interface HistoryVerdict {
-  /** `unknown` if the operations have too many possible orders. */
-  readonly verdict: 'holds' | 'violated' | 'unknown'
-  /** The verdict and its reason, in sentences for readers. */
+/** Result of `judgeHistory`: a report like that of `conforms`, with the consistency model as its only property. */
+export interface HistoryVerdict extends CheckReport {
+  /** The reason for the verdict, in sentences for readers. */
   readonly text: string
-  /** Operations that violate the consistency model, each with the line of its invocation. */
-  readonly conflict: readonly { readonly line: number; readonly process: string; readonly operation: string }[]
+  /** Name of what went wrong among transactions, such as `write skew`. */
+  readonly anomaly?: string
+  /** Operations that violate the consistency model. */
+  readonly conflict: readonly {
+    /** Line of the invocation. */
+    readonly line: number
+    readonly process: string
+    readonly operation: string
+    /** `undefined` unless the operation ended with `ok`. */
+    readonly answer?: { readonly line: number; readonly result?: string }
+  }[]
+  /** The dependencies, if the anomaly is a cycle. `from` and `to` are indices into `conflict`. */
+  readonly cycle?: readonly {
+    readonly from: number
+    readonly to: number
+    readonly kind: 'write-write' | 'write-read' | 'read-write' | 'real-time'
+    readonly text: string
+  }[]
 }
 
 /**
  * Judges a history as Jepsen writes it: EDN, JSON, history.txt, or the lines of its log. The file is read line by line.
- * Entries of the nemesis are skipped.
+ * Entries of the nemesis are skipped. A notebook draws the operations of a violation.
  *
  * @param file path of the file. In a notebook it is relative to the notebook's folder.
  * @throws LogError with the line, if an entry is malformed or does not fit the model
  * @example await judgeHistory('history.edn', { model: 'cas-register', independent: true })
  */
 export async function judgeHistory(file: string, options: HistoryOptions): Promise<HistoryVerdict> {
+  const started = performance.now()
   const model = modelOf(options)
   const kind = model.isOfTransactions ? (options.consistency ?? 'strictlySerializable') : 'linearizable'
-  const { events, lines } = await eventsIn(file, model)
-  const count = events.filter(({ type }) => type === 'invoke').length
-  const subject = `${basename(file)} (${plural(count, 'operation')}): ${kind}`
+  const name = basename(file)
+  const events = await jepsenEvents(file, model)
   const spec = model.specFor(events.map((event) => (event.type === 'ok' ? event.result : undefined)))
-  try {
-    const violation = violationIn(kind, spec, events)
-    if (!violation) return { verdict: 'holds', text: `${subject} holds.`, conflict: [] }
-    const conflict = violation.conflict.map(({ invoked, process, operation }) => ({
-      line: lines[invoked],
-      process,
-      operation: operationText(operation),
-    }))
-    return { verdict: 'violated', text: `${subject} is violated. ${violation.text}`, conflict }
-  } catch (error) {
-    if (!(error instanceof UnjudgedOperations)) throw error
-    return { verdict: 'unknown', text: `${subject} is unknown. ${error.message}`, conflict: [] }
+  const located = (one: Operation) => ({
+    ...one,
+    called: `line ${events[one.invoked].line}`,
+    ...(one.responded !== undefined && { answered: `line ${events[one.responded].line}` }),
+  })
+  let violation: Violation | undefined
+  const found = violatedConsistency(kind, kind, name, () => {
+    violation = violationIn(kind, spec, operationsOf(events).map(located), failedOperationsOf(events).map(located))
+    return violation
+  }) ?? { kind, verdict: 'holds', text: countText(events) }
+  const { verdict, text } = found
+  const { expect: expected } = options
+  const asExpected = verdict === (expected ?? 'holds')
+  return {
+    ...{ type: 'check', version: 1, protocol: name, assumptions: [`the model ${options.model}`] },
+    ...{ verdict, asExpected, text, limits: [], vacuity: unknownVacuity },
+    properties: { [kind]: { ...found, asExpected, ...(expected && { expected }) } },
+    statistics: {
+      ...{ distinct: 0, generated: 0, depth: 0, outside: 0, missProbability: 0, localSteps: 0, configurations: 0 },
+      seconds: (performance.now() - started) / 1000,
+      memoryBytes: process.memoryUsage().heapUsed,
+      complete: false,
+    },
+    ...evidenceOf(violation, events),
   }
 }
 
-function modelOf({ model: name, consistency, independent }: Partial<HistoryOptions> = {}): JepsenModel {
+const verdicts: readonly Verdict[] = ['holds', 'violated', 'unknown']
+
+function modelOf({ model: name, consistency, independent, expect }: Partial<HistoryOptions> = {}): JepsenModel {
   if (!name || !historyModels.includes(name)) throw new TypeError(`model must be one of ${historyModels.join(', ')}.`)
   if (consistency !== undefined && !isolationLevels.includes(consistency))
     throw new TypeError(`consistency must be one of ${isolationLevels.join(', ')}.`)
+  if (expect !== undefined && !verdicts.includes(expect))
+    throw new TypeError(`expect must be one of ${verdicts.join(', ')}.`)
   const model = jepsenModels[name]
   if (model.isOfTransactions ? independent : consistency)
     throw new TypeError(
@@ -72,54 +105,31 @@ function modelOf({ model: name, consistency, independent }: Partial<HistoryOptio
   return independent ? independently(model) : model
 }
 
-/** The events of the clients, and the line of each. */
-async function eventsIn(path: string, model: JepsenModel): Promise<{ events: HistoryEvent[]; lines: number[] }> {
-  const file = basename(path)
-  const entries = new JepsenEntries(file)
-  const events: HistoryEvent[] = []
-  const lines: number[] = []
-  const calling = new Set<string>()
-  const handle = await open(path)
-  try {
-    for await (const text of handle.readLines()) {
-      for (const { line, fields } of entries.of(text)) {
-        if (fields.process === 'nemesis') continue
-        try {
-          events.push(eventOf(fields, model, calling))
-        } catch (error) {
-          throw new LogError(file, `line ${line}`, (error as Error).message)
-        }
-        lines.push(line)
+/** Says how many operations were answered, because a history without answers satisfies every model. */
+function countText(events: readonly JepsenEvent[]): string {
+  const [all, ok, failed] = ['invoke', 'ok', 'fail'].map((word) => events.filter(({ type }) => type === word).length)
+  const counts = `${plural(all, 'operation')}: ${number(ok)} ok, ${number(failed)} failed, ${number(all - ok - failed)} without an answer.`
+  return ok > 0 ? counts : `${counts} No operation succeeded, so this says nothing about the system.`
+}
+
+function evidenceOf(
+  violation: Violation | undefined,
+  events: readonly JepsenEvent[],
+): Pick<HistoryVerdict, 'anomaly' | 'conflict' | 'cycle'> {
+  if (!violation) return { conflict: [] }
+  const { anomaly, conflict, cycle } = violation
+  const indices = new Map(conflict.map((one, index) => [one, index]))
+  return {
+    ...(anomaly && { anomaly }),
+    conflict: conflict.map(({ process, operation, invoked, responded, result }) => {
+      const answer = responded !== undefined && {
+        line: events[responded].line,
+        ...(result !== undefined && { result: valueText(result) }),
       }
-    }
-  } finally {
-    await handle.close()
+      return { line: events[invoked].line, process, operation: operationText(operation), ...(answer && { answer }) }
+    }),
+    ...(cycle && {
+      cycle: cycle.map((edge) => ({ ...edge, from: indices.get(edge.from)!, to: indices.get(edge.to)! })),
+    }),
   }
-  entries.end()
-  if (events.length === 0)
-    throw new LogError(file, '', 'found no operation of a client. Use a history of Jepsen as EDN, JSON or text.')
-  return { events, lines }
 }
-
-/** @param calling processes with an open operation, which this function keeps up to date */
-function eventOf(fields: JepsenEntry['fields'], model: JepsenModel, calling: Set<string>): HistoryEvent {
-  const { type, f, key, value = null } = fields
-  if (typeof fields.process !== 'number' && typeof fields.process !== 'string')
-    throw new Error('the entry has no process. Add the number of its client.')
-  if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info')
-    throw new Error(`unknown type "${type}". Use invoke, ok, fail or info.`)
-  if (isRounded([key, value])) throw new Error('an integer above 2^53 would be rounded. Write it as a string.')
-  const process = String(fields.process)
-  if (type === 'invoke') {
-    calling.add(process)
-    return { process, type, operation: model.operationOf({ f, key, value }) }
-  }
-  if (!calling.delete(process))
-    throw new Error(`process ${process} has no open operation. Add the invocation before it.`)
-  return type === 'ok' ? { process, type, result: model.resultOf({ f, key, value }) } : { process, type }
-}
-
-const isRounded = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null
-    ? (value instanceof Set ? [...value] : Object.values(value)).some(isRounded)
-    : Number.isInteger(value) && !Number.isSafeInteger(value)

@@ -5,11 +5,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { type HistoryOptions, judgeHistory } from '../../../server/execution/logs/judgeHistory.js'
+import { historyText } from '../../../server/terminal/historyText.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'history-'))
 after(() => rmSync(folder, { recursive: true }))
 
-function judged(text: string, options: HistoryOptions = { model: 'cas-register' }) {
+function judged(text: string | Buffer, options: HistoryOptions = { model: 'cas-register' }) {
   writeFileSync(join(folder, 'history'), text)
   return judgeHistory(join(folder, 'history'), options)
 }
@@ -25,7 +26,7 @@ const done = (process: number, f: string, value: unknown, end = 'ok', result = v
 ]
 
 test('every format gives the same verdicts', async () => {
-  const formats: ((rows: readonly Row[]) => string)[] = [
+  const formats: ((rows: readonly Row[]) => string | Buffer)[] = [
     maps,
     (rows) => `; a {\n[{:process :nemesis, :type :info,\n :value "}"} #jepsen.history.Op${maps(rows)}]`,
     (rows) =>
@@ -36,11 +37,15 @@ test('every format gives the same verdicts', async () => {
       ),
     (rows) => `:nemesis\t:info\t:start\tnil\n${rows.map(columns).join('\r\n')}`,
     (rows) => rows.map((row) => `INFO  jepsen.util - ${columns(row)}`).join('\n'),
+    (rows) => rows.map((row) => `INFO [10:00] jepsen.generator.interpreter c${columns(row)}`).join('\n'),
+    (rows) => rows.map((row) => columns(row).replaceAll(':', '')).join('\n'),
+    (rows) => maps(rows).replaceAll(/:process \d, /g, ''),
+    (rows) => Buffer.from(`\ufeff${maps(rows)}`, 'utf16le'),
   ]
   for (const format of formats) {
     for (const [end, verdict] of Object.entries({ ok: 'holds', info: 'holds', fail: 'violated' })) {
       const text = format([...done(0, 'write', 1), ...done(0, 'cas', [1, 2], end), ...done(1, 'read', null, 'ok', 2)])
-      assert.equal((await judged(text)).verdict, verdict, text)
+      assert.equal((await judged(text)).verdict, verdict, String(text))
     }
   }
 })
@@ -66,18 +71,17 @@ test('concurrent appends may be read in any order, but none may be missing', asy
   assert.equal(await verdictOf('lkjihgfedcb'), 'violated')
 })
 
+const [first, second] = [1, 2].map((key) =>
+  done(key, 'txn', [
+    ['r', key, null],
+    ['w', 3 - key, 1],
+  ]),
+)
+const writeSkew = maps([first[0], second[0], first[1], second[1]])
+
 test('write skew breaks serializability, but not snapshot isolation', async () => {
-  const one = done(0, 'txn', [
-    ['r', 1, null],
-    ['w', 2, 1],
-  ])
-  const other = done(1, 'txn', [
-    ['r', 2, null],
-    ['w', 1, 1],
-  ])
-  const text = maps([one[0], other[0], one[1], other[1]])
-  assert.equal((await judged(text, { model: 'rw-register', consistency: 'serializable' })).verdict, 'violated')
-  assert.equal((await judged(text, { model: 'rw-register', consistency: 'snapshotIsolation' })).verdict, 'holds')
+  assert.equal((await judged(writeSkew, { model: 'rw-register', consistency: 'serializable' })).verdict, 'violated')
+  assert.equal((await judged(writeSkew, { model: 'rw-register', consistency: 'snapshotIsolation' })).verdict, 'holds')
 })
 
 test('an append that failed must not be read', async () => {
@@ -94,4 +98,63 @@ test('a malformed history is refused with its line', async () => {
   await assert.rejects(judged(maps(done(0, 'write', 2 ** 60))), /line 1: an integer above/)
   await assert.rejects(judged(map([0, 'ok', 'read', 1])), /line 1: process 0 has no open operation/)
   await assert.rejects(judged('started at noon'), /found no operation/)
+})
+
+test('no part of a history is skipped or misread in silence', async () => {
+  const [call, end] = done(0, 'write', 1)
+  const refusals: [string | Buffer, RegExp, HistoryOptions?][] = [
+    [Buffer.from(maps(done(0, 'write', 'é')), 'latin1'), /is not UTF-8/],
+    [`[${maps([call, end])}`, /the list of entries has no end/],
+    [`${columns(call)}\n0\t:ok`, /line 2: expected four columns/],
+    [`${columns(call)} 2`, /line 1: expected one value/],
+    [map(call).replace(':value', ':val'), /line 1: the entry has no value/],
+    [maps([call, call]), /line 2: process 0 has not ended its operation of line 1/],
+    [maps(done(0, 'write', 1, 'ok', 2)), /line 2: this answers write\(2\), but process 0 invoked write\(1\)/],
+    [maps(done(0, 'txn', [['r', 1, null]], 'ok', [['r', 2, null]])), /line 2: this answers/, { model: 'rw-register' }],
+    [maps(done(0, 'append', [0, 1])), /line 1: the value must be the text/, { model: 'kv', independent: true }],
+    [`{:index 1 ${map(call).slice(1)}\n{:index 0 ${map(end).slice(1)}`, /line 2: index 0 comes after 1/],
+  ]
+  for (const [text, message, options] of refusals) await assert.rejects(judged(text, options), message)
+})
+
+test('keys and values are equal exactly if they are in Clojure', async () => {
+  const verdictOf = async (model: HistoryOptions['model'], ...entries: string[]) =>
+    (await judged(entries.map((entry) => `{:type :invoke ${entry}} {:type :ok ${entry}}`).join('\n'), { model }))
+      .verdict
+  const copy = (write: string, read: string) =>
+    verdictOf('rw-register', `:f :txn :value [[:w ${write}]]`, `:f :txn :value [[:r ${read}]]`)
+  assert.equal(await copy('#uuid "a" 5', '#uuid "b" 5'), 'violated')
+  assert.equal(await copy('1 5', '"1" 5'), 'violated')
+  assert.equal(await copy('1 {[1] 2}', '1 {1 2}'), 'violated')
+  assert.equal(await copy('1N 5', '1 5N'), 'holds')
+  assert.equal(await copy('1 nil', '1 nil'), 'holds')
+  assert.equal(await verdictOf('register', ':f :write :key 1 :value 5', ':f :read :key 2 :value 5'), 'violated')
+})
+
+test('a history without answers holds, and says that this means nothing', async () => {
+  const { verdict, text } = await judged('[{:process :nemesis, :type :info, :f :kill}]')
+  assert.equal(verdict, 'holds')
+  assert.match(text, /^0 operations.* says nothing/)
+})
+
+test('a violation is not as expected, and has a trace with the lines of its transactions', async () => {
+  const { asExpected, properties } = await judged(writeSkew, { model: 'rw-register' })
+  assert.equal(asExpected, false)
+  assert.deepEqual(
+    properties.strictlySerializable.trace?.steps.map(({ text }) => /line (\d)/.exec(text)?.[1]),
+    ['1', '2', '3', '4'],
+  )
+  assert.equal((await judged(writeSkew, { model: 'rw-register', expect: 'violated' })).asExpected, true)
+})
+
+test('the terminal draws the cycle', async () => {
+  const report = await judged(writeSkew, { model: 'rw-register', consistency: 'serializable' })
+  assert.deepEqual(historyText('h.edn', report).split('\n'), [
+    'h.edn: serializable is violated: write skew.',
+    '',
+    '┌▶ T1  h.edn:1: process 1 calls [read(1), write(2, 1)] → [null, undefined] (line 3)',
+    "│  ▼   read-write: T1 comes before T2: T1's read(1) returned null, and so missed T2's write(1, 1).",
+    '│  T2  h.edn:2: process 2 calls [read(2), write(1, 1)] → [null, undefined] (line 4)',
+    "└──┘   read-write: T2 comes before T1: T2's read(2) returned null, and so missed T1's write(2, 1).",
+  ])
 })
