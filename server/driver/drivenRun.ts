@@ -412,7 +412,7 @@ class DrivenRun {
       return
     }
     const own = messageOf(body)
-    const message = this.#programs[receiver] ? own : this.#bodies.toMachine(receiver, own)
+    const message = this.#programs[receiver] ? own : this.#bodies.toMachine(receiver, this.#names.withIds(own))
     pure(() => run.faults.survivesSend(node) && run.lie(node, receiver, message))
   }
 

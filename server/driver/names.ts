@@ -4,6 +4,7 @@ import { isMaelstromNode } from '../../protocols/model/roles/programOnly.js'
 import type { Body } from './processes/lines.js'
 
 export class Names {
+  readonly #ids: readonly string[]
   /** Indices of the nodes, by their ids and by their names. */
   readonly #indices: ReadonlyMap<string, number>
   /**
@@ -16,6 +17,7 @@ export class Names {
 
   constructor(protocol: Protocol) {
     const nodes = nodesOf(protocol)
+    this.#ids = nodes.map(({ id }) => id)
     this.all = nodes.map(({ id, role }, node) =>
       isMaelstromNode(protocol.nodes[role].machine) && nodes[node + 1]?.role !== role ? `${role}0` : id,
     )
@@ -43,6 +45,12 @@ export class Names {
   /** What `program` calls a node. */
   of(program: number, node: number): string {
     return this.#calledAs[program].get(node) ?? this.all[node]
+  }
+
+  /** A program's message for a machine, with an id in place of the name in `src_`. */
+  withIds(body: Body): Body {
+    const node = this.all.indexOf(body.src_ ?? '')
+    return node < 0 ? body : { ...body, src_: this.#ids[node] }
   }
 
   /** A machine's message with names in place of ids. Only Maelstrom's `topology` lists nodes. */

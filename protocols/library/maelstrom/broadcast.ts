@@ -20,5 +20,5 @@ export const broadcast = protocolOf({
     topology: Object.fromEntries(nodes.map((node) => [node, neighbours(node, nodes)])),
   }),
   promise: 'every value arrives everywhere',
-  ...growingSet({ add: 'broadcast', element: 'message', elements: 'messages' }),
+  ...growingSet({ add: 'broadcast', element: 'message', elements: 'messages', mayRepeat: true }),
 })

@@ -8,6 +8,8 @@ interface ControlContext {
   readonly seed: number
   /** Number of the current round of messages. */
   readonly round: number
+  /** Type of the answers in this round. */
+  readonly awaited: string
   /** Nodes that have not answered in this round. */
   readonly waiting: readonly NodeId[]
   /** What the clients know, by client. */
@@ -49,7 +51,7 @@ export const control = <Known>({ first, last, known, learn, workMs = 2000 }: Exe
     delays: { work: workMs, settling: 10_000, patience: 5000, again: 1000 },
     guards: {
       isAnswer: ({ context, event }) =>
-        event.in_reply_to === context.round && event.type !== 'error' && context.waiting.includes(event.from),
+        event.in_reply_to === context.round && event.type === context.awaited && context.waiting.includes(event.from),
       haveAnswered: ({ context }) => context.waiting.length === 0,
       allAreKnown: ({ context }) => context.nodes.n.every((node) => context.answers[node]),
       areSettled: ({ context: { nodes, answers, known } }) =>
@@ -57,8 +59,15 @@ export const control = <Known>({ first, last, known, learn, workMs = 2000 }: Exe
         Boolean(last?.isSettled(Object.values(answers), Object.values(known) as Known[])),
     },
     actions: {
-      awaitNodes: assign(({ context }) => ({ round: context.round + 1, waiting: context.nodes.n })),
-      awaitClients: assign(({ context }) => ({ round: context.round + 1, waiting: context.nodes.c })),
+      awaitNodes: assign(({ context }) =>
+        nextRound(context, `${first?.(context.nodes.n[0], context.nodes.n).type}`, context.nodes.n),
+      ),
+      awaitBegin: assign(({ context }) => nextRound(context, 'begin', context.nodes.c)),
+      awaitEnd: assign(({ context }) => nextRound(context, 'end', context.nodes.c)),
+      complain: emit(({ context: { waiting, awaited } }) => ({
+        type: 'unanswered',
+        text: `${waiting[0]} does not answer control1 with "${awaited}".`,
+      })),
       learn: assign(({ context, event }) => ({ known: { ...context.known, [event.from]: event.known } })),
       crossOff: assign(({ context, event }) => ({ waiting: context.waiting.filter((node) => node !== event.from) })),
       prepare: toWaiting((node, { nodes }) => first?.(node, nodes.n)),
@@ -98,22 +107,32 @@ export const control = <Known>({ first, last, known, learn, workMs = 2000 }: Exe
       finish: emit({ type: 'over' }),
     },
   }).createMachine({
-    context: ({ input }) => ({ ...input, round: 0, waiting: [], known: {}, asked: [], shown: {}, answers: {} }),
+    context: ({ input }) => ({
+      ...input,
+      round: 0,
+      awaited: '',
+      waiting: [],
+      known: {},
+      asked: [],
+      shown: {},
+      answers: {},
+    }),
     initial: first ? 'preparing' : 'beginning',
     states: {
       preparing: {
         entry: 'awaitNodes',
         ...sending('prepare'),
         always: { guard: 'haveAnswered', target: 'beginning' },
+        after: { patience: { actions: 'complain' } },
       },
       beginning: {
-        entry: 'awaitClients',
+        entry: 'awaitBegin',
         ...sending('begin'),
         always: { guard: 'haveAnswered', target: 'working' },
       },
       working: { after: { work: 'ending' } },
       ending: {
-        entry: 'awaitClients',
+        entry: 'awaitEnd',
         ...sending('end', 'learn'),
         always: { guard: 'haveAnswered', target: last ? 'settling' : 'done' },
       },
@@ -139,6 +158,12 @@ export const control = <Known>({ first, last, known, learn, workMs = 2000 }: Exe
     },
   })
 }
+
+const nextRound = ({ round }: ControlContext, type: string, waiting: readonly NodeId[]) => ({
+  round: round + 1,
+  awaited: `${type}_ok`,
+  waiting,
+})
 
 /** A state that keeps resending a message to the nodes that have not answered. */
 const sending = <const Send extends string, const Learn extends string = never>(action: Send, ...learn: Learn[]) =>

@@ -40,7 +40,7 @@ const counterFrom = (least: number, name: string) =>
     promise: 'every node has the sum in the end',
     fault({ node, request, answer, isLast }, earlier) {
       if (request.type !== 'read') return undefined
-      if (typeof answer.value !== 'number') return `${node} answers a read without a number in "value".`
+      if (!Number.isInteger(answer.value)) return `${node} answers a read without an integer in "value".`
       if (!isLast) return undefined
       const sums = sumsOf([earlier.reduce((adds, one) => learn(adds, one.request, one.answer), none)])
       if (sums.includes(answer.value)) return undefined

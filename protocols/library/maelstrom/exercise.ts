@@ -30,6 +30,9 @@ export interface Turn<Known> {
   readonly known: Known
 }
 
+/** By type of request: codes of the errors that are regular results, such as 20 for a `read` of a missing key. */
+type ResultCodes = { readonly [type: string]: readonly number[] | undefined }
+
 /** A workload whose operations are judged by a consistency model. */
 export interface Consistency {
   readonly model: <S>(kinds: Pick<PropertyKinds<S>, 'linearizable' | IsolationLevel>) => Property<S>
@@ -47,8 +50,7 @@ export interface Exercise<Promised extends string, Known = undefined> {
   readonly workMs?: number
   /** How long a client waits between a response and its next request. Default: 10 ms. */
   readonly pauseMs?: number
-  /** Codes of the errors that are regular results, such as 20 for a key that does not exist. */
-  readonly resultCodes?: readonly number[]
+  readonly resultCodes?: ResultCodes
   /** First request to each node, before the clients begin. */
   readonly first?: (node: NodeId, nodes: readonly NodeId[]) => Body
   readonly request: (turn: Turn<Known>) => Body
@@ -93,9 +95,13 @@ const definiteCodes: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 22, 30]
 
 export const hasFailed = ({ type, code }: Body): boolean => type === 'error' && definiteCodes.includes(code)
 
+/** By a field of the requests: the exchanges whose requests have failed for certain. */
+export const refusedBy = (field: string, exchanges: readonly Exchange[]): ReadonlyMap<unknown, Exchange> =>
+  new Map(exchanges.filter(({ answer }) => hasFailed(answer)).map((one) => [one.request[field], one]))
+
 /** Does an answer give the result of its request? */
-export const isResult = (request: Body, answer: Body, resultCodes: readonly number[] = []): boolean =>
-  answer.type === `${request.type}_ok` || (answer.type === 'error' && resultCodes.includes(answer.code))
+export const isResult = ({ type }: Body, answer: Body, resultCodes: ResultCodes = {}): boolean =>
+  answer.type === `${type}_ok` || (answer.type === 'error' && (resultCodes[type] ?? []).includes(answer.code))
 
 /** Are all these plain values equal? */
 export const areSame = (values: readonly unknown[]): boolean => values.every((value) => same(value, values[0]))

@@ -6,5 +6,5 @@ export const gSet = protocolOf({
   name: 'Grow-only set',
   count: 3,
   promise: 'every element arrives everywhere',
-  ...growingSet({ add: 'add', element: 'element', elements: 'value' }),
+  ...growingSet({ add: 'add', element: 'element', elements: 'value', mayRepeat: false }),
 })

@@ -27,9 +27,14 @@ type Rules = Pick<Exercise<string, never>, 'fault' | 'resultCodes' | 'consistenc
  * A monitor whose output is the first fault.
  *
  * @param remembers whether it keeps all requests and answers, which makes each step slower
+ * @param needsEnd whether a run that is cut short leaves it undecided
  * @param faultIn gets an event, and what came before it
  */
-const judge = (rules: Rules, remembers: boolean, faultIn: (event: Seen, before: Judging) => string | undefined) =>
+const judge = (
+  rules: Rules,
+  { remembers, needsEnd }: { readonly remembers: boolean; readonly needsEnd: boolean },
+  faultIn: (event: Seen, before: Judging) => string | undefined,
+) =>
   setup({
     types: { context: {} as Judging, events: {} as Seen, output: {} as string },
     guards: { isWrong: ({ context }) => context.fault !== undefined },
@@ -48,7 +53,7 @@ const judge = (rules: Rules, remembers: boolean, faultIn: (event: Seen, before: 
     initial: 'watching',
     states: {
       watching: {
-        tags: 'pending',
+        tags: needsEnd ? ['pending'] : [],
         on: {
           asked: { actions: 'judge' },
           answered: { actions: 'judge' },
@@ -72,11 +77,12 @@ function wrongAnswer({ fault }: Rules, event: Seen, { errors, exchanges, request
 }
 
 /** Judges all answers of a workload that has no consistency model. */
-export const answersJudge = (rules: Rules) => judge(rules, true, (event, before) => wrongAnswer(rules, event, before))
+export const answersJudge = (rules: Rules) =>
+  judge(rules, { remembers: true, needsEnd: true }, (event, before) => wrongAnswer(rules, event, before))
 
 /** Judges timeouts, and for a consistency model also the form of the answers, which the model cannot see. */
 export const formJudge = (rules: Rules) =>
-  judge(rules, false, (event, before) => {
+  judge(rules, { remembers: false, needsEnd: rules.consistency !== undefined }, (event, before) => {
     if (event.type === 'unanswered') return event.text
     return rules.consistency && wrongAnswer(rules, event, before)
   })

@@ -5,7 +5,8 @@ import { protocolOf } from './protocolOf.js'
 const keys = 3
 /** Few values, so that a `cas` often succeeds. */
 const values = 5
-const errors: { readonly [code: number]: string } = { 20: 'no such key', 22: 'another value' }
+/** Result of a `cas` with error 20 or 22. Maelstrom accepts either, whether the key exists or not. */
+const mismatch = 'mismatch'
 
 /** Each key is a register that does not exist until it is written. */
 const store: SequentialSpec<number | null, Body, unknown> = {
@@ -15,7 +16,7 @@ const store: SequentialSpec<number | null, Body, unknown> = {
     if (type === 'write') return { state: value, result: undefined }
     if (type === 'read') return { state, result: state }
     if (state === expected) return { state: to, result: undefined }
-    return { state, result: errors[state === null ? 20 : 22] }
+    return { state, result: mismatch }
   },
   keyOf: ({ key }) => key,
   accessOf: ({ type }) => (type === 'read' || type === 'write' ? type : undefined),
@@ -28,7 +29,7 @@ export const linKv = protocolOf({
   // Long enough to elect a leader first.
   workMs: 10_000,
   pauseMs: 50,
-  resultCodes: [20, 22],
+  resultCodes: { read: [20], cas: [20, 22] },
   request({ draw }) {
     const [key, value] = [draw(keys, 1), draw(values, 2)]
     return [
@@ -42,7 +43,7 @@ export const linKv = protocolOf({
     model: ({ linearizable }) => linearizable(store),
     operationOf: ({ from_, ...request }) => (request.type === 'cas' ? { ...request, expected: from_ } : request),
     resultOf({ type }, answer) {
-      if (answer.type === 'error') return type === 'read' && answer.code === 20 ? null : errors[answer.code]
+      if (answer.type === 'error') return type === 'read' ? null : mismatch
       return type === 'read' ? answer.value : undefined
     },
   },

@@ -1,4 +1,4 @@
-import { type Body, type Exchange, textOf } from './exercise.js'
+import { type Body, type Exchange, refusedBy, textOf } from './exercise.js'
 import { protocolOf } from './protocolOf.js'
 
 type Entry = readonly [offset: number, message: unknown]
@@ -13,12 +13,15 @@ interface Known {
 
 const keys = ['k1', 'k2', 'k3']
 
-const isEntry = (entry: unknown): boolean => Array.isArray(entry) && entry.length === 2 && Number.isInteger(entry[0])
+/** Consumers begin at 0, so they would never see an entry below it. */
+const isOffset = (offset: unknown): boolean => Number.isInteger(offset) && (offset as number) >= 0
+
+const isMap = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value)
+
+const isEntry = (entry: unknown): boolean => Array.isArray(entry) && entry.length === 2 && isOffset(entry[0])
 
 const hasEntries = ({ msgs }: Body): boolean =>
-  typeof msgs === 'object' &&
-  msgs !== null &&
-  keys.every((key) => Array.isArray(msgs[key] ?? []) && (msgs[key] ?? []).every(isEntry))
+  isMap(msgs) && keys.every((key) => Array.isArray(msgs[key] ?? []) && (msgs[key] ?? []).every(isEntry))
 
 const pollFrom = ({ next }: Known): Body => ({
   type: 'poll',
@@ -76,8 +79,8 @@ export const log = protocolOf({
   promise: 'no entry is lost',
   fault(exchange, earlier, requests) {
     const { node, request, answer } = exchange
-    if (answer.type === 'send_ok' && !Number.isInteger(answer.offset))
-      return `${node} answers a send without an "offset".`
+    if (answer.type === 'send_ok' && !isOffset(answer.offset))
+      return `${node} answers a send with ${textOf(answer.offset)} in "offset". It must be an integer from 0 to 2^53.`
     if (answer.type === 'poll_ok' && !hasEntries(answer))
       return `${node} answers a poll without lists of [offset, message] in "msgs".`
     if (answer.type === 'list_committed_offsets_ok') return inventedCommit(exchange, requests)
@@ -92,9 +95,11 @@ export const log = protocolOf({
       }
       const offsets = new Map([...known, ...shown].toReversed().map(([offset, message]) => [message, offset]))
       const sent = new Set(requests.flatMap((one) => (one.key === key ? [one.msg] : [])))
+      const refused = refusedBy('msg', earlier)
       for (const [offset, message] of shown) {
         const what = `${node} has ${textOf(message)} at offset ${offset} of ${key}`
         if (!sent.has(message)) return `${what}, but nobody has sent it there.`
+        if (refused.has(message)) return `${what}, but ${refused.get(message)?.node} has refused it.`
         if (offsets.get(message) !== offset) return `${what}, and also at offset ${offsets.get(message)}.`
       }
       const text = answer.type === 'poll_ok' ? skipped(exchange, key, known) : tooLate(exchange, key, earlier)
@@ -135,10 +140,13 @@ function tooLate({ node, request, answer }: Exchange, key: string, earlier: read
 }
 
 function inventedCommit({ node, answer }: Exchange, requests: readonly Body[]) {
+  if (!isMap(answer.offsets)) return `${node} answers list_committed_offsets without an object in "offsets".`
   const committed = requests.filter(({ type }) => type === 'commit_offsets')
-  const wrong = Object.entries(answer.offsets ?? {}).find(
-    // Maelstrom's client takes 0 for a key without a commit.
-    ([key, offset]) => offset !== 0 && !committed.some(({ offsets }) => offsets[key] === offset),
+  const wrong = Object.entries(answer.offsets).find(([key, offset]) =>
+    // Nothing is lost if a consumer resumes at a committed offset or right after it. -1 stands for no commit.
+    [-1, ...committed.flatMap(({ offsets }) => offsets[key] ?? [])].every(
+      (done) => offset !== done && offset !== done + 1,
+    ),
   )
   return wrong && `${node} says that offset ${wrong[1]} of ${wrong[0]} was committed. Nobody has committed it.`
 }

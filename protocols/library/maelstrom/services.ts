@@ -32,6 +32,9 @@ function handled(values: Values, request: Body): { readonly answer: Body; readon
   }
 }
 
+/** A request that a node has passed on counts as one of the client or node in its `src`. */
+const askerOf = ({ from, src_ }: Message<Body>): NodeId => (/^(c|n|control)\d+$/.test(src_) ? src_ : from)
+
 /** @returns the store after the request, and the answer */
 type Handler<Store> = (store: Store, request: Message<Body>, draw: (limit: number) => number) => readonly [Store, Body]
 
@@ -49,9 +52,8 @@ const service = <Store>(initial: Store, handle: Handler<Store>) =>
         const [store, answer] = handle(context.store, event, draw)
         return { store, requests, answer: { ...answer, in_reply_to: event.msg_id } }
       }),
-      // A client's request that a node has passed on is answered to the client.
       answer: send(
-        ({ event }) => (/^c\d+$/.test(event.src_) ? event.src_ : event.from),
+        ({ event }) => askerOf(event),
         ({ context }) => context.answer,
       ),
     },
@@ -92,7 +94,7 @@ export const sequentialStore = service(
     seen: {} as { readonly [client: NodeId]: number },
   },
   ({ states, first, seen }, request, draw) => {
-    const { from } = request
+    const from = askerOf(request)
     const latest = first + states.length - 1
     const least = Math.max(first, seen[from] ?? 0)
     const chosen = least + draw(latest - least + 1)

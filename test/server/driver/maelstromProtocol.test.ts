@@ -5,6 +5,7 @@ import { maelstrom } from '../../../protocols/library/index.js'
 import { drive } from '../../../server/driver/index.js'
 import { lineOf, messageIn } from '../../../server/driver/processes/lines.js'
 import { longTest } from '../../effort.js'
+import { nodeFor } from './plantedMistakes.js'
 import { timeless } from './programs.js'
 
 const two = maelstrom.echo.with({ nodes: { n: { count: 2 } } })
@@ -43,6 +44,26 @@ test('services answer during init; cas ignores the order of keys, and keeps long
     })`
   const { asExpected, properties } = await driven(['node', '-e', program])
   assert.ok(asExpected, JSON.stringify(properties))
+})
+
+test('a service answers the node in "src"', async () => {
+  const { asExpected, properties } = await driven(
+    timeless(`
+      const other = dest === 'n0' ? 'n1' : 'n0'
+      if (body.type === 'echo')
+        console.log(JSON.stringify({ src: other, dest: 'lin-tso', body: { type: 'ts', msg_id: [other, src, body] } }))
+      else {
+        const [asker, client, { echo, msg_id }] = body.in_reply_to
+        send(client, { type: 'echo_ok', echo: asker === dest && echo, in_reply_to: msg_id })
+      }`),
+  )
+  assert.ok(asExpected, JSON.stringify(properties))
+})
+
+test('a run that is cut short leaves only the promise of the workload open', async () => {
+  const { properties } = await drive(two, { program: { n: nodeFor('echo') }, duration: 50 })
+  assert.equal(properties['the answer has what was asked'].judgement, 'not judged')
+  assert.equal(properties['every request is answered'].judgement, 'not violated')
 })
 
 test('a sender that is no node, and an answer without a type, end the run', async () => {

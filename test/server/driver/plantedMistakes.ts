@@ -4,12 +4,16 @@ import { timeless } from './programs.js'
 
 export type Workload = keyof typeof maelstrom
 
-const set = (add: string, element: string, elements: string) => `
-  if (type === 'read') ok({ ${elements}: is('invents') ? [...list, -1] : list })
-  if (type === '${add}') { if (!(is('forgets') && count % 5 === 0)) list.push(body.${element}); ok() }`
+const set = (element: string, elements: string) => `
+  if (type === 'read') {
+    const all = [...list, ...(is('invents') ? [-1] : []), ...(is('repeats') ? list : []), ...unsure.splice(0)]
+    ok({ ${elements}: all.length > 0 ? all : null })
+  } else if (count % 7 === 0) { if (is('keeps what it refuses')) list.push(body.${element}); error(14) }
+  else if (count % 3 === 0) { (is('drops what it has shown') ? unsure : list).push(body.${element}); error(13) }
+  else { if (!(is('forgets') && count % 5 === 0)) list.push(body.${element}); ok() }`
 
 const counter = `
-  if (type === 'read') ok({ value: sum })
+  if (type === 'read') ok({ value: is('reads fractions') && src !== 'control1' ? sum + 0.5 : sum })
   else if (count % 7 === 0) { if (is('adds what it refuses')) sum += body.delta; error(14) }
   else if (count % 97 === 0) { sum += body.delta; error(13) }
   else { sum += is('drops the sign') ? Math.abs(body.delta) : is('adds twice') ? 2 * body.delta : body.delta; ok() }`
@@ -33,8 +37,8 @@ const transactions = `
 const handlers: Record<Workload, string> = {
   echo: `ok({ echo: is('shouts') ? body.echo.toUpperCase() : body.echo })`,
   uniqueIds: `ok({ id: is('wraps around') ? count % 100 : is('reorders keys') ? [{ a: 1, count }, { count: count - 1, a: 1 }][1 - count % 2] : count })`,
-  broadcast: set('broadcast', 'message', 'messages'),
-  gSet: set('add', 'element', 'value'),
+  broadcast: set('message', 'messages'),
+  gSet: set('element', 'value'),
   counter,
   pnCounter: counter,
   transactions,
@@ -42,10 +46,11 @@ const handlers: Record<Workload, string> = {
   log: `
     if (type === 'send') {
       const log = (data[body.key] ??= [])
-      const offset = is('fills gaps late') ? log.length ^ 1 : log.length
-      log.push([offset, body.msg])
+      const offset = is('fills gaps late') ? log.length ^ 1 : is('counts from -1') ? log.length - 1 : log.length
+      const refuses = count % 7 === 0
+      if (!refuses || is('keeps what it refuses')) log.push([offset, body.msg])
       if (is('appends twice')) log.push([offset + 1, body.msg])
-      ok({ offset })
+      refuses ? error(14) : ok({ offset })
     } else if (type === 'poll') {
       const shown = ([key, from]) => {
         const all = (data[key] ?? []).filter(([at]) => at >= from).sort(([a], [b]) => a - b)
@@ -53,14 +58,18 @@ const handlers: Record<Workload, string> = {
         return [key, is('reverses') ? kept.reverse() : is('invents') ? [...kept, [1e6, -1]] : kept.slice(0, 10)]
       }
       ok({ msgs: is('polls numbers') ? { k1: 5 } : Object.fromEntries(Object.entries(body.offsets).map(shown)) })
-    } else ok({ offsets: { k1: is('invents a commit') ? -7 : 0 } })`,
+    } else {
+      Object.assign(old, body.offsets)
+      const offsets = { k1: is('invents a commit') ? 1e6 : 0, k2: old.k2 ?? -1, k3: (old.k3 ?? -1) + 1 }
+      ok(is('lists no offsets') ? {} : { offsets })
+    }`,
   linKv: `
     const { key } = body
     if (count % 10 === 0) old = { ...data }
     const value = (type === 'read' && is('reads an old snapshot') ? old : data)[key]
-    if (count % 7 === 0) { if (type === 'write' && is('writes what it refuses')) data[key] = body.value; error(11) }
+    if (count % 7 === 0) { if (type === 'write' && is('writes what it refuses')) data[key] = body.value; error(type === 'cas' ? 11 : 22) }
     else if (type === 'write') { data[key] = body.value; count % 97 === 0 ? error(13) : ok() }
-    else if (value === undefined) error(20)
+    else if (value === undefined) error(type === 'cas' && key === 0 ? 22 : 20)
     else if (type === 'read') ok({ value })
     else if (value !== body.from && !is('does not compare')) error(22)
     else { data[key] = body.to; ok() }`,
@@ -72,10 +81,10 @@ export const nodeFor = (workload: Workload, mistake = ''): string[] =>
     `const { type } = body
     const ok = (fields) => answer({ type: type + '_ok', ...fields })
     const error = (code) => answer({ type: 'error', code })
-    if (type === 'topology') body.topology[dest] ? ok() : error(12)
+    if (type === 'topology') body.topology[dest] && !is('refuses the topology') ? ok() : error(12)
     else if (is('refuses everything')) error(11)
     else if (dest !== 'n0' && !is('works alone')) console.log(JSON.stringify({ src, dest: 'n0', body }))
     else { count++; ${handlers[workload]} }`,
     `const is = (name) => name === ${JSON.stringify(mistake)}
-    let [count, sum, list, data, old] = [0, 0, [], {}, {}]`,
+    let [count, sum, list, unsure, data, old] = [0, 0, [], [], {}, {}]`,
   )

@@ -7,8 +7,19 @@ import { drive } from '../../../server/driver/index.js'
 import { effort, longTest } from '../../effort.js'
 import { nodeFor, type Workload } from './plantedMistakes.js'
 
-const ofSets = { forgets: /does not have the value/, invents: /nobody has sent/, 'works alone': /does not have/ }
-const ofCounters = { 'adds what it refuses': /The sum is/, 'adds twice': /The sum is/, 'works alone': /The sum is/ }
+const ofSets = {
+  forgets: /does not have the value/,
+  invents: /nobody has sent/,
+  'works alone': /does not have/,
+  'keeps what it refuses': /has refused/,
+  'drops what it has shown': /had shown it/,
+}
+const ofCounters = {
+  'adds what it refuses': /The sum is/,
+  'adds twice': /The sum is/,
+  'reads fractions': /without an integer/,
+  'works alone': /The sum is/,
+}
 const ofTransactions = { 'stores nothing': /./, 'writes first': /./, 'keeps what it aborts': /./ }
 
 /** By workload: the mistakes that violate its own property. `npm test` tries the first. */
@@ -16,7 +27,7 @@ const mistakes: Record<Workload, Record<string, RegExp>> = {
   echo: { 'refuses everything': /errors only/, shouts: /PLEASE ECHO/ },
   uniqueIds: { 'reorders keys': /gave c\d before/, 'wraps around': /gave c\d before/, 'works alone': /before/ },
   broadcast: ofSets,
-  gSet: ofSets,
+  gSet: { repeats: /twice/, ...ofSets },
   counter: ofCounters,
   pnCounter: { 'drops the sign': /The sum is/, ...ofCounters },
   log: {
@@ -27,6 +38,9 @@ const mistakes: Record<Workload, Record<string, RegExp>> = {
     'appends twice': /and also at offset/,
     'fills gaps late': /had already read on/,
     'invents a commit': /Nobody has committed it/,
+    'lists no offsets': /without an object/,
+    'counts from -1': /-1 in "offset"/,
+    'keeps what it refuses': /has refused it/,
     'polls numbers': /without lists/,
     'works alone': /was before/,
   },
@@ -62,6 +76,11 @@ for (const [workload, planted] of Object.entries(mistakes) as [Workload, Record<
     })
   }
 }
+
+test('a node that does not confirm the topology is named', async () => {
+  const { text } = (await driven('broadcast', 'refuses the topology')).properties['every request is answered']
+  assert.match(text, /^n1 does not answer control1 with "topology_ok"/)
+})
 
 test('a consistency model does not hide answers that are malformed, or all errors', async () => {
   for (const [mistake, fault] of [
