@@ -28,8 +28,9 @@ export function registerOpenLog(controller: NotebookController): Disposable {
     const file = notebook && (wanted ?? (await chooseFile(notebook)))
     if (!file) return
     const path = quoted(pathOf(file, notebook))
-    const isHistory = /\.edn$|^history\.(txt|json)$/.test(basename(file.fsPath))
-    const text = await (isHistory ? historyCell(path) : logCell(path, notebook, named))
+    const ofLog = () => logCell(path, notebook, named)
+    const mayBeHistory = named === undefined && /\.edn$|^history\.(txt|json)$/.test(basename(file.fsPath))
+    const text = await (mayBeHistory ? historyCell(path, ofLog) : ofLog())
     if (text === undefined) return
     const cell = await addCell(notebook, notebook.cellCount, text)
     if (cell) await revealResult(cell, () => controller.run(notebook, [cell]))
@@ -44,8 +45,12 @@ async function logCell(path: string, notebook: NotebookDocument, named?: string)
   return `import { ${protocol ? 'conforms, openLog' : 'openLog'} } from 'protocol-notebook'\n\n${text}`
 }
 
-async function historyCell(path: string): Promise<string | undefined> {
-  const model = await window.showQuickPick(historyModels, { placeHolder: l10n.t('Select the model of the history') })
+/** @param otherwise makes the cell if the file only has the name of a history */
+async function historyCell(path: string, otherwise: () => Promise<string | undefined>): Promise<string | undefined> {
+  const other = l10n.t('Not a Jepsen history')
+  const placeHolder = l10n.t('Select the model of the history')
+  const model = await window.showQuickPick([...historyModels, other], { placeHolder })
+  if (model === other) return otherwise()
   return (
     model && `import { judgeHistory } from 'protocol-notebook'\n\nawait judgeHistory(${path}, { model: '${model}' })`
   )

@@ -81,6 +81,7 @@ function whole(replay: Replay, caption: Caption, initial: Trace['initial'], step
     initial,
     steps,
     ...(judged && { operations: judged.operations }),
+    ...(judged?.cycle && { cycle: judged.cycle }),
   }
   // Only properties of the protocol have a causal cone. For other verdicts, such as that the run can
   // be taken, every step matters.

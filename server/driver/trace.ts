@@ -73,6 +73,7 @@ function drawn(run: Run, visible: Visible, caption: Caption, events: number | un
     steps: caption.property === followsModel ? withCone(steps) : steps,
     ...(end - before < all.length && { part: { before, of: all.length } }),
     ...(operations && { operations }),
+    ...(history?.cycle && { cycle: history.cycle }),
   }
 }
 

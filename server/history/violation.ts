@@ -12,6 +12,7 @@ import {
 } from '../semantics/index.js'
 import { operationText } from '../wire/text/operations.js'
 import { valueText } from '../wire/text/values.js'
+import type { TraceCycle } from '../wire/trace/trace.js'
 import { removeRanges } from './explain.js'
 import { judge as judgeLinearizable } from './history.js'
 import { type Operation, shortestFailing } from './operations.js'
@@ -32,6 +33,8 @@ export interface Violation {
   readonly anomaly?: Anomaly
   /** The dependencies that make the anomaly, if it is a cycle. */
   readonly cycle?: readonly CycleEdge[]
+  /** The same cycle, for a trace. */
+  readonly drawn?: TraceCycle
 }
 
 /**

@@ -5,12 +5,13 @@ import {
   type HistoryEvent,
   type Operation,
   operationsOf,
+  type Violation,
   violationOf,
 } from '../history/index.js'
 import { historyObservation, type Model, sequentialOf } from '../semantics/index.js'
 import { operationText } from '../wire/text/operations.js'
 import { valueText } from '../wire/text/values.js'
-import type { TraceOperation } from '../wire/trace/trace.js'
+import type { TraceCycle, TraceOperation } from '../wire/trace/trace.js'
 import { propertyOf } from './known.js'
 
 /** An observation in a trace, with its step and its node. Steps have numbers from 1; 0 is the start. */
@@ -31,7 +32,7 @@ export function judgedHistory(
   name: string,
   observations: readonly TraceObservation[],
   loop?: number,
-): { operations: TraceOperation[]; text: string | undefined } | undefined {
+): { operations: TraceOperation[]; cycle: TraceCycle | undefined; text: string | undefined } | undefined {
   const property = propertyOf(model.protocol, name)
   if (!property?.ofOperations) return undefined
   const history = observations.flatMap(({ step, node, event }): { step: number; event: HistoryEvent }[] => {
@@ -43,7 +44,7 @@ export function judgedHistory(
   const sequential = sequentialOf(property, model.values)
   const isRepeated = ({ responded }: Operation) =>
     loop !== undefined && responded !== undefined && history[responded].step > loop
-  const violation =
+  const violation: Violation | undefined =
     property.kind === 'eventuallyConsistent'
       ? disagreementOf(sequential, operations, isRepeated)
       : violationOf(property.kind, sequential, operations, failed)
@@ -55,6 +56,7 @@ export function judgedHistory(
   })
   return {
     text: violation?.text,
+    cycle: violation?.drawn,
     operations: [...operations, ...failed.map(withFailure)]
       .sort((one, other) => one.invoked - other.invoked)
       .map(({ process, operation, invoked, responded, result }) => ({

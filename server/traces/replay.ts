@@ -81,6 +81,7 @@ export function traceOf(
       initial,
       steps,
       ...(judged && { operations: judged.operations }),
+      ...(judged?.cycle && { cycle: judged.cycle }),
     })
     const { explanation } = trace
     const { decidedBy } = propertyOf(search.model.protocol, finding.property)!

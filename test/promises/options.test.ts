@@ -25,6 +25,7 @@ const calls = {
   DriveOptions: (options: kit.DriveOptions): Promise<kit.Simulation> => kit.drive(protocol, options),
   ExploreOptions: (options: kit.ExploreOptions): Promise<kit.Exploration> => kit.explore(protocol, options),
   FrontierOptions: (options: kit.FrontierOptions): Promise<kit.FrontierReport> => kit.frontier(protocol, options),
+  HistoryOptions: (options: kit.HistoryOptions): Promise<kit.CheckReport> => kit.judgeHistory('history.edn', options),
   ItemOptions: (options: kit.ItemOptions<number>) => [
     figures.boxes([], () => [1], options),
     figures.log([], () => [1], options),
@@ -49,6 +50,7 @@ const calls = {
   ReasonOptions: (options: kit.ReasonOptions<[]>) =>
     protocol.with({ properties: ({ always }) => ({ calm: always(() => true, options) }) }),
   ReplayOptions: (options: kit.ReplayOptions): Promise<kit.CheckReport> => kit.replay(protocol, [], options),
+  RespondOptions: (options: kit.RespondOptions<object, { type: 'done' }, never>) => kit.respond(1, options),
   RetryingClientOptions: (options: kit.RetryingClientOptions) => kit.retryingClient(options),
   ScenarioOptions: (options: kit.ScenarioOptions) => kit.scenario(protocol, { ...options, name: 'calm' }),
   SimulationOptions: (options: kit.SimulationOptions): Promise<kit.Simulation> => kit.simulate(protocol, options),

@@ -9,6 +9,7 @@ import { Code } from '../report/Code.js'
 import { Details } from '../report/frame/Details.js'
 import { useMeasure, useWidth } from '../useSize.js'
 import { Comparison } from './comparison/Comparison.js'
+import { Cycle } from './cycle/Cycle.js'
 import { KeyHelp } from './navigation/KeyHelp.js'
 import { OptionsBar } from './options/OptionsBar.js'
 import { pageTraces, titleOf } from './pageTraces.js'
@@ -46,9 +47,13 @@ export function TraceView({ protocol, trace, at, charted, warnings, children }: 
   const compared = other && pageTraces().find((each) => each.trace === other)
   return (
     <section class={`pn-trace pn-${trace.purpose}`} ref={root} aria-label={title}>
-      <p class="pn-reason">
-        <Code text={reasonOf(trace)} />
-      </p>
+      {trace.cycle ? (
+        <Cycle cycle={trace.cycle} />
+      ) : (
+        <p class="pn-reason">
+          <Code text={reasonOf(trace)} />
+        </p>
+      )}
       {compared ? (
         <Comparison
           reading={viewer.reading}

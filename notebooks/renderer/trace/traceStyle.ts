@@ -1,4 +1,6 @@
 /** Style sheet for traces. */
+
+import { cycleStyle } from './cycle/cycleStyle.js'
 import { diagramStyle } from './diagram/diagramStyle.js'
 import { pictureStyle } from './picture/pictureStyle.js'
 import { stepStyle } from './step/stepStyle.js'
@@ -36,7 +38,7 @@ export const traceStyle = `
 .pn-now { margin-left: 8px; font-size: 12px; min-width: 0; }
 .pn-isdown { text-decoration: line-through; color: var(--pn-muted); }
 ${diagramStyle}
-${pictureStyle}${stepStyle}
+${pictureStyle}${stepStyle}${cycleStyle}
 
 .pn-details { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 380px), 1fr)); gap: 0 24px; }
 .pn-details section { min-width: 0; } .pn-details > .pn-wide { grid-column: 1 / -1; }

@@ -51,7 +51,8 @@ export function violatedConsistency(
     const conflict = violation.conflict as readonly LoggedOperation[]
     const last = conflict.at(-1)
     const text = `${violation.text} This is the case after ${last?.answered ?? last?.called} of ${log}.`
-    return { ...report, verdict: 'violated', text, trace: conflictTrace(name, text, conflict) }
+    const trace = { ...conflictTrace(name, text, conflict), ...(violation.drawn && { cycle: violation.drawn }) }
+    return { ...report, verdict: 'violated', text, trace }
   } catch (error) {
     // Report `unknown` instead of throwing: the user cannot fix logged operations, and the other verdicts still count.
     if (error instanceof UnjudgedOperations || error instanceof UnknownAccess)

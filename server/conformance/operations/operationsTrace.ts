@@ -1,6 +1,5 @@
 /** Draws operations of a log as a trace: each process is a lane, each call and each answer a step. */
-import { operationText } from '../../wire/text/operations.js'
-import { valueText } from '../../wire/text/values.js'
+import { operationText, resultText } from '../../wire/text/operations.js'
 import type { NodeState, Trace, TraceStep } from '../../wire/trace/trace.js'
 import type { LoggedOperation } from './loggedOperations.js'
 
@@ -33,7 +32,7 @@ export function conflictTrace(property: string, text: string, conflict: readonly
         text: operationText(operation),
         invoked: stepOf(one.invoked),
         ...(responded !== undefined && { responded: stepOf(responded) }),
-        ...(result !== undefined && { result: valueText(result) }),
+        ...(result !== undefined && { result: resultText(operation, result) }),
         conflicting: true,
       })),
   }
@@ -46,7 +45,9 @@ function stepOfEnd(
   const text = operationText(operation)
   return {
     action: { type: 'event', node },
-    text: isCall ? `${node} calls ${text} (${called})` : `${node}'s ${text} returns ${valueText(result)} (${answered})`,
+    text: isCall
+      ? `${node} calls ${text} (${called})`
+      : `${node}'s ${text} returns ${resultText(operation, result)} (${answered})`,
     ...{ nodes: {}, changes: {}, sent: [], observed: [], transitions: [] },
   }
 }

@@ -18,6 +18,9 @@ const columns = /^\s*(\S+)\s+:?(\S+)\s+:?(\S+)\s+(\S[^\t]*)/
 const tokens = /"(?:[^"\\]|\\.)*"|;.*|\\.|#_|[{}]/g
 /** What may stand between entries: the brackets of a list of them, commas, and tags such as `#jepsen.history.Op`. */
 const filler = /^(?:[\s,[\]()]|#[a-z][\w./-]*(?![\w./-]))*$/i
+/** The parser reads an exact decimal such as `1.5M` as a float, which keeps 15 digits. */
+const stringsAndDecimals = /"(?:[^"\\]|\\.)*"|(?<=[\s,[({])[-+]?([\d.]+)(?:[eE][-+]?\d+)?M(?=[\s,\])}])/g
+const significantDigits = (decimal: string): number => decimal.replace('.', '').replace(/^0+|0+$/g, '').length
 /** Without `objectKeysAs`, all keys of a map that are no atoms would become the same text. */
 const ednOptions = {
   mapAs: 'object',
@@ -103,6 +106,10 @@ export class JepsenEntries {
   }
 
   #edn(text: string, line: number): unknown {
+    for (const [decimal, digits = ''] of /\dM/.test(text) ? text.matchAll(stringsAndDecimals) : []) {
+      if (significantDigits(digits) > 15)
+        throw new LogError(this.file, `line ${line}`, `${decimal} would be rounded. Write it as a string.`)
+    }
     try {
       const value = parseEDNString(text, ednOptions)
       // The parser returns null for a form that it could not finish.

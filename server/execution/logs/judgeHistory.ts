@@ -6,8 +6,7 @@ import { failedOperationsOf, type Operation, operationsOf, type Violation, viola
 import { type HistoryModel, historyModels, isolationLevels } from '../../wire/historyModels.js'
 import { type CheckReport, unknownVacuity, type Verdict } from '../../wire/report.js'
 import { number, plural } from '../../wire/text/amounts.js'
-import { operationText } from '../../wire/text/operations.js'
-import { valueText } from '../../wire/text/values.js'
+import { operationText, resultText } from '../../wire/text/operations.js'
 import { type JepsenEvent, jepsenEvents } from './jepsenEvents.js'
 import { independently, type JepsenModel, jepsenModels } from './jepsenModels.js'
 
@@ -124,7 +123,7 @@ function evidenceOf(
     conflict: conflict.map(({ process, operation, invoked, responded, result }) => {
       const answer = responded !== undefined && {
         line: events[responded].line,
-        ...(result !== undefined && { result: valueText(result) }),
+        ...(result !== undefined && { result: resultText(operation, result) }),
       }
       return { line: events[invoked].line, process, operation: operationText(operation), ...(answer && { answer }) }
     }),

@@ -2,6 +2,7 @@
 import type { Sequential } from '../../semantics/index.js'
 import { operationText } from '../../wire/text/operations.js'
 import { valueText } from '../../wire/text/values.js'
+import type { TraceCycle } from '../../wire/trace/trace.js'
 import type { Operation } from '../operations.js'
 import { type Arrow, type Dependency, ownWrite } from './dependencies.js'
 import type { Finding } from './isolation.js'
@@ -48,7 +49,7 @@ const mostToldEdges = 8
 export function anomalyOf(
   single: Sequential,
   finding: Finding,
-): { anomaly: Anomaly; text: string; conflict: Operation[]; cycle?: CycleEdge[] } {
+): { anomaly: Anomaly; text: string; conflict: Operation[]; cycle?: CycleEdge[]; drawn?: TraceCycle } {
   if ('cycle' in finding) {
     const first = finding.cycle.reduce(
       (best, { from }, at, all) => (from.recorded.invoked < all[best].from.recorded.invoked ? at : best),
@@ -63,7 +64,13 @@ export function anomalyOf(
     })
     const told = cycle.slice(0, mostToldEdges).map(({ text }) => text)
     if (told.length < cycle.length) told.push(`${cycle.length - told.length} more dependencies lead back to T1.`)
-    return { ...teller.report(anomalyOfCycle(arrows), told.join(' ')), cycle }
+    const anomaly = anomalyOfCycle(arrows)
+    const edges = arrows.map((arrow) => ({
+      ...teller.described(arrow.from),
+      kind: arrow.kind,
+      reason: `${teller.reason(arrow)}.`,
+    }))
+    return { ...teller.report(anomaly, told.join(' ')), cycle, drawn: { anomaly, edges } }
   }
   if ('malformed' in finding) {
     const text = `T1 returned ${valueText(finding.malformed.recorded.result)}, not a list with one result for each operation.`
@@ -98,19 +105,21 @@ class Teller {
 
   report(anomaly: Anomaly, sentences: string): { anomaly: Anomaly; text: string; conflict: Operation[] } {
     const legend = this.transactions.slice(0, mostToldEdges + 1).map((transaction) => {
-      // The operations of a log know their lines.
-      const {
-        process,
-        operation,
-        called,
-        answered = called,
-      }: Operation & { called?: string; answered?: string } = transaction.recorded
-      return `${this.name(transaction)} is ${process}'s ${operationText(operation)}${answered ? ` (${answered})` : ''}.`
+      const { name, transaction: text, place } = this.described(transaction)
+      return `${name} is ${text}${place ? ` (${place})` : ''}.`
     })
     const title = anomaly === 'internal' ? 'Internal inconsistency' : anomaly[0].toUpperCase() + anomaly.slice(1)
     const conflict = this.transactions.map(({ recorded }) => recorded)
     conflict.sort((one, other) => (one.responded ?? -1) - (other.responded ?? -1))
     return { anomaly, conflict, text: `${title}. ${legend.join(' ')} ${sentences}` }
+  }
+
+  described(transaction: Transaction): { name: string; transaction: string; place?: string } {
+    // The operations of a log know their lines.
+    const recorded: Operation & { called?: string; answered?: string } = transaction.recorded
+    const { process, operation, called, answered: place = called } = recorded
+    const text = `${process}'s ${operationText(operation)}`
+    return { name: this.name(transaction), transaction: text, ...(place && { place }) }
   }
 
   name(transaction: Transaction): string {

@@ -8,3 +8,9 @@ export function operationText(operation: unknown): string {
   const { type, ...rest } = operation
   return `${String(type)}(${Object.values(rest).map(valueText).join(', ')})`
 }
+
+/** Text of the result of an operation in a log. The writes of a transaction return nothing: `[1, ok]`. */
+export function resultText(operation: unknown, result: unknown): string {
+  if (!Array.isArray(operation) || !Array.isArray(result)) return valueText(result)
+  return `[${result.map((part) => (part === undefined ? 'ok' : valueText(part))).join(', ')}]`
+}

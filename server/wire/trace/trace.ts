@@ -193,6 +193,23 @@ export interface TraceOperation {
   readonly conflicting: boolean
 }
 
+/** Transactions of which each must come before the next one, and the last before the first. */
+export interface TraceCycle {
+  /** Name of the anomaly: "write skew". */
+  readonly anomaly: string
+  /** Each transaction, with the dependency that leads from it to the next one. */
+  readonly edges: readonly {
+    /** What the reasons call the transaction: "T1". */
+    readonly name: string
+    /** Description: "client1's [read(x), write(y, 1)]". */
+    readonly transaction: string
+    /** Where a log has it: "line 3". */
+    readonly place?: string
+    readonly kind: 'write-write' | 'write-read' | 'read-write' | 'real-time'
+    readonly reason: string
+  }[]
+}
+
 /** A counterexample or a witness. */
 export interface Trace {
   /**
@@ -275,6 +292,8 @@ export interface Trace {
    * operations.
    */
   readonly operations?: readonly TraceOperation[]
+  /** The dependency cycle that violates an isolation level. `undefined` for any other violation. */
+  readonly cycle?: TraceCycle
 }
 
 /** True if the model can replay the trace. Logs and runs of real programs cannot be replayed, debugged or explored. */

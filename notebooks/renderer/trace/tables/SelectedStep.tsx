@@ -15,7 +15,8 @@ export function SelectedStep({ viewer, charted }: { viewer: Viewer; charted: Cha
   const { trace, states, journeys, causality } = reading
   // The checker's explanation in terms of the property's source, minus the reason already shown above the diagram.
   const unexplained = trace.explanation?.expressions.length === 0 ? trace.explanation.text : ''
-  const why = [...new Set([reasonedText(trace), unexplained])].join(' ').replace(reasonOf(trace), '').trim()
+  const above = trace.cycle ? '' : reasonOf(trace)
+  const why = [...new Set([reasonedText(trace), unexplained])].join(' ').replace(above, '').trim()
   return (
     <>
       {(why || trace.explanation) && (

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { type HistoryOptions, judgeHistory } from '../../../server/execution/logs/judgeHistory.js'
-import { historyText } from '../../../server/terminal/historyText.js'
+import { type HistoryOptions, judgeHistory } from '../../../../server/execution/logs/judgeHistory.js'
+import { historyText } from '../../../../server/terminal/historyText.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'history-'))
 after(() => rmSync(folder, { recursive: true }))
@@ -108,6 +108,7 @@ test('no part of a history is skipped or misread in silence', async () => {
     [`${columns(call)}\n0\t:ok`, /line 2: expected four columns/],
     [`${columns(call)} 2`, /line 1: expected one value/],
     [map(call).replace(':value', ':val'), /line 1: the entry has no value/],
+    ['{:type :invoke :f :write :value 0.1000000000000000001M}', /line 1: 0.10+1M would be rounded/],
     [maps([call, call]), /line 2: process 0 has not ended its operation of line 1/],
     [maps(done(0, 'write', 1, 'ok', 2)), /line 2: this answers write\(2\), but process 0 invoked write\(1\)/],
     [maps(done(0, 'txn', [['r', 1, null]], 'ok', [['r', 2, null]])), /line 2: this answers/, { model: 'rw-register' }],
@@ -127,6 +128,7 @@ test('keys and values are equal exactly if they are in Clojure', async () => {
   assert.equal(await copy('1 5', '"1" 5'), 'violated')
   assert.equal(await copy('1 {[1] 2}', '1 {1 2}'), 'violated')
   assert.equal(await copy('1N 5', '1 5N'), 'holds')
+  assert.equal(await copy('" 0.1000000000000000001M " 1.5M', '" 0.1000000000000000001M " 1.50M'), 'holds')
   assert.equal(await copy('1 nil', '1 nil'), 'holds')
   assert.equal(await verdictOf('register', ':f :write :key 1 :value 5', ':f :read :key 2 :value 5'), 'violated')
 })
@@ -144,6 +146,13 @@ test('a violation is not as expected, and has a trace with the lines of its tran
     properties.strictlySerializable.trace?.steps.map(({ text }) => /line (\d)/.exec(text)?.[1]),
     ['1', '2', '3', '4'],
   )
+  assert.deepEqual(properties.strictlySerializable.trace?.cycle?.edges[1], {
+    name: 'T2',
+    transaction: "process 2's [read(2), write(1, 1)]",
+    place: 'line 4',
+    kind: 'read-write',
+    reason: "T2's read(2) returned null, and so missed T1's write(2, 1).",
+  })
   assert.equal((await judged(writeSkew, { model: 'rw-register', expect: 'violated' })).asExpected, true)
 })
 
@@ -152,9 +161,9 @@ test('the terminal draws the cycle', async () => {
   assert.deepEqual(historyText('h.edn', report).split('\n'), [
     'h.edn: serializable is violated: write skew.',
     '',
-    '┌▶ T1  h.edn:1: process 1 calls [read(1), write(2, 1)] → [null, undefined] (line 3)',
+    '┌▶ T1  h.edn:1: process 1 calls [read(1), write(2, 1)] → [null, ok] (line 3)',
     "│  ▼   read-write: T1 comes before T2: T1's read(1) returned null, and so missed T2's write(1, 1).",
-    '│  T2  h.edn:2: process 2 calls [read(2), write(1, 1)] → [null, undefined] (line 4)',
+    '│  T2  h.edn:2: process 2 calls [read(2), write(1, 1)] → [null, ok] (line 4)',
     "└──┘   read-write: T2 comes before T1: T2's read(2) returned null, and so missed T1's write(2, 1).",
   ])
 })

@@ -1,0 +1,36 @@
+/** A dependency cycle: its transactions from top to bottom, with an arrow from each to the next and back to the first. */
+import { capital } from '../../../../server/wire/text/amounts.js'
+import { l10n } from '../../../../server/wire/text/l10n.js'
+import type { TraceCycle } from '../../../../server/wire/trace/trace.js'
+
+export function Cycle({ cycle: { anomaly, edges } }: { cycle: TraceCycle }) {
+  return (
+    <>
+      <p class="pn-reason">
+        {l10n.t(
+          '{0}: each transaction must come before the next one, and the last before the first.',
+          capital(anomaly),
+        )}
+      </p>
+      <div class="pn-cycle">
+        <ol>
+          {edges.map(({ name, transaction, place, kind, reason }) => (
+            <li>
+              <p>
+                <b>{name}</b>
+                <span>
+                  {transaction} {place && <span class="pn-muted">{place}</span>}
+                </span>
+              </p>
+              <p>
+                <span>
+                  <span class="pn-muted">{kind}</span> {reason}
+                </span>
+              </p>
+            </li>
+          ))}
+        </ol>
+      </div>
+    </>
+  )
+}
