@@ -1,9 +1,7 @@
 import type { DirectExpander } from '../directExpander.js'
 import type { Schedule } from '../parts.js'
 import type { Search } from '../search.js'
-
-/** Number of states and successors before the clock is read again. One state can have hundreds of successors. */
-export const workPerSlice = 2048
+import { workPerSlice } from './slices.js'
 
 /** The newest state first. Like breadth-first search, it can show that a property holds. */
 export class DepthFirst implements Schedule {
@@ -27,7 +25,7 @@ export class DepthFirst implements Schedule {
     const { search } = this
     const stack = this.#stack
     for (
-      let end = search.generated + workPerSlice;
+      let end = search.generated + workPerSlice(search);
       search.generated < end && stack.length > 0 && !search.stopped;
       end--
     ) {

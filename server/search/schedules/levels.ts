@@ -1,6 +1,7 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { Counts, Schedule } from '../parts.js'
 import type { Search } from '../search.js'
+import { workPerSlice } from './slices.js'
 
 /** Number of states that are expanded before the clock is read again. */
 const usualStride = 256
@@ -19,7 +20,7 @@ export class Levels implements Schedule {
 
   constructor(readonly search: Search) {
     const renamings = Math.max(fewRenamings, search.reductions?.symmetry?.renamings ?? 0)
-    this.#stride = Math.ceil((usualStride * fewRenamings) / renamings)
+    this.#stride = workPerSlice(search, Math.ceil((usualStride * fewRenamings) / renamings))
   }
 
   get depth(): number {

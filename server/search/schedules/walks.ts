@@ -5,7 +5,7 @@ import type { Schedule } from '../parts.js'
 import type { Random } from '../random.js'
 import type { Search } from '../search.js'
 import { byPriority, type Candidate, type Choice, uniformly } from './choice.js'
-import { workPerSlice } from './depthFirst.js'
+import { workPerSlice } from './slices.js'
 
 /** Largest number of steps in a walk. */
 export const walkLength = ({ depth = 500 }: Limits): number => depth - 1
@@ -35,7 +35,8 @@ export class Walks implements Schedule {
 
   advance(): void {
     const { search } = this
-    for (let end = search.generated + workPerSlice; search.generated < end && !search.stopped; end--) this.#step()
+    for (let end = search.generated + workPerSlice(search); search.generated < end && !search.stopped; end--)
+      this.#step()
   }
 
   #step(): void {

@@ -6,7 +6,7 @@ import type { CheckOptions } from '../../options.js'
 import type { Schedule } from '../../parts.js'
 import { Random } from '../../random.js'
 import type { Search } from '../../search.js'
-import { workPerSlice } from '../depthFirst.js'
+import { workPerSlice } from '../slices.js'
 import { mostStepsWithoutNew, walkLength } from '../walks.js'
 import type { HuntContext, Member, Next } from './member.js'
 import { membersOf } from './members.js'
@@ -15,11 +15,11 @@ import { News } from './news.js'
 import { Rarity } from './rarity.js'
 import { Shares } from './shares.js'
 
-/** Length of one member's turn, in units of {@link Hunt.work}. */
+/** Length of one member's turn, in units of {@link Hunt.#work}. */
 const turn = 10_000
-/** Cost of a step that has to run a machine, in units of {@link Hunt.work}. A cached step is only looked up. */
+/** Cost of a step that has to run a machine, in units of {@link Hunt.#work}. A cached step is only looked up. */
 const newStep = 60
-/** Cost of a successor that is neither stored nor judged, in units of {@link Hunt.work}. */
+/** Cost of a successor that is neither stored nor judged, in units of {@link Hunt.#work}. */
 const look = 0.25
 
 /** Member with its current run. */
@@ -48,7 +48,7 @@ export class Hunt implements Schedule, SuccessorSink {
   #depths: Int32Array<ArrayBuffer>
   #deepest = 0
   #hunter: Hunter
-  /** Value of {@link work} at which the current member's turn ends. */
+  /** Value of {@link #work} at which the current member's turn ends. */
   #turnEnd = turn
   /** Number of situations and step effects known before the current turn; see {@link Rarity}. */
   #known = 0
@@ -99,8 +99,11 @@ export class Hunt implements Schedule, SuccessorSink {
     return this.#deepest + 1
   }
 
-  /** Work done so far. One unit is about the time that it takes to compute one successor. */
-  get work(): number {
+  /**
+   * Work done so far. One unit is about the time that it takes to compute one successor.
+   * It is not {@link Schedule.work}, because a hunt must not pause for other searches.
+   */
+  get #work(): number {
     return this.search.generated + this.#steps + look * this.#looks + newStep * this.search.model.localStates.computed
   }
 
@@ -121,11 +124,11 @@ export class Hunt implements Schedule, SuccessorSink {
   }
 
   advance(): void {
-    for (const end = this.work + workPerSlice; this.work < end && !this.search.stopped; ) this.#step()
+    for (const end = this.#work + workPerSlice(this.search); this.#work < end && !this.search.stopped; ) this.#step()
   }
 
   #step(): void {
-    if (this.work >= this.#turnEnd) this.#changeTurns()
+    if (this.#work >= this.#turnEnd) this.#changeTurns()
     const hunter = this.#hunter
     if (hunter.state < 0) {
       hunter.state = hunter.member.begin()
@@ -183,7 +186,7 @@ export class Hunt implements Schedule, SuccessorSink {
     this.#news.note(known)
     this.#known = known
     this.#hunter = this.#hunters[this.#shares.next()]
-    this.#turnEnd = this.work + turn
+    this.#turnEnd = this.#work + turn
   }
 
   /** Ends the hunt at the first violation, if there is one. */

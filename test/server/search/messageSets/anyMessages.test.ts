@@ -64,6 +64,11 @@ test('safety holds with any number of messages in a network that grows, although
   assert.match(reportText(report), /It holds with any number of messages/)
 })
 
+test('a hunt stays a hunt in a network that grows', async () => {
+  const { verdict, statistics } = await check(market, { order: 'hunt', states: 1000, only: ['paid once'] })
+  assert.deepEqual([verdict, statistics.distinct, statistics.hunt?.seed], ['unknown', 1000, 1])
+})
+
 test('the number of threads changes no verdict, run or count', async () => {
   // The first check ends with the sets. In the second, the other search goes on until its threads have started.
   for (const last of ['overpaid', 'few messages'] as const) {

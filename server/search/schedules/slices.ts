@@ -1,0 +1,9 @@
+import type { Search } from '../search.js'
+
+/**
+ * Work that a schedule does before the clock is read again. A relative search repeats each new step with many other
+ * numbers, so one state can take a second. It reads the clock after each, or it would overrun `seconds` by minutes.
+ *
+ * @param usual by default a number of states and successors, because one state can have hundreds of successors
+ */
+export const workPerSlice = ({ isRelative }: Search, usual = 2048): number => (isRelative ? 1 : usual)
