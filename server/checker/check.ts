@@ -29,7 +29,7 @@ import {
   refuseUnknownOrder,
 } from '../semantics/index.js'
 import { placeOf } from '../traces/index.js'
-import type { CheckReport } from '../wire/report.js'
+import type { CheckReport, LimitReport } from '../wire/report.js'
 import { listed } from '../wire/text/amounts.js'
 import { withErrorsBeyondGoals } from './actors/beyondGoals.js'
 import { withIncidents } from './actors/withIncidents.js'
@@ -94,6 +94,9 @@ interface Helpers {
   readonly machines?: () => Promise<Cluster | undefined>
 }
 
+/** Limits that the next check may get past with the same checkpoint. */
+const resumable: readonly LimitReport['limit'][] = ['seconds', 'cancelled', 'memory']
+
 async function noMachines(): Promise<undefined> {
   console.warn('Only notebooks can share a check with other machines, so this machine checks alone.')
 }
@@ -118,11 +121,16 @@ export async function checkWith<R extends Machines, P extends string>(
   let cluster: Cluster | undefined
   const machines = async () => (cluster ??= await (helpers.machines ?? noMachines)())
   const { warnings = new Set<string>(), untilViolation } = helpers
+  const { reductions } = options
   const decide: Decide = (variant, wanted, premises) =>
     inRealTime(
       { ...helpers, machines, warnings },
       variant,
-      { ...wanted, ...(untilViolation && { untilViolation }) },
+      {
+        ...wanted,
+        ...(untilViolation && { untilViolation }),
+        ...(typeof reductions === 'object' && { askedFor: reductions }),
+      },
       premises,
     )
   let checked: CheckReport
@@ -132,7 +140,10 @@ export async function checkWith<R extends Machines, P extends string>(
       refuseUnknownOrder(asked)
       const premises = new Premises()
       const first = await decide(asked, options, premises)
-      return premises.isRounded ? withLessRounding(asked, options, decide, first) : first
+      const refined = premises.isRounded ? await withLessRounding(asked, options, decide, first, premises) : first
+      if (!refined.limits.some(({ limit }) => resumable.includes(limit))) await premises.checkpoint?.remove()
+      for (const warning of premises.checkpoint?.warnings ?? []) warnings.add(warning)
+      return refined
     })
     checked = await withErrorsBeyondGoals(declared, report, options, check)
   } catch (error) {
@@ -283,16 +294,20 @@ async function searchedWith(
     const parts = isBrief ? undefined : largeWithPlaces(search, progress.largeParts(search, growing))
     const large = await withSymmetry(parts, search, options, driver.seconds)
     const liveness = new Liveness(search)
-    // Save first: the liveness check may take as long as the search, which need not be repeated after an interruption.
+    // Save first: the liveness check and finer ticks take as long as the search, which an interruption must not lose.
     const hasPaths = liveness.isNeeded && search.store.isIndexed
-    if (!ended && search.done && hasPaths) await driver.save()
+    const hasTicks = search.model.clock !== undefined
+    if (!ended && search.done && (hasPaths || hasTicks)) await driver.save()
     const cut = isInterrupted ? ended : await judgePaths(driver, liveness)
     const { seconds } = driver
     const runs = options.untilViolation ? new Map() : await shownRuns(driver)
     const early = { search: ended, paths: cut, growing, large, isDiskFull: search.store.files.folder.isFull }
     const report = reportOf(search, liveness, runs, options, early, seconds)
     await premises.learn(driver, report)
-    if (!ended && !(cut && hasPaths)) await checkpoint?.remove()
+    if (!ended && !(cut && hasPaths)) {
+      if (hasTicks && search.done) premises.checkpoint ??= checkpoint
+      else await checkpoint?.remove()
+    }
     const notes = [
       ...(forgotten ? [] : [ordersMatterNote(orderRead)]),
       ...(datesMatter ? [datesMatterNote] : []),

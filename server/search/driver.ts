@@ -44,7 +44,7 @@ export class SearchDriver {
   /** Wall time of the search before this check; `undefined` if it does not continue from a checkpoint. */
   #earlierSeconds: number | undefined
   /** Values of {@link seconds} when the search resumed, and when it was last saved. */
-  #resumedAt = 0
+  resumedAt = 0
   #savedAt = 0
   /** Has the search come further than its checkpoint, and are its tables intact? */
   #isWorthSaving = false
@@ -164,7 +164,7 @@ export class SearchDriver {
   }
 
   get #isTimeUp(): boolean {
-    return this.seconds - this.#resumedAt >= (secondsOf(this.search, this.options) ?? Number.POSITIVE_INFINITY)
+    return this.seconds - this.resumedAt >= (secondsOf(this.search, this.options) ?? Number.POSITIVE_INFINITY)
   }
 
   get #hasViolation(): boolean {
@@ -182,7 +182,7 @@ export class SearchDriver {
     if (!checkpoint || this.#earlierSeconds === undefined) return undefined
     if (search.states.size > worthThreads.states) search.expander.startThreads?.(options.threads ?? processors)
     const ended = await this.complete(checkpoint.judgeAgain(), () => undefined)
-    this.#resumedAt = this.#savedAt = this.seconds
+    this.resumedAt = this.#savedAt = this.seconds
     return ended
   }
 
@@ -250,7 +250,7 @@ export class SearchDriver {
       if (search.states.size > worthThreads.states || this.seconds > worthThreads.seconds)
         search.expander.startThreads?.(threads)
       if (isConsistent && this.#isTimeUp) return 'seconds'
-      if (isConsistent && isOpen && this.seconds - this.#resumedAt >= endlessSeconds && progress.growing(search))
+      if (isConsistent && isOpen && this.seconds - this.resumedAt >= endlessSeconds && progress.growing(search))
         return 'endless'
       await pause()
       // A checkpoint cannot hold a deferred error.

@@ -5,7 +5,7 @@ import { propertiesOf } from '../properties/index.js'
 import type { Model } from '../semantics/index.js'
 import type { SearchOrder } from './limits.js'
 import type { SetTask } from './messageSets/task.js'
-import type { CheckOptions } from './options.js'
+import type { CheckOptions, Reductions } from './options.js'
 import { ReductionRefused } from './reductions/refusal.js'
 import { SymmetricNodes } from './reductions/symmetry/symmetricNodes.js'
 
@@ -23,6 +23,8 @@ export interface Plan {
   readonly messageSets?: SetTask
   /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */
   readonly untilViolation?: boolean
+  /** The reductions that the author has named, also if this search goes without them. Advice has to fit them. */
+  readonly askedFor?: Reductions
 }
 
 /** Options of one search of a check. */
@@ -33,6 +35,8 @@ export interface SearchOptions extends CheckOptions {
   readonly messageSets?: SetTask
   /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */
   readonly untilViolation?: boolean
+  /** The reductions that the author has named, also if this search goes without them. Advice has to fit them. */
+  readonly askedFor?: Reductions
 }
 
 /** Ways to search. `hunt` includes random walks. */

@@ -140,7 +140,7 @@ export function limitLine({ limit, value, cut, advice }: LimitReport): string {
     memory: bytes(value ?? 0),
   }
   const bound = value === undefined ? limit : `${limit} (${units[limit]})`
-  return `limit ${bound}: ${plural(cut, 'state')} not explored. ${advice}`
+  return `limit ${bound}${cut > 0 ? `: ${plural(cut, 'state')} not explored` : ''}. ${advice}`
 }
 
 /** The value that grows without bound, then the parts that multiply the states, each with what to do about it. */

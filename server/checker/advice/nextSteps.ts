@@ -1,7 +1,15 @@
 /** What to try after a search has run out of states, time or memory, as options that can be pasted. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { declaredNames } from '../../properties/index.js'
-import { type CheckOptions, type EndedEarly, mayPend, planOf, type Search } from '../../search/index.js'
+import {
+  type CheckOptions,
+  type EndedEarly,
+  mayPend,
+  mayReorderSends,
+  planOf,
+  type Search,
+  type SearchOptions,
+} from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
@@ -15,7 +23,7 @@ const firings = 2
 /** A search that has ended, with its verdicts. */
 interface Outcome extends Pick<CheckReport, 'properties'>, Pick<EndedEarly, 'large' | 'growing'> {
   readonly search: Search
-  readonly options: CheckOptions
+  readonly options: SearchOptions
   readonly seconds: number
 }
 
@@ -67,7 +75,8 @@ function recurringTimers({ localStates, mailboxes, timerBudgets }: Model, repeat
 function symmetry(outcome: Outcome): string | undefined {
   const { search, options, large, growing, seconds } = outcome
   // After a long search, a trial has the last word. And no reduction makes a state space finite.
-  if (options.reductions || search.sampled || growing?.endless || (large && isWorthTrial(seconds))) return undefined
+  if (options.reductions || options.askedFor || search.sampled || growing?.endless || (large && isWorthTrial(seconds)))
+    return undefined
   const roles = Object.entries(search.model.protocol.nodes).flatMap(([role, { count = 1 }]) =>
     count > 1 ? [role] : [],
   )
@@ -80,14 +89,21 @@ function hunt(outcome: Outcome): string | undefined {
     traitsOf(kind).isGoal ? [] : [verdict],
   )
   const isOpen = verdicts.includes('unknown') && !verdicts.includes('violated')
-  if (!isOpen || outcome.search.sampled || !accepts(outcome, { order: 'hunt' })) return undefined
-  return "To look for violations beyond the limit, add `order: 'hunt'`."
+  if (!isOpen || outcome.search.sampled) return undefined
+  const purpose = 'To look for violations beyond the limit'
+  if (accepts(outcome, { order: 'hunt' })) return `${purpose}, add \`order: 'hunt'\`.`
+  if (!accepts(outcome, { order: 'hunt', reductions: undefined })) return undefined
+  return `${purpose}, replace \`reductions\` with \`order: 'hunt'\`.`
 }
 
 /** Do more options go together with the protocol, and with those of the check? */
-function accepts({ search, options }: Outcome, more: CheckOptions): boolean {
+function accepts({ search: { model }, options }: Outcome, more: CheckOptions): boolean {
+  const all = { ...options, reductions: options.askedFor, ...more }
+  const hasSymmetry = typeof all.reductions === 'object' && all.reductions.symmetry
+  if (hasSymmetry && !mayReorderSends(model.protocol, all) && model.localStates.all.some(({ isSending }) => isSending))
+    return false
   try {
-    planOf(search.model, { ...options, ...more })
+    planOf(model, all)
     return true
   } catch (error) {
     if (error instanceof ProtocolError) return false

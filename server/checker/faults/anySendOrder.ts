@@ -6,6 +6,7 @@
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import {
   type CheckOptions,
+  mayReorderSends,
   ReductionRefused,
   type Reductions,
   SendOrderMatters,
@@ -29,10 +30,7 @@ export async function withAnySendOrder(
   try {
     return await search(protocol, reductions, options)
   } catch (error) {
-    // Timed models order the waiting messages by their turns. Checkpoints and hunting threads know only the declared model.
-    const mayReorder =
-      protocol.timing.kind === 'asynchronous' && options.checkpoint === undefined && options.order !== 'hunt'
-    if (!(error instanceof SendOrderMatters && mayReorder)) throw error
+    if (!(error instanceof SendOrderMatters && mayReorderSends(protocol, options))) throw error
   }
   const inOrder = (properties: Protocol['properties']): Promise<CheckReport> =>
     search({ ...protocol, properties }, { ...reductions, symmetry: false }, { ...options, ...left() })

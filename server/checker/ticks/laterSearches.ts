@@ -17,16 +17,17 @@ export class LaterSearches {
   readonly #secondsLeft: ReturnType<typeof secondsLeft>
   readonly #mostStates: number
 
-  /** @param first report of the first search */
+  /** @param first report of the first search, which `premises` has learnt from */
   constructor(
     readonly options: CheckOptions,
     readonly decide: Decide,
     first: CheckReport,
+    { resumedAt }: Premises,
   ) {
     const { distinct, seconds } = first.statistics
     this.seconds = seconds
     this.#secondsLeft = secondsLeft({
-      seconds: options.seconds && options.seconds - Math.min(seconds, options.seconds),
+      seconds: options.seconds && options.seconds - Math.min(seconds - resumedAt, options.seconds),
     })
     this.#mostStates = options.states ?? Math.max(mostStates.least, mostStates.factor * distinct)
   }

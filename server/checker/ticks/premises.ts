@@ -19,6 +19,10 @@ export class Premises {
   isStrict = false
   /** The reached local states, with times erased (see {@link Grain.outlines}). Empty if machines read no clocks. */
   outlines: ReadonlySet<string> = new Set()
+  /** Seconds of the search before it resumed from a checkpoint. They do not count towards the time limit. */
+  resumedAt = 0
+  /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
+  checkpoint: SearchDriver['checkpoint']
 
   /**
    * @param grain initial estimate of the greatest common divisor of the protocol's time constants, in ms; `undefined`
@@ -35,6 +39,7 @@ export class Premises {
   async learn(driver: SearchDriver, report: Pick<CheckReport, 'properties'>): Promise<void> {
     const { search } = driver
     const { model } = search
+    this.resumedAt = driver.resumedAt
     this.isRounded ||= search.stepFacts.rounding !== undefined
     const open = exhaustive(report)
     if (open.length === 0) return

@@ -57,7 +57,7 @@ export class TickRefinement {
   ) {
     this.#open = exhaustive(report)
     this.#levels = [{ tick, states: report.statistics.distinct, premises }]
-    this.#searches = new LaterSearches(options, decide, report)
+    this.#searches = new LaterSearches(options, decide, report, premises)
   }
 
   /** The report, with verdicts that are true of real time. Its counts stay those of the first search. */

@@ -20,10 +20,11 @@ export async function withLessRounding(
   options: CheckOptions,
   decide: Decide,
   report: CheckReport,
+  first: Premises,
 ): Promise<CheckReport> {
   const { tick, timing } = clockOf(protocol)!
   if (timing.tick !== undefined) return report
-  const searches = new LaterSearches(options, decide, report)
+  const searches = new LaterSearches(options, decide, report, first)
   const verdicts: Record<string, Pick<PropertyReport, 'verdict' | 'text' | 'trace'>> = {}
   const notes = new Set<string>()
   let open = withRuns(report)

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, setup } from 'xstate'
-import { protocol, synchronous } from '../../../../protocols/model/index.js'
+import { broadcast, protocol, synchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/index.js'
 import { remedyText } from '../../../../server/wire/largeParts.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
@@ -54,6 +54,28 @@ test('nothing is suggested that would be refused, or could not decide the proper
   const timed = elections.with({ timing: synchronous({ delta: 10 }) })
   assert.doesNotMatch(suggested(await check(timed, { states })).join(), /timers/)
   assert.doesNotMatch(suggested(await check(elections, { states, storage: 'fingerprints' })).join(), /hunt/)
+})
+
+test('the advice fits the reductions that were asked for, and crashes in the middle of a broadcast', async () => {
+  const machine = setup({}).createMachine({
+    initial: 'beating',
+    states: {
+      beating: {
+        after: { 10: { target: 'beating', reenter: true, actions: broadcast({ type: 'write' }, { to: 'server' }) } },
+      },
+    },
+  })
+  const beats = protocol({
+    name: 'Beats',
+    nodes: { heart: { machine }, server: { machine: server, count: 3 } },
+    faults: { crash: { max: 1, midStep: true } },
+    properties: ({ always }) => ({ fine: always(() => true) }),
+  })
+  const advice = async (report: Promise<CheckReport>) => (await report).limits[0].advice
+  assert.match(await advice(check(beats, { states })), /add `reductions: { symmetry: true }`.* add `order: 'hunt'`/)
+  assert.doesNotMatch(await advice(check(beats.with({ timing: synchronous({ delta: 10 }) }), { states })), /symmetry/)
+  for (const reductions of [{ symmetry: true }, { partialOrder: true }])
+    assert.match(await advice(check(beats, { states, reductions })), /replace `reductions` with `order: 'hunt'`/)
 })
 
 test('a budget may be lowered, but the only write is not removed', async () => {

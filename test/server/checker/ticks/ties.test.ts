@@ -1,5 +1,8 @@
 /** Timers that are due in the same tick may fire in another order in real time. */
 import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
 import { test } from 'node:test'
 import { assign, createMachine, raise } from 'xstate'
 import { type Protocol, protocol, send, synchronous } from '../../../../protocols/model/index.js'
@@ -8,6 +11,8 @@ import { conforms } from '../../../../server/conformance/replayRun.js'
 import { jsonlOf } from '../../../../server/exchange/jsonl.js'
 import { readLog } from '../../../../server/exchange/logs/readLog.js'
 import { walkOf } from '../../../../server/explorer/explore.js'
+import { SearchDriver } from '../../../../server/search/index.js'
+import { ForgottenOrders, now } from '../../../../server/semantics/index.js'
 import { replay } from '../../../reference/replay.js'
 import { NearMachines } from '../cluster/nearMachines.js'
 
@@ -136,4 +141,37 @@ test('if only timers cause steps, no step falls between two ticks', async () => 
     }),
   )
   assert.equal(report.verdict, 'holds')
+})
+
+test('a resumed check has its own time for finer ticks, and keeps its checkpoint until they are searched', async (t) => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-ticks-'))
+  t.after(() => fs.rmSync(folder, { recursive: true }))
+  const checkpoint = path.join(folder, 'search')
+  const two = five(10).with({
+    nodes: { node: { count: 2 } },
+    properties: ({ always }) => ({ never: always(({ node }) => node[0].context.log !== 'EBADC') }),
+  }) as unknown as Protocol
+
+  const searchForAnHour = async () => {
+    const driver = await SearchDriver.begin(
+      two,
+      { checkpoint },
+      new ForgottenOrders(['node1', 'node2']),
+      false,
+      now() - 3_600_000,
+    )
+    await driver.run()
+    await driver.save()
+    driver.close()
+  }
+
+  await searchForAnHour()
+  const resumed = await check(two, { checkpoint, seconds: 600 })
+  assert.ok(resumed.statistics.seconds > 3600)
+  assert.deepEqual([resumed.verdict, fs.readdirSync(folder)], ['violated', []])
+
+  await searchForAnHour()
+  // A fast machine may finish before it notices the interruption.
+  const { verdict } = await check(two, { checkpoint, signal: AbortSignal.abort() })
+  assert.equal(fs.existsSync(checkpoint), verdict === 'unknown')
 })
