@@ -37,7 +37,8 @@ export function operandsOf(node: AnyNode): AnyNode[] {
   return node.type === 'Property' && !node.computed ? [node.value] : childrenOf(node)
 }
 
-const variablesOf = (node: AnyNode): string[] =>
+/** The names that occur in a node, apart from those of properties. */
+export const variablesOf = (node: AnyNode): string[] =>
   node.type === 'Identifier' ? [node.name] : operandsOf(node).flatMap(variablesOf)
 
 /** The `b` of `a.b`; otherwise empty. */

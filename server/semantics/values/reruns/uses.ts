@@ -4,7 +4,7 @@
  */
 import type { AnyNode, CallExpression, ForOfStatement } from 'acorn'
 import { codeOf, expressionAt, type Path, pathsIn } from './callSites.js'
-import { callbackOf, type Formula, formulaOf, memberOf } from './formulas.js'
+import { callbackOf, type Formula, formulaOf, memberOf, variablesOf } from './formulas.js'
 
 export type Use =
   | { readonly kind: 'ordered' | 'unordered' }
@@ -204,7 +204,14 @@ function isSumLoop({ node, parent }: Path, list: List): boolean {
   const { id, init } = before.declarations.at(-1)!
   const item = [left.declarations[0].id]
   const sum = codeOf(id)
-  const ignoresSum = (part: AnyNode): boolean => formulaOf(item, part)?.free.includes(sum) === false
+  // A getter or a method that the test calls may read the sum, if it is defined by then.
+  const earlier = statements.filter((each) => each.end < node.end || each.type === 'FunctionDeclaration')
+  const isPrivate = () =>
+    before.kind === 'let' && earlier.flatMap(variablesOf).filter((name) => name === sum).length === 1
+  const ignoresSum = (part: AnyNode): boolean => {
+    const free = formulaOf(item, part)?.free
+    return free !== undefined && !free.includes(sum) && (free.length === 0 || isPrivate())
+  }
   const adds = (part: AnyNode): boolean => {
     if (part.type === 'BlockStatement') return part.body.length === 1 && adds(part.body[0])
     if (part.type === 'IfStatement') return !part.alternate && ignoresSum(part.test) && adds(part.consequent)

@@ -54,6 +54,11 @@ const unordered: Reader[] = [
     for (const [key, size] of map) if (key !== 'a') sum += size
     return sum
   },
+  ({ map, set }) => {
+    let sum = 0
+    for (const [key, size] of map) if (set.has(key)) sum += size
+    return sum
+  },
   ({ object }) => {
     const keys = Object.keys(object)
     return keys.includes('a') && keys.length
@@ -123,6 +128,12 @@ const ordered: Reader[] = [
   ({ set }) => {
     let sum = 0
     for (const key of set) if (key !== 'b' || sum === 1) sum++
+    return sum
+  },
+  ({ set }) => {
+    const quota = { has: (key: string): boolean => key !== 'b' || sum === 1 }
+    let sum = 0
+    for (const key of set) if (quota.has(key)) sum++
     return sum
   },
   (given) => [given].map(listed).sort()[0][1],
