@@ -81,13 +81,14 @@ export function assumptionsOf(
   ]
 }
 
-/** Budgets of timers, one phrase each. */
+/** Budgets of timers, one phrase each. In a timed model a budget also hides all that other timers would do later. */
 export const timersText = (protocol: Protocol): string[] =>
-  budgetedTimers(protocol).map(({ name, max }) =>
-    max === 0
-      ? `timer ${name} never fires`
-      : `timer ${name} fires at most ${max === 1 ? 'once' : `${max} times`} in all`,
-  )
+  budgetedTimers(protocol).map(({ name, max }) => {
+    const fires = max === 0 ? 'never fires' : `fires at most ${max === 1 ? 'once' : `${max} times`} in all`
+    const stops =
+      protocol.timing.kind === 'asynchronous' ? '' : ` (time stops when it is due${max > 0 ? ' again' : ''})`
+    return `timer ${name} ${fires}${stops}`
+  })
 
 /** Can a fault happen? True unless it is known to be impossible. */
 type Can = (fault: ImpossibleFault['fault']) => boolean

@@ -14,6 +14,9 @@ const flag = { judged: 1, inside: 2, depends: 4, decidesNothing: 8 } as const
 
 const none = -1
 
+/** A limit as a word of the core. One that does not fit cannot be reached. */
+const limitOf = (limit: number | undefined): number => (limit === undefined || limit >= 2 ** 32 ? none : limit)
+
 /** Number of stored states that are judged again between two yields. */
 const stride = 1024
 
@@ -76,8 +79,8 @@ export class CoreJudging {
       judgeStep: (state, kind, a, b, number) => Number(this.judgeStep(state, { kind, a, b }, number)),
       judgeStuck: (state) => this.judgeStuck(state),
     }
-    memory.set(field.mostStates, limits.states ?? none)
-    memory.set(field.mostInFlight, limits.inFlight ?? none)
+    memory.set(field.mostStates, limitOf(limits.states))
+    memory.set(field.mostInFlight, limitOf(limits.inFlight))
     memory.set(field.insideByCount, memory.memo())
     memory.set(field.sound, memory.memo())
     memory.set(field.judgesNodes, Number(this.judge.judgesNodes))

@@ -24,6 +24,8 @@ export const slot = {
 
 /** Value of an unbounded budget. This value never changes, so it never makes two states different. */
 const unbounded = -1
+/** A larger budget does not fit into a component. No search could spend it, so it counts as unbounded. */
+const largestBudget = 2 ** 31 - 1
 
 const amount = (budget: Budget | undefined): number =>
   budget === undefined ? 0 : budget === 'unbounded' ? unbounded : budget.max
@@ -51,7 +53,7 @@ export class Surroundings {
       membership?.leave?.max ?? 0,
       ...others.map((max) => (max === 'unbounded' ? unbounded : max)),
     ]
-    this.initial = this.#intern(Int32Array.from(budgets))
+    this.initial = this.#intern(Int32Array.from(budgets, (max) => (max > largestBudget ? unbounded : max)))
   }
 
   /** Number of components. */

@@ -44,3 +44,7 @@ test('limits may be infinite, or left undefined', async () => {
   const options = { depth: Number.POSITIVE_INFINITY, seconds: Number.POSITIVE_INFINITY, states: undefined }
   assert.equal((await check(lamp, options)).verdict, 'holds')
 })
+
+test('a limit beyond 32 bits does not wrap around', async () => {
+  assert.equal((await check(lamp, { states: 2 ** 32, inFlight: 2 ** 32 })).verdict, 'holds')
+})

@@ -51,7 +51,22 @@ test('a spent budget is no deadlock and no fair end of a run, and the report sta
   assert.ok(report.assumptions.includes('timer election fires at most 2 times in all'))
   assert.match(report.properties['both in term 2'].text, /as long as timer election fires at most 2 times/)
   assert.match(report.properties.ends.text, /timer election fires more often than `timers` allows/)
-  assert.deepEqual(verdicts(await check(elections(2).with({ timing: synchronous({ delta: 10 }) }))), verdicts(report))
+  const timed = await check(elections(2).with({ timing: synchronous({ delta: 10 }) }))
+  assert.deepEqual(verdicts(timed), verdicts(report))
+  assert.ok(timed.assumptions.includes('timer election fires at most 2 times in all (time stops when it is due again)'))
+})
+
+test('a budget beyond 32 bits does not wrap around', async () => {
+  const { properties } = await check(
+    elections(2 ** 32).with({
+      faults: { crash: { max: 2 ** 32 } },
+      properties: ({ always }) => ({
+        quiet: always(({ server }) => server[0].context.term === 0),
+        up: always(({ server }) => server[0].up),
+      }),
+    }),
+  )
+  assert.deepEqual([properties.quiet.verdict, properties.up.verdict], ['violated', 'violated'])
 })
 
 test('liveness is decided if the budget cuts no run, or if the timer need not fire', async () => {
