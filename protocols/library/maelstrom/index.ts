@@ -1,11 +1,11 @@
-import { broadcast } from './broadcast.js'
-import { counter, pnCounter } from './counter.js'
-import { echo } from './echo.js'
-import { gSet } from './gSet.js'
-import { linKv } from './linKv.js'
-import { log } from './log.js'
-import { listAppend, transactions } from './transactions.js'
-import { uniqueIds } from './uniqueIds.js'
+import { broadcast } from './workloads/broadcast.js'
+import { counter, pnCounter } from './workloads/counter.js'
+import { echo } from './workloads/echo.js'
+import { gSet } from './workloads/gSet.js'
+import { linKv } from './workloads/linKv.js'
+import { log } from './workloads/log.js'
+import { listAppend, transactions } from './workloads/transactions.js'
+import { uniqueIds } from './workloads/uniqueIds.js'
 
 /**
  * Workloads for programs that speak the Maelstrom protocol. Your program runs as the nodes `n1`, `n2`, ...; the last

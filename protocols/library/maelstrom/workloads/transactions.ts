@@ -1,7 +1,7 @@
-import { kvMap } from '../kvMap.js'
-import { listMap } from '../listMap.js'
-import { type Body, type Consistency, type Exercise, textOf } from './exercise.js'
-import { protocolOf } from './protocolOf.js'
+import { kvMap } from '../../kvMap.js'
+import { listMap } from '../../listMap.js'
+import { type Body, type Consistency, type Exercise, textOf } from '../exercise.js'
+import { protocolOf } from '../protocolOf.js'
 
 /** A read, a write or an append in a transaction. */
 type Operation = readonly [type: 'r' | 'w' | 'append', key: number, value: unknown]

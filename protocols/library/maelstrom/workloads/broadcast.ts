@@ -1,7 +1,7 @@
-import type { NodeId } from '../../model/index.js'
-import type { Body } from './exercise.js'
+import type { NodeId } from '../../../model/index.js'
+import type { Body } from '../exercise.js'
+import { protocolOf } from '../protocolOf.js'
 import { growingSet } from './growingSet.js'
-import { protocolOf } from './protocolOf.js'
 
 /** Neighbours of a node in a square grid. */
 function neighbours(node: NodeId, nodes: readonly NodeId[]): readonly NodeId[] {

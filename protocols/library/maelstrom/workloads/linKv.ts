@@ -1,6 +1,6 @@
-import type { SequentialSpec } from '../../model/index.js'
-import { type Body, textOf } from './exercise.js'
-import { protocolOf } from './protocolOf.js'
+import type { SequentialSpec } from '../../../model/index.js'
+import { type Body, textOf } from '../exercise.js'
+import { protocolOf } from '../protocolOf.js'
 
 const keys = 3
 /** Few values, so that a `cas` often succeeds. */

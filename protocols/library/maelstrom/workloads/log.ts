@@ -1,5 +1,5 @@
-import { type Body, type Exchange, refusedBy, textOf } from './exercise.js'
-import { protocolOf } from './protocolOf.js'
+import { type Body, type Exchange, refusedBy, textOf } from '../exercise.js'
+import { protocolOf } from '../protocolOf.js'
 
 type Entry = readonly [offset: number, message: unknown]
 type Offsets = { readonly [key: string]: number }

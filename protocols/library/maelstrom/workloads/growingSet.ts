@@ -1,5 +1,5 @@
-import { type Body, type Exchange, type Exercise, refusedBy, textOf } from './exercise.js'
-import { extended, type History } from './history.js'
+import { type Body, type Exchange, type Exercise, refusedBy, textOf } from '../exercise.js'
+import { extended, type History } from '../history.js'
 
 /** What a workload calls the request that adds a value, its field for the value, and the field of a read's answer. */
 interface Form {

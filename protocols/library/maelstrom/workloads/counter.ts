@@ -1,5 +1,5 @@
-import { areSame, type Body, hasFailed } from './exercise.js'
-import { protocolOf } from './protocolOf.js'
+import { areSame, type Body, hasFailed } from '../exercise.js'
+import { protocolOf } from '../protocolOf.js'
 
 interface Adds {
   /** Sum of the confirmed adds. */

@@ -1,5 +1,5 @@
+import { protocolOf } from '../protocolOf.js'
 import { growingSet } from './growingSet.js'
-import { protocolOf } from './protocolOf.js'
 
 /** Workload `g-set`: an element added at one node must eventually be in the set of every node. */
 export const gSet = protocolOf({

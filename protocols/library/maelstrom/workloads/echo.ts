@@ -1,5 +1,5 @@
-import { same, textOf } from './exercise.js'
-import { protocolOf } from './protocolOf.js'
+import { same, textOf } from '../exercise.js'
+import { protocolOf } from '../protocolOf.js'
 
 /** Echo workload: each node sends back what it receives. */
 export const echo = protocolOf({

@@ -1,5 +1,5 @@
-import { textOf } from './exercise.js'
-import { protocolOf } from './protocolOf.js'
+import { textOf } from '../exercise.js'
+import { protocolOf } from '../protocolOf.js'
 
 /** Unique id workload: no id may be issued twice. */
 export const uniqueIds = protocolOf({
