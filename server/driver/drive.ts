@@ -16,6 +16,7 @@ import { drivenAlong, isReport, optionsAlong } from './alongTraces.js'
 import { Comparison } from './comparison.js'
 import { type Answer, answerOf, startingLike, withoutBug } from './counterexample.js'
 import { drivenRun, type Place } from './drivenRun.js'
+import { NeedsN0 } from './maelstrom.js'
 import { type DriveOptions, drivenOptions, followsModel } from './options.js'
 import { Following } from './pace/following.js'
 import { realTime } from './pace/pace.js'
@@ -52,12 +53,19 @@ export async function drive<R extends Machines, P extends string, T extends stri
   const all = given as unknown as DriveOptions
   const merged = isReport(follow) ? optionsAlong(chosen, follow, all) : drivenOptions(chosen, all)
   try {
-    const { memory } = given
+    const { memory, firstNode } = given
+    const hasN0 = firstNode === 'n0'
     const report = isReport(follow)
       ? await drivenAlong(chosen, merged, program, { follow, progress })
-      : await driven(follow ? startingLike(chosen, follow) : chosen, merged, program, { follow, progress, memory })
+      : await driven(follow ? startingLike(chosen, follow) : chosen, merged, program, {
+          follow,
+          progress,
+          memory,
+          hasN0,
+        })
     return report as unknown as Simulation<P | T | typeof followsModel>
   } catch (error) {
+    if (error instanceof NeedsN0) return drive(protocol, { ...options, firstNode: 'n0' })
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, asked.stack ?? '') : error
   }
 }
@@ -70,11 +78,15 @@ async function driven(
     follow,
     progress,
     memory,
-  }: { readonly follow: Trace | undefined; readonly memory: number | undefined } & Pick<EmbeddingOptions, 'progress'>,
+    hasN0,
+  }: { readonly follow: Trace | undefined; readonly memory: number | undefined; readonly hasN0: boolean } & Pick<
+    EmbeddingOptions,
+    'progress'
+  >,
 ): Promise<SimulationReport> {
   const { runs = 1, seed = 1, failFast, signal } = options
   const roles = Object.keys(commands).filter((role) => commands[role])
-  const visible = new Visible(protocol, options, roles)
+  const visible = new Visible(protocol, options, roles, hasN0)
   const comparison = new Comparison(protocol, (role) => visible.isProgram(role))
   const paced = new PacedRuns(visible.protocol, visible.options)
   const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-drive-'))
@@ -126,14 +138,24 @@ async function driven(
   return keeper.warnings.length > 0 ? { ...made, warnings: keeper.warnings } : made
 }
 
-/** Discards the verdicts that depend on the unobservable state of a program. @returns the violations that are left */
-function seenViolations({ violations }: Run, { reasons }: Visible): Run['violations'] {
-  violations.splice(0, violations.length, ...violations.filter(({ property }) => !reasons.has(property)))
+/**
+ * Discards the verdicts that depend on the unobservable state of a program, and keeps the first violation among the
+ * parts of a property.
+ *
+ * @returns the violations that are left
+ */
+function seenViolations({ violations }: Run, visible: Visible): Run['violations'] {
+  const seen = violations
+    .map((violation) => ({ ...violation, property: visible.reportedAs(violation.property) }))
+    .filter(({ property }) => !visible.reasons.has(property))
+    .filter(({ property }, at, all) => all.findIndex((each) => each.property === property) === at)
+  violations.splice(0, violations.length, ...seen)
   return violations
 }
 
 async function judge(run: Run, visible: Visible, comparison: Comparison): Promise<void> {
-  if (run.ended === 'duration') for (const name of run.setting.watchers.pending) visible.open.add(name)
+  if (run.ended === 'duration')
+    for (const name of run.setting.watchers.pending) visible.open.add(visible.reportedAs(name))
   // A program that exited or printed invalid output has already been reported as a difference.
   if (seenViolations(run, visible).some(({ property }) => property === followsModel)) return
   const difference = await comparison.differenceIn(run)

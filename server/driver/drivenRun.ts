@@ -10,6 +10,7 @@ import { Directed, type Happening, type PacedRuns, type Run } from '../simulator
 import { bytes, number, plural } from '../wire/text/amounts.js'
 import { eventText } from '../wire/text/values.js'
 import { Bodies, bodyOf, messageOf } from './bodies.js'
+import { isWorkload, NeedsN0 } from './maelstrom.js'
 import { Names } from './names.js'
 import { followsModel } from './options.js'
 import type { Pace } from './pace/pace.js'
@@ -85,8 +86,8 @@ class DrivenRun {
   /** Number of programs that are starting again. */
   #starting = 0
   #reportedAt = 0
-  /** Time at which a program last finished a message; at first, the start of the run. */
-  #finishedAt = 0
+  /** In virtual time: when the run last advanced, or a program last finished a message. */
+  #progressedAt = 0
   #timer: NodeJS.Timeout | undefined
   /** Time of the next event, for which the run waits. In microseconds. */
   #next = Number.NaN
@@ -112,7 +113,7 @@ class DrivenRun {
   ) {
     const nodes = nodesOf(visible.protocol)
     this.#ids = nodes.map(({ id }) => id)
-    this.#names = new Names(visible.given)
+    this.#names = new Names(visible.given, visible.hasN0)
     const ids = this.#names.listed(nodes.flatMap(({ role }, node) => (place.commands[role] ? [node] : [])))
     this.#programs = nodes.map(({ id, role }, node) => {
       const command = place.commands[role]
@@ -133,7 +134,7 @@ class DrivenRun {
         timer: (name, after, request) =>
           hear((run) => run.isUp(node) && this.#set(run, node, { node: id, name, request }, after)),
         finished: () => {
-          this.#finishedAt = now()
+          this.#progressedAt = now()
           this.#release()
           if (this.timeWaits) this.#catchUp()
         },
@@ -170,7 +171,7 @@ class DrivenRun {
       this.timeWaits = present.length > 0 && present.every((program) => program.reports)
       this.#run = run
       this.#started = now()
-      this.#finishedAt = this.#started
+      this.#progressedAt = this.#started
       this.#release()
       if (signal?.aborted) this.#act(cancel)
       else this.#catchUp()
@@ -212,8 +213,11 @@ class DrivenRun {
       const { pace } = this.place
       const isReady = this.#starting === 0 && !this.#isWaiting
       if (!this.timeWaits) pace.advance(run, Math.round((now() - this.#started) * 1000), isReady)
-      else if (isReady) pace.advance(run, Math.max(run.now, pace.next(run)), true)
-      else if (now() - this.#finishedAt > this.#responseTimeoutMs) this.#hang(run)
+      else if (isReady) {
+        pace.advance(run, Math.max(run.now, pace.next(run)), true)
+        // The time that the machines and the judges take does not count against a program.
+        this.#progressedAt = now()
+      } else if (now() - this.#progressedAt > this.#responseTimeoutMs) this.#hang(run)
       if (now() - this.#reportedAt < progressIntervalMs) return
       this.#reportedAt = now()
       this.place.progress(run)
@@ -405,6 +409,7 @@ class DrivenRun {
   #sent(run: Run, node: number, to: string, body: Body): void {
     if (to === outside) return
     const receiver = this.#names.find(node, to)
+    if (receiver === undefined && to === 'n0' && isWorkload(this.visible.given)) throw new NeedsN0()
     const fault = receiver === undefined ? ', which is not a node' : this.#faultIn(body, node, receiver)
     if (receiver === undefined || fault) {
       const what = eventText(body.type === untyped ? body.body : body)
@@ -413,7 +418,19 @@ class DrivenRun {
     }
     const own = messageOf(body)
     const message = this.#programs[receiver] ? own : this.#bodies.toMachine(receiver, this.#names.withIds(own))
-    pure(() => run.faults.survivesSend(node) && run.lie(node, receiver, message))
+    const { traffic } = run
+    const earlier = this.#isDropped(run, node, receiver) ? new Set(traffic.flights.slots()) : undefined
+    pure(() => {
+      if (run.faults.survivesSend(node)) run.lie(node, receiver, message)
+      if (earlier) for (const slot of [...traffic.flights.slots()]) if (!earlier.has(slot)) traffic.lose(slot)
+    })
+  }
+
+  /** Maelstrom drops what a node sends to another across a partition. By default, a simulation holds it back. */
+  #isDropped(run: Run, from: number, to: number): boolean {
+    const { given, options } = this.visible
+    if (!this.#programs[to] || options.network?.unreachable || !isWorkload(given)) return false
+    return run.traffic.links.blocked().some(([sender, receiver]) => sender === from && receiver === to)
   }
 
   /** The end of a sentence that says why a message cannot be sent; `undefined` if it can. */

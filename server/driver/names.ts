@@ -9,17 +9,17 @@ export class Names {
   readonly #indices: ReadonlyMap<string, number>
   /**
    * By index of the node: its name, which is usually its id. But Maelstrom counts from 0 and a protocol from 1, so
-   * among the programs of a workload the last node is `n0`. The others keep their ids.
+   * the last node of a workload may be `n0`. The others keep their ids.
    */
   readonly all: readonly string[]
   /** For each program: the role names by which it addressed nodes. Replies carry the same name as their sender. */
   readonly #calledAs: readonly Map<number, string>[]
 
-  constructor(protocol: Protocol) {
+  constructor(protocol: Protocol, hasN0: boolean) {
     const nodes = nodesOf(protocol)
     this.#ids = nodes.map(({ id }) => id)
     this.all = nodes.map(({ id, role }, node) =>
-      isMaelstromNode(protocol.nodes[role].machine) && nodes[node + 1]?.role !== role ? `${role}0` : id,
+      hasN0 && isMaelstromNode(protocol.nodes[role].machine) && nodes[node + 1]?.role !== role ? `${role}0` : id,
     )
     this.#indices = new Map(nodes.flatMap(({ id }, node) => [[id, node] as const, [this.all[node], node] as const]))
     this.#calledAs = nodes.map(() => new Map())
@@ -28,7 +28,7 @@ export class Names {
   /** Names of some nodes, in the order of `node_ids`: `n0` comes first. */
   listed(nodes: readonly number[]): readonly string[] {
     const names = nodes.map((node) => this.all[node])
-    const isZero = (name: string) => /\D0$/.test(name)
+    const isZero = (name: string) => !this.#ids.includes(name)
     return [...names.filter(isZero), ...names.filter((name) => !isZero(name))]
   }
 

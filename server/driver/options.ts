@@ -1,11 +1,12 @@
 /** Options of `drive`. */
 import { isProgramOnly, type Machines, type Protocol, type SimulationOptions } from '../../protocols/model/index.js'
-import { byName, limit, listOf, needed, type Shape, text } from '../../protocols/model/validation/shape.js'
+import { byName, limit, listOf, needed, oneOf, type Shape, text } from '../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { type Options, pacedOptions } from '../simulator/index.js'
 import type { CheckReport } from '../wire/report.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { counterexampleOf, withoutBug } from './counterexample.js'
+import { isWorkload } from './maelstrom.js'
 import { canEnd } from './pace/pace.js'
 
 /** Name of the verdict on whether the programs conform to their machines. */
@@ -26,6 +27,11 @@ export interface DriveOptions<R extends Machines = Machines, P extends string = 
   readonly program: { readonly [K in keyof R]?: readonly string[] }
   /** Limit on the memory of each program with all that it starts, in bytes. Not on Windows. Default: 2 GiB. */
   readonly memory?: number
+  /**
+   * For a Maelstrom workload: the programs count from 0, so that of the last node is told that it is `n0`. Default: they
+   * count from 1, and start again from 0 if one of them sends a message to `n0`.
+   */
+  readonly firstNode?: 'n0'
   /**
    * The trace of a violated property. The programs are led the same way, to find out whether they have the same bug.
    * Beside it, `duration` is the longest time in which a program sends a message. If a variant of the protocol has the
@@ -62,21 +68,25 @@ const command: Shape<readonly string[]> = (value, path, fail) => {
  */
 export function drivenOptions(protocol: Protocol, options: DriveOptions): Options {
   const where = `The drive of "${protocol.name}"`
-  const { program, follow, memory, ...others } = options
+  const { program, follow, memory, firstNode, ...others } = options
   // The comparison with the machines is not a property of the protocol. It is registered as a deadline that always
   // holds, and `drive` adds the differences as violations.
   const compared = { [followsModel]: { time: 0, predicate: () => true, whenever: undefined } }
   const found = { [withoutBug]: compared[followsModel] }
   const isFollowing = 'follow' in options
   const judged = { ...options, deadlines: { ...(isFollowing && found), ...compared, ...options.deadlines } }
-  const merged = pacedOptions(where, protocol, judged as Options, ['program', 'follow', 'memory'])
+  const merged = pacedOptions(where, protocol, judged as Options, ['program', 'follow', 'memory', 'firstNode'])
   const virtual = (['threads', 'guided', 'shortest'] satisfies Virtual[]).find((name) => name in others)
   const roles = { known: Object.keys(protocol.nodes), lack: 'is not a role' }
-  validateOptions<Pick<DriveOptions, 'program' | 'memory'>>(
+  validateOptions<Pick<DriveOptions, 'program' | 'memory' | 'firstNode'>>(
     where,
-    { program, ...(memory !== undefined && { memory }) },
+    { program, ...(memory !== undefined && { memory }), ...(firstNode !== undefined && { firstNode }) },
     {
       memory: limit,
+      firstNode(value, path, fail) {
+        if (!isWorkload(protocol)) fail(`${path} is for the workloads in \`maelstrom\`. Other nodes count from 1.`)
+        oneOf('n0')(value, path, fail)
+      },
       program: needed((value, path, fail) => {
         byName(roles, command)(value, path, fail)
         if (Object.keys(value).length === 0) fail(`${path} names no program, as in { server: ['node', 'server.js'] }.`)

@@ -21,7 +21,8 @@ export function drivenReport(
     ...Object.fromEntries(Object.keys(given.properties).map((name) => [name, others[name]])),
     ...others,
   }
-  const properties = Object.entries(judged).map(([name, property]) => {
+  const whole = Object.entries(judged).filter(([name]) => visible.reportedAs(name) === name)
+  const properties = whole.map(([name, property]) => {
     const reason = reasons.get(name) ?? (open.has(name) ? tooShort : undefined)
     if (property && (reason === undefined || property.judgement === 'violated')) return [name, property] as const
     const expected = (options.expect as { readonly [name: string]: Judgement | undefined } | undefined)?.[name]
@@ -34,6 +35,7 @@ export function drivenReport(
   const isModel = !Object.values(given.nodes).some(({ machine }) => isProgramOnly(machine))
   return {
     ...report,
+    ...(visible.hasN0 && { world: [...report.world, `n${given.nodes.n.count ?? 1} as n0`] }),
     ...(followed && { world: [wayOf(followed.trace)] }),
     asExpected: properties.every(([, { asExpected }]) => asExpected),
     properties: Object.fromEntries(properties),

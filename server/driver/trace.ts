@@ -63,13 +63,13 @@ function drawn(run: Run, visible: Visible, caption: Caption, events: number | un
       ? []
       : [{ ...operation, invoked: Math.max(0, invoked - before), ...(responded && { responded: responded - before }) }],
   )
-  const steps = all.slice(before, end)
+  const steps = all.slice(before, end).map((step) => drawing.withChanges(step))
   return {
     ...caption,
     shortest: false,
     ...lanesOf(visible.protocol),
     programs: nodes.flatMap(({ id, role }) => (visible.isProgram(role) ? [id] : [])),
-    initial: before === 0 ? initial : stateAfter(initial, all.slice(0, before)),
+    initial: before === 0 ? initial : drawing.stateAfter(initial, all.slice(0, before)),
     steps: caption.property === followsModel ? withCone(steps) : steps,
     ...(end - before < all.length && { part: { before, of: all.length } }),
     ...(operations && { operations }),
@@ -103,18 +103,6 @@ function firstOf(most: number, test: (count: number) => boolean): number {
   return from
 }
 
-/** State and messages in flight after some steps. */
-function stateAfter(initial: Trace['initial'], steps: readonly TraceStep[]): Trace['initial'] {
-  const nodes = { ...initial.nodes }
-  const inFlight = new Map(initial.sent.map((message) => [message.id, message]))
-  for (const { action, sent, nodes: changed } of steps) {
-    Object.assign(nodes, changed)
-    if (action.type === 'deliver' || action.type === 'lose') inFlight.delete(action.message)
-    for (const message of sent) inFlight.set(message.id, message)
-  }
-  return { nodes, sent: [...inFlight.values()] }
-}
-
 class Drawing {
   /** Events that the machines emitted. */
   readonly observed: { step: number; node: number; event: EventObject }[] = []
@@ -123,6 +111,8 @@ class Drawing {
   readonly #locals: number[] = []
   /** Ids of the messages in flight, by their content. */
   readonly #inFlight = new Map<string, string[]>()
+  /** By step: its node, and that node's local states before and after it. */
+  readonly #moves = new Map<TraceStep, { readonly id: string; readonly was: number; readonly is: number }>()
   #messages = 0
   #steps = 0
   /**
@@ -154,7 +144,31 @@ class Drawing {
     return { nodes, sent, ...(chosen && { chosen }) }
   }
 
-  /** Draws an event as a step; `undefined` if the event belongs to the step before it. */
+  /** State and messages in flight after the first steps. */
+  stateAfter(initial: Trace['initial'], steps: readonly TraceStep[]): Trace['initial'] {
+    const locals = new Map<string, number>()
+    const inFlight = new Map(initial.sent.map((message) => [message.id, message]))
+    for (const step of steps) {
+      const { action, sent } = step
+      const move = this.#moves.get(step)
+      if (move) locals.set(move.id, move.is)
+      if (action.type === 'deliver' || action.type === 'lose') inFlight.delete(action.message)
+      for (const message of sent) inFlight.set(message.id, message)
+    }
+    const moved = Object.fromEntries([...locals].map(([id, local]) => [id, this.#state(local)]))
+    return { nodes: { ...initial.nodes, ...moved }, sent: [...inFlight.values()] }
+  }
+
+  /** Completes a step that is shown. Comparing the states of all steps would take longer than a long run itself. */
+  withChanges(step: TraceStep): TraceStep {
+    const move = this.#moves.get(step)
+    if (!move) return step
+    const is = this.#state(move.is)
+    const changes = nodeChanges(this.#state(move.was), is)
+    return changes.length > 0 ? { ...step, nodes: { [move.id]: is }, changes: { [move.id]: changes } } : step
+  }
+
+  /** Draws an event as a step without its changes; `undefined` if the event belongs to the step before it. */
   step(event: Happening): TraceStep | undefined {
     const { localStates, envelopes } = this.#model
     localStates.clocks = () => clockStart + event.at / 1000
@@ -256,11 +270,9 @@ class Drawing {
     node: number,
     step: Step | { readonly next: number } | undefined,
   ): TraceStep {
-    const was = this.#state(this.#locals[node])
+    const was = this.#locals[node]
     this.#steps++
     if (step) this.#locals[node] = step.next
-    const is = this.#state(this.#locals[node])
-    const changes = nodeChanges(was, is)
     const { id } = this.#model.nodes[node]
     const whole = step && 'effects' in step ? step : undefined
     const sent = whole ? this.#effects(node, whole) : []
@@ -268,18 +280,20 @@ class Drawing {
     this.#last = event.type === 'deliver' && isProgram ? { at: event.at, node, from: event.from, sent } : undefined
     const transitions = isProgram ? [] : (whole?.transitions ?? [])
     const chosen = whole?.choices && chosenIn(whole)
-    return {
+    const drawn: TraceStep = {
       time: event.at / 1000,
       action,
       text: `${text}${chosenText(chosen)}`,
       ...(chosen && { chosen }),
-      nodes: changes.length > 0 ? { [id]: is } : {},
-      changes: changes.length > 0 ? { [id]: changes } : {},
+      nodes: {},
+      changes: {},
       sent,
       observed: whole?.observed.map(toJson) ?? [],
       transitions: transitions.map(transitionText),
       ...(transitions.length > 0 && { taken: transitions.map(transitionId) }),
     }
+    this.#moves.set(drawn, { id, was, is: this.#locals[node] })
+    return drawn
   }
 
   #programTimer(event: Happening & { type: 'timer' }): TraceStep {

@@ -3,9 +3,10 @@
  * Properties are judged as long as they do not read such a state.
  */
 import { type AnyStateMachine, assign, setup } from 'xstate'
-import { measuredBy, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
+import { type Entry, measuredBy, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { propertiesOf } from '../properties/index.js'
 import type { Options } from '../simulator/index.js'
+import { isWorkload, sparingServices } from './maelstrom.js'
 
 /**
  * Stub machine for a program's node in the simulated network. It changes on every message, so that none looks
@@ -45,11 +46,15 @@ export class Visible {
   readonly open = new Set<string>()
   readonly #roles: ReadonlySet<string>
 
-  /** @param roles roles whose nodes are programs */
+  /**
+   * @param roles roles whose nodes are programs
+   * @param hasN0 whether the programs of a Maelstrom workload count from 0
+   */
   constructor(
     readonly given: Protocol,
     options: Options,
     roles: readonly string[],
+    readonly hasN0 = false,
   ) {
     this.#roles = new Set(roles)
     const { initially, inputs } = given
@@ -70,6 +75,13 @@ export class Visible {
   /** Are the nodes of this role played by programs? */
   isProgram(role: string): boolean {
     return this.#roles.has(role)
+  }
+
+  /** The name under which a property is reported: its own, unless it is a part of another. */
+  reportedAs(name: string): string {
+    const properties: { readonly [name: string]: (Property<never> & { readonly partOf?: string }) | undefined } =
+      this.given.properties
+    return properties[name]?.partOf ?? name
   }
 
   #property(name: string, property: ReturnType<typeof propertiesOf>[number][1]): Property<never> | undefined {
@@ -102,9 +114,13 @@ export class Visible {
         whenever: whenever && this.#seeing(name, whenever as AnyFunction, false),
       },
     ])
-    const script = typeof timeline === 'function' ? (timeline as unknown as (script: unknown) => unknown) : undefined
+    const script = typeof timeline === 'function' ? (timeline as unknown as (script: unknown) => Entry[]) : undefined
+    const entries = (all: readonly Entry[]) =>
+      isWorkload(this.given) ? all.map((entry) => sparingServices(entry, this.given)) : all
     const parts = {
-      ...(script && { timeline: ((tools: unknown) => this.#refusingAll('the timeline', script(tools))) as never }),
+      ...(script && {
+        timeline: ((tools: unknown) => this.#refusingAll('the timeline', entries(script(tools)))) as never,
+      }),
       ...(workload && { workload: this.#refusingAll('the workload', workload) }),
     }
     // The report names the scenario only if these options still come from it.

@@ -48,7 +48,6 @@ export const client = <Known>(exercise: Exercise<string, Known>) => {
         return { number: number + 1, request: request({ unique: number * clients + own, draw, known }) }
       }),
       recordRequest: invoke(({ context }) => consistency?.operationOf(context.request) ?? context.request),
-      announce: emit(({ context }) => ({ type: 'asked', request: context.request })),
       ask: send(
         ({ context }) => context.node,
         ({ context }) => ({ ...context.request, msg_id: context.number }),
@@ -100,7 +99,7 @@ export const client = <Known>(exercise: Exercise<string, Known>) => {
         on: { begin: { actions: 'confirm' }, end: { actions: 'stop' } },
       },
       asking: {
-        entry: ['choose', 'recordRequest', 'announce', 'ask'],
+        entry: ['choose', 'recordRequest', 'ask'],
         after: { patience: { target: 'resting', actions: ['giveUp', 'conclude'] } },
         on: {
           begin: { actions: 'confirm' },

@@ -14,16 +14,21 @@ export function extended<T>(history: History<T>, item: T): History<T> {
 export const packed = (item: object): string =>
   JSON.stringify(item, (_, value) => (typeof value === 'bigint' ? { $bigint: `${value}` } : value))
 
-const mostCached = 50_000
-const cached = new Map<string, unknown>()
-
-/** The items of a history of {@link packed} texts. */
-export function unpacked<T>(history: History<string>): readonly T[] {
-  if (cached.size > mostCached) cached.clear()
-  return history.flat().map((text) => {
-    if (!cached.has(text)) cached.set(text, JSON.parse(text, withBigints))
-    return cached.get(text) as T
-  })
+/** Returns a function that parses a history of {@link packed} texts, except for those that its previous call has parsed. */
+export function unpacker<T>(): (history: History<string>) => readonly T[] {
+  let latest: readonly { readonly texts: readonly string[]; readonly items: readonly T[] }[] = []
+  return (history) => {
+    latest = history.map((texts, chunk) => {
+      const known = latest[chunk]
+      if (known?.texts === texts) return known
+      const items = texts.map((text, at) =>
+        known?.texts[at] === text ? known.items[at] : JSON.parse(text, withBigints),
+      )
+      return { texts, items }
+    })
+    // Many times faster than `flatMap`.
+    return ([] as T[]).concat(...latest.map(({ items }) => items))
+  }
 }
 
 const withBigints = (_: string, value: { readonly $bigint?: string } | null): unknown =>

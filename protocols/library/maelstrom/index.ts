@@ -8,8 +8,7 @@ import { listAppend, transactions } from './workloads/transactions.js'
 import { uniqueIds } from './workloads/uniqueIds.js'
 
 /**
- * Workloads for programs that speak the Maelstrom protocol. Your program runs as the nodes `n1`, `n2`, ...; the last
- * one is told that it is `n0`.
+ * Workloads for programs that speak the Maelstrom protocol. Your program runs as the nodes `n1`, `n2`, ...
  *
  * @example await drive(maelstrom.broadcast, { program: { n: ['node', 'broadcast.js'] } })
  */

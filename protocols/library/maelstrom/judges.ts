@@ -2,14 +2,9 @@
 import { assign, setup } from 'xstate'
 import type { Message } from '../../model/index.js'
 import { type Body, type Exchange, type Exercise, isResult, textOf } from './exercise.js'
-import { extended, type History, packed, unpacked } from './history.js'
+import { extended, type History, packed, unpacker } from './history.js'
 
-type Seen = Message<
-  | { type: 'asked'; request: Body }
-  | { type: 'answered'; exchange: Exchange }
-  | { type: 'unanswered'; text: string }
-  | { type: 'over' }
->
+type Seen = Message<{ type: 'invoke'; operation: Body } | { type: 'answered'; exchange: Exchange } | { type: 'over' }>
 
 /** By type of request: its errors so far; `null` once one has succeeded. */
 type Errors = { readonly [type: string]: { readonly count: number; readonly text: string } | null }
@@ -21,31 +16,37 @@ interface Judging {
   readonly fault: string | undefined
 }
 
-type Rules = Pick<Exercise<string, never>, 'fault' | 'resultCodes' | 'consistency'>
+type Rules = Pick<Exercise<string, never>, 'fault' | 'resultCodes'>
 
 /**
- * A monitor whose output is the first fault.
+ * A monitor of the answers. Its output is the first fault.
  *
- * @param remembers whether it keeps all requests and answers, which makes each step slower
- * @param needsEnd whether a run that is cut short leaves it undecided
- * @param faultIn gets an event, and what came before it
+ * @param remembers whether `fault` gets the earlier requests and answers. Keeping them makes each step slower
  */
-const judge = (
-  rules: Rules,
-  { remembers, needsEnd }: { readonly remembers: boolean; readonly needsEnd: boolean },
-  faultIn: (event: Seen, before: Judging) => string | undefined,
-) =>
-  setup({
+export function answersJudge(rules: Rules, remembers: boolean) {
+  const [exchangesIn, requestsIn] = [unpacker<Exchange>(), unpacker<Body>()]
+
+  function faultIn(exchange: Exchange, { exchanges, requests }: Judging): string | undefined {
+    const { node, request, answer } = exchange
+    if (answer.type === 'error') return undefined
+    return isResult(request, answer)
+      ? rules.fault(exchange, exchangesIn(exchanges), requestsIn(requests))
+      : `${node} answers "${request.type}" with "${answer.type}". It must be "${request.type}_ok" or "error".`
+  }
+
+  return setup({
     types: { context: {} as Judging, events: {} as Seen, output: {} as string },
     guards: { isWrong: ({ context }) => context.fault !== undefined },
     actions: {
-      judge: assign(({ context, event }) => ({
-        fault: faultIn(event, context),
-        ...(event.type === 'answered' && { errors: tallied(context.errors, event.exchange, rules) }),
-        ...(remembers && event.type === 'asked' && { requests: extended(context.requests, packed(event.request)) }),
-        ...(remembers &&
-          event.type === 'answered' && { exchanges: extended(context.exchanges, packed(event.exchange)) }),
-      })),
+      judge: assign(({ context, event }) => {
+        if (event.type === 'over') return { fault: onlyErrors(context.errors) }
+        if (event.type === 'invoke') return { requests: extended(context.requests, packed(event.operation)) }
+        return {
+          fault: faultIn(event.exchange, context),
+          errors: tallied(context.errors, event.exchange, rules),
+          ...(remembers && { exchanges: extended(context.exchanges, packed(event.exchange)) }),
+        }
+      }),
     },
   }).createMachine({
     context: { errors: {}, requests: [], exchanges: [], fault: undefined },
@@ -53,11 +54,10 @@ const judge = (
     initial: 'watching',
     states: {
       watching: {
-        tags: needsEnd ? ['pending'] : [],
+        tags: 'pending',
         on: {
-          asked: { actions: 'judge' },
+          ...(remembers && { invoke: { actions: 'judge' } }),
           answered: { actions: 'judge' },
-          unanswered: { actions: 'judge' },
           over: { target: 'ended', actions: 'judge' },
         },
         always: { guard: 'isWrong', target: 'wrong' },
@@ -66,26 +66,20 @@ const judge = (
       wrong: { type: 'final', tags: 'violation' },
     },
   })
-
-function wrongAnswer({ fault }: Rules, event: Seen, { errors, exchanges, requests }: Judging): string | undefined {
-  if (event.type === 'over') return onlyErrors(errors)
-  if (event.type !== 'answered' || event.exchange.answer.type === 'error') return undefined
-  const { node, request, answer } = event.exchange
-  return isResult(request, answer)
-    ? fault(event.exchange, unpacked(exchanges), unpacked(requests))
-    : `${node} answers "${request.type}" with "${answer.type}". It must be "${request.type}_ok" or "error".`
 }
 
-/** Judges all answers of a workload that has no consistency model. */
-export const answersJudge = (rules: Rules) =>
-  judge(rules, { remembers: true, needsEnd: true }, (event, before) => wrongAnswer(rules, event, before))
-
-/** Judges timeouts, and for a consistency model also the form of the answers, which the model cannot see. */
-export const formJudge = (rules: Rules) =>
-  judge(rules, { remembers: false, needsEnd: rules.consistency !== undefined }, (event, before) => {
-    if (event.type === 'unanswered') return event.text
-    return rules.consistency && wrongAnswer(rules, event, before)
-  })
+/** A monitor of timeouts. Its output says which node has not answered. */
+export const silenceJudge = setup({
+  types: { context: {} as { text: string }, events: {} as Message<{ type: 'unanswered'; text: string }> },
+}).createMachine({
+  context: { text: '' },
+  output: ({ context }) => context.text,
+  initial: 'watching',
+  states: {
+    watching: { on: { unanswered: { target: 'wrong', actions: assign({ text: ({ event }) => event.text }) } } },
+    wrong: { type: 'final', tags: 'violation' },
+  },
+})
 
 /** How many requests of one type may fail in a run in which only other types succeed. */
 const mostErrors = 10

@@ -4,7 +4,7 @@ import { maelstromNode } from '../../model/roles/programOnly.js'
 import { client } from './client.js'
 import { control } from './control.js'
 import type { Exercise } from './exercise.js'
-import { answersJudge, formJudge } from './judges.js'
+import { answersJudge, silenceJudge } from './judges.js'
 import { lastWriteWinsStore, linearizableStore, sequentialStore, timestampOracle } from './services.js'
 
 /** Number of distinct request sequences. The run's seed selects one. */
@@ -36,8 +36,14 @@ export const protocolOf = <const Promised extends string, Known>(
         input: (_id, _peers, nodes) => oneOf(...Array.from({ length: loads }, (_, seed) => ({ nodes, seed }))),
       },
     },
-    properties: (kinds) => ({
-      [exercise.promise]: exercise.consistency?.model(kinds) ?? kinds.monitor(answersJudge(exercise)),
-      'every request is answered': kinds.monitor(formJudge(exercise)),
-    }),
+    properties(kinds) {
+      const { promise, consistency } = exercise
+      const answers = kinds.monitor(answersJudge(exercise, !consistency))
+      return {
+        [promise]: consistency?.model(kinds) ?? answers,
+        'every request is answered': kinds.monitor(silenceJudge),
+        // A consistency model sees neither malformed answers nor errors. `drive` reports both properties as one.
+        ...(consistency && { 'answers are well-formed': { ...answers, partOf: promise } }),
+      }
+    },
   }) as MaelstromExercise<Promised>

@@ -142,7 +142,7 @@ for (const [what, program, reason] of [
   ['sends to nobody', node('send("server7", { type: "read" })'), /sends read to "server7", which is not a node/],
   [
     'prints without end',
-    node('process.stderr.write("again\\n".repeat(30_000))'),
+    node('const again = () => process.stderr.write("again\\n".repeat(10_000), () => setImmediate(again)); again()'),
     /server1 prints too much: .* such as "again"/,
   ],
   [

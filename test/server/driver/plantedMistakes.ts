@@ -75,7 +75,7 @@ const handlers: Record<Workload, string> = {
     else { data[key] = body.to; ok() }`,
 }
 
-/** The command of a node. `n0` does all the work: the others pass requests on as they are. */
+/** The command of a node. `n1` does all the work: the others pass requests on as they are. */
 export const nodeFor = (workload: Workload, mistake = ''): string[] =>
   timeless(
     `const { type } = body
@@ -83,7 +83,7 @@ export const nodeFor = (workload: Workload, mistake = ''): string[] =>
     const error = (code) => answer({ type: 'error', code })
     if (type === 'topology') body.topology[dest] && !is('refuses the topology') ? ok() : error(12)
     else if (is('refuses everything')) error(11)
-    else if (dest !== 'n0' && !is('works alone')) console.log(JSON.stringify({ src, dest: 'n0', body }))
+    else if (dest !== 'n1' && !is('works alone')) console.log(JSON.stringify({ src, dest: 'n1', body }))
     else { count++; ${handlers[workload]} }`,
     `const is = (name) => name === ${JSON.stringify(mistake)}
     let [count, sum, list, unsure, data, old] = [0, 0, [], [], {}, {}]`,

@@ -20,7 +20,12 @@ const ofCounters = {
   'reads fractions': /without an integer/,
   'works alone': /The sum is/,
 }
-const ofTransactions = { 'stores nothing': /./, 'writes first': /./, 'keeps what it aborts': /./ }
+const ofTransactions = {
+  'stores nothing': /./,
+  'writes first': /./,
+  'keeps what it aborts': /./,
+  'omits an operation': /^n\d answers \[\[/,
+}
 
 /** By workload: the mistakes that violate its own property. `npm test` tries the first. */
 const mistakes: Record<Workload, Record<string, RegExp>> = {
@@ -49,23 +54,30 @@ const mistakes: Record<Workload, Record<string, RegExp>> = {
   linKv: { 'reads an old snapshot': /./, 'does not compare': /./, 'writes what it refuses': /./, 'works alone': /./ },
 }
 
-/** The long tests use the default options. */
+/** The long tests use the default sizes and times. */
 const nodes = effort<Record<string, { count: number }>>({ n: { count: 2 }, c: { count: 4 } }, {})
 const delays = effort<object>({ work: 200, settling: 1, pause: 10 }, {})
 
-const driven = (workload: Workload, mistake: string, runs = 1) =>
+/** `stop` and `shrink` save time after a violation. They do not help to find one. */
+const driven = (workload: Workload, mistake: string, options: object = {}) =>
   drive((maelstrom[workload] as unknown as Protocol).with({ nodes }), {
     program: { n: nodeFor(workload, mistake) },
-    ...{ delays, runs, stop: true, shrink: 0 },
+    ...{ delays, stop: true, shrink: 0, ...options },
   } as never)
+
+async function passes(workload: Workload, options: object): Promise<void> {
+  const { properties } = await driven(workload, '', options)
+  for (const { judgement, text } of Object.values(properties)) assert.equal(judgement, 'not violated', text)
+}
 
 for (const [workload, planted] of Object.entries(mistakes) as [Workload, Record<string, RegExp>][]) {
   const [promise] = Object.keys(maelstrom[workload].properties)
 
-  test(`${workload}: a right node passes`, async () => {
-    const { properties } = await driven(workload, '', effort(1, 100))
-    for (const { judgement, text } of Object.values(properties)) assert.equal(judgement, 'not violated', text)
-  })
+  test(`${workload}: a right node passes`, () => passes(workload, { runs: effort(1, 5) }))
+
+  longTest(`${workload}: a right node passes on 100 seeds`, () =>
+    passes(workload, { runs: 100, delays: { work: 500, pause: 10 } }),
+  )
 
   for (const [index, [mistake, fault]] of Object.entries(planted).entries()) {
     const declare = index === 0 ? test : longTest
@@ -82,10 +94,17 @@ test('a node that does not confirm the topology is named', async () => {
   assert.match(text, /^n1 does not answer control1 with "topology_ok"/)
 })
 
-test('a consistency model does not hide answers that are malformed, or all errors', async () => {
+test('malformed answers, and errors only, violate the property of a workload with a consistency model', async () => {
   for (const [mistake, fault] of [
     ['omits an operation', /^n\d answers \[\[/],
     ['refuses everything', /errors only/],
-  ] as const)
-    assert.match((await driven('transactions', mistake)).properties['every request is answered'].text, fault)
+  ] as const) {
+    const { asExpected, properties } = await drive(maelstrom.transactions, {
+      program: { n: nodeFor('transactions', mistake) },
+      ...{ delays: { work: 50 }, shrink: 3 },
+      expect: { 'transactions read only what is committed': 'violated' },
+    })
+    assert.ok(asExpected, JSON.stringify(properties))
+    assert.match(properties['transactions read only what is committed'].text, fault)
+  }
 })
