@@ -5,7 +5,7 @@ import { isNameOfHeld, nodeStateOf } from '../../semantics/index.js'
 import { Directed, type MessageInFlight, type Run } from '../../simulator/index.js'
 import { fromJson } from '../../wire/text/json.js'
 import type { JsonValue, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
-import { wordOf, wordsOf } from '../bodies.js'
+import { wordOf, wordsOf } from '../messages/bodies.js'
 import type { Visible } from '../visible.js'
 
 /** Fault id of the partition that a trace applies. */

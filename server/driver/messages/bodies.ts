@@ -4,13 +4,13 @@
  */
 
 import type { EventObject } from 'xstate'
-import { ProtocolError } from '../../protocols/model/index.js'
-import { instanceOf, opaqueName } from '../wire/text/instances.js'
-import { toJson } from '../wire/text/json.js'
-import { eventText, valueText } from '../wire/text/values.js'
-import type { JsonValue } from '../wire/trace/trace.js'
-import { isLongInteger, jsonText, parseJson } from './processes/exactJson.js'
-import type { Body } from './processes/lines.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { instanceOf, opaqueName } from '../../wire/text/instances.js'
+import { toJson } from '../../wire/text/json.js'
+import { eventText, valueText } from '../../wire/text/values.js'
+import type { JsonValue } from '../../wire/trace/trace.js'
+import { isLongInteger, jsonText, parseJson } from '../processes/exactJson.js'
+import type { Body } from '../processes/lines.js'
 
 /**
  * The name under which a machine sees a program's own field `from`, because the network writes the sender to `from`.

@@ -1,7 +1,7 @@
 /** The names by which programs know the nodes of a protocol. */
-import { nodesOf, type Protocol } from '../../protocols/model/index.js'
-import { isMaelstromNode } from '../../protocols/model/roles/programOnly.js'
-import type { Body } from './processes/lines.js'
+import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
+import { isMaelstromNode } from '../../../protocols/model/roles/programOnly.js'
+import type { Body } from '../processes/lines.js'
 
 export class Names {
   readonly #ids: readonly string[]
