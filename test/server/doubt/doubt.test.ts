@@ -121,7 +121,8 @@ test('an undeclared fault comes with its trace, and a declared one that never ha
     inputs: { tank: [] },
     faults: { partition: { max: 1, nodes: ['tank1'] } },
   })
-  const { faults, impossibleFaults } = await doubt(fed, { ...mutantsOnly, faults: true })
+  const report = await doubt(fed, { ...mutantsOnly, faults: true })
+  const { faults, impossibleFaults } = report
   assert.deepEqual(
     [faults[0].name, faults[0].outcome, faults[0].trace?.steps.length],
     ['one duplicated message', 'breaks', 3],
@@ -130,6 +131,10 @@ test('an undeclared fault comes with its trace, and a declared one that never ha
   assert.deepEqual(
     impossibleFaults.map(({ fault }) => fault),
     ['partition'],
+  )
+  assert.match(
+    textOfReport('doubt', report),
+    /faults that never happen\s+partition \(halves\): it needs 2 nodes, and has 1/,
   )
 })
 
