@@ -19,6 +19,6 @@ longTest('seven classic mistakes are found, each in a model in which the right s
   assertAsExpected('raftMistakes', 14),
 )
 
-longTest('the checks of the gallery find all seven mistakes', () => assertAsExpected('raftCoverage', 7))
+longTest('the checks of the gallery find all seven mistakes, and two more', () => assertAsExpected('raftCoverage', 9))
 
 test('the election timer restarts exactly when figure 2 of the paper says', () => assertAsExpected('raftTimer', 20))
