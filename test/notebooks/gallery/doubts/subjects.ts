@@ -62,6 +62,8 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   ],
   'primary-backup': [['failover', 'failover']],
   'quorum-store': [['atomic', 'atomic.with({ nodes: { replica: { count: 2 } } })']],
+  raft: [['raft, upToTerm2', 'raft.with({ within: upToTerm2 })', 20_000]],
+  'raft-advanced': [['conflicting', 'conflicting', 20_000]],
   // Without reads, snapshots and restarts, whose mutants therefore survive.
   'raft-service': [['tickets', 'tickets.with({ nodes: { server: { count: 2 } } })']],
   'remote-calls': [['durable', 'durable']],
@@ -95,5 +97,5 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   'your-program': [['finishing', 'finishing']],
 }
 
-/** Not doubted here: the first only validates logs, and the others have large checks. */
-export const withoutSubject: readonly string[] = ['logs-of-a-system', 'raft', 'raft-advanced']
+/** Not doubted, because it only validates logs. */
+export const withoutSubject: readonly string[] = ['logs-of-a-system']
