@@ -8,7 +8,10 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   'atomic-commit': [
     ['crashing', "crashing.with({ faults: { crash: { max: 1 } }, fairness: { restarts: 'weak' } })", 20_000],
   ],
-  'cascading-failure': [['jitter', 'jitter', 3000]],
+  'cascading-failure': [
+    ['jitter', 'jitter', 3000],
+    ['tier', 'tier'],
+  ],
   'changing-members': [['growing', 'growing(3, 4)']],
   checkout: [['safe', 'safe']],
   'clock-synchronisation': [['cristian', 'cristian']],
@@ -19,7 +22,10 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   'dns-plans': [['dns, strict', "dns('Three plans', strict, [1, 2, 3])", 4000]],
   'elastic-tier': [['drained', 'drained.with({ nodes: { customer: { count: 1 } } })', 4000]],
   'failure-detector': [['detector', 'detector.with({ timing: kit.synchronous({ delta: 10 }) })']],
-  flp: [['thorough', 'thorough']],
+  flp: [
+    ['thorough', 'thorough'],
+    ['coin', 'coin', 15_000],
+  ],
   'follower-reads': [['visits', "visits('Always the backup', ['server2', 'server2'])", 4000]],
   'grading-service': [['durable', 'durable', 5000]],
   'half-connected': [
@@ -40,7 +46,14 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
     ],
   ],
   'lock-sessions': [['exact, orders', 'orders.with(exact)', 6000]],
-  'map-reduce': [['timely', 'timely.with({ timing: kit.synchronous({ delta: 0 }) })', 5000]],
+  'map-reduce': [
+    ['timely', 'timely.with({ timing: kit.synchronous({ delta: 0 }) })', 5000],
+    [
+      'exchange, shuffle',
+      "shuffle.with({ name: 'The shuffle', timing: kit.synchronous({ delta: 0 }), properties: () => ({ ...shuffle.properties, ...exchange.properties }) })",
+      15_000,
+    ],
+  ],
   'map-reduce-advanced': [['resumed', 'resumed', 6000]],
   partitioning: [['byRing, cluster, few', "cluster('Ring', byRing, 2, 3, few)"]],
   partitions: [['cautious', "cautious.with({ fairness: { heals: 'weak' } })"]],
@@ -85,6 +98,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   tablets: [['table', 'table.with({ timing: kit.synchronous({ delta: 0 }) })', 10_000]],
   traitors: [
     ['army, signed', "signed(army(3, 'commander1'))", 4000],
+    ['army', "army(4, 'lieutenant2')", 20_000],
     ['payments', 'payments'],
   ],
   transactions: [['bank, locks', "bank('Two-phase locking', locks)", 3000]],
