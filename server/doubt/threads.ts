@@ -118,7 +118,9 @@ export class Team {
       ...(Number.isFinite(seconds) && { seconds }),
     }
     const result = left > 0 ? await member.examine({ ...task, options }) : outOfTime
-    counts.isCut ||= result.text === outOfTime.text || this.options.signal?.aborted === true
+    // More time for the doubt would not help a task that has run into a limit of its own.
+    const isShortOfTime = result.text === outOfTime.text && seconds !== task.options.seconds
+    counts.isCut ||= isShortOfTime || this.options.signal?.aborted === true
     counts.distinct += result.distinct ?? 0
     if (result.distinct !== undefined) counts.checks++
     else if (result.outcome === 'violated') counts.replayed++
