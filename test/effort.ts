@@ -1,15 +1,46 @@
-import { type TestContext, test } from 'node:test'
+/**
+ * Says which run a test belongs to. A file with long or scaled tests takes `test` from here, so that the long tests do
+ * not repeat the others.
+ */
+import { test as nodeTest, type TestContext } from 'node:test'
 
-/** `npm test` tries a sample of what takes long, and `npm run test:long` all of it. */
+type Body = (context: TestContext) => unknown
+
 export const isLong = Boolean(process.env.PROTOCOL_NOTEBOOK_LONG)
 
+/** Name of the running test, if the long tests leave it out. */
+let shortTestName: string | undefined
+
+/** Declares a test of `npm test`. */
+export function test(name: string, body: Body): void {
+  if (isLong) return
+  nodeTest(name, async (context) => {
+    shortTestName = name
+    try {
+      await body(context)
+    } finally {
+      shortTestName = undefined
+    }
+  })
+}
+
+/** Declares a test of `npm run test:long`: a costly case of a feature that `npm test` covers with a cheap one. */
+export function longTest(name: string, body: Body): void {
+  if (isLong) scaledTest(name, body)
+}
+
+/** Declares a test of both runs, which takes its size from `effort` or `trials`. */
+export function scaledTest(name: string, body: Body): void {
+  nodeTest(name, async (context) => {
+    await body(context)
+  })
+}
+
 /** @returns `few` in `npm test`, and `many` in `npm run test:long` */
-export const effort = <T>(few: T, many: T): T => (isLong ? many : few)
+export function effort<T>(few: T, many: T): T {
+  if (shortTestName) throw new Error(`The large case of "${shortTestName}" would never run. Declare it with scaledTest.`)
+  return isLong ? many : few
+}
 
 /** Number of random trials: a fifth of `many` in `npm test`. */
 export const trials = (many: number): number => effort(Math.ceil(many / 5), many)
-
-/** Declares a test of `npm run test:long`: a large case of a feature that other tests cover with small ones. */
-export function longTest(name: string, body: (context: TestContext) => void | Promise<void>): void {
-  if (isLong) test(name, body)
-}
