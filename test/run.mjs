@@ -1,88 +1,43 @@
-/**
- * `npm test` builds, lints, and tests the engines in Node. At the same time it tests the packaged extension in a real
- * VS Code and its pictures in a real browser, which wait most of the time. The last line is the total.
- * PROTOCOL_NOTEBOOK_VSCODE selects the VS Code: the path of one, or "download".
- *
- * `npm run test:quick` only builds, lints, and runs the tests in Node that are not named *.slow.test.ts.
- * `npm run test:long` adds the files named *.long.test.ts, and has the others try more (see effort.ts).
- */
+/** Builds the project, and runs the parts of a test suite. The last line is the total. See docs/internals/testing.md. */
 import fs from 'node:fs'
-import { parseArgs } from 'node:util'
 import { vsixFile } from '../scripts/vsix.mjs'
-import { runCommand } from './run/command.mjs'
+import { parseCommandLine, selectParts } from './run/commandLine.mjs'
+import { costliestFirst, recordCosts } from './run/costs.mjs'
+import { openJournal } from './run/journal.mjs'
+import { setUp, suites } from './run/parts.mjs'
+import { runPart, runParts } from './run/schedule.mjs'
+import { isGreen, summarise } from './run/summary.mjs'
 
-const { quick, long } = parseArgs({ options: { quick: { type: 'boolean' }, long: { type: 'boolean' } } }).values
-if (long) process.env.PROTOCOL_NOTEBOOK_LONG = '1'
-const tool = ['node', 'scripts/tools/run.mjs']
+const options = parseCommandLine(process.argv.slice(2))
 const results = []
-/** They are printed again before the total, because the last lines are often all that a CI service shows. */
-const failures = []
-const repeatedCharacters = 4000
-const live = (text) => process.stdout.write(text)
 
-/** Runs a part of the tests, and prints its output at once. */
-async function part(name, ...command) {
-  console.log(`\n── ${name}`)
-  return count(name, command, live)
+async function run(part) {
+  const result = await runPart(part, options.record)
+  results.push(result)
+  if (options.record && result.failed === 0) recordCosts(part, result)
+  return result
 }
 
-/** Runs a part beside another one, and prints its output in one piece when the part has ended. */
-async function partBeside(name, ...command) {
-  console.log(`\n── ${name} (begins)`)
-  const printed = []
-  const passed = await count(name, command, (text) => printed.push(text))
-  console.log(`\n── ${name} (${passed ? 'passed' : 'failed'})\n${printed.join('')}── end of ${name}`)
-  return passed
+async function build() {
+  const isQuick = options.suite === 'quick'
+  if (!isQuick) fs.rmSync(vsixFile(), { force: true }) // so that no old package is tested
+  const steps = isQuick ? [setUp.compile, setUp.bundle] : [setUp.compile, setUp.package, setUp.programs]
+  await Promise.all(steps.map(run))
 }
 
-async function count(name, command, print) {
-  const begin = performance.now()
-  let output = ''
-  const { passed, failed } = await runCommand(
-    (text) => {
-      output = (output + text).slice(-repeatedCharacters)
-      print(text)
-    },
-    ...command,
-  )
-  if (failed > 0) failures.push(`\n── ${name} has failed. The end of its output:\n${output}`)
-  results.push({ name, passed, failed, seconds: Math.round((performance.now() - begin) / 1000) })
-  return failed === 0
+async function runLong(parts) {
+  const journal = openJournal()
+  const open = options.resume ? parts.filter((part) => !journal.hasPassed(part)) : parts
+  const chosen = options.minutes ? journal.mostOverdue(open, options.minutes * 60 * options.jobs) : open
+  console.log(`Running ${chosen.length} of ${parts.length} parts.`)
+  await runParts(chosen, options.jobs, async (part) => journal.write(part, await run(part)))
 }
 
-const nodeTests = (...flags) =>
-  part('engines and format', 'node', 'test/run/nodeTests.mjs', ...flags, 'out/test', 'editor', 'host', 'bench')
-
-async function compileAndLint() {
-  await part('compile', ...tool, 'tsc', '-b')
-  await part('format and style', ...tool, 'biome', 'ci', '--error-on-warnings', '--colors=off')
-  if (quick) return
-  await part('arrows between folders', ...tool, 'depcruise', 'extension', 'server', 'protocols', 'notebooks', 'test')
-  await part('unused code', ...tool, 'knip')
+if (options.build) await build()
+if (isGreen(results)) {
+  const parts = costliestFirst(selectParts(await suites[options.suite](), options.names))
+  if (options.isLong) await runLong(parts)
+  else await runParts(parts, options.jobs, run)
 }
-
-function build() {
-  if (quick) return partBeside('build', 'npm', 'run', '--silent', 'build')
-  fs.rmSync(vsixFile(), { force: true }) // so that no old package is tested
-  return partBeside('package', 'npm', 'run', '--silent', 'package')
-}
-
-async function inWindows() {
-  await partBeside('installed with npm', 'node', '--test', 'test/package/installed.mjs')
-  if (long) await partBeside('on Node.js 22 and 24', 'node', '--test', 'test/package/laterNodes.mjs')
-  await partBeside('injected endings', 'node', '--test', 'out/test/endings/run.js')
-  await partBeside('in VS Code', 'node', 'test/run/editorTests.mjs', 'trusted', vsixFile())
-  await partBeside('in VS Code, workspace not trusted', 'node', 'test/run/editorTests.mjs', 'restricted', vsixFile())
-  await partBeside('scenes in VS Code', 'node', 'test/run/browserTests.mjs', 'test/editor/scenes')
-  await partBeside('outputs in a browser', 'node', 'test/run/browserTests.mjs', 'test/notebooks/renderer/pages')
-}
-
-const begin = performance.now()
-const [isBuilt] = await Promise.all([build(), compileAndLint()])
-if (isBuilt) await (quick ? nodeTests('--quick') : Promise.all([nodeTests(), inWindows()]))
-console.log(failures.join('\n'))
-console.table(results)
-const sum = (key) => results.reduce((total, result) => total + result[key], 0)
-console.log(`In ${Math.round((performance.now() - begin) / 1000)} s:`)
-console.log(`${sum('passed')} passed, ${sum('failed')} failed`)
-process.exit(sum('failed') === 0 ? 0 : 1)
+console.log(summarise(results, process.uptime()))
+process.exitCode = isGreen(results) ? 0 : 1

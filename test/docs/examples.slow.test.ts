@@ -5,11 +5,11 @@
  */
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
 import { marksCell } from '../../notebooks/format/fences.js'
 import { NotebookSession } from '../../server/execution/session.js'
 import type { CellOutput } from '../../server/wire/output.js'
-import { effort } from '../effort.js'
+import { effort, scaledTest, test } from '../effort.js'
 import { blocksOf, manual, root } from './pages.js'
 import { typeErrors } from './types.js'
 
@@ -21,7 +21,11 @@ const firstCells: Record<string, number> = {
   'docs/simulation.md': 5,
 }
 /** Pages whose types are checked: in `npm test`, those that newcomers copy from. */
-const typed = effort(['README.md', 'docs/tutorial.md', 'docs/comparison.md', 'docs/your-machines.md'], manual)
+const firstPages = ['README.md', 'docs/tutorial.md', 'docs/comparison.md', 'docs/your-machines.md']
+const typed = effort(
+  firstPages,
+  manual.filter((page) => !firstPages.includes(page)),
+)
 
 /** Outputs of each cell, by its id. */
 const outputs = new Map<string, CellOutput[]>()
@@ -41,7 +45,7 @@ const session = new NotebookSession(
 )
 after(() => session.dispose())
 
-test('the examples have correct types', () => {
+scaledTest('the examples have correct types', () => {
   const notebooks = typed.flatMap((page) => {
     const code = blocksOf(page).filter(({ info }) => /^ts\b/.test(info))
     return code.map((block, index) => [...code.slice(0, index).filter(marksCell), block])
@@ -53,7 +57,8 @@ for (const page of manual) {
   const blocks = blocksOf(page)
   const cells = blocks.filter(marksCell).slice(0, effort(firstCells[page], undefined))
   if (cells.length === 0) continue
-  test(`${page}: the examples run, and print what the page shows`, async () => {
+  const declare = page in firstCells ? scaledTest : test
+  declare(`${page}: the examples run, and print what the page shows`, async () => {
     const ids = cells.map(({ id }) => id)
     await session.run(cells, ids)
     for (const cell of cells) {

@@ -1,22 +1,21 @@
-/**
- * Joins the quick test files of each folder into one file. Loading the engines takes longer than most of these tests, and
- * a batch loads them once. A quick test must therefore undo what it changes in the process.
- */
+/** Joins test files into one, so that they load the engines once. Each must undo what it changes in the process. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { isSlow } from './fileTimes.mjs'
+import { repository } from '../../scripts/locations.mjs'
 
-/** @returns the slow files as they are, and a `quick.batch.js` for the others of each folder such as `server/search` */
-export function batched(root, files) {
-  const batches = new Map()
-  for (const file of files.filter((file) => !isSlow(file)).sort()) {
-    const folders = path.relative(root, path.dirname(file)).split(path.sep)
-    const batch = path.join(root, ...folders.slice(0, 2), 'quick.batch.js')
-    batches.set(batch, [...(batches.get(batch) ?? []), suiteOf(path.relative(root, file), pathToFileURL(file))])
-  }
-  for (const [batch, suites] of batches) fs.writeFileSync(batch, [head, ...suites].join('\n'))
-  return [...files.filter(isSlow), ...batches.keys()]
+export const compiledFile = (source) => path.join(repository, source.replace(/^(.*)\.ts$/, 'out/$1.js'))
+
+/**
+ * @param {string[]} sources paths from the root of the repository, which become the names of the suites
+ * @returns {string} the file to run
+ */
+export function writeBatch(sources) {
+  const batch = path.join(repository, 'out', `${sources[0]}.batch.js`)
+  const suites = sources.map((source) => suiteOf(source, pathToFileURL(compiledFile(source))))
+  fs.mkdirSync(path.dirname(batch), { recursive: true })
+  fs.writeFileSync(batch, [head, ...suites].join('\n'))
+  return batch
 }
 
 /** Each file is a suite, so that its hooks stay its own. It loads when the file before it has ended. */

@@ -3,29 +3,34 @@ import { repository } from '../../scripts/locations.mjs'
 
 /**
  * Runs a command of the tests in the repository.
- * @param {(text: string) => void} print receives the output of the command
- * @returns {Promise<{ passed: number, failed: number }>} counts that the command reported with `tell`; without them the
- * command counts as one test, which passes with exit code 0
+ * @returns {Promise<{ passed: number, failed: number, output: string }>} with all that the command reported with `tell`.
+ * If it reported nothing, it counts as one test, which passes with exit code 0.
  */
-export function runCommand(print, name, ...args) {
+export function runCommand([name, ...args], env) {
   return new Promise((resolve) => {
     const child = spawn(name, args, {
       cwd: repository,
+      env: { ...process.env, ...env },
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       shell: process.platform === 'win32',
     })
     let told
+    let output = ''
+    const print = (text) => {
+      output += text
+    }
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', print)
     child.on('message', (counts) => {
       told = counts
     })
     child.once('error', (error) => {
       print(`${error}\n`)
-      resolve({ passed: 0, failed: 1 })
+      resolve({ passed: 0, failed: 1, output })
     })
     child.once('close', (code) => {
       const passed = code === 0 ? 1 : 0
-      resolve(told && (passed || told.failed > 0) ? told : { passed, failed: 1 - passed })
+      const counts = told && (passed || told.failed > 0) ? told : { passed, failed: 1 - passed }
+      resolve({ ...counts, output })
     })
   })
 }

@@ -1,63 +1,39 @@
-/**
- * `node nodeTests.mjs [--quick] FOLDER EXCLUDED...` runs every *.test.js below a folder except in its excluded folders,
- * as many files at a time as there are cores, and prints the time of each. `--quick` leaves out *.slow.test.js.
- * Only the long tests run *.long.test.js.
- */
-import fs from 'node:fs'
+/** `node nodeTests.mjs SOURCE...` runs test files in one process. They need `npm run compile && npm run build`. */
 import os from 'node:os'
 import path from 'node:path'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
-import { parseArgs } from 'node:util'
-import { repository } from '../../scripts/locations.mjs'
-import { toolFile } from '../../scripts/tools/tools.mjs'
-import { batched } from './batches.mjs'
+import { compiledFile, writeBatch } from './batches.mjs'
 import { tell } from './command.mjs'
-import { isSlow, longestFirst, saveTimes } from './fileTimes.mjs'
+
+const timeoutMs = 20 * 60_000
+const sources = process.argv.slice(2)
+const isBatch = sources.length > 1
 
 // A lower priority, because the tests in a window run at the same time and need quick responses.
-os.setPriority(os.constants.priority.PRIORITY_BELOW_NORMAL)
+os.setPriority(Math.max(os.getPriority(), os.constants.priority.PRIORITY_BELOW_NORMAL))
 
-// Extra certificates triple the start of each of several hundred processes. Only the installation of tools needs them.
-for (const group of ['development', 'packaging']) toolFile(group, '.')
-delete process.env.NODE_EXTRA_CA_CERTS
-const preloaded = path.join(repository, 'test/run/optimiseLater.cjs')
-process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(preloaded)}`
+// Extra certificates triple the start of each of several hundred processes. Only installations need them.
+if (!sources[0].startsWith('test/package/')) {
+  delete process.env.NODE_EXTRA_CA_CERTS
+  const preloaded = path.join(import.meta.dirname, 'optimiseLater.cjs')
+  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(preloaded)}`
+}
 
-const { values, positionals } = parseArgs({ options: { quick: { type: 'boolean' } }, allowPositionals: true })
-const isLong = Boolean(process.env.PROTOCOL_NOTEBOOK_LONG)
-const [folder, ...excluded] = positionals
-const root = path.join(repository, folder)
-const sourceOf = (file) => path.relative(path.join(repository, 'out'), file).replace(/js$/, 'ts')
-const found = fs
-  .readdirSync(root, { recursive: true })
-  .filter((file) => file.endsWith('.test.js') && !excluded.includes(file.split(path.sep)[0]))
-  .filter((file) => !(values.quick && isSlow(file)))
-  .filter((file) => isLong || !file.endsWith('.long.test.js'))
-  .map((file) => path.join(root, file))
-  // Compiled files remain when their source is deleted, so they are skipped.
-  .filter((file) => fs.existsSync(path.join(repository, sourceOf(file))))
-const files = batched(root, found)
-const counts = { pass: 0, fail: 0, cancelled: 0 }
-let failedSuites = 0
-const times = {}
-const timeout = (isLong ? 120 : 20) * 60_000
-const events = run({ files: longestFirst(files), concurrency: os.availableParallelism(), timeout })
-events.on('test:diagnostic', ({ nesting, message }) => {
-  const [, kind, count] = /^(pass|fail|cancelled) (\d+)$/.exec(message) ?? []
-  if (nesting === 0 && kind) counts[kind] += Number(count)
+const file = isBatch ? writeBatch(sources) : compiledFile(sources[0])
+const counts = { passed: 0, failed: 0, durationsMs: sources.map(() => 1) }
+const events = run({ files: [file], timeout: timeoutMs })
+events.on('test:pass', ({ name, details, skip, todo }) => {
+  if (sources.includes(name)) counts.durationsMs[sources.indexOf(name)] += details.duration_ms
+  // Node.js reports a file without tests as a test that is named after it.
+  if (details.type !== 'suite' && path.resolve(name) !== file && !skip && !todo) counts.passed++
 })
-// Node.js does not count a suite that fails to load, or whose hook throws.
 events.on('test:fail', ({ details }) => {
-  if (details.type === 'suite' && details.error.failureType !== 'subtestsFailed') failedSuites++
-})
-// Node.js reports each file as a test that is named after it.
-events.on('test:complete', ({ name, details }) => {
-  const file = path.resolve(name)
-  if (!files.includes(file)) return
-  times[file] = details.duration_ms / 1000
-  console.log(`⏱ ${times[file].toFixed(1).padStart(6)} s  ${path.relative(root, file)}`)
+  if (details.type !== 'suite' || details.error.failureType !== 'subtestsFailed') counts.failed++
 })
 for await (const text of events.compose(new spec())) process.stdout.write(text)
-saveTimes(times)
-tell({ passed: counts.pass, failed: counts.fail + counts.cancelled + failedSuites + (files.length === 0 ? 1 : 0) })
+if (counts.passed + counts.failed === 0) {
+  console.log('No test has run. A file that has only long tests is named *.long.test.ts.')
+  counts.failed++
+}
+process.stdout.write('', () => tell(counts))

@@ -2,7 +2,6 @@
 import { readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { effort } from '../../effort.js'
 
 export const gallery = fileURLToPath(new URL('../../../../notebooks/gallery', import.meta.url))
 
@@ -19,10 +18,19 @@ export const translations: readonly string[] = names.filter((name) => name.endsW
 
 export const originals: readonly string[] = names.filter((name) => !name.endsWith('.ko'))
 
-/** Notebooks that are run. `npm test` takes small ones. */
-export const tested = effort<readonly string[]>(
-  ['checkout', 'dns-plans', 'leases-and-clocks', 'logs-of-a-system', 'two-generals'],
-  originals,
-)
+/** Notebooks that `npm test` runs. */
+export const small: readonly string[] = [
+  'checkout',
+  'dns-plans',
+  'leases-and-clocks',
+  'logs-of-a-system',
+  'two-generals',
+]
+
+/** Each of these is a part of the long tests. */
+export const large: readonly string[] = originals.filter((name) => !small.includes(name))
+
+/** The notebook that a part such as `gallery:raft` is about. */
+export const subject: string | undefined = process.env.PROTOCOL_NOTEBOOK_SUBJECT
 
 export const fileOf = (name: string): string => join(gallery, `${name}.protocol.md`)

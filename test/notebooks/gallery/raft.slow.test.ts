@@ -1,10 +1,9 @@
 /** The Raft server of the gallery, tested by notebooks beside this file. Each of their checks says what it expects. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { cli } from '../../bundles.js'
-import { longTest } from '../../effort.js'
+import { longTest, test } from '../../effort.js'
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
 

@@ -27,7 +27,7 @@ type NotebookResult = RunDocument['notebooks'][number]
  * @returns a function that returns the text of a notebook, or throws if not all of its results are as expected
  */
 export async function resultsOf(names: readonly string[]): Promise<(name: string) => string> {
-  // Types are the concern of types.slow.test.ts, and take longer to check than some notebooks to run.
+  // Types are the concern of types.long.test.ts, and take longer to check than some notebooks to run.
   const { stdout, stderr } = await runCommand('run', '--no-cache', '--json', '--types', 'ignore', ...names.map(fileOf))
   const { notebooks }: RunDocument = JSON.parse(stdout)
   return (name) => {

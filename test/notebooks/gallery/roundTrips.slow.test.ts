@@ -6,7 +6,6 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { parseNotebook } from '../../../notebooks/format/index.js'
 import { explains } from '../../../server/conformance/claims.js'
@@ -16,6 +15,7 @@ import type { CellOutput } from '../../../server/wire/output.js'
 import type { CheckReport } from '../../../server/wire/report.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
 import { kernelPath } from '../../bundles.js'
+import { longTest, test } from '../../effort.js'
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
 const formats = ['jsonl', 'shiviz', 'itf', 'otlp'] as const
@@ -36,7 +36,8 @@ const protocols = {
 const shape = ({ steps }: Trace) => steps.map(({ action, nodes }) => [action.type, nodes])
 
 for (const [name, expressions] of Object.entries(protocols)) {
-  test(`${name}: every counterexample is the same run again, in every format that is read`, async () => {
+  const declare = name === 'two-generals' ? test : longTest
+  declare(`${name}: every counterexample is the same run again, in every format that is read`, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'round-trips-'))
     const file = join(root, 'notebooks/gallery', `${name}.protocol.md`)
     const cells = parseNotebook(readFileSync(file, 'utf8'))

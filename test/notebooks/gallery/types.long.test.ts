@@ -9,7 +9,6 @@ import { parseNotebook } from '../../../notebooks/format/index.js'
 import type { TypeService } from '../../../server/language/types/typeService.js'
 import { startTypeService } from '../../../server/language/types/typeServiceThread.js'
 import { typeService } from '../../bundles.js'
-import { effort } from '../../effort.js'
 import { fileOf, originals } from './notebooks.js'
 
 let types: TypeService
@@ -22,7 +21,7 @@ after(async () => {
   assert.deepEqual(failures, [])
 })
 
-for (const name of effort<readonly string[]>(['checkout', 'two-generals'], originals)) {
+for (const name of originals) {
   test(name, async () => {
     const path = fileOf(name)
     const cells = parseNotebook(readFileSync(path, 'utf8'))

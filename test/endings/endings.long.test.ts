@@ -1,6 +1,6 @@
 /**
  * Ends the built program at random moments, in every way, and judges what it leaves. After `npm run build`:
- * `node out/test/endings/run.js [--first SEED] [--count N] [--jobs N]`.
+ * `node out/test/endings/endings.long.test.js [--first SEED] [--count N] [--jobs N]`.
  */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
@@ -10,7 +10,6 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { setTimeout as delay } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
-import { effort } from '../effort.js'
 import { RedisServer } from '../server/cluster/redis.js'
 import { drawTrial, type Trial } from './draw.js'
 import { judge } from './oracle.js'
@@ -20,7 +19,7 @@ import { files } from './scenarios.js'
 const { values } = parseArgs({
   options: { first: { type: 'string' }, count: { type: 'string' }, jobs: { type: 'string' } },
 })
-const { first = 1, count = effort(6, 1000), jobs = availableParallelism() } = values
+const { first = 1, count = 100, jobs = availableParallelism() } = values
 
 test('no ending loses a result, or gives a false exit code', { concurrency: Number(jobs) }, async (context) => {
   const root = mkdtempSync(join(tmpdir(), 'endings'))
@@ -39,7 +38,7 @@ test('no ending loses a result, or gives a false exit code', { concurrency: Numb
     }),
   )
   await Promise.all(tests)
-  context.diagnostic(`${struck} of ${count} endings struck and passed`)
+  assert.equal(struck, trials.length, 'every ending strikes')
 })
 
 /** A process stores its compiled code only if it lives for a second. With that code, a start takes a fourth of the time. */

@@ -1,0 +1,71 @@
+/** The runner counts honestly, and the long tests resume. */
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import fs from 'node:fs'
+import path from 'node:path'
+import { test } from 'node:test'
+import { repository, scratchFolder } from '../../scripts/locations.mjs'
+import { runCommand } from '../run/command.mjs'
+import { selectParts } from '../run/commandLine.mjs'
+import { openJournal } from '../run/journal.mjs'
+import { suites } from '../run/parts.mjs'
+import { isGreen, summarise } from '../run/summary.mjs'
+
+function folderFor(context) {
+  const folder = scratchFolder('runner')
+  context.after(() => fs.rmSync(folder, { recursive: true }))
+  return folder
+}
+
+test('the last line names a retry, and a second retry fails the run', () => {
+  const results = (...retried) => [{ passed: 5, failed: 0, retried }]
+  const lastLine = (...retried) =>
+    summarise(results(...retried), 1)
+      .split('\n')
+      .at(-1)
+  assert.equal(lastLine(), '5 passed, 0 failed')
+  assert.equal(lastLine('typing'), '5 passed, 0 failed (retried: typing)')
+  assert.equal(lastLine('typing', 'raft'), '4 passed, 1 failed (retried: typing; raft)')
+  assert.equal(isGreen(results('typing', 'raft')), false)
+})
+
+for (const [what, code] of [
+  ['a failing test', "test('a', () => { throw 1 })"],
+  ['a failing hook', "describe('a', () => { after(() => { throw 1 }); test('b', () => {}) })"],
+  ['an error while it loads', 'throw 1'],
+  ['no test', ''],
+]) {
+  test(`a file with ${what} fails`, async (context) => {
+    const file = path.join(folderFor(context), 'sample.mjs')
+    fs.writeFileSync(file, `import { after, describe, test } from 'node:test'\n${code}`)
+    const command = ['node', 'test/run/nodeTests.mjs', path.relative(repository, file)]
+    const { failed, output } = await runCommand(command, { NODE_TEST_CONTEXT: undefined })
+    assert.equal(failed, 1)
+    assert.equal(output.includes('No test has run'), code === '')
+  })
+}
+
+test('a stopped run resumes with the parts that have not passed, until a source changes', async (context) => {
+  const root = folderFor(context)
+  const git = (...args) => execFileSync('git', args, { cwd: root, stdio: 'ignore' })
+  git('init')
+  git(
+    '-c',
+    'user.name=test',
+    '-c',
+    'user.email=test@example.com',
+    'commit',
+    '--allow-empty',
+    '--no-gpg-sign',
+    '-m',
+    'Begin',
+  )
+  fs.mkdirSync(path.join(root, 'test'))
+  const parts = selectParts(await suites.long(), ['gallery']).slice(0, 3)
+  openJournal(root).write(parts[0], { failed: 0, seconds: 1 })
+  openJournal(root).write(parts[1], { failed: 1, seconds: 1 })
+  assert.deepEqual(parts.map(openJournal(root).hasPassed), [true, false, false])
+  assert.deepEqual(openJournal(root).mostOverdue(parts, 0.01), [parts[1]])
+  fs.writeFileSync(path.join(root, 'new.ts'), '')
+  assert.deepEqual(parts.map(openJournal(root).hasPassed), [false, false, false])
+})

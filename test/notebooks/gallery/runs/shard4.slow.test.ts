@@ -1,3 +1,0 @@
-import { testShard } from './shard.js'
-
-testShard(4)

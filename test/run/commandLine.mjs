@@ -1,0 +1,56 @@
+/** The arguments of the test runner. */
+import os from 'node:os'
+import { parseArgs } from 'node:util'
+
+const usage = `Usage: npm test -- [OPTION...] [NAME...], and the same for test:quick, test:long and test:doubts
+  NAME         run the parts with this name, or below it: server/search, gallery, gallery:raft
+  --no-build   use the existing build
+  --jobs N     run N parts in parallel
+  --record     write the costs of the parts to test/times.json (Linux only)
+  --resume     long tests: leave out the parts that have passed with the same sources
+  --minutes N  long tests: run the parts that have waited longest, for about N minutes`
+
+const flags = {
+  suite: { type: 'string', default: 'short' },
+  'no-build': { type: 'boolean' },
+  jobs: { type: 'string' },
+  record: { type: 'boolean' },
+  resume: { type: 'boolean' },
+  minutes: { type: 'string' },
+}
+
+/** @param {string[]} args */
+export function parseCommandLine(args) {
+  try {
+    const { values, positionals: names } = parseArgs({ args, options: flags, allowPositionals: true })
+    const { suite, record, resume } = values
+    const isLong = suite === 'long' || suite === 'doubts'
+    const minutes = positive(values, 'minutes')
+    const jobs = positive(values, 'jobs') ?? os.availableParallelism()
+    if (!isLong && (resume || minutes)) throw new Error('--resume and --minutes are options of the long tests.')
+    if (record && process.platform !== 'linux') throw new Error('--record needs Linux.')
+    return { suite, isLong, names, build: !values['no-build'], jobs, record, resume, minutes }
+  } catch (error) {
+    refuse(error.message)
+  }
+}
+
+function positive(values, flag) {
+  if (values[flag] === undefined) return undefined
+  if (!/^[1-9]\d*$/.test(values[flag])) throw new Error(`--${flag} takes a positive integer.`)
+  return Number(values[flag])
+}
+
+/** @returns all parts if there is no name. The name of a file selects the part that it runs in. */
+export function selectParts(parts, names) {
+  const matches = (part, name) =>
+    part.entries.some((entry) => entry === name || [...'/:.'].some((mark) => entry.startsWith(name + mark)))
+  const unknown = names.find((name) => !parts.some((part) => matches(part, name)))
+  if (unknown !== undefined) refuse(`This suite has no part "${unknown}". test/times.json lists the names.`)
+  return parts.filter((part) => names.length === 0 || names.some((name) => matches(part, name)))
+}
+
+function refuse(message) {
+  console.error(`${message}\n\n${usage}`)
+  process.exit(2)
+}

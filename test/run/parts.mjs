@@ -1,0 +1,101 @@
+/**
+ * What each suite runs. Tests are found by their file names, and the compiler has to have run.
+ *
+ * @typedef {object} Part a command that can run beside others
+ * @property {string} name
+ * @property {'setUp' | 'quick' | 'slow' | 'windows' | 'long' | 'doubts' | undefined} group the budget that pays for it
+ * @property {string[]} entries its names in test/times.json: one for each test file
+ * @property {string[]} command
+ * @property {Record<string, string>} [env]
+ * @property {boolean} [hasWindow]
+ */
+import fs from 'node:fs'
+import path from 'node:path'
+import { globSync } from 'glob'
+import { repository } from '../../scripts/locations.mjs'
+import { vsixFile } from '../../scripts/vsix.mjs'
+
+const step = (name, ...command) => ({ name, group: 'setUp', entries: [name], command })
+const tool = ['node', 'scripts/tools/run.mjs']
+
+export const setUp = {
+  compile: step('compile', ...tool, 'tsc', '-b'),
+  package: step('vsix', 'npm', 'run', '--silent', 'package'),
+  programs: step('programs', 'node', 'test/host/setUp.mjs'),
+  bundle: { ...step('bundle', 'npm', 'run', '--silent', 'build'), group: undefined },
+}
+
+const style = step('lint:style', ...tool, 'biome', 'ci', '--error-on-warnings', '--colors=off')
+const imports = step('lint:imports', ...tool, 'depcruise', 'extension', 'server', 'protocols', 'notebooks', 'test')
+const unused = step('lint:unused', ...tool, 'knip')
+
+const files = globSync('test/**/*.test.{ts,mjs}', {
+  cwd: repository,
+  posix: true,
+  ignore: ['**/node_modules/**', '**/fixtures/**'],
+}).sort()
+
+const galleryRuns = 'test/notebooks/gallery/runs.slow.test.ts'
+const isInEditor = (file) => /^test\/editor\/(trusted|restricted)\//.test(file)
+const isInBrowser = (file) => /^test\/(editor\/scenes|notebooks\/renderer\/pages)\//.test(file)
+const hasWindow = (file) => isInEditor(file) || isInBrowser(file)
+const isLongFile = (file) => file.includes('.long.test.')
+const isQuickFile = (file) => !hasWindow(file) && !/\.(slow|long)\.test\./.test(file)
+const hasLongTests = (file) =>
+  isLongFile(file) ||
+  /\b(longTest|scaledTest|isLong)\b|\beffort\(/.test(fs.readFileSync(path.join(repository, file), 'utf8'))
+
+const nameOf = (file) => file.replace(/^test\/|\.test\.\w+$/g, '')
+const folderOf = (file) => nameOf(path.posix.dirname(file))
+
+function commandFor(files) {
+  if (isInEditor(files[0])) return ['node', 'test/run/editorTests.mjs', path.basename(folderOf(files[0])), vsixFile()]
+  return ['node', `test/run/${isInBrowser(files[0]) ? 'browserTests' : 'nodeTests'}.mjs`, ...files]
+}
+
+/** @returns {Part[]} a part for each name that `partOf` gives to the files */
+function partsOf(group, files, partOf) {
+  return [...new Set(files.map(partOf))].map((name) => {
+    const own = files.filter((file) => partOf(file) === name)
+    return { name, group, entries: own.map(nameOf), command: commandFor(own), hasWindow: hasWindow(own[0]) }
+  })
+}
+
+/** Loading the engines takes longer than most quick files, so those of a folder such as `server/search` share a process. */
+const quickParts = () => partsOf('quick', files.filter(isQuickFile), (file) => folderOf(file).split('/', 2).join('/'))
+
+function shortParts() {
+  const costly = files.filter((file) => !isQuickFile(file) && !isLongFile(file))
+  const slow = costly.filter((file) => !hasWindow(file))
+  const windows = partsOf('windows', costly.filter(hasWindow), folderOf)
+  return [style, imports, unused, ...quickParts(), ...partsOf('slow', slow, nameOf), ...windows]
+}
+
+/** Runs a test file once for each notebook. */
+const notebookParts = (group, prefix, file, notebooks) =>
+  notebooks.map((notebook) => {
+    const name = `${prefix}:${notebook}`
+    return { name, group, entries: [name], command: commandFor([file]), env: { PROTOCOL_NOTEBOOK_SUBJECT: notebook } }
+  })
+
+const compiled = (file) => import(new URL(`../../out/test/${file}`, import.meta.url))
+
+async function longParts() {
+  const { large } = await compiled('notebooks/gallery/notebooks.js')
+  // The tests inside VS Code start as one suite.
+  const long = files.filter((file) => hasLongTests(file) || folderOf(file) === 'editor/trusted')
+  const parts = partsOf('long', long, (file) => (isInEditor(file) ? folderOf(file) : nameOf(file)))
+  return [...parts, ...notebookParts('long', 'gallery', galleryRuns, large)].map((part) => ({
+    ...part,
+    entries: [part.name],
+    env: { ...part.env, PROTOCOL_NOTEBOOK_LONG: '1' },
+  }))
+}
+
+async function doubtParts() {
+  const { subjects } = await compiled('notebooks/gallery/doubts/subjects.js')
+  return notebookParts('doubts', 'doubts', 'test/notebooks/gallery/doubts/run.ts', Object.keys(subjects))
+}
+
+/** @type {Record<string, () => Part[] | Promise<Part[]>>} */
+export const suites = { quick: () => [style, ...quickParts()], short: shortParts, long: longParts, doubts: doubtParts }

@@ -1,0 +1,27 @@
+/** Runs the parts of a suite in parallel. */
+import { runCommand } from './command.mjs'
+import { startCpuMeter } from './cpuTime.mjs'
+
+/**
+ * Parts with a window mostly wait, so they run one after the other, beside `jobs` other parts.
+ * @param {import('./parts.mjs').Part[]} parts in the order in which they start
+ */
+export async function runParts(parts, jobs, run) {
+  const drain = async (queue) => {
+    while (queue.length > 0) await run(queue.shift())
+  }
+  const windows = parts.filter((part) => part.hasWindow)
+  const others = parts.filter((part) => !part.hasWindow)
+  await Promise.all([drain(windows), ...Array.from({ length: jobs }, () => drain(others))])
+}
+
+/** Prints the part's output in one piece when it has ended. */
+export async function runPart({ name, command, env }, measuresCpu) {
+  console.log(`── ${name} begins`)
+  const begin = performance.now()
+  const meter = measuresCpu ? startCpuMeter() : undefined
+  const told = await runCommand(command, { ...env, ...meter?.env })
+  const seconds = (performance.now() - begin) / 1000
+  console.log(`\n── ${name} ${told.failed === 0 ? 'passed' : 'failed'} in ${seconds.toFixed(1)} s\n${told.output}`)
+  return { name, retried: [], ...told, seconds, cpuSeconds: meter?.stop() }
+}

@@ -1,0 +1,24 @@
+/** The end of a test run's output. It repeats the failures, because the last lines are often all that CI shows. */
+import { sum } from './costs.mjs'
+
+const repeatedCharacters = 4000
+/** One retry may be due to a busy machine. Each further one counts as a failure. */
+const maxRetries = 1
+
+function totalOf(results) {
+  const retried = results.flatMap((result) => result.retried)
+  const excess = Math.max(0, retried.length - maxRetries)
+  const count = (key) => sum(results.map((result) => result[key]))
+  return { passed: count('passed') - excess, failed: count('failed') + excess, retried }
+}
+
+export const isGreen = (results) => totalOf(results).failed === 0
+
+export function summarise(results, seconds) {
+  const { passed, failed, retried } = totalOf(results)
+  const failures = results
+    .filter((result) => result.failed > 0)
+    .map(({ name, output }) => `── ${name} has failed. The end of its output:\n${output.slice(-repeatedCharacters)}`)
+  const retries = retried.length > 0 ? ` (retried: ${retried.join('; ')})` : ''
+  return [...failures, `In ${Math.round(seconds)} s:`, `${passed} passed, ${failed} failed${retries}`].join('\n')
+}
