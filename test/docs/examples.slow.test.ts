@@ -9,7 +9,7 @@ import { after } from 'node:test'
 import { marksCell } from '../../notebooks/format/fences.js'
 import { NotebookSession } from '../../server/execution/session.js'
 import type { CellOutput } from '../../server/wire/output.js'
-import { effort, scaledTest, test } from '../effort.js'
+import { effort, longTest, scaledTest, test } from '../effort.js'
 import { blocksOf, manual, root } from './pages.js'
 import { typeErrors } from './types.js'
 
@@ -20,12 +20,6 @@ const firstCells: Record<string, number> = {
   'docs/protocols.md': 20,
   'docs/simulation.md': 5,
 }
-/** Pages whose types are checked: in `npm test`, those that newcomers copy from. */
-const firstPages = ['README.md', 'docs/tutorial.md', 'docs/comparison.md', 'docs/your-machines.md']
-const typed = effort(
-  firstPages,
-  manual.filter((page) => !firstPages.includes(page)),
-)
 
 /** Outputs of each cell, by its id. */
 const outputs = new Map<string, CellOutput[]>()
@@ -45,8 +39,8 @@ const session = new NotebookSession(
 )
 after(() => session.dispose())
 
-scaledTest('the examples have correct types', () => {
-  const notebooks = typed.flatMap((page) => {
+longTest('the examples have correct types', () => {
+  const notebooks = manual.flatMap((page) => {
     const code = blocksOf(page).filter(({ info }) => /^ts\b/.test(info))
     return code.map((block, index) => [...code.slice(0, index).filter(marksCell), block])
   })

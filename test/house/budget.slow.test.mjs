@@ -5,7 +5,8 @@ import { costs, sum } from '../run/costs.mjs'
 import { setUp, suites } from '../run/parts.mjs'
 
 const cores = 2
-const maxShortCpuSeconds = 10 * 60 * cores
+/** The tenth minute goes to `npm ci`, and to waiting. */
+const maxShortCpuSeconds = 9 * 60 * cores
 const maxLongCpuSeconds = 60 * 60 * cores
 const maxFileCpuSeconds = 15
 const maxLongPartCpuSeconds = 5 * 60

@@ -19,13 +19,7 @@ export const translations: readonly string[] = names.filter((name) => name.endsW
 export const originals: readonly string[] = names.filter((name) => !name.endsWith('.ko'))
 
 /** Notebooks that `npm test` runs. */
-export const small: readonly string[] = [
-  'checkout',
-  'dns-plans',
-  'leases-and-clocks',
-  'logs-of-a-system',
-  'two-generals',
-]
+export const small: readonly string[] = ['checkout', 'logs-of-a-system', 'two-generals']
 
 /** Each of these is a part of the long tests. */
 export const large: readonly string[] = originals.filter((name) => !small.includes(name))
