@@ -3,11 +3,11 @@ import { execFile } from 'node:child_process'
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, before, test } from 'node:test'
+import { after, before } from 'node:test'
 import { promisify } from 'node:util'
 import { parseNotebook } from '../../notebooks/format/index.js'
 import { cli } from '../bundles.js'
-import { effort, longTest } from '../effort.js'
+import { effort, longTest, scaledTest, test } from '../effort.js'
 import { Editor } from '../server/features/editor.js'
 
 const root = join(import.meta.dirname, '../../..')
@@ -27,8 +27,10 @@ async function run(file: string): Promise<{ code: number; verdicts: string[] }> 
   return { code, verdicts: [...stdout.matchAll(/"verdict": ?"(\w+)"/g)].flatMap(([, verdict]) => verdict ?? []) }
 }
 
-test('every template runs as it says, and has no problem of types in the editor', async (context) => {
-  const names = (await readdir(templates)).filter((name) => !name.endsWith('.ko.protocol.md'))
+const englishNames = async () => (await readdir(templates)).filter((name) => !name.endsWith('.ko.protocol.md'))
+
+scaledTest('every template runs as it says', async () => {
+  const names = await englishNames()
   assert.deepEqual(names.sort(), [
     'blank.protocol.md',
     'leader-election.protocol.md',
@@ -37,12 +39,17 @@ test('every template runs as it says, and has no problem of types in the editor'
     'queue.protocol.md',
     'request-reply.protocol.md',
   ])
-  const editor = await Editor.start({ trusted: false })
-  context.after(() => editor.close())
-  for (const name of effort(['blank.protocol.md', 'queue.protocol.md'], names)) {
+  for (const name of effort(['queue.protocol.md'], names)) {
     const { code, verdicts } = await run(join(templates, name))
     assert.equal(code, 0, name)
     assert.ok(name === 'blank.protocol.md' || (verdicts.length > 2 && !verdicts.includes('unknown')), name)
+  }
+})
+
+longTest('no template has a type error in the editor', async (context) => {
+  const editor = await Editor.start({ trusted: false })
+  context.after(() => editor.close())
+  for (const name of await englishNames()) {
     const cells = parseNotebook(await readFile(join(templates, name), 'utf8')).cells.filter(
       ({ kind }) => kind === 'code',
     )

@@ -4,7 +4,8 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
+import { longTest, scaledTest } from '../effort.js'
 
 const quickStart = new URL('../../server/quickStart.js', import.meta.url).href
 const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-start-'))
@@ -26,7 +27,8 @@ function run(statements: string, lasting = false): string {
 }
 const timesOfFiles = () => readdirSync(compiled).map((name) => [name, statSync(join(compiled, name)).mtimeMs])
 
-test('code is stored once, and only for the file that it was made from', () => {
+// Also in the long tests, where the next test damages the files that this one stores.
+scaledTest('code is stored once, and only for the file that it was made from', () => {
   const program = (word: string) => `console.log('${word}', process.argv[2], require('node:path').basename(__filename))`
   assert.equal(run(program('first'), true), 'first word program.cjs\n')
   const stored = timesOfFiles()
@@ -37,7 +39,7 @@ test('code is stored once, and only for the file that it was made from', () => {
   assert.equal(timesOfFiles().length, 2)
 })
 
-test('a damaged file is replaced, and one that is a month old removed', () => {
+longTest('a damaged file is replaced, and one that is a month old removed', () => {
   assert.equal(run('console.log(1)', true), '1\n')
   for (const name of readdirSync(compiled)) writeFileSync(join(compiled, name), 'damaged')
   const [old] = readdirSync(compiled).map((name) => join(compiled, name))
@@ -48,7 +50,7 @@ test('a damaged file is replaced, and one that is a month old removed', () => {
   assert.ok(!readdirSync(compiled).some((name) => join(compiled, name) === old && statSync(old).size === 7))
 })
 
-test('without a folder to write in, the program runs, and an import in it finds packages', () => {
+longTest('without a folder to write in, the program runs, and an import in it finds packages', () => {
   rmSync(caches, { recursive: true })
   writeFileSync(caches, '')
   assert.equal(run("import('node:os').then((os) => console.log(typeof os.cpus))", true), 'function\n')

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import {
   decodeText,
@@ -8,12 +7,12 @@ import {
   parseNotebook,
   serializeNotebook,
 } from '../../../notebooks/format/index.js'
-import { trials } from '../../effort.js'
+import { effort, scaledTest, test, trials } from '../../effort.js'
 import { document, edited, edits, notebookText } from './documents.js'
 
 const lf = (text: string) => text.replace(/\r\n?/g, '\n')
 
-test('any text is written as it was read', () => {
+scaledTest('any text is written as it was read', () => {
   fc.assert(
     fc.property(fc.oneof(document, notebookText, fc.string({ unit: 'binary' })), (text) => {
       assert.equal(serializeNotebook(parseNotebook(text)), text)
@@ -22,7 +21,7 @@ test('any text is written as it was read', () => {
   )
 })
 
-test('an editor that changes line ends and drops a byte order mark edits nothing', () => {
+scaledTest('an editor that changes line ends and drops a byte order mark edits nothing', () => {
   fc.assert(
     fc.property(notebookText, (text) => {
       const { cells, origin } = parseNotebook(text)
@@ -33,12 +32,17 @@ test('an editor that changes line ends and drops a byte order mark edits nothing
   )
 })
 
-test('the line of a cell is where its text begins in the file', () => {
+scaledTest('the line of a cell is where its text begins in the file', () => {
+  const counts = { compared: 0, skipped: 0 }
   fc.assert(
     fc.property(notebookText, (text) => {
       const lines = lf(text.replace(/^\uFEFF/, '')).split('\n')
       for (const { text: cell, origin } of parseNotebook(text).cells) {
-        if (cell === '') continue
+        if (cell === '') {
+          counts.skipped++
+          continue
+        }
+        counts.compared++
         cell.split('\n').forEach((line, index) => {
           assert.ok(lines[(origin?.line ?? 0) + index]?.endsWith(line))
         })
@@ -46,6 +50,7 @@ test('the line of a cell is where its text begins in the file', () => {
     }),
     { seed: 1, numRuns: trials(2_000) },
   )
+  assert.deepEqual(counts, effort({ compared: 632, skipped: 106 }, { compared: 3207, skipped: 579 }))
 })
 
 /**
@@ -77,7 +82,7 @@ function represented(cells: readonly NotebookCell[]): { kind: string; text: stri
 
 const visible = (cells: readonly NotebookCell[]) => cells.map(({ kind, text }) => ({ kind, text }))
 
-test('edited cells are the same when they are read again', () => {
+scaledTest('edited cells are the same when they are read again', () => {
   fc.assert(
     fc.property(notebookText, edits, (text, changes) => {
       // An editor removes a byte order mark at the start of a cell, so the test ignores these marks.
@@ -94,7 +99,7 @@ test('edited cells are the same when they are read again', () => {
   )
 })
 
-test('code is kept to the letter, between any texts', () => {
+scaledTest('code is kept to the letter, between any texts', () => {
   fc.assert(
     fc.property(
       fc.array(fc.record({ kind: fc.constantFrom('code' as const, 'text' as const), text: document })),
@@ -115,13 +120,18 @@ test('code is kept to the letter, between any texts', () => {
   )
 })
 
-test('editing a code cell changes its own bytes only', () => {
+scaledTest('editing a code cell changes its own bytes only', () => {
+  const counts = { compared: 0, skipped: 0 }
   fc.assert(
     fc.property(notebookText, fc.nat(), document, (text, pick, code) => {
       const { cells, origin } = parseNotebook(text)
       const codes = cells.filter(({ kind }) => kind === 'code')
       const cell = codes[pick % Math.max(1, codes.length)]
-      if (!cell?.origin) return
+      if (!cell?.origin) {
+        counts.skipped++
+        return
+      }
+      counts.compared++
       const written = serializeNotebook({ cells: cells.with(cell.origin.index, { ...cell, text: code }), origin })
       const start = (origin?.before ?? '').length + cells.slice(0, cell.origin.index).reduce(lengthOf, 0)
       const tail = text.slice(start + cell.origin.raw.length)
@@ -130,11 +140,12 @@ test('editing a code cell changes its own bytes only', () => {
     }),
     { seed: 1, numRuns: trials(3_000) },
   )
+  assert.deepEqual(counts, effort({ compared: 372, skipped: 228 }, { compared: 1817, skipped: 1183 }))
 })
 
 const lengthOf = (sum: number, { origin }: NotebookCell) => sum + (origin ? origin.raw.length + origin.after.length : 0)
 
-test('any bytes are text, and the same bytes again', () => {
+scaledTest('any bytes are text, and the same bytes again', () => {
   const pieces = fc.oneof(
     fc.uint8Array({ maxLength: 12 }),
     fc.string({ unit: 'grapheme', maxLength: 6 }).map((text) => new TextEncoder().encode(text)),
@@ -159,11 +170,17 @@ test('any bytes are text, and the same bytes again', () => {
 })
 
 test('text with lone surrogates is encoded, if only with replacement characters', () => {
+  const counts = { compared: 0, skipped: 0 }
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
-      if (/[\uDC80-\uDCFF]/u.test(text)) return
+      if (/[\uDC80-\uDCFF]/u.test(text)) {
+        counts.skipped++
+        return
+      }
+      counts.compared++
       assert.deepEqual(encodeText(text), new TextEncoder().encode(text))
     }),
     { seed: 1 },
   )
+  assert.deepEqual(counts, { compared: 100, skipped: 0 })
 })

@@ -3,7 +3,6 @@
  * impossible calls.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import {
   appendOnlyLog,
   atMostOnceServer,
@@ -23,6 +22,7 @@ import {
   synchronous,
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
+import { longTest, test } from '../../effort.js'
 
 async function verdictsOf<R extends Machines, P extends string>(
   checked: Protocol<R, P>,
@@ -95,7 +95,7 @@ test('a load balancer sends calls again to a server that was started again', asy
   assert.deepEqual(await verdictsOf(returning), { 'the server is out': 'holds', 'the server is in again': 'holds' })
 })
 
-test('two writers of a quorum register never write the same stamp for different values', async () => {
+longTest('two writers of a quorum register never write the same stamp for different values', async () => {
   const writers = protocol({
     name: 'Two writers',
     nodes: { replica: { machine: quorumReplica(0), count: 2 }, client: { machine: quorumClient(0), count: 2 } },
@@ -111,7 +111,7 @@ test('two writers of a quorum register never write the same stamp for different 
   assert.deepEqual(await verdictsOf(writers), { 'one value for each stamp': 'holds' })
 })
 
-test('a piece of work is done twice only if it is shown before it is done', async () => {
+longTest('a piece of work is done twice only if it is shown before it is done', async () => {
   const working = (visibility: number) =>
     protocol({
       name: `Shown after ${visibility} ms`,

@@ -3,13 +3,14 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
 import { Client } from '@modelcontextprotocol/sdk/client/index.js'
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { ListRootsRequestSchema } from '@modelcontextprotocol/sdk/types.js'
 import { type ToolInputs, type ToolName, tools } from '../../../server/assistants/tools.js'
 import { fileAddress } from '../../../server/wire/editor/fileAddress.js'
 import { cli } from '../../bundles.js'
+import { longTest, test } from '../../effort.js'
 import { ticketsNotebook } from '../doubt/tickets.js'
 import { dice, endless } from '../execution/protocols.js'
 import { correctedNotebook, lineOf, queueNotebook } from './queue.js'
@@ -56,7 +57,7 @@ async function refusal<Name extends ToolName>(tool: Name, input: ToolInputs[Name
   return (content as [{ readonly text: string }])[0].text
 }
 
-test('an answer has the changes of other cells, and names what did not run', async () => {
+longTest('an answer has the changes of other cells, and names what did not run', async () => {
   const cells = [dice, 'rules.limit = 1', 'await check(dice)', 'process.exit()', 'await check(dice)']
   const text = `${cells.map((cell) => `\`\`\`ts protocol\n${cell}\n\`\`\`\n`).join('\n')}\n~~~ts\nawait check(dice)\n~~~\n`
   const { result, errors } = await ask('check_protocol', { text, protocol: 'dice', seconds })
@@ -116,7 +117,7 @@ test('tools that run code say so, to clients and in the manual', async () => {
   }
 })
 
-test('a long answer comes in pages, and each of its traces can be explained', async () => {
+longTest('a long answer comes in pages, and each of its traces can be explained', async () => {
   const cell = `for (let n = 0; n < 110; n++)
     await check(jobs.with({ name: 'P' + n, properties: ({ always }) => ({ wrong: always(() => false) }) }), { depth: 1 })`
   const pages = [await ask('check_protocol', { cell, seconds })]
@@ -154,7 +155,7 @@ test('an assistant tries an idea in a cell of its own, and measures', async () =
   assert.ok(simulations[0].measures.some((line: string) => line.startsWith('messages sent  ')))
 })
 
-test('a check ends at its limit of time', async () => {
+longTest('a check ends at its limit of time', async () => {
   const { result } = await ask('check_protocol', { text: endlessNotebook, seconds: 0.1 })
   assert.match(result, /^No property was judged\. Stopped after 0\.1 s\./)
 })

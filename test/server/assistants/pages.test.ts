@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { maxAnswerCharacters, Pages } from '../../../server/assistants/pages.js'
-import { effort } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
 
 interface Answer {
   readonly file: string
@@ -11,7 +10,7 @@ interface Answer {
   readonly rest?: string
 }
 
-test('the pages of an answer stay within the limit, lose nothing, and say what they continue', () => {
+scaledTest('the pages of an answer stay within the limit, lose nothing, and say what they continue', () => {
   const text = (max: number) =>
     fc.tuple(fc.constantFrom('a', '"\n', '😀', '\0'), fc.nat(max)).map(([unit, count]) => unit.repeat(count))
   const checks = fc.array(fc.array(fc.oneof(text(100), text(4000))))

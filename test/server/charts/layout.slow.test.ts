@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { layoutOf } from '../../../server/charts/layout.js'
 import { outlineOf } from '../../../server/traces/outline.js'
 import { type Box, type Chart, statesOf } from '../../../server/wire/chart/chart.js'
 import type { StateOutline, TransitionOutline } from '../../../server/wire/outline.js'
-import { trials } from '../../effort.js'
+import { longTest, scaledTest, test, trials } from '../../effort.js'
 
 const everything = createMachine({
   initial: 'off',
@@ -78,13 +77,13 @@ test('every kind of state and transition is drawn with its label', async () => {
   )
 })
 
-test('a chart that fits is no higher than it must be, one that does not is narrow', async () => {
+longTest('a chart that fits is no higher than it must be, one that does not is narrow', async () => {
   const machine = outlineOf(everything)
   const [wide, narrow] = await Promise.all([2000, 200].map((room) => layoutOf({ name: 'all', machine, room })))
   assert.ok(wide.width > narrow.width && wide.height < narrow.height)
 })
 
-test('whatever the machine, nothing lies upon anything else, and every arrow joins its two states', async () => {
+scaledTest('whatever the machine, nothing lies upon anything else, and every arrow joins its two states', async () => {
   await fc.assert(
     fc.asyncProperty(outlines, async (machine) => verify(machine, await layoutOf({ name: 'm', machine, room: 600 }))),
     { seed: 1, numRuns: trials(25) },

@@ -4,10 +4,9 @@ import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { test } from 'node:test'
 import type { SimulationReport } from '../../../server/wire/simulation/simulation.js'
 import { cli } from '../../bundles.js'
-import { effort, isLong } from '../../effort.js'
+import { effort, isLong, longTest, scaledTest, test } from '../../effort.js'
 import { Recording } from '../execution/recording.js'
 import { RedisServer, until } from './redis.js'
 import { service, sharedSimulation, simulation, using, Workers } from './workers.js'
@@ -21,7 +20,7 @@ function reportOf(notebook: Recording): SimulationReport {
   return report
 }
 
-test('the result is that of one machine, although workers are killed and the queue restarts', async (context) => {
+scaledTest('the result is that of one machine, although workers are killed and the queue restarts', async (context) => {
   const redis = await RedisServer.started(context)
   using(context, { PROTOCOL_NOTEBOOK_REDIS: redis.address, PROTOCOL_NOTEBOOK_KEY: 'secret' })
   const runs = effort(400, 3000)
@@ -61,7 +60,7 @@ test('the result is that of one machine, although workers are killed and the que
   assert.deepEqual(resultOf(together), resultOf(alone))
 })
 
-test('an endless task ends with its campaign, and the worker goes on to the next one', async (context) => {
+longTest('an endless task ends with its campaign, and the worker goes on to the next one', async (context) => {
   const { address } = await RedisServer.started(context)
   using(context, { PROTOCOL_NOTEBOOK_REDIS: address })
   const workers = new Workers(context, address)
@@ -81,7 +80,7 @@ test('an endless task ends with its campaign, and the worker goes on to the next
   assert.match(workers.errors, /warning: PROTOCOL_NOTEBOOK_KEY is not set/)
 })
 
-test('without an address, a simulation runs on this machine and says so', async (context) => {
+scaledTest('without an address, a simulation runs on this machine and says so', async (context) => {
   const notebook = new Recording(context)
   notebook.write('timeout.ts', 'export const timeout = 60')
   notebook.edit([service, simulation('runs: 2, cluster: true')])

@@ -1,13 +1,14 @@
 /** The queue between machines, on real Redis servers: hosted set-ups, signatures and leases. Its tasks are bytes. */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { describe, type TestContext, test } from 'node:test'
+import { describe, type TestContext } from 'node:test'
 import {
   type CoordinatorOptions,
   clusterPackage,
   type Task,
   type WorkOptions,
 } from '../../../server/execution/cluster/clusterPackage.js'
+import { longTest, test } from '../../effort.js'
 import { RedisServer, redisCluster, until } from './redis.js'
 
 const { coordinate, work } = await clusterPackage(import.meta.dirname)
@@ -83,7 +84,7 @@ describe('the queue', { concurrency: true }, () => {
     assert.deepEqual([...warnings, ...worker.warnings], [])
   })
 
-  test('gives up when Redis refuses it, and says what to do', async (context) => {
+  longTest('gives up when Redis refuses it, and says what to do', async (context) => {
     const redis = await RedisServer.started(context)
     redis.call('acl', 'setuser', 'noKeys', 'on', '>right', '+@all')
     redis.call('acl', 'setuser', 'noScripts', 'on', '>right', ...rules, '-@scripting')
@@ -109,7 +110,7 @@ describe('the queue', { concurrency: true }, () => {
     ['no key', { key: undefined }, {}, /Workers without a key/],
     ['a key that the coordinator lacks', {}, { key: undefined }, /Set the same PROTOCOL_NOTEBOOK_KEY/],
   ] as const) {
-    test(`reports a worker with ${name}, and gives it no task`, async (context) => {
+    longTest(`reports a worker with ${name}, and gives it no task`, async (context) => {
       const { address } = await RedisServer.started(context)
       const other = await startWorker(context, address, ofWorker)
       const { ask, workers, warnings } = startCoordinator(context, address, ofCoordinator)
@@ -164,7 +165,7 @@ describe('the queue', { concurrency: true }, () => {
     assert.equal(await ask('b'), 'did b')
   })
 
-  test('withdraws a task that nobody takes, and aborts one whose lease expires', async (context) => {
+  longTest('withdraws a task that nobody takes, and aborts one whose lease expires', async (context) => {
     const { redis, worker } = await startBusy(context, { leaseSeconds: 5 })
     const { ask } = startCoordinator(context, redis.address)
     assert.match(await ask('a', { claimTimeoutMs: 1 }), /No worker is free/)
@@ -174,7 +175,7 @@ describe('the queue', { concurrency: true }, () => {
     assert.deepEqual(worker.tasks, ['hang', 'b'])
   })
 
-  test('lets a worker stop in an endless task, which fails', async (context) => {
+  longTest('lets a worker stop in an endless task, which fails', async (context) => {
     const { redis, worker, hanging } = await startBusy(context)
     worker.stop.abort()
     await worker.ended
@@ -182,7 +183,7 @@ describe('the queue', { concurrency: true }, () => {
     await until(() => redis.call('scard', 'protocol-notebook:workers') === '0')
   })
 
-  test('lets both sides end while Redis hangs', async (context) => {
+  longTest('lets both sides end while Redis hangs', async (context) => {
     const { redis, worker, hog, hanging } = await startBusy(context)
     redis.freeze()
     worker.stop.abort()

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { test } from 'node:test'
 import { type AnyStateMachine, and, assign, createMachine, or, raise } from 'xstate'
 import { type Protocol, protocol, send, sync, synchronous } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
@@ -11,7 +10,7 @@ import { doubt } from '../../../server/doubt/index.js'
 import { withOnlyFault } from '../../../server/doubt/variations.js'
 import { textOfReport } from '../../../server/text/index.js'
 import type { DoubtReport } from '../../../server/wire/doubt/doubt.js'
-import { longTest } from '../../effort.js'
+import { longTest, test } from '../../effort.js'
 
 type Args = { context: { n: number } }
 const mutantsOnly = { faults: false, wider: false, threads: 1, expect: [] }
@@ -138,7 +137,7 @@ test('an undeclared fault comes with its trace, and a declared one that never ha
   )
 })
 
-test('a fault that is tried alone is tried with exact clocks', async () => {
+longTest('a fault that is tried alone is tried with exact clocks', async () => {
   const tap = createMachine({ initial: 'shut', states: { shut: { after: { 100: 'open' } }, open: {} } })
   const statesOf = async (drift: number, isAlone: boolean) => {
     const timing = synchronous({ delta: 0, drift, tick: 10 })
@@ -151,13 +150,13 @@ test('a fault that is tried alone is tried with exact clocks', async () => {
   assert.ok((await statesOf(0.2, false)) > exact)
 })
 
-test('slower messages are tried alone with exact clocks, too', () => {
+longTest('slower messages are tried alone with exact clocks, too', () => {
   const timing = synchronous({ delta: 0, drift: 0.2, tick: 10 })
   const drifting = tankOf(machine, 0).with({ nodes: { tank: { count: 2 } }, timing })
   assert.deepEqual(withOnlyFault(drifting, 'messages that take up to 10 ms').timing, { ...timing, delta: 10, drift: 0 })
 })
 
-test('a fault that the declared ones bury in states is found alone, with the whole limit', async () => {
+longTest('a fault that the declared ones bury in states is found alone, with the whole limit', async () => {
   const pinger = createMachine({ entry: Array.from({ length: 7 }, (_, n) => send('counter1', { type: 'ping', n })) })
   const counter = createMachine({
     context: { n: 0 },
@@ -197,7 +196,7 @@ test('members of an `or` are forced false, also in a child machine', async () =>
   assert.equal(all['tank.pump: any state always without guard hasRoom or a condition'], 'killed')
 })
 
-test('a mutant that loops is killed, and one with endless states is undecided', async () => {
+longTest('a mutant that loops is killed, and one with endless states is undecided', async () => {
   function next(n: number): number {
     let result = 0
     while (result !== n + 1) result++
@@ -251,7 +250,7 @@ test('what an interruption cuts is undecided, and a check that fails is refused'
   await assert.rejects(doubt(tankOf(machine), { expect: {} as never }), /expect .* must be a list/)
 })
 
-test('`expect` does not accept a mutant whose search was broken off', async () => {
+longTest('`expect` does not accept a mutant whose search was broken off', async () => {
   const tank = tankOf(machine)
   const expect = new Examiner(tank).mutator.mutants.map(({ name }) => name)
   assert.equal((await doubt(tank, { ...mutantsOnly, ...stoppedAfterCheck(), expect })).asExpected, false)

@@ -1,9 +1,9 @@
 /** Programs that are tested with traces of their model: which transitions do they not follow? */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { replay } from '../../../server/conformance/index.js'
 import { drive } from '../../../server/driver/index.js'
 import { cover } from '../../../server/execution/cover.js'
+import { longTest, test } from '../../effort.js'
 import { node, register1, store } from './programs.js'
 
 const tests = await cover(store, { roles: ['server'] })
@@ -35,7 +35,7 @@ test('a program that follows its machine follows the whole trace of each trace',
   }
 })
 
-test('a program that loses its value in a crash is found without a hint', async () => {
+longTest('a program that loses its value in a crash is found without a hint', async () => {
   const { [keeping]: lost } = await drivenWith(node(register1, 'let value = 0'))
   assert.equal(lost.judgement, 'violated')
   assert.match(lost.text, /^server1 diverges at step \d+ of the trace \(server1 receives read from client1: on read\)/)
@@ -47,7 +47,7 @@ test('a program that loses its value in a crash is found without a hint', async 
   assert.ok(cause.trace?.steps.some(({ action }) => action.type === 'crash'))
 })
 
-test('a program that does not answer, answers twice or ends does not follow its machine', async () => {
+longTest('a program that does not answer, answers twice or ends does not follow its machine', async () => {
   const dumb = await drivenWith(server(''), 200)
   for (const { judgement, text } of Object.values(dumb)) {
     assert.equal(judgement, 'violated')
@@ -59,7 +59,7 @@ test('a program that does not answer, answers twice or ends does not follow its 
   assert.match(ending[keeping].text, /server1 ended by itself \(exit code 3\)/)
 })
 
-test('a run that somebody has written is a test, too', async () => {
+longTest('a run that somebody has written is a test, too', async () => {
   const written = await replay(store, [{ deliver: 'write', to: 'server1' }])
   const program = { server: server(register1.replace('write_ok', 'written')) }
   const report = await drive(store, { program, follow: written, expect: { 'the run can be taken': 'violated' } })

@@ -1,6 +1,5 @@
 /** Programs as nodes of a protocol: what they send, what happens to them, and what is said about them. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import {
   boot,
@@ -16,6 +15,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
 import { drive } from '../../../server/driver/index.js'
+import { longTest, test } from '../../effort.js'
 import { node, register1, store } from './programs.js'
 
 /** Asks a server once, and ends with the answer `yes`. */
@@ -161,7 +161,8 @@ for (const [what, program, reason] of [
     /ended by itself \(exit code 3\). Its last line on stderr: no disk/,
   ],
 ] as const) {
-  test(`a program that ${what} ends the run, and the report says why`, async () => {
+  const declare = what === 'prints nonsense' ? test : longTest
+  declare(`a program that ${what} ends the run, and the report says why`, async () => {
     // Silence is known only when the run is over.
     const length = what === 'does not answer' ? 1500 : duration
     const report = await drive(store, { program: { server: program }, duration: length })
@@ -170,7 +171,7 @@ for (const [what, program, reason] of [
   })
 }
 
-test('a program without a model answers each request once', async () => {
+longTest('a program without a model answers each request once', async () => {
   const asking = protocol({
     name: 'Asking',
     nodes: { client: { machine: numbered }, server: { machine: programOnly } },
@@ -229,7 +230,7 @@ test('the program of an absent node starts with its node, and ends with it', asy
   assert.equal(texts.filter((text) => text.endsWith(': here')).length, 2)
 })
 
-test('a program that needs too much memory is killed, with what it has started', async () => {
+longTest('a program that needs too much memory is killed, with what it has started', async () => {
   const greedy = node(
     '',
     "require('node:child_process').spawn('sleep', ['60']); globalThis.data = Buffer.alloc(1e8, 1)",

@@ -1,6 +1,5 @@
 /** Programs that are led along a counterexample of their model: do they have the same bug? */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { assign, setup } from 'xstate'
 import { choose, type Message, oneOf, protocol, reply, send } from '../../../protocols/model/index.js'
@@ -8,6 +7,7 @@ import { check } from '../../../server/checker/index.js'
 import { replay } from '../../../server/conformance/index.js'
 import { drive } from '../../../server/driver/index.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
+import { longTest, test } from '../../effort.js'
 import { node, store } from './programs.js'
 
 const withoutBug = 'the program does not have this bug'
@@ -62,7 +62,7 @@ test('a program that forgets its vote has the bug of the model', async () => {
   assert.deepEqual(stepsOf(cause.trace), stepsOf(trace))
 })
 
-test('a program that keeps its vote diverges, and the report says where', async () => {
+longTest('a program that keeps its vote diverges, and the report says where', async () => {
   const right = election.with({ nodes: { voter: { durable: ['vote'] } } })
   const report = await drive(right, { program: program('disk'), follow: trace })
   const { judgement, text } = report.properties[withoutBug]
@@ -137,7 +137,7 @@ test('messages are lost and copied, links are cut, inputs come and timers fire a
   assert.deepEqual(stepsOf(report.driven?.trace), stepsOf(trace))
 })
 
-test('timers that a program sets at the driver fire in their time, or when the trace says so', async () => {
+longTest('timers that a program sets at the driver fire in their time, or when the trace says so', async () => {
   const client = setup({ types: { events: {} as Message<{ type: 'ring' }> } }).createMachine({
     initial: 'asleep',
     states: {
@@ -178,7 +178,7 @@ test('timers that a program sets at the driver fire in their time, or when the t
   )
 })
 
-test('if a property needs the state of a program, the right protocol knows which message is wrong', async () => {
+longTest('if a property needs the state of a program, the right protocol knows which message is wrong', async () => {
   const secret = election.with({
     properties: ({ always }) => ({
       'the vote is kept': always((state) => {
@@ -201,7 +201,7 @@ test('if a property needs the state of a program, the right protocol knows which
   )
 })
 
-test('the run begins in the initial state of the trace', async () => {
+longTest('the run begins in the initial state of the trace', async () => {
   const writer = setup({
     types: { context: {} as { value: number }, input: {} as { value: number }, events: {} as Message<{ type: 'ok' }> },
   }).createMachine({
@@ -231,7 +231,7 @@ test('the run begins in the initial state of the trace', async () => {
   assert.deepEqual(report.driven?.trace.initial.nodes.writer1, trace?.initial.nodes.writer1)
 })
 
-test('a program that does nothing, or ends, is not judged', async () => {
+longTest('a program that does nothing, or ends, is not judged', async () => {
   const writing = store.with({
     properties: ({ always }) => ({ 'nothing is written': always(({ server }) => server[0].context.value === 0) }),
   })
@@ -264,7 +264,7 @@ test('only a whole counterexample of the protocol can be followed', async () => 
   )
 })
 
-test('machines choose as in the trace; a program that chooses otherwise is not judged', async () => {
+longTest('machines choose as in the trace; a program that chooses otherwise is not judged', async () => {
   const numbers = Array.from({ length: 30 }, (_, index) => index)
   const asker = setup({
     types: { context: {} as { first: number }, events: {} as Message<{ type: 'got'; value: number }> },

@@ -1,11 +1,11 @@
 /** Nodes that were written for Maelstrom run unchanged. The right ones pass their exercise, and the wrong ones do not. */
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { maelstrom } from '../../../protocols/library/index.js'
 import { constant, type Protocol } from '../../../protocols/model/index.js'
 import { drive } from '../../../server/driver/index.js'
+import { longTest, test } from '../../effort.js'
 
 const examples = join(fileURLToPath(new URL('../../../..', import.meta.url)), 'docs/examples/maelstrom')
 
@@ -36,13 +36,15 @@ for (const [name, file, promise, fault] of exercises) {
       stop: true,
     })
 
-  test(`${name}: a right node passes`, async () => {
+  const declare = name === 'echo' ? test : longTest
+
+  declare(`${name}: a right node passes`, async () => {
     const { properties, asExpected, run } = await driven(`${file}.mjs`, 200, duration)
     assert.deepEqual([asExpected, run.ended], [true, 'nothing left'], JSON.stringify(properties))
     assert.ok(run.metrics['operations answered'] > 0)
   })
 
-  test(`${name}: a wrong node does not`, async () => {
+  declare(`${name}: a wrong node does not`, async () => {
     const work = aboutTheEnd.includes(name) ? 500 : duration
     const { properties } = await driven(`wrong/${file}.mjs`, work, 1)
     assert.equal(properties[promise].judgement, 'violated')

@@ -1,11 +1,10 @@
 /** What Maelstrom lets a node do, the driver does too. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { maelstrom } from '../../../protocols/library/index.js'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { drive } from '../../../server/driver/index.js'
 import { lineOf, messageIn } from '../../../server/driver/processes/lines.js'
-import { longTest } from '../../effort.js'
+import { longTest, test } from '../../effort.js'
 import { nodeFor } from './plantedMistakes.js'
 import { store, timeless } from './programs.js'
 
@@ -73,7 +72,7 @@ const expecting = (ids: string, also = '') =>
     ),
   )
 
-test('programs count from 1, unless one addresses n0 or the option says so', async () => {
+longTest('programs count from 1, unless one addresses n0 or the option says so', async () => {
   const fromOne = await driven(expecting('n1,n2'))
   const asking = await driven(expecting('n0,n1', `send('n0', { type: 'hello' })`))
   const told = await drive(two, { program: { n: expecting('n0,n1') }, delays: { work: 50 }, firstNode: 'n0' })
@@ -91,7 +90,7 @@ test('programs count from 1, unless one addresses n0 or the option says so', asy
   )
 })
 
-test('a partition spares the services that it does not name, and drops messages between nodes', async () => {
+longTest('a partition spares the services that it does not name, and drops messages between nodes', async () => {
   // Asks a service and tells the other node. Echoes wrongly once the other node's first message has arrived.
   const n = timeless(
     `if (body.type === 'echo') {
@@ -119,7 +118,7 @@ test('a partition spares the services that it does not name, and drops messages 
   assert.deepEqual(await violated([], { network: { unreachable: 'wait' } }), ['the answer has what was asked'])
 })
 
-test('a run that is cut short leaves only the property of the workload open', async () => {
+longTest('a run that is cut short leaves only the property of the workload open', async () => {
   for (const workload of ['echo', 'transactions'] as const) {
     const protocol = maelstrom[workload] as unknown as Protocol
     const { properties } = await drive(protocol, { program: { n: nodeFor(workload) }, duration: 50 })
@@ -130,7 +129,7 @@ test('a run that is cut short leaves only the property of the workload open', as
   }
 })
 
-test('a sender that is no node, and an answer without a type, end the run', async () => {
+longTest('a sender that is no node, and an answer without a type, end the run', async () => {
   for (const [handle, fault] of [
     [`console.log(JSON.stringify({ src: 'x', dest: src, body }))`, /with "x" in "src", which is not a node/],
     ['answer({})', /to "c\d" without a "type"/],

@@ -1,10 +1,10 @@
 /** Programs that crash between two messages of one step. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { protocol, reply, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
 import { drive } from '../../../server/driver/index.js'
+import { longTest, test } from '../../effort.js'
 import { timeless } from './programs.js'
 
 const ask = send('server1', { type: 'ask' })
@@ -37,7 +37,7 @@ test('a program is killed between two messages, and still follows its model', as
   assert.equal(properties['the program follows the model'].judgement, 'not violated')
 })
 
-test('a program follows a counterexample in which a message is never sent', async () => {
+longTest('a program follows a counterexample in which a message is never sent', async () => {
   const { trace } = (await check(halves.with({ faults: { crash: { nodes: ['server'] } } }))).properties.whole
   assert.equal((await drive(halves, { program, follow: trace })).properties.whole.judgement, 'violated')
 })

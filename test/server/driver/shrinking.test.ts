@@ -1,9 +1,9 @@
 /** Programs that leave the time to the driver: a seed repeats a run, and a long run to a violation becomes small. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { exponential, type Message, protocol, reply, scenario, send } from '../../../protocols/model/index.js'
 import { drive } from '../../../server/driver/index.js'
+import { longTest, test } from '../../effort.js'
 import { timeless } from './programs.js'
 
 const client = setup({ types: { events: {} as Message<{ type: 'sum'; value: number }> } }).createMachine({
@@ -35,7 +35,7 @@ const program = { adder: timeless('if (body.type === "add") answer({ type: "sum"
 const chaos = { crash: { every: exponential(5000), down: 10, nodes: ['adder'] } } as const
 const follows = 'the program follows the model'
 
-test('a seed repeats a whole run', async () => {
+longTest('a seed repeats a whole run', async () => {
   const options = { program, chaos, duration: 10_000, seed: 3, shrink: 0 }
   const [one, other] = [await drive(adding, options), await drive(adding, options)]
   assert.equal(one.driven?.isRepeatable, true)

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
-import { type TestContext, test } from 'node:test'
+import type { TestContext } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import type { CellError } from '../../../server/wire/output.js'
+import { longTest, test } from '../../effort.js'
 import { pingPong } from './protocols.js'
 import { Recording } from './recording.js'
 
@@ -32,7 +33,7 @@ function check(value: number): void {
   assert.deepEqual(places(error), ['check@test:a:3:27', 'call@test:b:0:46', '@test:b:0:51'])
 })
 
-test('positions survive types, top-level await and many lines', async (context) => {
+longTest('positions survive types, top-level await and many lines', async (context) => {
   const error = await errorOf(
     context,
     `interface Wide { readonly a: string; readonly b?: number }
@@ -53,13 +54,13 @@ test('syntax errors are at their place, and nothing of the cell runs', async (co
   assert.deepEqual(places(error), ['@test:a:1:10'])
 })
 
-test('errors that only the engine finds are reported in the same way', async (context) => {
+longTest('errors that only the engine finds are reported in the same way', async (context) => {
   const error = await errorOf(context, 'const twice = 1\nconst once = 2\nconst twice = 3')
   assert.equal(error.name, 'SyntaxError')
   assert.deepEqual(places(error), ['@test:a:2:6'])
 })
 
-test('stacks lead into files beside the notebook', async (context) => {
+longTest('stacks lead into files beside the notebook', async (context) => {
   const notebook = new Recording(context)
   const file = notebook.write(
     'thrower.ts',
@@ -87,14 +88,14 @@ await check(broken)`,
   assert.equal(error.frames[0]?.position?.line, 2)
 })
 
-test('printed errors name the cell, and no frame of ours', async (context) => {
+longTest('printed errors name the cell, and no frame of ours', async (context) => {
   const notebook = new Recording(context)
   notebook.edit(['0', 'function f() {\n  console.log(new Error("seen").stack)\n}\nf()'])
   await notebook.run()
   assert.equal(notebook.printed, 'Error: seen\n    at f (cell 2:2:15)\n    at cell 2:4:1\n')
 })
 
-test('anything can be thrown', async (context) => {
+longTest('anything can be thrown', async (context) => {
   const notebook = new Recording(context)
   notebook.edit(['throw { code: 7 }', 'throw null', 'throw new Error("outer", { cause: new TypeError("inner") })'])
   await notebook.run()
@@ -113,7 +114,7 @@ for (const [what, told] of [
   ['an unknown option', '{ duratoin: 30 }'],
   ['a node that only a script knows', '{ duration: 30, timeline: ({ at }) => [at(5).crash("lamp7")] }'],
 ] as const) {
-  test(`${what} is a fault of the call of simulate, and not of the protocol`, async (context) => {
+  longTest(`${what} is a fault of the call of simulate, and not of the protocol`, async (context) => {
     const simulated = await errorOf(context, lamp, `const seed = 2\nawait simulate(lamps, ${told} as object)`)
     assert.equal(simulated.name, 'ProtocolError')
     assert.deepEqual(places(simulated), ['@test:b:1:14'])

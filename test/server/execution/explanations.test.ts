@@ -1,8 +1,8 @@
 /** Explanations of a property's value, which are found in the source of cells for every kind of property. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { check, protocol } from '../../../server/api.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
+import { longTest, test } from '../../effort.js'
 import { Recording } from './recording.js'
 import { toggles } from './toggles.js'
 
@@ -170,7 +170,7 @@ test('values are shown in the states where they change, and parts below the expr
   assert.equal(filter!.parent, 0)
 })
 
-test('a property that is not compiled from a cell has no explained parts', async () => {
+longTest('a property that is not compiled from a cell has no explained parts', async () => {
   const plain = protocol({
     name: 'plain',
     nodes: { lamp: { machine: toggles } },
@@ -182,7 +182,7 @@ test('a property that is not compiled from a cell has no explained parts', async
   assert.equal(trace?.explanation, undefined)
 })
 
-test('conditions of implications that were never true are named as they were written', async (context) => {
+longTest('conditions of implications that were never true are named as they were written', async (context) => {
   const notebook = new Recording(context)
   notebook.write('more.js', 'export const other = 1')
   const properties = `properties: ({ always, leadsTo }) => ({
@@ -207,12 +207,14 @@ test('conditions of implications that were never true are named as they were wri
   assert.match(report.properties.idle!.text, /But “each.context.n > 2” was never true\.$/)
 })
 
-test('functions that are declared or handed over where properties are declared are looked into', async (context) => {
-  const notebook = new Recording(context)
-  notebook.write('more.js', 'export const other = 1')
-  notebook.edit([
-    lamps,
-    `await check(protocol({
+longTest(
+  'functions that are declared or handed over where properties are declared are looked into',
+  async (context) => {
+    const notebook = new Recording(context)
+    notebook.write('more.js', 'export const other = 1')
+    notebook.edit([
+      lamps,
+      `await check(protocol({
   name: 'Helpers within',
   nodes: { lamp: { machine: lamp, count: 2 } },
   inputs: { lamp: [{ event: { type: 'press' }, max: 2 }] },
@@ -223,20 +225,21 @@ test('functions that are declared or handed over where properties are declared a
     return { handed: everywhere((n) => n < 1), named: everywhere(isFew), made: everywhere(made) }
   },
 }))`,
-  ])
-  await notebook.run()
-  assert.deepEqual(notebook.errors, [])
-  const { handed, named, made } = notebook.reports[0]!.properties
-  for (const { trace } of [handed!, named!]) {
-    assert.match(trace!.explanation!.text, /because for lamp\d “n < 1” is false \(“n” is 1\)\.$/)
-    assert.deepEqual(trace!.explanation!.unfollowed, [])
-  }
-  assert.deepEqual(made!.trace!.explanation!.unfollowed, [
-    '“isFine(context.n)” calls a function that cannot be analysed, so its subexpressions are not shown.',
-  ])
-})
+    ])
+    await notebook.run()
+    assert.deepEqual(notebook.errors, [])
+    const { handed, named, made } = notebook.reports[0]!.properties
+    for (const { trace } of [handed!, named!]) {
+      assert.match(trace!.explanation!.text, /because for lamp\d “n < 1” is false \(“n” is 1\)\.$/)
+      assert.deepEqual(trace!.explanation!.unfollowed, [])
+    }
+    assert.deepEqual(made!.trace!.explanation!.unfollowed, [
+      '“isFine(context.n)” calls a function that cannot be analysed, so its subexpressions are not shown.',
+    ])
+  },
+)
 
-test('two observations are explained by the parts of the function that compares them', async (context) => {
+longTest('two observations are explained by the parts of the function that compares them', async (context) => {
   const notebook = new Recording(context)
   notebook.edit([
     `import { emit, setup } from 'xstate'

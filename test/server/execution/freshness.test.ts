@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { utimesSync } from 'node:fs'
-import { test } from 'node:test'
+import { longTest, test } from '../../effort.js'
 import { Recording } from './recording.js'
 
 const note = (name: string, ...uses: string[]) =>
@@ -48,7 +48,7 @@ test('edits, moves and removals make a cell and its dependents stale', async (co
   assert.deepEqual(notebook.stale, ['test:c'])
 })
 
-test('a name declared again hides the earlier one from the cells below', async (context) => {
+longTest('a name declared again hides the earlier one from the cells below', async (context) => {
   const notebook = new Recording(context)
   const cells = { a: 'const x = 1', b: 'x', c: 'const x = 2', d: 'x' }
   notebook.edit(cells)
@@ -60,7 +60,7 @@ test('a name declared again hides the earlier one from the cells below', async (
   assert.deepEqual(notebook.texts, ['1'])
 })
 
-test('types need nothing to run', async (context) => {
+longTest('types need nothing to run', async (context) => {
   const notebook = new Recording(context)
   notebook.edit(['interface Point { x: number }\nthrow new Error("not needed")', 'const p: Point = { x: 1 }\np'])
   await notebook.run('b')
@@ -68,7 +68,7 @@ test('types need nothing to run', async (context) => {
   assert.deepEqual(notebook.texts, ['{ x: 1 }'])
 })
 
-test('values are live, and only their own cell assigns them', async (context) => {
+longTest('values are live, and only their own cell assigns them', async (context) => {
   const notebook = new Recording(context)
   notebook.edit([
     'let count = 0\nfunction increment() { count++ }',
@@ -103,7 +103,7 @@ test('a failure is reported in every requested cell that depends on it, and in n
   assert.deepEqual(notebook.started, ['test:a', 'test:c'], 'what failed runs again')
 })
 
-test('a name that only a later cell declares is explained', async (context) => {
+longTest('a name that only a later cell declares is explained', async (context) => {
   const notebook = new Recording(context)
   notebook.edit(['later', 'const later = 1'])
   await notebook.run('a')

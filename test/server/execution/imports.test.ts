@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { type TestContext, test } from 'node:test'
+import type { TestContext } from 'node:test'
+import { longTest, test } from '../../effort.js'
 import { Recording } from './recording.js'
 
 /** Writes packages and files, then runs the cells. */
@@ -59,7 +60,7 @@ later`,
   )
 })
 
-test('a CommonJS package that was compiled from an ES module has its own default export', async (context) => {
+longTest('a CommonJS package that was compiled from an ES module has its own default export', async (context) => {
   const mark = "Object.defineProperty(exports, '__esModule', { value: true })"
   const notebook = await run(
     context,
@@ -113,7 +114,7 @@ import { one, two } from './parts'
   assert.deepEqual(notebook.texts, ["'8,plain,common.cjs,3,1,2,2'"])
 })
 
-test('files may import each other in a circle', async (context) => {
+longTest('files may import each other in a circle', async (context) => {
   const notebook = await run(
     context,
     {
@@ -126,7 +127,7 @@ test('files may import each other in a circle', async (context) => {
   assert.deepEqual(notebook.texts, ['[ true, false ]'])
 })
 
-test('a missing or broken import has one error, at its place', async (context) => {
+longTest('a missing or broken import has one error, at its place', async (context) => {
   const notebook = await run(
     context,
     { 'broken.ts': 'export const x = 1\nexport const y = ]', 'torn.json': '{ "a": ' },

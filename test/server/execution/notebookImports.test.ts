@@ -1,7 +1,8 @@
 /** Notebooks that import notebooks: which cells run, what is shown, and what makes a result stale. */
 import assert from 'node:assert/strict'
 import { utimesSync } from 'node:fs'
-import { type TestContext, test } from 'node:test'
+import type { TestContext } from 'node:test'
+import { longTest, test } from '../../effort.js'
 import { Recording } from './recording.js'
 
 /** Text of a notebook with the given code cells, and a paragraph before each. */
@@ -44,7 +45,7 @@ test('an import runs the cells that declare the names, and shows only what the i
   )
 })
 
-test('a notebook passes on the names that it re-exports', async (context) => {
+longTest('a notebook passes on the names that it re-exports', async (context) => {
   const shop = notebookOf(`export { lamp as lantern, type Light } from './lamp.protocol.md'`)
   const notebook = await run(
     context,
@@ -55,7 +56,7 @@ test('a notebook passes on the names that it re-exports', async (context) => {
   assert.deepEqual(notebook.texts, ["'off'"])
 })
 
-test('an error in an imported notebook is shown at its place in the file', async (context) => {
+longTest('an error in an imported notebook is shown at its place in the file', async (context) => {
   const { errors } = await run(
     context,
     { 'lamp.protocol.md': lamp, 'torn.protocol.md': notebookOf('const fine = 1', 'const torn = ]') },
@@ -76,7 +77,7 @@ test('an error in an imported notebook is shown at its place in the file', async
   assert.deepEqual([places[2]?.uri, places[2]?.line], ['test:c', 0])
 })
 
-test('notebooks that import each other in a circle are refused, wherever the circle begins', async (context) => {
+longTest('notebooks that import each other in a circle are refused, wherever the circle begins', async (context) => {
   const { errors } = await run(
     context,
     {

@@ -6,7 +6,6 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import ts from 'typescript'
 import { compileFile } from '../../../server/execution/compile/compile.js'
@@ -16,7 +15,7 @@ import {
   type SubExpression,
   type ValueReporter,
 } from '../../../server/traces/explain/instrumented.js'
-import { trials } from '../../effort.js'
+import { effort, scaledTest, test, trials } from '../../effort.js'
 
 /** Argument of the functions. */
 interface State {
@@ -158,7 +157,8 @@ function isLarge(x: { n: number }): boolean { return x.n > 2 }
 `
 const inText = `const double = (x) => x * 2; const isLarge = (x) => x.n > 2;`
 
-test('a twin returns the value of its function, and reports the value of each part', () => {
+scaledTest('a twin returns the value of its function, and reports the value of each part', () => {
+  const counts = { compared: 0, skipped: 0 }
   fc.assert(
     fc.property(
       fc.array(body, { minLength: 20, maxLength: 20 }),
@@ -178,8 +178,11 @@ test('a twin returns the value of its function, and reports the value of each pa
             for (const [row, value] of values) {
               const { text: part, owner } = rows[row]!
               // Other parts use names of a function around them, so they cannot be evaluated alone.
-              if (owner >= 0 || /\\b(known|isKnown)\\b/.test(part) || part.endsWith('…') || text.startsWith('{'))
+              if (owner >= 0 || /\\b(known|isKnown)\\b/.test(part) || part.endsWith('…') || text.startsWith('{')) {
+                counts.skipped++
                 continue
+              }
+              counts.compared++
               const plain = ts.transpile(`part = (${part})`, { target: ts.ScriptTarget.ES2022 })
               const apart = attempt(() => new Function('s', `${inText} let part; ${plain}; return part`)(s))
               assert.deepEqual(value, apart.value, `${part} in ${text}`)
@@ -190,6 +193,7 @@ test('a twin returns the value of its function, and reports the value of each pa
     ),
     { seed: 20261121, numRuns: trials(4), endOnFailure: true, includeErrorInReport: true },
   )
+  assert.deepEqual(counts, effort({ compared: 212, skipped: 479 }, { compared: 675, skipped: 4319 }))
 })
 
 test('parts know their place, the part that contains them, and the list whose elements they are evaluated for', () => {

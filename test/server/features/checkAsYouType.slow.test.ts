@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { after, before, test } from 'node:test'
+import { after, before } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import type { Diagnostic } from 'vscode-languageserver-protocol'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { cellStarted, runCells } from '../../../server/wire/editor/messages.js'
+import { longTest, test } from '../../effort.js'
 import { type EditedNotebook, Editor } from './editor.js'
 
 let editor: Editor
@@ -101,9 +102,11 @@ test('a violation appears on its property, each step linked to its transition, a
   await notebook.close()
 })
 
-test('the line that throws is marked in an imported file, and the steps lead to the transitions of an invoke', async () => {
-  const file = join(editor.folder, 'payment.ts')
-  const source = `import { assign, createMachine, fromPromise } from 'xstate'
+longTest(
+  'the line that throws is marked in an imported file, and the steps lead to the transitions of an invoke',
+  async () => {
+    const file = join(editor.folder, 'payment.ts')
+    const source = `import { assign, createMachine, fromPromise } from 'xstate'
 const save = fromPromise(async () => {})
 export const payment = createMachine({
   initial: 'saving',
@@ -115,23 +118,24 @@ export const payment = createMachine({
     }) } } },
   },
 })`
-  writeFileSync(file, source)
-  const cell = `import { protocol } from 'protocol-notebook'
+    writeFileSync(file, source)
+    const cell = `import { protocol } from 'protocol-notebook'
 import { payment } from './payment.js'
 const paying = protocol({ name: 'paying', nodes: { shop: { machine: payment } } })`
-  const notebook = await editor.open('thrown.protocol.md', [cell])
-  await notebook.type(0, `${cell}\n`)
-  const [violation] = await shown(editor, notebook, 0, some)
-  assert.match(String(violation?.message), /^"no unhandled error" is violated: .*no refund \(.*payment\.ts, line 9\)/)
-  assert.equal(at(source, violation!.relatedInformation![0].location), "'failed'")
-  const inFile = () => editor.latest(pathToFileURL(file).href)
-  while (inFile().length === 0) await new Promise((resolve) => setTimeout(resolve, 50))
-  assert.equal(at(source, inFile()[0]).trim(), "new Error('no refund')")
-  await notebook.close()
-  while (inFile().length > 0) await new Promise((resolve) => setTimeout(resolve, 50))
-})
+    const notebook = await editor.open('thrown.protocol.md', [cell])
+    await notebook.type(0, `${cell}\n`)
+    const [violation] = await shown(editor, notebook, 0, some)
+    assert.match(String(violation?.message), /^"no unhandled error" is violated: .*no refund \(.*payment\.ts, line 9\)/)
+    assert.equal(at(source, violation!.relatedInformation![0].location), "'failed'")
+    const inFile = () => editor.latest(pathToFileURL(file).href)
+    while (inFile().length === 0) await new Promise((resolve) => setTimeout(resolve, 50))
+    assert.equal(at(source, inFile()[0]).trim(), "new Error('no refund')")
+    await notebook.close()
+    while (inFile().length > 0) await new Promise((resolve) => setTimeout(resolve, 50))
+  },
+)
 
-test('a violation is reported only if the check does not expect it', async () => {
+longTest('a violation is reported only if the check does not expect it', async () => {
   const check =
     "import { check } from 'protocol-notebook'\nawait check(request, { expect: { 'executed once': 'violated' } })"
   const notebook = await editor.open('expected.protocol.md', [machines, lax, check])
@@ -161,7 +165,7 @@ test('nothing but computing is evaluated, and the kernel of the notebook is left
   await notebook.close()
 })
 
-test('an endless cell is given up; the next edit is checked', async () => {
+longTest('an endless cell is given up; the next edit is checked', async () => {
   const notebook = await editor.open('endless.protocol.md', [machines, lax])
   await notebook.type(1, `${strict}\nwhile (true) {}`)
   await notebook.diagnostics(1, 2)
@@ -170,7 +174,7 @@ test('an endless cell is given up; the next edit is checked', async () => {
   await notebook.close()
 })
 
-test('off by a setting, and never in a workspace that is not trusted', async () => {
+longTest('off by a setting, and never in a workspace that is not trusted', async () => {
   const off = { protocolNotebook: { checkAsYouType: { enabled: false } } }
   for (const other of [await Editor.start({ trusted: true }, undefined, off), await Editor.start({ trusted: false })]) {
     const notebook = await other.open('off.protocol.md', [machines, lax])

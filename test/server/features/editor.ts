@@ -2,6 +2,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import type { Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import {
@@ -29,6 +30,7 @@ export class Editor {
   readonly folder: string
   readonly capabilities: InitializeResult['capabilities']
   readonly connection: ProtocolConnection
+  readonly openNotebooks = new Set<EditedNotebook>()
   readonly #process: ChildProcess
   readonly #published: PublishDiagnosticsParams[] = []
   readonly #latest = new Map<string, readonly Diagnostic[]>()
@@ -92,6 +94,7 @@ export class Editor {
 
   async open(name: string, texts: readonly string[]): Promise<EditedNotebook> {
     const notebook = new EditedNotebook(this, fileAddress(join(this.folder, name)), texts)
+    this.openNotebooks.add(notebook)
     await this.connection.sendNotification('notebookDocument/didOpen', {
       notebookDocument: { uri: notebook.uri, notebookType, version: 1, cells: notebook.cells },
       cellTextDocuments: notebook.cells.map(({ document }, index) => ({
@@ -102,6 +105,19 @@ export class Editor {
       })),
     })
     return notebook
+  }
+
+  /** Closes all notebooks, which the server would otherwise go on to type-check. */
+  async closeNotebooks(): Promise<void> {
+    for (const notebook of this.openNotebooks) await notebook.close()
+  }
+
+  /** Sets whether the server keeps this process from exiting. */
+  keepAlive(isKept: boolean): void {
+    for (const handle of [this.#process, this.#process.stdout as Socket]) {
+      if (isKept) handle.ref()
+      else handle.unref()
+    }
   }
 
   /** Diagnostics of a cell for a version of its text, after the server has published them `times` times. */
@@ -275,6 +291,7 @@ export class EditedNotebook {
   }
 
   async close(): Promise<void> {
+    this.#editor.openNotebooks.delete(this)
     await this.#editor.connection.sendNotification('notebookDocument/didClose', {
       notebookDocument: { uri: this.uri },
       cellTextDocuments: this.cells.map(({ document }) => ({ uri: document })),

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import ts from 'typescript'
 import { analyseCells, type LinkedCell, moduleText, parseCell } from '../../../server/language/cells.js'
+import { effort, longTest, scaledTest, test, trials } from '../../effort.js'
 
 const notebook = (...texts: readonly string[]) => analyseCells(texts.map((text, index) => ({ id: `c${index}`, text })))
 const last = (...texts: readonly string[]) => notebook(...texts).at(-1)!
@@ -249,7 +249,8 @@ switch (a?.b!.c) { case 1: let q = 2; default: var v = q as unknown as number sa
 export { f as g }; export default async () => { try { throw 0 } catch { } finally { await 1 } }
 `
 
-test('parts of valid code never cause an exception, and appended code is always parsed on its own', () => {
+scaledTest('parts of valid code never cause an exception, and appended code is always parsed on its own', () => {
+  const counts = { compared: 0, skipped: 0 }
   fc.assert(
     fc.property(fc.nat(valid.length), fc.nat(valid.length), fc.string({ maxLength: 3 }), (i, j, noise) => {
       const text = valid.slice(Math.min(i, j), Math.max(i, j)) + noise
@@ -259,15 +260,18 @@ test('parts of valid code never cause an exception, and appended code is always 
       ])
       for (const { start, end, name } of [...cells[1]!.declarations, ...cells[1]!.references]) {
         assert.ok(0 <= start && start < end && end <= text.length)
-        if (!text.slice(start, end).includes('\\')) assert.equal(text.slice(start, end), name)
+        const isEscaped = text.slice(start, end).includes('\\')
+        counts[isEscaped ? 'skipped' : 'compared']++
+        if (!isEscaped) assert.equal(text.slice(start, end), name)
       }
       assert.ok(moduleText(cells[1]!, (id) => id).startsWith(text))
     }),
-    { seed: 1, numRuns: 500 },
+    { seed: 1, numRuns: trials(500) },
   )
+  assert.deepEqual(counts, effort({ compared: 1058, skipped: 0 }, { compared: 5423, skipped: 0 }))
 })
 
-test('every prefix of valid code leaves the generated import at the top level', () => {
+longTest('every prefix of valid code leaves the generated import at the top level', () => {
   for (let end = 0; end <= valid.length; end++) {
     const cells = analyseCells([
       { id: 'a', text: 'const earlier = 1' },

@@ -2,12 +2,13 @@ import assert from 'node:assert/strict'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import { after, before, test } from 'node:test'
+import { after, before } from 'node:test'
 import type { CellProblem } from '../../../server/language/questions.js'
 import type { TypeService } from '../../../server/language/types/typeService.js'
 import { startTypeService } from '../../../server/language/types/typeServiceThread.js'
 import { fileAddress } from '../../../server/wire/editor/fileAddress.js'
 import { typeService } from '../../bundles.js'
+import { longTest, test } from '../../effort.js'
 import { render, textOf } from './carets.js'
 import { fixtures, raft, server } from './typeErrors.js'
 
@@ -64,7 +65,8 @@ async function writeBeside(notebook: Notebook, files: { readonly [name: string]:
 }
 
 for (const [what, fixture] of fixtures) {
-  test(what, async () => {
+  const declare = what === 'types of earlier cells' || what.startsWith('a protocol knows') ? test : longTest
+  declare(what, async () => {
     const notebook = new Notebook()
     const cells = fixture.split('\n---\n')
     notebook.set(cells.map((cell, index) => [`c${index}`, textOf(cell)]))
@@ -103,7 +105,7 @@ test('split and joined cells keep their meaning', async () => {
   assert.deepEqual(await notebook.messages('a'), whole)
 })
 
-test('cells see the current types of earlier cells', async () => {
+longTest('cells see the current types of earlier cells', async () => {
   const notebook = new Notebook()
   const rest = [
     ['b', 'const m = n'],
@@ -117,7 +119,7 @@ test('cells see the current types of earlier cells', async () => {
   assert.deepEqual(await notebook.messages('b'), ["Cannot find name 'n'."])
 })
 
-test('a hundred cells in a chain', async () => {
+longTest('a hundred cells in a chain', async () => {
   const notebook = new Notebook()
   const chain = (first: string) =>
     Array.from(
@@ -130,7 +132,7 @@ test('a hundred cells in a chain', async () => {
   assert.deepEqual(await notebook.messages('end'), [])
 })
 
-test('a large notebook completes all earlier names, in one cell after the other', async () => {
+longTest('a large notebook completes all earlier names, in one cell after the other', async () => {
   const notebook = new Notebook()
   const constants = Array.from({ length: 200 }, (_, n) => [`c${n}`, `const value${n} = ${n}`] as const)
   notebook.set([...constants, ['one', 'const wrong: string = value7; val'], ['other', 'val']])
@@ -142,7 +144,7 @@ test('a large notebook completes all earlier names, in one cell after the other'
   assert.match((await notebook.messages('one'))[0] ?? '', /'number' is not assignable to type 'string'/)
 })
 
-test('completes names of earlier cells only, before they are written in full', async () => {
+longTest('completes names of earlier cells only, before they are written in full', async () => {
   const notebook = new Notebook()
   notebook.set([
     ['a', 'const before = 1; interface Before {}'],
@@ -154,7 +156,7 @@ test('completes names of earlier cells only, before they are written in full', a
   assert.ok(!names.includes('beyond'))
 })
 
-test('completes names that the types of XState and of the kit allow', async () => {
+longTest('completes names that the types of XState and of the kit allow', async () => {
   const notebook = new Notebook()
   const texts = [
     ['guards', server.replace("guard: 'majority'", "guard: ''"), "guard: '", 'majority'],
@@ -177,7 +179,7 @@ test('completes names that the types of XState and of the kit allow', async () =
   }
 })
 
-test('explains completions and hovered names with their documentation', async () => {
+longTest('explains completions and hovered names with their documentation', async () => {
   const notebook = new Notebook()
   const double =
     '/**\n * Doubles, see {@link half}.\n * @param n what is doubled\n * @example double(1)\n */\nfunction double(n: number) { return n * 2 }'
@@ -200,7 +202,7 @@ test('explains completions and hovered names with their documentation', async ()
   assert.match(imported?.signature ?? '', /^function setup\(/)
 })
 
-test('a notebook has the types of the notebooks that it imports, also after a change', async () => {
+longTest('a notebook has the types of the notebooks that it imports, also after a change', async () => {
   const notebook = new Notebook()
   const other = join(dirname(notebook.path), 'lamp.protocol.md')
   const code =
@@ -222,7 +224,7 @@ test('a notebook has the types of the notebooks that it imports, also after a ch
   assert.deepEqual(await notebook.messages('b'), [])
 })
 
-test('an xstate beside the notebook wins over ours', async () => {
+longTest('an xstate beside the notebook wins over ours', async () => {
   const notebook = new Notebook()
   const own = join(dirname(notebook.path), 'node_modules/xstate')
   await mkdir(own, { recursive: true })
@@ -232,7 +234,7 @@ test('an xstate beside the notebook wins over ours', async () => {
   assert.deepEqual(await notebook.messages('a'), ["Type '9' is not assignable to type '8'."])
 })
 
-test('another version of xstate gets one sentence, also through a file', async () => {
+longTest('another version of xstate gets one sentence, also through a file', async () => {
   const notebook = new Notebook()
   await writeBeside(notebook, {
     'node_modules/xstate/package.json': '{ "version": "4.38.3" }',
@@ -246,7 +248,7 @@ test('another version of xstate gets one sentence, also through a file', async (
     assert.match((await notebook.messages(id)).join('\n'), /^.* uses XState 4\.38\.3, but .*$/)
 })
 
-test('aliases, JSX, assets and hidden machines have types', async () => {
+longTest('aliases, JSX, assets and hidden machines have types', async () => {
   const notebook = new Notebook()
   await writeBeside(notebook, {
     'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } } }',
@@ -263,7 +265,7 @@ const door = createMachine({ id: 'door' })`,
   assert.deepEqual(await notebook.messages('a'), [wrong, "Type 'string' is not assignable to type 'number'."])
 })
 
-test("Node's types are used where they are installed", async () => {
+longTest("Node's types are used where they are installed", async () => {
   const notebook = new Notebook()
   const own = join(dirname(notebook.path), 'node_modules/@types/node')
   await mkdir(own, { recursive: true })
@@ -291,7 +293,7 @@ test('an aborted question is not answered', async () => {
   assert.equal(await types.ask('hover', ...notebook.place('a', '\n'), AbortSignal.abort()), undefined)
 })
 
-test('a thread that dies is started again, a few times', async () => {
+longTest('a thread that dies is started again, a few times', async () => {
   const reported: string[] = []
   let last: () => void = () => {}
   const givenUp = new Promise<void>((resolve) => {

@@ -1,6 +1,5 @@
 /** A simulation whose scenario stays within the protocol takes no step that a check lacks. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import {
   type Protocol,
@@ -13,6 +12,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { simulate } from '../../../server/simulator/simulate.js'
 import { clockStart } from '../../../server/wire/text/times.js'
+import { longTest, test } from '../../effort.js'
 
 /** Judgements of the properties, in their order. */
 async function judged(of: unknown, options: SimulationOptions = {}): Promise<string[]> {
@@ -123,7 +123,7 @@ const clocks = (skew: number, isAllowed: (times: number[]) => boolean) =>
 
 const within = (most: number) => (times: number[]) => Math.max(...times) - Math.min(...times) <= most
 
-test('clocks use their skew, and leave it only if the scenario says so', async () => {
+longTest('clocks use their skew, and leave it only if the scenario says so', async () => {
   const long = { duration: 1000 }
   assert.deepEqual(await judged(clocks(0, within(0)), long), ['not violated'])
   assert.deepEqual(await judged(clocks(20, within(20)), long), ['not violated'])

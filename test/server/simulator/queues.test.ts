@@ -3,7 +3,6 @@
  * intervals.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import {
   constant,
@@ -22,6 +21,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { simulate } from '../../../server/simulator/simulate.js'
 import type { Interval } from '../../../server/wire/simulation/simulation.js'
+import { longTest, test } from '../../effort.js'
 import { station } from '../../models/servedJobs.js'
 import { sent } from './links.js'
 
@@ -65,7 +65,7 @@ test('M/M/1: time in the system is 1 / (mu - lambda)', async () => {
   agrees(metrics['queue of server1'], 0.8 ** 2 / (1 - 0.8), 0.2)
 })
 
-test('M/M/3: waiting follows the formula of Erlang', async () => {
+longTest('M/M/3: waiting follows the formula of Erlang', async () => {
   const metrics = await measured(24, { service: exponential(100), concurrency: 3 })
   const waits = (erlangC(3, 2.4) * 1000) / (30 - 24)
   agrees(metrics['time in queue of server1'], waits, 0.2)
@@ -73,19 +73,19 @@ test('M/M/3: waiting follows the formula of Erlang', async () => {
   agrees(metrics['busy at server1'], 2.4, 0.05)
 })
 
-test('M/D/1: constant service halves the waiting (Pollaczek and Khinchine)', async () => {
+longTest('M/D/1: constant service halves the waiting (Pollaczek and Khinchine)', async () => {
   const metrics = await measured(8, { service: constant(100) })
   agrees(metrics['time in queue of server1'], (0.8 * 100) / (2 * (1 - 0.8)), 0.15)
 })
 
-test('M/M/1/2: a full queue turns away (blocking formula)', async () => {
+longTest('M/M/1/2: a full queue turns away (blocking formula)', async () => {
   const metrics = await measured(10, { service: exponential(100), queue: 1 })
   // With load 1 and two places in all, each of the three states is equally likely.
   const offered = metrics['turned away'].mean + metrics.inputs.mean
   assert.ok(Math.abs(metrics['turned away'].mean / offered - 1 / 3) < 0.01)
 })
 
-test("Little's law: who is in the queue is the rate times the time in it", async () => {
+longTest("Little's law: who is in the queue is the rate times the time in it", async () => {
   const duration = seconds(2000)
   const metrics = await measured(7, { service: exponential(100) }, duration)
   const rate = metrics.inputs.mean / 1900

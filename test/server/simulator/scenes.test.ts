@@ -1,6 +1,5 @@
 /** Scenes of a run show its events, and long time series are shortened without losing their extreme values. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { protocol, seconds } from '../../../protocols/model/index.js'
@@ -9,7 +8,7 @@ import { simulate } from '../../../server/simulator/simulate.js'
 import { unpacked } from '../../../server/wire/simulation/parts.js'
 import { fates, type Scene } from '../../../server/wire/simulation/scene.js'
 import type { Picture, Ring } from '../../../server/wire/trace/picture.js'
-import { trials } from '../../effort.js'
+import { scaledTest, test, trials } from '../../effort.js'
 import { raftOf } from '../../models/raft.js'
 
 /** Simulates a crash of the leader. */
@@ -19,7 +18,7 @@ const withCrash = (raft: ReturnType<typeof raftOf>) =>
     timeline: ({ at }) => [at(seconds(15)).crash('leader').for(seconds(2))],
   })
 
-test('long time series keep their least and greatest values, each where it was', () => {
+scaledTest('long time series keep their least and greatest values, each where it was', () => {
   const values = fc.array(fc.option(fc.integer({ min: -1000, max: 1000 })), { minLength: 1, maxLength: 3000 })
   fc.assert(
     fc.property(values, (all) => {

@@ -3,9 +3,10 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { type TestContext, test } from 'node:test'
+import type { TestContext } from 'node:test'
 import type { RunDocument } from '../../../server/terminal/result.js'
 import { cli } from '../../bundles.js'
+import { longTest, test } from '../../effort.js'
 import { endless, pingPong } from '../execution/protocols.js'
 import * as program from './program.js'
 
@@ -55,7 +56,7 @@ function workspace(context: TestContext) {
 
 const asExpected = `await check(pingPong, { expect: { 'never done': 'violated' } })`
 
-test('frontiers have their place in the document and a code like checks', async (context) => {
+longTest('frontiers have their place in the document and a code like checks', async (context) => {
   const { write, json, run } = workspace(context)
   const least = (options: string) =>
     `import { frontier } from 'protocol-notebook'\nawait frontier(pingPong, { upTo: { loss: 1 }, ${options} })`
@@ -107,7 +108,7 @@ test('1: a violation that was not expected, and one that did not come', async (c
   assert.equal((await json('missed.protocol.md')).code, 1)
 })
 
-test('a run reports every ten seconds that it goes on, also if its output is a file', async (context) => {
+longTest('a run reports every ten seconds that it goes on, also if its output is a file', async (context) => {
   const { write, run } = workspace(context)
   write('slow.protocol.md', 'const before = 1', 'await new Promise((resolve) => setTimeout(resolve, 10_500))')
   const { code, errors } = await run('run', 'slow.protocol.md')
@@ -142,7 +143,7 @@ test('--traces: every trace is a file, in each format', async (context) => {
   assert.match(blocked.errors, /The traces cannot be written: /)
 })
 
-test('2: whatever is wrong with the input, each in one line with its place', async (context) => {
+longTest('2: whatever is wrong with the input, each in one line with its place', async (context) => {
   const { folder, write, writeText, run } = workspace(context)
   write('throws.protocol.md', 'const a = 1', 'function f() {\n  throw new Error("no")\n}\nf()', 'f')
   write('syntax.protocol.md', 'const a = 1\nconst b = ;')
@@ -245,7 +246,7 @@ test('simulate: the scenarios that a notebook declares, by their constants or na
   assert.equal((await json('clock.protocol.md')).code, 0)
 })
 
-test('3: a limit left a verdict unknown; but bad input and violations come first', async (context) => {
+longTest('3: a limit left a verdict unknown; but bad input and violations come first', async (context) => {
   const { write, json } = workspace(context)
   const limited = 'await check(counting, { depth: 10 })'
   write('limited.protocol.md', endless, limited)
@@ -261,7 +262,7 @@ test('3: a limit left a verdict unknown; but bad input and violations come first
   assert.equal((await json('limited.protocol.md', 'violated.protocol.md', 'throws.protocol.md')).code, 2)
 })
 
-test('3: the time that --timeout gives is a limit too', async (context) => {
+longTest('3: the time that --timeout gives is a limit too', async (context) => {
   const { folder, write, json } = workspace(context)
   write(
     'long.protocol.md',
@@ -325,7 +326,7 @@ test('--jobs: notebooks run at the same time, and print in their order', async (
   )
 })
 
-test('--watch: notebooks run again when they or an imported file change, until an interrupt', async (context) => {
+longTest('--watch: notebooks run again when they or an imported file change, until an interrupt', async (context) => {
   const { folder, writeText, write, start } = workspace(context)
   const seen = async (name: string) => {
     while (!existsSync(join(folder, name))) await new Promise((resolve) => setTimeout(resolve, 50))
@@ -375,7 +376,7 @@ test('the JSON document contains everything that the text shows', async (context
   ])
 })
 
-test('output of cells goes to the stream that they print to', async (context) => {
+longTest('output of cells goes to the stream that they print to', async (context) => {
   const { write, run } = workspace(context)
   write('prints.protocol.md', 'console.log("out")\nconsole.error("err")\n;({ shown: 1 })')
   const { out, errors } = await run('run', 'prints.protocol.md')
@@ -383,7 +384,7 @@ test('output of cells goes to the stream that they print to', async (context) =>
   assert.equal(errors, 'err\n')
 })
 
-test('memory is limited, and the message says so', async (context) => {
+longTest('memory is limited, and the message says so', async (context) => {
   const { write, run } = workspace(context)
   write('hog.protocol.md', 'const all: unknown[] = []\nfor (;;) all.push(Buffer.alloc(4e6, 1))')
   const { code, errors } = await run('run', '--memory', '100MB', 'hog.protocol.md')
@@ -391,7 +392,7 @@ test('memory is limited, and the message says so', async (context) => {
   assert.match(errors, /needed more than the kernel's 100 MB of memory/)
 })
 
-test('a reader that goes away is no error', async (context) => {
+longTest('a reader that goes away is no error', async (context) => {
   const { write, start } = workspace(context)
   write('good.protocol.md', pingPong, ...Array.from({ length: 20 }, () => asExpected))
   const { process: child, ended } = start(['run', 'good.protocol.md'])
@@ -408,7 +409,7 @@ test('help and version', async (context) => {
   assert.deepEqual(await run('--version'), { code: 0, out: `${version}\n`, errors: '' })
 })
 
-test('type errors are reported with their places, and fail the run where that is asked for', async (context) => {
+longTest('type errors are reported with their places, and fail the run where that is asked for', async (context) => {
   const { write, writeText, run } = workspace(context)
   writeText('limits.ts', 'export const most = 3\nconst least: number = "none"\n')
   write('typed.protocol.md', "import { most } from './limits.js'\nconst name: string = most\nprocess.pid > 0 && name")

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
 import { blocksOf, root } from '../../docs/pages.js'
-import { longTest } from '../../effort.js'
+import { effort, longTest, scaledTest } from '../../effort.js'
 import { run } from './program.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'init-'))
@@ -25,7 +25,7 @@ function assertHas(text: string, ...parts: string[]): void {
   for (const part of parts) assert.ok(text.includes(part), `${part} is missing in:\n${text}`)
 }
 
-test('the types of a machine give its input, its inputs and the outcomes of its actors', async () => {
+scaledTest('the types of a machine give its input, its inputs and the outcomes of its actors', async () => {
   const text = await notebookOf('shop.ts')
   assertHas(
     text,
@@ -38,11 +38,11 @@ test('the types of a machine give its input, its inputs and the outcomes of its 
     'context.items.length <= 3',
   )
   assert.doesNotMatch(text, /event: \{ type: '(ignored|review|packed|offline)'|parent:/)
-  const { code, out, errors } = await run('run', '--types', 'fail', at('shop.protocol.md'))
+  const { code, out, errors } = await run('run', '--types', effort('ignore', 'fail'), at('shop.protocol.md'))
   assert.equal(code, 0, out + errors)
 })
 
-test('without types, the code of a machine gives them', async () => {
+longTest('without types, the code of a machine gives them', async () => {
   assertHas(
     await notebookOf('login.js'),
     "input: () => ({ realm: 'realm' })",
@@ -63,7 +63,7 @@ longTest('the manual shows what init writes', async () => {
   assertHas(await notebookOf('order.ts'), cell.text.replace('./examples/', './'))
 })
 
-test('it takes the machine that uses the others, runs nothing, and overwrites nothing', async () => {
+longTest('it takes the machine that uses the others, runs nothing, and overwrites nothing', async () => {
   const source = `import { writeFileSync } from 'node:fs'
 import { createMachine } from 'xstate'
 writeFileSync(${JSON.stringify(at('ran'))}, '')

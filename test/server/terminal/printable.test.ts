@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { Terminal } from '../../../server/terminal/terminal.js'
 import { printableJson } from '../../../server/wire/text/printable.js'
-import { effort } from '../../effort.js'
+import { effort, scaledTest } from '../../effort.js'
 
 const unit = fc.constantFrom(':', '::', 'error::', '#', '##', 'vso', '[', ' ', '\n', '\r', '\x1b[2J', '\x9b', '\u202e')
 const obeyed = /^\s*::error|##(?:vso)?\[|[^\P{Cc}\n]|\u202e/mu
 
-test("a user's text commands no terminal and no CI service, however it is cut into pieces", () => {
+scaledTest("a user's text commands no terminal and no CI service, however it is cut into pieces", () => {
   fc.assert(
     fc.property(fc.array(fc.string({ unit, maxLength: 4 })), (pieces) => {
       const printed = { out: '', errors: '' }

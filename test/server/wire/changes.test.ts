@@ -51,12 +51,15 @@ test('changes are followed into Maps; a Set gains and loses', () => {
 test('removing and adding the reported items turns the old list into the new one', () => {
   const items = fc.array(fc.integer({ min: 0, max: 4 }), { maxLength: 8 })
   const counted = (all: readonly JsonValue[]) => [...all].map(String).sort()
+  const counts = { compared: 0, skipped: 0 }
   fc.assert(
     fc.property(items, items, (before, after) => {
       for (const { taken, put } of changesBetween(before, after, 'all')) {
+        counts[taken && put ? 'compared' : 'skipped']++
         if (taken && put) assert.deepEqual(counted([...before, ...put]), counted([...after, ...taken]))
       }
     }),
     { seed: 1 },
   )
+  assert.deepEqual(counts, { compared: 36, skipped: 333 })
 })

@@ -39,15 +39,19 @@ test('every other spelling of a path or an address means the same file', () => {
   ]
   for (const [path, ...others] of spellings)
     for (const other of others) assert.equal(fileKey(other), fileKey(path), other)
+  const counts = { compared: 0, skipped: 0 }
   fc.assert(
     fc.property(fc.array(fc.string({ unit: 'grapheme', minLength: 1 }), { minLength: 1 }), (names) => {
       const path = `/${names.map((name) => name.replace(/[\0/]/g, '_')).join('/')}`
-      fc.pre(!/^\/[a-z]:|\/\.{1,2}(\/|$)|\\/i.test(path))
+      const isPlain = !/^\/[a-z]:|\/\.{1,2}(\/|$)|\\/i.test(path)
+      counts[isPlain ? 'compared' : 'skipped']++
+      fc.pre(isPlain)
       assert.equal(filePath(fileAddress(path)), path)
       assert.equal(fileKey(pathToFileURL(path).href), fileKey(path))
     }),
     { seed: 1 },
   )
+  assert.deepEqual(counts, { compared: 100, skipped: 0 })
 })
 
 test('addresses that are no files have no path', () => {

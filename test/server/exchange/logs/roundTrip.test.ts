@@ -1,6 +1,5 @@
 /** An exported trace can be read again: every format gives the same run, and a changed file is detected. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { ProtocolError } from '../../../../protocols/model/index.js'
@@ -12,7 +11,7 @@ import { logReportOf } from '../../../../server/exchange/logs/logTrace.js'
 import { readLog } from '../../../../server/exchange/logs/readLog.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
-import { trials } from '../../../effort.js'
+import { effort, scaledTest, test, trials } from '../../../effort.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { request } from '../traces.js'
 
@@ -50,19 +49,20 @@ test('every trace of a check is the same run again, in every format that is read
   assert.equal(await roundTrips(request as unknown as Protocol, report), 12)
 })
 
-test('so are traces of random protocols', async () => {
-  let count = 0
+scaledTest('so are traces of random protocols', async () => {
+  const counts = { roundTrips: 0, refusedProtocols: 0 }
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     try {
       const protocol = protocolOf(spec) as unknown as Protocol
-      count += await roundTrips(protocol, (await check(protocol, { states: 300 })) as CheckReport)
+      counts.roundTrips += await roundTrips(protocol, (await check(protocol, { states: 300 })) as CheckReport)
     } catch (error) {
       // some random protocols cannot be checked
       if (!(error instanceof ProtocolError)) throw error
+      counts.refusedProtocols++
     }
   })
   await fc.assert(property, { numRuns: trials(25), seed: 7 })
-  assert.ok(count > 0)
+  assert.deepEqual(counts, effort({ roundTrips: 20, refusedProtocols: 0 }, { roundTrips: 68, refusedProtocols: 1 }))
 })
 
 test('an entry that was tampered with is the first that the model does not allow', async () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { appendFileSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type TestContext, test } from 'node:test'
+import type { TestContext } from 'node:test'
 import { setup } from 'xstate'
 import { kvMap } from '../../../../protocols/library/index.js'
 import { protocol } from '../../../../protocols/model/index.js'
@@ -11,6 +11,7 @@ import { answersFit, explains } from '../../../../server/conformance/claims.js'
 import { conforms, type LogOptions } from '../../../../server/conformance/index.js'
 import { openLog } from '../../../../server/execution/logs/openLog.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
+import { longTest, test } from '../../../effort.js'
 import { client, server } from '../../../models/retry.js'
 
 const idle = setup({}).createMachine({})
@@ -82,7 +83,7 @@ test('a log is followed from before it exists, through half written lines, until
   assert.match(report.properties[explains].text, /so far: all 4 entries of run\.jsonl can happen/)
 })
 
-test('the first entry that the model does not allow ends it, with its line', async (context) => {
+longTest('the first entry that the model does not allow ends it, with its line', async (context) => {
   const file = newLog(context)
   writeFileSync(file, lines(work(1), patience))
   const wrong = () => appendFileSync(file, lines(work(1)))
@@ -131,7 +132,7 @@ test('a message that has waited for long can still arrive', async (context) => {
   assert.match(report.properties[explains].text, /so far: all 301 entries of run\.jsonl/)
 })
 
-test('a log goes on in the next file, and begins anew if the system was started again', async (context) => {
+longTest('a log goes on in the next file, and begins anew if the system was started again', async (context) => {
   const file = newLog(context)
   writeFileSync(file, lines(work(1), patience))
   const rotated = () => {
@@ -163,7 +164,7 @@ test('a log may be written as UTF-16', async (context) => {
   assert.equal(report.properties[explains].verdict, 'holds')
 })
 
-test('operations are judged as they come, however many there were', async (context) => {
+longTest('operations are judged as they come, however many there were', async (context) => {
   const file = newLog(context)
   const operation = (process: string, time: number, asked: object, result?: unknown) => [
     { process, type: 'invoke', operation: { key: 'a', ...asked }, time },

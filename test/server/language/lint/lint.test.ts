@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { test } from 'node:test'
 import { isIgnored, type Problem, problemsIn } from '../../../../server/language/lint/lint.js'
 import { rules } from '../../../../server/language/lint/rules.js'
 import { indexMachines } from '../../../../server/language/machines/machineIndex.js'
+import { longTest, test } from '../../../effort.js'
 import { render, textOf } from '../carets.js'
 import { cellsIn, cellsOf, findParts, gallery } from '../machines/gallery.js'
 
@@ -57,7 +57,7 @@ test('PN114 counts the vote that a node gives itself', () => {
   assert.deepEqual(warnings('context.votes.length * 2 + 1 > context.peers.length + 1'), ['With 4 nodes, 2 are enough'])
 })
 
-test('in the gallery, only the intended mistakes have warnings', () => {
+longTest('in the gallery, only the intended mistakes have warnings', () => {
   const found = gallery.flatMap((notebook) => {
     const cells = cellsOf(notebook)
     // A notebook need not use all of a file that it shares with another one.

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import type { CellSource } from '../../../../server/language/cells.js'
 import { indexMachines, type MachineIndex, ParsedTexts } from '../../../../server/language/machines/machineIndex.js'
-import { trials } from '../../../effort.js'
+import { scaledTest, trials } from '../../../effort.js'
 import { cellsOf, gallery } from './gallery.js'
 import { placesIn } from './indexTexts.js'
 
@@ -36,7 +35,7 @@ const broken = fc
     return cells
   })
 
-test('broken code: never an exception, and every place lies in its text', () => {
+scaledTest('broken code: never an exception, and every place lies in its text', () => {
   fc.assert(
     fc.property(broken, (cells) => {
       const texts = new Map(cells.map(({ id, text }) => [id, text]))
@@ -49,7 +48,7 @@ test('broken code: never an exception, and every place lies in its text', () => 
   )
 })
 
-test('an index made after edits is the index made from nothing', () => {
+scaledTest('an index made after edits is the index made from nothing', () => {
   const texts = new ParsedTexts()
   const plain = (index: MachineIndex) =>
     placesIn(index).map((place) =>

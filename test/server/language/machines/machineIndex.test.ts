@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { libraryFiles } from '../../../../server/language/machines/libraryFiles.js'
 import { indexMachines } from '../../../../server/language/machines/machineIndex.js'
 import {
@@ -13,6 +12,7 @@ import {
 } from '../../../../server/language/machines/messages.js'
 import type { Place } from '../../../../server/language/machines/reading/place.js'
 import { codeOf } from '../../../../server/language/notebookFile.js'
+import { longTest, test } from '../../../effort.js'
 import { cellsIn, cellsOf, findParts, gallery, parts } from './gallery.js'
 import { effectText, machineNamed, outline, placesIn } from './indexTexts.js'
 
@@ -92,7 +92,7 @@ test('declarations and uses of names in Raft', () => {
   )
 })
 
-test('every notebook of the gallery is understood in full', () => {
+longTest('every notebook of the gallery is understood in full', () => {
   for (const name of gallery) {
     const found = indexMachines(cellsOf(name), findParts)
     assert.deepEqual(found.unfollowed, [], name)
@@ -129,7 +129,7 @@ test('the machines of the library are read like those of the author', () => {
   })
 })
 
-test('the text at a name is the name', () => {
+longTest('the text at a name is the name', () => {
   for (const name of gallery) {
     const cells = cellsOf(name)
     const found = indexMachines(cells)

@@ -1,0 +1,65 @@
+/** `doubt` in a kernel: imported files, source lines and threads. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { NotebookSession } from '../../../server/execution/session.js'
+import type { CellOutput } from '../../../server/wire/output.js'
+import { root } from '../../docs/pages.js'
+
+const rules = `type Level = number
+
+export function fits(n: Level): boolean {
+  return n <= 1000
+}`
+const cell = `import { doubt, protocol } from 'protocol-notebook'
+import { assign, createMachine } from 'xstate'
+import { fits } from './rules.js'
+const add = {
+  guard: 'hasRoom',
+  actions: assign(({ context }) => ({ n: context.n + 1 })),
+}
+const machine = createMachine({ context: { n: 0 }, on: { add } }, { guards: { hasRoom: ({ context }) => fits(context.n + 1) } })
+const tank = protocol({
+  name: 'Tank',
+  nodes: { tank: { machine } },
+  inputs: { tank: [{ event: { type: 'add' }, max: 'unbounded' }] },
+  properties: ({ always }) => ({ fits: always(({ tank }) => fits(tank[0].context.n)) }),
+})
+for (const threads of [1, 2]) await doubt(tank, { threads, expect: [], faults: false })`
+
+test('mutants of cells and imported files have their lines, with any number of threads', async (context) => {
+  const folder = mkdtempSync(join(tmpdir(), 'doubt me '))
+  writeFileSync(join(folder, 'rules.ts'), rules)
+  const outputs: CellOutput[] = []
+  const session = new NotebookSession(
+    {
+      kernelPath: join(root, 'out/server/kernel.js'),
+      notebook: 'tank',
+      folder,
+      memoryLimitBytes: 2 ** 31,
+      trusted: () => true,
+    },
+    { output: (_, output) => outputs.push(output), started() {}, progress() {}, ended() {}, status() {}, stale() {} },
+  )
+  context.after(async () => {
+    await session.dispose()
+    rmSync(folder, { recursive: true })
+  })
+  const id = 'vscode-notebook-cell:/my%20notes/tank.protocol.md#W0sZmlsZQ%3D%3D'
+  await session.run([{ id, text: cell }], [id])
+  const expected = [
+    ['comparison', 'survived', false, 3],
+    ['action', 'survived', true, 5],
+    ['guard', 'killed', true, 4],
+  ]
+  assert.deepEqual(
+    outputs.map((each) =>
+      each.type === 'doubt'
+        ? each.report.mutants.map(({ kind, outcome, at }) => [kind, outcome, at?.uri === id, at?.line])
+        : each,
+    ),
+    [expected, expected],
+  )
+})

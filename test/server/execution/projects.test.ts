@@ -1,0 +1,331 @@
+/** Files of a project load as they are, with what their `tsconfig.json` and their bundler let them use. */
+import assert from 'node:assert/strict'
+import { mkdirSync, symlinkSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import type { TestContext } from 'node:test'
+import { longTest, test } from '../../effort.js'
+import { Recording } from './recording.js'
+
+type Files = { readonly [path: string]: string | object }
+
+/** A text that begins with `->` is a link to that folder. */
+async function run(context: TestContext, files: Files, ...cells: string[]): Promise<Recording> {
+  const notebook = new Recording(context)
+  for (const [name, content] of Object.entries(files)) {
+    const path = join(notebook.folder, name)
+    const text = typeof content === 'string' ? content : JSON.stringify(content)
+    mkdirSync(dirname(path), { recursive: true })
+    if (text.startsWith('->')) symlinkSync(join(notebook.folder, text.slice(2)), path, 'junction')
+    else notebook.write(name, text)
+  }
+  notebook.edit(cells)
+  await notebook.run()
+  return notebook
+}
+
+/** The `values` that the code declares. */
+async function valuesOf(context: TestContext, files: Files, code: string): Promise<unknown> {
+  const notebook = await run(context, files, `${code}\nconsole.log(JSON.stringify(values))`)
+  assert.deepEqual(notebook.errors, [])
+  return JSON.parse(notebook.printed)
+}
+
+test('each file has the aliases of its own project', async (context) => {
+  const files = {
+    'tsconfig.json': { files: [], references: [{ path: './tsconfig.node.json' }, { path: './tsconfig.app.json' }] },
+    'tsconfig.node.json': { include: ['vite.config.ts'] },
+    'tsconfig.app.json': { extends: './configs/base', include: ['src'] },
+    'configs/base.json': '{ /* with comments */ "compilerOptions": { "paths": { "@/*": ["../no/*", "../src/*"] } } }',
+    'src/door.ts': "export { name } from '@/names'\nexport { other, events } from '../other/main.js'",
+    'src/names/index.tsx': "export const name = 'app'",
+    'other/jsconfig.json': { compilerOptions: { baseUrl: 'lib', paths: { '@/*': ['*'] } } },
+    'other/main.js': "export { name as other } from '@/names'\nexport { events } from 'events'",
+    'other/lib/names.jsx': "export const name = 'other'",
+    'other/lib/events.ts': "export const events = 'own'",
+  }
+  const code = "import { name, other, events } from '@/door'\nconst values = [name, other, events]"
+  assert.deepEqual(await valuesOf(context, files, code), ['app', 'other', 'own'])
+})
+
+longTest('a change of tsconfig.json counts at the next run', async (context) => {
+  const config = (file: string) => JSON.stringify({ compilerOptions: { paths: { name: [file] } } })
+  const files = {
+    'tsconfig.json': config('./a.ts'),
+    'door.ts': "export { default } from 'name'",
+    'a.ts': 'export default 1',
+    'b.ts': 'export default 2',
+  }
+  const notebook = await run(context, files, "import name from './door'\nname")
+  assert.deepEqual(notebook.texts, ['1'])
+  notebook.write('tsconfig.json', config('./b.ts'))
+  await notebook.run()
+  assert.equal(notebook.texts.at(-1), '2')
+})
+
+test('subpath imports, and packages of a workspace that export their sources', async (context) => {
+  const files = {
+    'package.json': { imports: { '#lib/*': './lib/*.ts' } },
+    'tsconfig.json': { compilerOptions: { customConditions: ['source'] } },
+    'lib/one.ts': 'export const one: number = 1',
+    'packages/a/package.json': { name: '@acme/a', exports: { source: './src/index.ts', default: './dist/index.js' } },
+    'packages/a/src/index.ts': "export { two } from 'b'",
+    'packages/b/package.json': { name: 'b', main: 'main.ts' },
+    'packages/b/main.ts': 'export const two: number = 2',
+    'packages/a/node_modules/b': '->packages/b',
+    'node_modules/@acme/a': '->packages/a',
+  }
+  const code = "import { one } from '#lib/one'\nimport { two } from '@acme/a'\nconst values = [one, two]"
+  assert.deepEqual(await valuesOf(context, files, code), [1, 2])
+})
+
+longTest('packages that only `require` or a bundler can load', async (context) => {
+  const files = {
+    'node_modules/tools/package.json': {},
+    'node_modules/tools/twice.js': 'module.exports = (n) => 2 * n',
+    'node_modules/required/package.json': { exports: { require: './main.js' } },
+    'node_modules/required/main.js': 'exports.one = 1',
+    'node_modules/loose/package.json': { type: 'module', exports: { '.': './main.js', './css': './a.css' } },
+    'node_modules/loose/main.js': "import './a.css'\nexport * from './inner'",
+    'node_modules/loose/inner.js': 'export const three = 3',
+    'node_modules/loose/a.css': 'a { color: red }',
+    'node_modules/sources/package.json': { main: 'main.ts' },
+    'node_modules/sources/main.ts': 'export const four: number = 4',
+    'old.cjs': "module.exports = require('tools/twice')(3)",
+  }
+  const code = `import twice from 'tools/twice'
+import { one } from 'required'
+import { three } from 'loose'
+import 'loose/css'
+import { four } from 'sources'
+import six from './old.cjs'
+const values = [one, twice(1), three, four, six]`
+  assert.deepEqual(await valuesOf(context, files, code), [1, 2, 3, 4, 6])
+})
+
+test('JSX, decorators and class fields mean what the project says', async (context) => {
+  const files = {
+    'plain/view.tsx': 'export const View = () => <b>no React is installed</b>\nexport const one = 1',
+    'classic/tsconfig.json': { compilerOptions: { jsx: 'react', jsxFactory: 'h' } },
+    'classic/view.tsx': 'const h = (tag: string) => tag\nexport const tag = <b />',
+    'standard.ts': `let kind
+const noted = (_: unknown, context: DecoratorContext) => { kind = context.kind }
+class Door { @noted open() {} }
+export { kind }`,
+    'nest/tsconfig.json': { compilerOptions: { experimentalDecorators: true, target: 'ES2021' } },
+    'nest/door.ts': `export let place
+const Inject = (_: object, __: unknown, index: number) => { place = index }
+export class Door { twice = 2 * this.size; constructor(@Inject readonly size: number) {} }`,
+  }
+  const code = `import { one } from './plain/view'
+import { tag } from './classic/view.js'
+import { kind } from './standard'
+import { Door, place } from './nest/door'
+const values = [one, tag, kind, place, new Door(2).twice]`
+  assert.deepEqual(await valuesOf(context, files, code), [1, 'b', 'method', 0, 4])
+})
+
+longTest('styles, assets, data and import.meta', async (context) => {
+  const files = {
+    'tsconfig.json': { compilerOptions: { paths: { '~/*': ['./*'] } } },
+    'a.scss': 'a { b: c }',
+    'a.module.css': '.open { b: c }',
+    'logo.svg': '<svg/>',
+    'notes.md': 'text',
+    'sizes.json': [1, 2],
+    'Door.vue': '<template />',
+    'query.graphql': '{ door }',
+    'door.ts': `import '~/a.scss'
+import styles from '~/a.module.css'
+import * as named from './a.module.css'
+import logo from './logo.svg'
+import drawing from '~/logo.svg?raw'
+import address from './a.scss?url'
+import notes from './notes.md?raw'
+import sizes from './sizes'
+import query from './query.graphql'
+import { createRequire } from 'node:module'
+export { default as Door } from './Door.vue'
+export const later = () => query
+const require = createRequire(import.meta.url)
+const __dirname = require('node:path').basename(import.meta.url)
+export const values = [styles.open, named.open, logo, drawing, address, notes, sizes, __dirname,
+  (await import('./sizes.json')).default, import.meta.env.PROD, import.meta.env.VITE_NONE ?? 'none']`,
+  }
+  assert.deepEqual(await valuesOf(context, files, "import { values } from './door'"), [
+    ...['open', 'open', '/logo.svg', '<svg/>', '/a.scss', 'text', [1, 2], 'door.ts', [1, 2], true, 'none'],
+  ])
+})
+
+longTest('types may be imported and exported without `type`', async (context) => {
+  const files = {
+    'tsconfig.json': { compilerOptions: { verbatimModuleSyntax: true } },
+    'shapes.d.ts': 'export interface Shape {}',
+    'door.ts': `import { Client } from 'not-installed'
+export { Shape } from './shapes'
+export * from './shapes'
+export const values: Client = [1]`,
+  }
+  assert.deepEqual(await valuesOf(context, files, "import { values } from './door'"), [1])
+})
+
+longTest('a file in a circle sees what has run before it, and declared functions', async (context) => {
+  const files = {
+    'index.ts': "export * from './names'\nexport * from './door'\nexport default function two() { return 2 }",
+    'names.ts': 'export const one = 1',
+    'door.ts': "import two, { one } from '.'\nexport const values = [one, two()]",
+  }
+  assert.deepEqual(await valuesOf(context, files, "import { values } from './index'"), [1, 2])
+})
+
+longTest('only a name that can be nothing but a package is to be installed', async (context) => {
+  const files = {
+    'tsconfig.json': { compilerOptions: { baseUrl: '.', paths: { 'shared/*': ['./lib/*'] } } },
+    'src/door.ts': "\nimport 'src/nothing'",
+    'node_modules/unbuilt/package.json': { exports: './dist/index.js' },
+  }
+  const names = ['./src/door', 'shared/nothing', '@/nothing', '#nothing', '$lib/nothing', 'unbuilt']
+  const { errors } = await run(context, files, ...names.map((name) => `import '${name}'`))
+  const wanted = [/"baseUrl"/, /the alias "shared\/\*"/, /add it to "paths"/, /"imports"/, /add it to "paths"/, /Build/]
+  wanted.forEach((pattern, index) => {
+    assert.match(errors[index].message, pattern)
+    assert.doesNotMatch(errors[index].message, /npm install/)
+  })
+  const [inFile, inCell] = errors[0].frames.map(({ position }) => position)
+  assert.match(inFile?.uri ?? '', /door\.ts$/)
+  assert.deepEqual([inFile?.line, inCell?.line], [1, 0])
+})
+
+test('each file has the XState of its own package, and another version is refused', async (context) => {
+  const xstate = (folder: string, version: string) => ({
+    [`${folder}/node_modules/xstate/package.json`]: { version },
+    [`${folder}/node_modules/xstate/index.js`]: `exports.version = '${version}'`,
+    [`${folder}/door.ts`]: "export { version } from 'xstate'",
+  })
+  const versions = ['5.31.0', '4.38.3', '5.0.0-beta.54', '6.0.0-alpha.52']
+  const files = Object.assign({}, ...versions.map((version) => xstate(version, version)))
+  const cells = versions.map((version) => `import { version } from './${version}/door'\nversion`)
+  const { texts, errors } = await run(context, files, ...cells)
+  assert.match(texts.join(), /^'?5\.31\.0'?$/)
+  assert.deepEqual(
+    errors.map(
+      ({ message }) => /uses XState (\S+), but Protocol Notebook supports only XState 5, from/.exec(message)?.[1],
+    ),
+    versions.slice(1),
+  )
+})
+
+test('a machine need not be exported, and a file does not run it', async (context) => {
+  const files = {
+    'door.ts': `import { createActor, createMachine, fromPromise, toPromise } from 'xstate'
+export const happened: string[] = []
+const door = createMachine({ id: 'door', invoke: { src: fromPromise(async () => happened.push('request')) } })
+export const actor = createActor(door).start()
+createActor(door).start()
+actor.start()
+happened.push('other')
+await toPromise(actor)`,
+    'server.ts': `import { createMachine } from 'xstate'
+const machine = createMachine({ id: 'served' })
+await serve({ services: [machine] })`,
+    'helper.ts': `import { createMachine } from 'xstate'
+import { protocol } from 'protocol-notebook'
+export const seen: string[] = []
+const machine = createMachine({})
+await seen.push(protocol({ name: 'Helper', nodes: { p: { machine } } }).name)`,
+    'computed.ts': `import { createActor, createMachine } from 'xstate'
+const actor = createActor(createMachine({ initial: 'a', states: { a: { on: { go: 'b' } }, b: {} } })).start()
+actor.send({ type: 'go' })
+export const { value } = actor.getSnapshot()`,
+  }
+  const code = `import { door, happened } from './door'
+import { machine } from './server'
+import { value } from './computed'
+import { seen } from './helper'
+JSON.stringify([door.id, happened, machine.id, value, seen])`
+  const { texts, errors, printed } = await run(context, files, code)
+  assert.deepEqual(errors, [])
+  assert.match(texts.join(), /\["door",\["other"\],"served","b",\["Helper"\]\]/)
+  assert.deepEqual(printed.match(/\w+\.ts that runs an actor, from line \d+/g), [
+    'door.ts that runs an actor, from line 4',
+    'server.ts that runs an actor, from line 3',
+  ])
+})
+
+longTest('a notebook gets the JavaScript file that it names', async (context) => {
+  const files = {
+    'a.js': "export default 'js'",
+    'a.ts': "export default 'ts'",
+    'b.ts': "export { default } from './a.js'",
+  }
+  const code = "import a from './a.js'\nimport b from './b.js'\nconst values = [a, b]"
+  assert.deepEqual(await valuesOf(context, files, code), ['js', 'ts'])
+})
+
+longTest('an action that calls the default export of node:assert runs', async (context) => {
+  const code = `import assert from 'node:assert'
+import { createMachine } from 'xstate'
+import { check, protocol } from 'protocol-notebook'
+const machine = createMachine({ entry: () => assert(false) })
+const asserting = protocol({ name: 'Asserting', nodes: { p: { machine } }, properties: ({ always }) => ({ any: always(() => true) }) })
+const values = (await check(asserting, { threads: 1 })).verdict`
+  assert.equal(await valuesOf(context, {}, code), 'violated')
+})
+
+longTest('a file that needs a browser fails only where it is used', async (context) => {
+  const files = {
+    'router.ts': 'export const size = 1\nexport const router = document.body',
+    'door.ts': "import { size } from './router'\nexport const one = 1\nexport const later = () => size",
+    'bare.ts': "import './router'",
+    'eager.ts': "import { size } from './router'\nexport const twice = 2 * size",
+  }
+  const cells = [
+    "import { one, later } from './door'\none",
+    'later()',
+    "import './eager'",
+    "import './bare'",
+    "import './router'",
+  ]
+  const { texts, errors } = await run(context, files, ...cells)
+  assert.match(texts[0], /^Going on without .*router\.ts.*document is not defined \(.*router\.ts:2\)/)
+  assert.equal(texts[1], '1')
+  assert.match(errors[0].message, /^"size" of .*router\.ts is used, but .*document is not defined/)
+  assert.deepEqual(
+    errors.slice(1).map(({ message }) => message),
+    Array(3).fill('document is not defined'),
+  )
+})
+
+longTest('a check gets past a file that needs a browser, and past a function that is a proxy', async (context) => {
+  const files = {
+    'router.ts': 'export const router = document.body',
+    'door.ts': `import { assign, createMachine } from 'xstate'
+import { router } from './router'
+const styled = new Proxy(() => 1, { get: () => ({}) })
+export const door = createMachine({
+  context: { names: [] },
+  on: {
+    go: { actions: [assign({ names: ({ event }) => event.names }), () => router.navigate('/')] },
+    never: { guard: () => styled.div !== undefined },
+  },
+})`,
+  }
+  const code = `import { check, protocol } from 'protocol-notebook'
+import { door } from './door'
+const { verdict } = await check(protocol({
+  name: 'Door',
+  nodes: { door: { machine: door } },
+  inputs: { door: [{ event: { type: 'go', names: ['a'] }, max: 2 }] },
+  properties: ({ noUnhandledError }) => ({ fine: noUnhandledError() }),
+}), { threads: 1 })
+console.log('verdict:', verdict)`
+  const { errors, printed } = await run(context, files, code)
+  assert.deepEqual(errors, [])
+  assert.match(printed, /verdict: holds/)
+})
+
+longTest('work that a file starts for a browser does not end the kernel', async (context) => {
+  const files = { 'door.ts': 'void (async () => chrome.storage)()' }
+  const notebook = await run(context, files, "import './door'\nawait new Promise((done) => setTimeout(done))", '1')
+  assert.deepEqual(notebook.errors, [])
+  assert.match(notebook.printed, /chrome is not defined/)
+})
