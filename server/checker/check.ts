@@ -42,6 +42,7 @@ import { type HunterPool, huntTogether } from './hunting/together.js'
 import { reportOf, withVerdicts, withWarnings } from './report.js'
 import { shownRuns } from './runs/shownRuns.js'
 import { probedText } from './sentences.js'
+import { forCheck, ignoredByCheck } from './sharedOptions.js'
 import { withSymmetry } from './symmetryGain.js'
 import type { Decide } from './ticks/laterSearches.js'
 import { exhaustive, Premises } from './ticks/premises.js'
@@ -105,8 +106,9 @@ async function noMachines(): Promise<undefined> {
 export async function checkWith<R extends Machines, P extends string>(
   helpers: Partial<Helpers>,
   protocol: Protocol<R, P>,
-  options: CheckOptions<NoInfer<P>>,
+  given: CheckOptions<NoInfer<P>>,
 ): Promise<CheckReport<P>> {
+  const options = forCheck(given)
   validateOptions<CheckOptions>(
     `The check of "${protocol.name}"`,
     options,
@@ -121,6 +123,7 @@ export async function checkWith<R extends Machines, P extends string>(
   let cluster: Cluster | undefined
   const machines = async () => (cluster ??= await (helpers.machines ?? noMachines)())
   const { warnings = new Set<string>(), untilViolation } = helpers
+  for (const warning of ignoredByCheck(given)) warnings.add(warning)
   const { reductions } = options
   const decide: Decide = (variant, wanted, premises) =>
     inRealTime(

@@ -1,5 +1,6 @@
 /** `simulate` and `sweep`: run a protocol in virtual time, judge its properties and measure it. */
 
+export { cellModules, cellScripts } from '../semantics/index.js'
 export { DistantRunner, serve } from './campaign/port.js'
 export type { OtherMachines, ThreadPool } from './campaign/runner.js'
 export type { Result } from './campaign/work.js'

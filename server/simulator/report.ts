@@ -1,6 +1,7 @@
 /** The report of a simulation, made from the tally of its runs. */
 
 import type { Property } from '../../protocols/model/index.js'
+import { ignoredBySimulation } from '../checker/index.js'
 import { isImplied } from '../properties/index.js'
 import { machinesOf } from '../traces/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
@@ -44,6 +45,7 @@ export function reportOf(setting: Setting, tally: Tally, parts: ReportParts): Si
   const properties = Object.fromEntries(
     kinds.map(([name, kind]) => [name, propertyOf(setting, tally, parts, name, kind)]),
   )
+  const warnings = [...[...tally.warnings].sort(), ...ignoredBySimulation(options)]
   return {
     type: 'simulation',
     version: 1,
@@ -52,6 +54,7 @@ export function reportOf(setting: Setting, tally: Tally, parts: ReportParts): Si
     seed: listed[0].seed,
     duration: setting.duration / 1000,
     world: worldOf(setting),
+    ...(warnings.length > 0 && { warnings }),
     asExpected: Object.values(properties).every(({ asExpected }) => asExpected),
     properties,
     run: shown,

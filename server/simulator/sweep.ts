@@ -63,6 +63,7 @@ export async function sweep<R extends Machines, P extends string, const V>(
   const protocols = new Set<string>()
   /** Names of the properties about unhandled errors. A point lists the implicit one only if a run violates it. */
   const implied = new Set<string>()
+  const warnings = new Set<string>()
   let world: readonly string[] | undefined
   for (const [index, [label, value]] of all.entries()) {
     const point = pointOf(protocol, options, index)
@@ -74,6 +75,7 @@ export async function sweep<R extends Machines, P extends string, const V>(
     })
     for (const name of counted) allCounted.add(name)
     for (const [name, { kind }] of Object.entries(report.properties)) if (kind === 'noUnhandledError') implied.add(name)
+    for (const warning of report.warnings ?? []) warnings.add(warning)
     protocols.add(point.protocol.name)
     world = (world ?? report.world).filter((phrase) => report.world.includes(phrase))
     points.push({
@@ -94,6 +96,7 @@ export async function sweep<R extends Machines, P extends string, const V>(
     ...{ type: 'sweep', version: 1, protocol: nameOf(protocol.name, [...protocols]), parameter },
     ...(title && { name: title }),
     ...(world && world.length > 0 && { world }),
+    ...(warnings.size > 0 && { warnings: [...warnings] }),
     points: points.map((point) => withViolations(withRoles(completed(point, allCounted), points), implied)),
   }
 }

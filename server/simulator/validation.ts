@@ -23,6 +23,7 @@ import {
   whole,
 } from '../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
+import { forSimulation } from '../checker/index.js'
 import type { Options } from './setting.js'
 
 /**
@@ -31,12 +32,14 @@ import type { Options } from './setting.js'
  */
 export function validateSimulation(protocol: Protocol, options: Options): void {
   const where = `The simulation of "${protocol.name}"`
-  validateOptions<AllOptions>(where, options, simulationFields(protocol, options))
+  validateOptions<AllOptions>(where, forSimulation(where, protocol, options), simulationFields(protocol, options))
 }
 
 /** @throws ProtocolError if an option is unknown; the simulation of each point checks the values */
-export const validateSweep = (protocol: Protocol, options: object): void =>
-  validateNames(`The sweep of "${protocol.name}"`, protocol, options, ['name', 'parameter', 'values', 'at'])
+export function validateSweep(protocol: Protocol, options: object): void {
+  const where = `The sweep of "${protocol.name}"`
+  validateNames(where, protocol, forSimulation(where, protocol, options), ['name', 'parameter', 'values', 'at'])
+}
 
 /**
  * @param others option names that are allowed in addition to those of `simulate`

@@ -6,6 +6,7 @@ import { LazyPlots } from '../plots/LazyPlots.js'
 import { Assumptions } from '../report/frame/Assumptions.js'
 import { Details } from '../report/frame/Details.js'
 import { Heading } from '../report/frame/Heading.js'
+import { Warnings } from '../report/frame/Warnings.js'
 import { listed } from '../report/headline.js'
 
 export function SweepView({ report }: { report: SweepReport }) {
@@ -25,6 +26,7 @@ export function SweepView({ report }: { report: SweepReport }) {
       >
         {l10n.t('{0} by {1}', name ?? protocol, parameter)}
       </Heading>
+      <Warnings texts={report.warnings ?? []} />
       <div class="pn-results">
         <LazyPlots value={report} />
         <Details>

@@ -46,7 +46,7 @@ export interface ThreadStart {
 }
 
 export const otherValues =
-  'The protocol or the options have other values in another thread. Does a cell change an object of another cell, or read the clock, a file or a random number?'
+  'The protocol or the options have other values in another thread. Does a cell change an object of another cell, or read the clock, a file or a random number? Does an action change a variable?'
 
 /** Serves the kernel that started this thread. */
 export function startThread(): void {

@@ -11,6 +11,7 @@ import { Script } from 'node:vm'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { FoundFile } from '../../language/project/findImport.js'
 import { type XStateCopy, xstateAt } from '../../language/project/xstateCopy.js'
+import { cellModules, cellScripts } from '../../simulator/index.js'
 import { registerInstrumented } from '../../traces/index.js'
 import { fileAddress } from '../../wire/editor/fileAddress.js'
 import type { CompiledCell, CompiledModule, Meaning, ReadFile } from '../kernel/kernelMessages.js'
@@ -79,9 +80,14 @@ export class Modules {
   ): Promise<Exports> {
     const { id, label } = cell
     registerScript(id, cell, id, label.replace(/ \(.*/, ''))
-    const load = async (specifier: string) =>
-      cells(specifier) ?? this.#load(specifier, this.#notebook, (file) => collect(file, files))
+    const load = async (specifier: string) => {
+      const other = cells(specifier)
+      if (other) cellModules.add(other)
+      return other ?? this.#load(specifier, this.#notebook, (file) => collect(file, files))
+    }
     const exports: Exports = {}
+    cellScripts.add(id)
+    cellModules.add(exports)
     await run(id, cell, load, {
       exports,
       __meta: { url: pathToFileURL(this.#notebook).href, dirname: dirname(this.#notebook), env },

@@ -3,7 +3,7 @@
  * the cache and the watcher all use this module, so that they see the same files.
  */
 import { isBuiltin } from 'node:module'
-import { dirname, isAbsolute, resolve } from 'node:path'
+import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import ts from 'typescript'
 import { isSupported, unsupported } from '../../../protocols/model/validation/xstateVersions.js'
 import { filePath } from '../../wire/editor/fileAddress.js'
@@ -27,7 +27,7 @@ export type Found =
    * A package that Node.js loads. If that fails, `otherwise` is used, because many packages are written for bundlers.
    */
   | { readonly kind: 'package'; readonly otherwise: FoundFile | Refused }
-  /** An import of XState. `copy` is the project's installation, or `undefined` if it has none. */
+  /** An import of XState. `copy` is the project's installation, or `undefined` if ours is used. */
   | { readonly kind: 'xstate'; readonly copy: XStateCopy | undefined }
   | Refused
 
@@ -50,6 +50,8 @@ export function findImport(
   if (isXState(specifier)) {
     const copy = xstateAt(dirname(importer), consulted)
     if (!copy || isSupported(copy.version)) return { kind: 'xstate', copy }
+    // Only the machines in the project's files must behave as they do there. Cells can use our XState.
+    if (isOfCells(importer)) return { kind: 'xstate', copy: undefined }
     return { kind: 'refused', message: unsupported(dirname(importer), copy.version) }
   }
   const { file, query } = withoutQuery(specifier)
@@ -75,6 +77,9 @@ export function findImport(
   const isPackage = !suffix && needsNoCompiler && ((isBuiltin(name) && isInstalled(path)) || !isAlias())
   return isPackage ? { kind: 'package', otherwise: found } : found
 }
+
+/** A kernel knows only its notebook's folder, so its cells import from a file there that it calls `notebook`. */
+const isOfCells = (importer: string): boolean => isNotebook(importer) || basename(importer) === 'notebook'
 
 const isPath = (specifier: string): boolean => /^\.{1,2}(?:[\\/]|$)/.test(specifier) || isAbsolute(specifier)
 

@@ -1,20 +1,33 @@
 /**
  * Decides which plain actions run. An action that only computes, prints, asserts or sends is run. One that may have
  * side effects is skipped, and recorded as an observation. A role's options `effects` and `runs` override this.
+ * A simulation also runs an action whose only side effects are on the notebook's own variables.
  */
 import { type AnyStateMachine, enqueueActions } from 'xstate'
-import { isSync, type Role } from '../../../protocols/model/index.js'
+import { isSync, type Protocol, type Role } from '../../../protocols/model/index.js'
 import { anonymous, type WrittenAction, withActions } from '../../../protocols/model/roles/actionNames.js'
 import { ImpureError, unguarded } from '../values/purity.js'
 import type { AnyFunction } from '../values/scopes.js'
 import { conductOf, type Info } from './conduct.js'
-import { type Reading, readAction } from './reading/reader.js'
+import type { Reading } from './reading/reader.js'
+import { Readings } from './readings.js'
 import { decidersOf, type Read, readBy } from './sharedState.js'
 import { type Skipped, skipped } from './skipped.js'
 
 type Plain = (info: Info, params: unknown) => unknown
 
-/** What an action returns instead of running. */
+/** Marks a protocol as simulated. Copies that are made by spreading keep the mark. */
+export const asSimulated = (protocol: Protocol): Protocol & { readonly isSimulated: true } => ({
+  ...protocol,
+  isSimulated: true,
+})
+
+/** What a machine runs in. In a real program, all side effects must happen. */
+type Mode = 'check' | 'simulation' | 'program'
+
+export const modeOf = (protocol: Protocol): Mode => ('isSimulated' in protocol ? 'simulation' : 'check')
+
+/** What an action with side effects returns, so that the step records it. */
 export class Skip {
   constructor(readonly observation: Skipped) {}
 }
@@ -36,24 +49,27 @@ export const rulesOf = (machine: AnyStateMachine): EffectRules => applied.get(ma
 export class EffectRules {
   /** Names of the actions that were skipped so far. */
   readonly skipped = new Set<string>()
+  /** The side effect of each skipped action that the role's options do not mention, by the action's name. */
+  readonly reasons = new Map<string, string>()
+  readonly isProgram: boolean
   /** The role's machines as the user wrote them: its own, and those of the children seen so far. */
   readonly #machines = new Set<AnyStateMachine>()
   readonly #read = new Map<string, Read>()
-  readonly #readings: WeakMap<AnyFunction, Reading>
-  /** Analyses of enqueued functions, cached by source text: each step creates new closures, and analysis is slow. */
-  readonly #general = new Map<string, Reading>()
+  readonly #readings: Readings
+  /** In a simulation: analyses that allow changes of the notebook's own variables. */
+  readonly #ownReadings: Readings | undefined
 
-  /**
-   * @param role name of the role; `undefined` for the machine of a property, which has no options
-   * @param isProgram true if the machine runs as a real program, so that side effects must happen
-   */
+  /** @param role name of the role; `undefined` for the machine of a property, which has no options */
   constructor(
     readonly role?: string,
     readonly options: Pick<Role, 'effects' | 'runs'> = {},
-    readonly isProgram = false,
+    mode: Mode = 'check',
   ) {
-    this.#readings = readings.get(options) ?? new WeakMap()
-    readings.set(options, this.#readings)
+    this.isProgram = mode === 'program'
+    this.#readings = new Readings(false, readings.get(options))
+    readings.set(options, this.#readings.known)
+    // Not shared with other simulations, because an emitter may get new listeners between them.
+    this.#ownReadings = mode === 'simulation' ? new Readings(true) : undefined
   }
 
   /**
@@ -114,23 +130,7 @@ export class EffectRules {
     // An action that `applyTo` has not wrapped must come from `enqueue`.
     const own = name === '' || name === '(anonymous)' ? action?.name || anonymous : name
     if (!action || this.#meaningOf([own]) === null) return new Skip(skipped(own, params))
-    return this.#decide(action, this.#enqueuedReading(action, info), [own], true, info, params)
-  }
-
-  #readingOf(action: Plain, { system }: Info): Reading {
-    let reading = this.#readings.get(action)
-    if (!reading) {
-      reading = readAction(action, system)
-      this.#readings.set(action, reading)
-    }
-    return reading
-  }
-
-  #enqueuedReading(action: Plain, info: Info): Reading {
-    const source = action.toString()
-    const reading = this.#general.get(source) ?? this.#readingOf(action, info)
-    if (reading.isGeneral) this.#general.set(source, reading)
-    return reading
+    return this.#decide(action, [own], true, info, params)
   }
 
   #meaningOf(names: readonly string[]): WrittenAction | readonly WrittenAction[] | null | undefined {
@@ -143,34 +143,38 @@ export class EffectRules {
 
   #guarded(action: Plain, names: readonly string[]): unknown {
     if (this.isProgram || typeof action !== 'function' || 'resolve' in action || isSync(action)) return action
-    const guarded: Plain = (info, params) =>
-      this.#decide(action, this.#readingOf(action, info), names, false, info, params)
+    const guarded: Plain = (info, params) => this.#decide(action, names, false, info, params)
     return Object.assign(Object.defineProperty(guarded, 'name', { value: action.name }), { [ruled]: true })
   }
 
-  #decide(
-    action: Plain,
-    reading: Reading,
-    names: readonly string[],
-    isEnqueued: boolean,
-    info: Info,
-    params: unknown,
-  ): unknown {
+  #decide(action: Plain, names: readonly string[], isEnqueued: boolean, info: Info, params: unknown): unknown {
     const [name] = names
+    const reading = this.#readings.of(action, info, isEnqueued)
     if (reading.drops) throw dropped(name, reading.drops)
     if (this.options.runs?.some((each) => names.includes(each))) return unguarded(() => action(info, params))
     const { touches, sends, changesContext, changedClients } = conductOf(reading, info, params)
-    if (touches === undefined) {
-      const result = action(info, params)
-      if (typeof result === 'function' && 'resolve' in result) throw dropped(name, result.name)
-      return result
+    if (touches === undefined) return perform(action, name, info, params)
+    const enqueued = isEnqueued ? action.toString() : undefined
+    const own = this.#ownReadings?.of(action, info, isEnqueued)
+    const reason = own ? (conductOf(own, info, params).touches ?? this.#feedback(own, info, enqueued)) : touches
+    if (reason === undefined) {
+      perform(action, name, info, params)
+      // Record it all the same: monitors must observe what they would in a check.
+      return new Skip({ ...skipped(name, params), ran: true })
     }
     if (sends) throw this.#unclear(name, touches, 'send an event', "raise({ type: '...' })")
     if (changesContext) throw this.#unclear(name, touches, 'change the context', 'assign({ ... })')
     if (reading.fails) throw this.#unclear(name, touches, 'throw an error', '({ context }) => assert(...)')
-    const shared = this.#shared(reading, changedClients, info, isEnqueued ? action.toString() : undefined)
+    const shared = this.#shared(reading, changedClients, info, enqueued)
     if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
+    this.reasons.set(name, reason)
     return new Skip(skipped(name, params))
+  }
+
+  /** Describes a change of a variable that the machine reads. Cached steps would miss it. */
+  #feedback(reading: Reading, info: Info, enqueued: string | undefined): string | undefined {
+    const shared = this.#shared(reading, new Set(), info, enqueued)
+    return shared && `changes ${shared}, which the machine reads`
   }
 
   /**
@@ -182,7 +186,7 @@ export class EffectRules {
     const isBuiltin = (action: AnyFunction): boolean => 'resolve' in action
     const matters = (action: AnyFunction): boolean => {
       if (isBuiltin(action)) return true
-      const { touches, sends, changesContext, asserts, uses } = this.#readingOf(action as Plain, info)
+      const { touches, sends, changesContext, asserts, uses } = this.#readings.of(action, info)
       const acts = [...uses.values()].some(({ how, path }) => how === 'assigns' || path.at(-1) === 'send')
       return touches === undefined && (sends || changesContext || asserts || acts)
     }
@@ -217,6 +221,12 @@ export class EffectRules {
       `The action "${name}" ${touches}, so it is not run. But it may also ${might}, and skipping that could hide a violation. ${advice}`,
     )
   }
+}
+
+function perform(action: Plain, name: string, info: Info, params: unknown): unknown {
+  const result = action(info, params)
+  if (typeof result === 'function' && 'resolve' in result) throw dropped(name, result.name)
+  return result
 }
 
 const recording = (name: string): Plain =>

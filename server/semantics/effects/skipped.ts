@@ -8,6 +8,8 @@ export interface Skipped extends EventObject {
   readonly params?: unknown
   /** Distinguishes it from an emitted event of the same type. */
   readonly $effect: true
+  /** True if a simulation has run the action, which only a check skips. */
+  readonly ran?: true
 }
 
 export const skipped = (name: string, params: unknown): Skipped => ({

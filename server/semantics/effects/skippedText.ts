@@ -2,8 +2,10 @@ import { listed } from '../../wire/text/amounts.js'
 import type { LocalStepper } from '../machine/localStep.js'
 import { rulesOf } from './effectRules.js'
 
+type Nodes = readonly { readonly role: string; readonly stepper: LocalStepper }[]
+
 /** The assumptions that a report lists about skipped actions, one for each role. */
-export function skippedText(nodes: readonly { readonly role: string; readonly stepper: LocalStepper }[]): string[] {
+export function skippedText(nodes: Nodes): string[] {
   const byRole = new Map(nodes.map(({ role, stepper }) => [role, rulesOf(stepper.machine).skipped]))
   return [...byRole].flatMap(([role, skipped]) => {
     const names = [...skipped].sort().map((name) => `"${name}"`)
@@ -14,4 +16,16 @@ export function skippedText(nodes: readonly { readonly role: string; readonly st
         : `the actions ${listed(names)} of ${role} are recorded and not run`,
     ]
   })
+}
+
+/** A simulation's warnings about the actions that it has skipped so far without being told to. */
+export function skippedWarnings(nodes: Nodes): string[] {
+  const byRole = new Map(nodes.map(({ role, stepper }) => [role, rulesOf(stepper.machine).reasons]))
+  return [...byRole].flatMap(([role, reasons]) =>
+    [...reasons].map(
+      ([name, reason]) =>
+        `The action "${name}" of ${role} was not run, because it ${reason}. To run it, write \`runs: ['${name}']\` ` +
+        `in nodes.${role}; to skip it without this warning, \`effects: { '${name}': null }\`.`,
+    ),
+  )
 }

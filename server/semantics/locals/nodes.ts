@@ -11,7 +11,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { Logics } from '../actors/logics.js'
 import type { Coverage } from '../coverage.js'
-import { EffectRules, rulesOf } from '../effects/effectRules.js'
+import { EffectRules, modeOf, rulesOf } from '../effects/effectRules.js'
 import { midStepOf } from '../environment/midStep.js'
 import { Storage } from '../environment/storage.js'
 import { mayHit } from '../environment/topology.js'
@@ -75,7 +75,11 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   const machines = Object.fromEntries(
     Object.entries((protocol as Protocol<Machines>).nodes).map(([role, { machine }]) => [
       role,
-      prepareMachine(coverage.watch(role, machine), delays, new EffectRules(role, protocol.nodes[role])),
+      prepareMachine(
+        coverage.watch(role, machine),
+        delays,
+        new EffectRules(role, protocol.nodes[role], modeOf(protocol)),
+      ),
     ]),
   )
   coverage.machines(machines)

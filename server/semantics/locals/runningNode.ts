@@ -112,7 +112,7 @@ export class RunningNode {
     refuseInvoke(role, machine)
     checkAfter(role, machine)
     this.#ids = Object.values(own.nodes).flat()
-    const effects = new EffectRules(role, protocol.nodes[role], true)
+    const effects = new EffectRules(role, protocol.nodes[role], 'program')
     this.#stepper = new LocalStepper(prepareMachine(machine, namedDelays(protocol), effects), own, this.#ids)
     this.#delays = Object.values(protocol.delays)
     this.#durable = durable

@@ -4,7 +4,7 @@ import type { EventObject } from 'xstate'
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { check } from '../../checker/index.js'
 import { propertyOf } from '../../properties/index.js'
-import { hasTooManyOutcomes } from '../../semantics/index.js'
+import { hasTooManyOutcomes, ImpureError } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { ShorterRun } from '../../wire/simulation/campaign.js'
 import { listed, plural } from '../../wire/text/amounts.js'
@@ -53,10 +53,12 @@ export async function shorterRun(
     // additional steps in which only time passes, so its depth has no limit.
     ...(!isTimed && { depth: known.length }),
   }).catch((error) => {
-    if (!hasTooManyOutcomes(error)) throw error
+    if (hasTooManyOutcomes(error)) return 'a step has too many outcomes'
+    if (error?.cause instanceof ImpureError) return 'a machine does something that a check does not allow'
+    throw error
   })
-  if (!report) {
-    const text = 'The checker cannot look for a shorter run, because a step has too many outcomes.'
+  if (typeof report === 'string') {
+    const text = `The checker cannot look for a shorter run, because ${report}.`
     return { answer: timeless ? enough(timeless.trace, isTimed) : { found: 'unknown', text }, states: 0 }
   }
   const { trace: found } = report.properties[property]

@@ -43,6 +43,7 @@ export class Tally {
   readonly violated = new Map<string, Hits>()
   readonly reached = new Map<string, Hits>()
   readonly unjudged = new Map<string, Unjudged>()
+  readonly warnings = new Set<string>()
   /** The first violations of each property, in the order of the runs. */
   readonly violations: Shrinking[] = []
 
@@ -57,7 +58,8 @@ export class Tally {
     this.merged = new Merged(goals)
   }
 
-  add({ plan, summary, measured, histograms }: Result): void {
+  add({ plan, summary, measured, histograms, warnings = [] }: Result): void {
+    for (const warning of warnings) this.warnings.add(warning)
     this.count++
     this.events += summary.events
     if (summary.violations.length > 0) this.violating++

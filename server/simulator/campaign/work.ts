@@ -1,5 +1,6 @@
 /** The work of one thread in a campaign: executes runs and shrinks violations. Both are generators that yield often. */
 import type { Chaos, Protocol } from '../../../protocols/model/index.js'
+import { skippedWarnings } from '../../semantics/index.js'
 import type { RunRecord, RunSummary } from '../../wire/simulation/simulation.js'
 import type { HdrHistogram } from '../metrics/distributions/histogram.js'
 import { numbersOf, recordOf, summaryOf } from '../record/record.js'
@@ -28,6 +29,8 @@ export interface Result {
   readonly histograms: readonly HdrHistogram[]
   /** Coverage (states, transitions, ...) that no earlier run of the same thread has reached. */
   readonly fresh: Fresh
+  /** Warnings about the actions that this run, or an earlier run of the same thread, has skipped. */
+  readonly warnings?: readonly string[]
 }
 
 /** A violation that is to be shrunk. */
@@ -92,7 +95,8 @@ export class Work {
     const numbers = numbersOf(run)
     const summary = { ...summaryOf(run, numbers), ...(plan.chaos && { chaos: { ...plan.chaos } }) }
     const { measured } = numbers
-    return { plan, summary, measured, histograms: run.meter?.histograms ?? [], fresh: this.coverage.taken() }
+    const warnings = skippedWarnings(run.memory.model.nodes)
+    return { plan, summary, measured, warnings, histograms: run.meter?.histograms ?? [], fresh: this.coverage.taken() }
   }
 
   /** Makes the results of the next runs independent of the runs before. */

@@ -8,6 +8,7 @@ import type { EventObject } from 'xstate'
 import { asynchronous, type EnvelopeView, type Protocol } from '../../../protocols/model/index.js'
 import { isImplied, Judge, type StatePredicate, type StateValue } from '../../properties/index.js'
 import {
+  asSimulated,
   CodePathCache,
   clockReads,
   imul,
@@ -226,7 +227,7 @@ export class RunViews extends Views {
  * @param delays by name, in place of those of the protocol; XState only passes on their numbers
  */
 export const simulated = (protocol: Protocol, delays: Protocol['delays']): Protocol => ({
-  ...protocol,
+  ...asSimulated(protocol),
   timing: asynchronous,
   within: undefined,
   timers: undefined,

@@ -8,6 +8,7 @@ import { codeOf, Judge } from '../../properties/index.js'
 import {
   ActionKind,
   actionOf,
+  asSimulated,
   type CodedAction,
   Model,
   midStepOf,
@@ -51,7 +52,7 @@ export function relaxed(protocol: Protocol, property: string, actions: readonly 
   const { loss: _loss, duplication: _duplication, ...network } = protocol.network
   const properties = protocol.properties as Record<string, Property<never>>
   return {
-    ...withMidStep(protocol, midStepOf(protocol)),
+    ...asSimulated(withMidStep(protocol, midStepOf(protocol))),
     timing: asynchronous,
     within: undefined,
     timers: undefined,

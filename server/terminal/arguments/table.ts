@@ -130,7 +130,7 @@ export const commands = {
       'no-cache': { help: 'ignore cached results' },
       watch: { short: 'w', help: 'rerun notebooks when they or their dependencies change' },
       // A pipeline must not hang on an endless search.
-      timeout: { ...timeout, default: '1800' },
+      timeout,
       ...running,
     },
   },

@@ -4,6 +4,7 @@ import { type Metric, metricOf, titleOf, unitOfNumber } from '../../wire/simulat
 import type { Interval, SweepPoint, SweepReport } from '../../wire/simulation/simulation.js'
 import { decimalsOf, fixed, number, plural, withError } from '../../wire/text/amounts.js'
 import { columnsOf } from '../columns.js'
+import { warningLines } from '../report.js'
 import { type Layout, linesText, plainLayout, wrap } from '../style.js'
 import { tableLines } from '../tables.js'
 import { isOfOneOfMany } from './measures.js'
@@ -29,7 +30,7 @@ const order: readonly (readonly Metric[])[] = [
 
 /** Table of the quantities that differ, by the parameter's values. The text does not end with a line break. */
 export function sweepText(
-  { name: title, protocol, world = [], parameter, points }: SweepReport,
+  { name: title, protocol, world = [], parameter, points, warnings = [] }: SweepReport,
   { style, width }: Layout = plainLayout,
 ): string {
   const runs = points[0]?.runs ?? 0
@@ -53,6 +54,7 @@ export function sweepText(
     ...inBlocks([heads, ...rows], width),
     ...(rows.length === 0 ? [`  No metric changes with ${parameter}.`] : []),
     ...others,
+    ...warningLines({ warnings }, { style, width }),
   ]
   return linesText(lines, style)
 }

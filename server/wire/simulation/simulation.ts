@@ -183,7 +183,7 @@ export interface SimulationReport<P extends string = string> {
   readonly duration: number
   /** Description of the simulated world, one phrase each: "latency 1 to 5 ms", "crash of a node every 10 s". */
   readonly world: readonly string[]
-  /** Non-fatal failures, such as a failed cleanup, one sentence each. `undefined` if there are none. */
+  /** Skipped actions, ignored options, and non-fatal failures such as a failed cleanup. `undefined` if there are none. */
   readonly warnings?: readonly string[]
   readonly asExpected: boolean
   readonly properties: { readonly [K in P]: SimulatedProperty } & { readonly [deadline: string]: SimulatedProperty }
@@ -244,6 +244,8 @@ export interface SweepReport {
   /** Name of the parameter: "electionTimeout", "variant". */
   readonly parameter: string
   readonly points: readonly SweepPoint[]
+  /** The warnings of the simulations of all points. `undefined` if there are none. */
+  readonly warnings?: readonly string[]
   /** True in the output of a cell if the notebook makes plots of this result. The report's own plots are then folded. */
   readonly plotted?: true
 }

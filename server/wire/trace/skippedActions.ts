@@ -5,6 +5,7 @@ import type { JsonValue, TraceStep } from './trace.js'
 interface SkippedAction {
   readonly type: string
   readonly params?: JsonValue
+  readonly ran?: true
 }
 
 const isSkipped = (observation: JsonValue): boolean => '$effect' in Object(observation)
@@ -13,7 +14,8 @@ export const emittedIn = ({ observed }: TraceStep): JsonValue[] => observed.filt
 
 /** The actions that a step recorded instead of running, each with a label such as `charge(amount 5)`. */
 export function skippedIn({ observed }: TraceStep): { readonly text: string; readonly params: JsonValue }[] {
-  return (observed.filter(isSkipped) as unknown as SkippedAction[]).map(({ type, params }) => {
+  const skipped = (observed.filter(isSkipped) as unknown as SkippedAction[]).filter(({ ran }) => !ran)
+  return skipped.map(({ type, params }) => {
     const name = type.slice('effect.'.length)
     if (params === undefined) return { text: name, params: {} }
     const keys =

@@ -234,7 +234,7 @@ longTest('an xstate beside the notebook wins over ours', async () => {
   assert.deepEqual(await notebook.messages('a'), ["Type '9' is not assignable to type '8'."])
 })
 
-longTest('another version of xstate gets one sentence, also through a file', async () => {
+longTest('another version of xstate gets one sentence, but only through a file', async () => {
   const notebook = new Notebook()
   await writeBeside(notebook, {
     'node_modules/xstate/package.json': '{ "version": "4.38.3" }',
@@ -244,8 +244,8 @@ longTest('another version of xstate gets one sentence, also through a file', asy
     ['a', "import { setup } from 'xstate'\nconst wrong: string = 1"],
     ['b', "import { door } from './door'"],
   ])
-  for (const id of ['a', 'b'])
-    assert.match((await notebook.messages(id)).join('\n'), /^.* uses XState 4\.38\.3, but .*$/)
+  assert.deepEqual(await notebook.messages('a'), ["Type 'number' is not assignable to type 'string'."])
+  assert.match((await notebook.messages('b')).join('\n'), /^.* uses XState 4\.38\.3, but .*$/)
 })
 
 longTest('aliases, JSX, assets and hidden machines have types', async () => {

@@ -8,14 +8,13 @@ import { isXState, xstateAt } from '../../project/xstateCopy.js'
 import type { CellProblem } from '../../questions.js'
 
 /**
- * The first import of an unsupported XState, with the same message that running the cell gives.
+ * The first import of a file that uses an unsupported XState, with the same message that running the cell gives.
  * @param path path of the cell's module
  */
 export function otherXStateIn({ imports }: LinkedCell, path: string): CellProblem | undefined {
   for (const { specifier, typeOnly, start, end } of imports) {
-    if (typeOnly || specifier === 'protocol-notebook') continue
-    const found = findImport(specifier, path)
-    const refused = (isXState(specifier) ? [found] : xstatesOf(found)).find((each) => each.kind === 'refused')
+    if (typeOnly || specifier === 'protocol-notebook' || isXState(specifier)) continue
+    const refused = xstatesOf(findImport(specifier, path)).find((each) => each.kind === 'refused')
     if (refused) {
       const { message } = refused
       return { start, end, message, code, severity: 'error', unnecessary: false, deprecated: false, related: [] }

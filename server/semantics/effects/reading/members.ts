@@ -2,6 +2,7 @@
 import { types } from 'node:util'
 import { type AnyFunction, isModule, type Scopes } from '../../values/scopes.js'
 import { builtinName, knownGlobals } from './builtins.js'
+import { cellModules } from './cells.js'
 import { isActorOf, isData, isObject, itemsOf, propertyOf } from './objects.js'
 import {
   actor,
@@ -28,6 +29,7 @@ export class Members {
   /** Interns abstract values, so that lists of them stay short. */
   readonly #outer = new Map<unknown, Things>()
   readonly #named = new Map<string, Things>()
+  readonly #imported = new Set<Thing>()
 
   /** @param system the `system` that the action gets */
   constructor(
@@ -82,10 +84,12 @@ export class Members {
         // Any key but `length` may also yield an item (as in `next().value`), or a value stored under a computed key.
         return union(...own, ...inherited, key === 'length' ? nothing : (fields.get(anyKey) ?? nothing))
       }
-      case 'outer':
-        return typeof thing.value === 'string'
-          ? nothing
-          : this.#ofObject(thing.value, key, (getter) => get(getter, [thing]))
+      case 'outer': {
+        if (typeof thing.value === 'string') return nothing
+        const parts = this.#ofObject(thing.value, key, (getter) => get(getter, [thing]))
+        if (this.isImported(thing)) for (const part of parts) this.#imported.add(part)
+        return parts
+      }
       case 'given':
         return this.given([...thing.path, key])
       case 'builtin':
@@ -101,6 +105,12 @@ export class Members {
       default:
         return nothing
     }
+  }
+
+  /** Is it a module other than a cell, or was it reached through one? */
+  isImported(thing: Thing): boolean {
+    if (thing.kind !== 'outer') return false
+    return this.#imported.has(thing) || (isModule('', thing.value) && !cellModules.has(thing.value))
   }
 
   #ofObject(object: object, key: Key, get: (getter: Things) => Things): Things {

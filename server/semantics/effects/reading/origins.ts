@@ -2,6 +2,7 @@
 import type { Class, Function as FunctionNode } from 'acorn'
 import type { AnyFunction, Inside, Scopes } from '../../values/scopes.js'
 import { exportedName, isHarmlessInNode, isOfAssertions, isOfPrinting, starters } from './builtins.js'
+import { cellScripts } from './cells.js'
 import { syntaxOf } from './syntax.js'
 import type { Things } from './things.js'
 
@@ -17,6 +18,7 @@ export type Origin =
       readonly kind: 'package' | 'author'
       readonly node: FunctionNode | Class
       readonly variables: Inside['variables']
+      readonly script: string
     }
 
 export class Origins {
@@ -48,7 +50,13 @@ export class Origins {
     if (isOfAssertions(url)) return { kind: 'assertion' }
     if (isHarmlessInNode(url) || isOfPrinting(url)) return { kind: 'computation' }
     if (url.startsWith('node:')) return { kind: url.endsWith('crypto/random') ? 'chance' : 'host' }
-    return { kind: url.includes('/node_modules/') ? 'package' : 'author', node, variables }
+    return { kind: url.includes('/node_modules/') ? 'package' : 'author', node, variables, script }
+  }
+
+  /** Is the script a cell? In a Node program, the file that defines the action takes the place of the notebook. */
+  isOfNotebook(script: string | undefined): boolean {
+    if (script === undefined) return false
+    return cellScripts.size > 0 ? cellScripts.has(this.scopes.urlOf(script)) : script === this.#ownScript
   }
 
   /** Does any function analysed so far close over a variable with this name? */

@@ -2,13 +2,14 @@
  * Static analysis of what a plain function may do. It parses the function's source and follows its calls into helpers,
  * methods and packages, getting the values of closures from V8's inspector.
  */
+import { EventEmitter } from 'node:events'
 import type { Class, Function as FunctionNode } from 'acorn'
 import { unguarded } from '../../values/purity.js'
 import { type AnyFunction, type Scopes, withScopes } from '../../values/scopes.js'
 import { continuations, creators, isBuiltinMethod, isOfHost, isVarying, iterators } from './builtins.js'
 import { throughFunction, throughMethod } from './flows.js'
 import { Members } from './members.js'
-import { hasBuiltinMethods, isActorOf, isData, isObject } from './objects.js'
+import { hasBuiltinMethods, isActorOf, isData, isObject, propertyOf } from './objects.js'
 import { Origins } from './origins.js'
 import {
   actor,
@@ -51,17 +52,22 @@ export interface Reading extends Readonly<Findings> {
   readonly isGeneral: boolean
 }
 
-/** Analyses what a plain action may do, without running it. @param system the XState `system` that the action gets */
-export const readAction = (action: AnyFunction, system: unknown): Reading =>
-  read(system, (reader) => reader.action(action))
+/**
+ * Analyses what a plain action may do, without running it.
+ *
+ * @param system the XState `system` that the action gets
+ * @param allowsOwn true if a change of the notebook's own variables does not count as a side effect
+ */
+export const readAction = (action: AnyFunction, system: unknown, allowsOwn: boolean): Reading =>
+  read(system, allowsOwn, (reader) => reader.action(action))
 
 /** Analyses a function that an action receives through its arguments. @param owner path of the object that has it */
 export const readMethod = (method: AnyFunction, owner: Path, system: unknown): Reading =>
-  read(system, (reader) => reader.method(method, owner))
+  read(system, false, (reader) => reader.method(method, owner))
 
-function read(system: unknown, work: (reader: Reader) => Reading): Reading {
+function read(system: unknown, allowsOwn: boolean, work: (reader: Reader) => Reading): Reading {
   try {
-    return unguarded(() => withScopes((scopes) => work(new Reader(scopes, system))))
+    return unguarded(() => withScopes((scopes) => work(new Reader(scopes, system, allowsOwn))))
   } catch (error) {
     // For example, a module's getter threw. That is not the machine's error, but the function may then do anything.
     return { ...noFindings(), touches: `cannot be read (${String(error)})`, sends: true, isGeneral: false }
@@ -83,10 +89,12 @@ class Reader implements Meaning {
   #purposes = 0
   /** True if the analysis depends on the values of captured variables, so other closures cannot reuse it. */
   #isParticular = false
+  #readsClock = false
 
   constructor(
     scopes: Scopes,
     readonly system: unknown,
+    readonly allowsOwn: boolean,
   ) {
     this.#members = new Members(scopes, system)
     this.#origins = new Origins(scopes)
@@ -104,6 +112,8 @@ class Reader implements Meaning {
       from: engine,
       text: action.name,
     })
+    // A sample may have a timestamp: the node's clock shows the virtual time.
+    this.#found.varies ||= this.#readsClock && this.#found.written.size === 0
     const words = new Set(action.toString().split(/[^\p{ID_Continue}$]+/u))
     const isAlike = (value: unknown) =>
       isActorOf(this.system, value) || (value != null && isData(value) && !(isObject(value) && this.#isParticular))
@@ -155,7 +165,7 @@ class Reader implements Meaning {
     // while deeper writes are caches.
     if (from.computing > 0 && !from.isEntry) return
     this.#found.written.add(name)
-    this.#touch(`changes ${name}`, from)
+    if (!this.#mayChangeOwn(from) || !this.#origins.hasVariable(name)) this.#touch(`changes ${name}`, from)
     this.#handOver(value, from)
   }
 
@@ -171,10 +181,37 @@ class Reader implements Meaning {
       else if (thing.kind !== 'unknown' || !from.isOfPackage) {
         if (thing.kind === 'outer') this.#found.written.add(thing.value)
         if (!from.isOfPackage) this.#found.written.add(text)
-        this.#touch(`changes ${text}`, from)
+        if (!this.#mayChangeOwn(from) || !this.#isOwnField(thing, key)) this.#touch(`changes ${text}`, from)
         this.#handOver(value, from)
       }
     }
+  }
+
+  /** Imported code may not: what it changes can be the queue of a client, which is sent later. */
+  #mayChangeOwn({ script }: Frame): boolean {
+    return this.allowsOwn && this.#origins.isOfNotebook(script)
+  }
+
+  #isOwnField(thing: Thing, key: Key): boolean {
+    if (thing.kind !== 'outer' || !isObject(thing.value) || this.#members.isImported(thing)) return false
+    // Setters are not analysed.
+    return key === anyKey || propertyOf(thing.value, key)?.set === undefined
+  }
+
+  /** `emit` of Node's `EventEmitter` does what the listeners do. Those of every event count. */
+  #emit(call: Call): Things {
+    this.#isParticular = true
+    for (const thing of call.self) {
+      if (thing.kind !== 'outer' || !(thing.value instanceof EventEmitter) || this.#members.isImported(thing)) {
+        this.#touch(`calls ${call.text}`, call.from)
+        continue
+      }
+      const emitter = thing.value
+      for (const listener of emitter.eventNames().flatMap((name) => emitter.listeners(name))) {
+        this.call(this.#members.of(listener), { ...call, self: [thing], args: call.args.slice(1), isUsed: false })
+      }
+    }
+    return nothing
   }
 
   callMethod(key: Key, call: Call): Things {
@@ -253,11 +290,11 @@ class Reader implements Meaning {
     switch (thing.kind) {
       case 'closure': {
         const { isOfPackage } = thing.scope.frame
-        if (isOfPackage || !from.isOfPackage) return this.#enter(thing.node, thing.scope, isOfPackage, call)
+        if (isOfPackage || !from.isOfPackage) return this.#enter(thing.node, thing.scope, thing.scope.frame, call)
         this.#purposes++
         // A callback may change an object that a package creates for it, such as a draft.
         const known = (things: Things) => things.filter(({ kind }) => kind !== 'unknown' && kind !== 'world')
-        return this.#enter(thing.node, thing.scope, false, {
+        return this.#enter(thing.node, thing.scope, thing.scope.frame, {
           ...call,
           args: call.args.map(known),
           rest: known(call.rest ?? nothing),
@@ -291,6 +328,7 @@ class Reader implements Meaning {
     const method = /\.prototype\.(\w+)$/.exec(name)?.[1]
     if (/^(console|process\.std|send$)/.test(name)) this.#purposes++
     if (name === 'send') this.#found.sends = true
+    else if (this.allowsOwn && /^(Date|Date\.now|performance\.now)$/.test(name)) this.#readsClock = true
     else if (isVarying(name)) this.#found.varies ||= name !== 'Date' || call.args.length === 0
     else if (isOfHost(name)) {
       if (call.from.computing === 0 || name.startsWith('process.')) this.#touch(`calls ${call.text}`, call.from)
@@ -302,6 +340,7 @@ class Reader implements Meaning {
   }
 
   #callOuter(callee: AnyFunction, call: Call): Things {
+    if (callee === EventEmitter.prototype.emit && this.#mayChangeOwn(call.from)) return this.#emit(call)
     const origin = this.#origins.of(callee, call.self)
     switch (origin.kind) {
       case 'library':
@@ -326,7 +365,7 @@ class Reader implements Meaning {
         this.#handOver(argumentsOf(call).filter(isFunction), call.from)
         return nothing
     }
-    const { node, variables } = origin
+    const { node, variables, script } = origin
     const isOfPackage = origin.kind === 'package'
     this.#isParticular ||= this.#depth > 0
     // After the first side effect, the only open question is whether the action also sends. For that it is enough to
@@ -339,7 +378,7 @@ class Reader implements Meaning {
     const base = this.#members.of(Object.getPrototypeOf(callee))
     const before = this.#outcome(call)
     this.#depth++
-    const result = this.#enter(node, around, isOfPackage, { ...call, self, isNew: false }, base)
+    const result = this.#enter(node, around, { isOfPackage, script }, { ...call, self, isNew: false }, base)
     this.#depth--
     if (isOfPackage && !call.from.isOfPackage) {
       // A call that does nothing here (an emitter without listeners, a disabled logger) has an effect in the real app.
@@ -360,7 +399,7 @@ class Reader implements Meaning {
   #enter(
     node: FunctionNode | Class,
     parent: Scope['parent'],
-    isOfPackage: boolean,
+    { isOfPackage, script }: Pick<Frame, 'isOfPackage' | 'script'>,
     call: Call,
     base = nothing,
   ): Things {
@@ -380,7 +419,7 @@ class Reader implements Meaning {
       this.#found.sends ||= isClosure && !isOfPackage
       return isClosure ? unknown : this.#unread(call)
     }
-    const frame: Frame = { isOfPackage, isEntry: !from.isOfPackage, isUsed, computing, result: nothing }
+    const frame: Frame = { isOfPackage, script, isEntry: !from.isOfPackage, isUsed, computing, result: nothing }
     this.#stack.push({ node, callbacks })
     try {
       if (!('params' in node)) {

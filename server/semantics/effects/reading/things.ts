@@ -71,6 +71,8 @@ export function mayHoldActor(things: Things, seen = new Set<Thing>()): boolean {
 export interface Frame {
   /** True if the function belongs to a package, and not to the user. */
   readonly isOfPackage: boolean
+  /** Id of the script that defines the function. */
+  readonly script?: string | undefined
   /** True if user code called the function directly. */
   readonly isEntry: boolean
   /** Does the caller use the result? */

@@ -80,10 +80,10 @@ test('a trace shows it with its parameters', async () => {
   )
 })
 
-test('a simulation skips it, too', async () => {
+test('a simulation runs it, and monitors observe the same', async () => {
   const report = await simulate(shop(1), { runs: 3, threads: 1 })
   const { charge, effects } = report.properties
-  assert.deepEqual([charge.count, effects.count, charged], [0, 3, []])
+  assert.deepEqual([charge.count, effects.count, new Set(charged.splice(0))], [0, 3, new Set([5, 0])])
 })
 
 test('steps on a known code path skip it', async () => {
