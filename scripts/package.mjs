@@ -13,7 +13,7 @@ const [status] = await once(build, 'exit')
 if (status !== 0) process.exit(1)
 
 // vsce matches every file against .vscodeignore, also those of the installed tools. A copy without them packs much faster.
-const unshipped = ['.git', '.vscode-test', 'artifacts', 'node_modules', 'out', 'scripts', 'server', 'test']
+const unshipped = ['.git', '.programs', '.vscode-test', 'artifacts', 'node_modules', 'out', 'scripts', 'server', 'test']
 const copy = scratchFolder('protocol-notebook-package')
 process.once('exit', () => fs.rmSync(copy, { recursive: true, force: true }))
 fs.cpSync(repository, copy, { recursive: true, filter: (file) => !unshipped.includes(path.relative(repository, file)) })

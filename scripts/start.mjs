@@ -37,7 +37,6 @@ function openInDesktop(code, vsix) {
 
 /** @returns the address of the window */
 async function openInBrowser(vsix) {
-  installServer()
   const scratch = scratchFolder('protocol-notebook')
   process.once('exit', () => fs.rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }))
   const folders = { userDataDir: path.join(scratch, 'user'), extensionsDir: path.join(scratch, 'extensions') }

@@ -1,34 +1,25 @@
-/** Installs the browser VS Code, and locates its files. */
+/** Installs the browser VS Code, which is the build of VS Code inside code-server. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { installModules } from '../install.mjs'
+import { installProgram } from '../programs.mjs'
 
-const modules = path.join(import.meta.dirname, 'node_modules')
-/** VS Code build inside of the code-server package. */
-export const vscodeFolder = path.join(modules, 'code-server', 'lib', 'vscode')
-export const serverScript = path.join(vscodeFolder, 'out', 'server-main.js')
+const version = '4.114.0'
 
-/** Node for VS Code's server, which needs version 24: the installed one if there is one, else the current one. */
-export function nodeForServer() {
-  const own = path.join(modules, `node-${process.platform}-${process.arch}`, 'bin', 'node')
-  if (fs.existsSync(own)) return own
-  const major = Number(process.versions.node.split('.')[0])
-  if (major >= 24) return process.execPath
-  throw new Error(
-    `The browser VS Code needs Node 24 on ${process.platform} ${process.arch}; this is Node ${process.versions.node}.`,
-  )
-}
-
+/** @returns {{ node: string, vscodeFolder: string }} the Node that its native modules are built for, and its files */
 export function installServer() {
-  const what = 'the browser VS Code into scripts/vscode/node_modules (about 500 MB, once)'
-  installModules(import.meta.dirname, what, linkServerModules)
+  const folder = installProgram({ name: 'code-server', version, archiveUrl: archiveUrl() })
+  const isFromConda = fs.existsSync(path.join(folder, 'conda-meta'))
+  return {
+    node: path.join(folder, isFromConda ? 'bin/node' : 'lib/node'),
+    vscodeFolder: path.join(folder, isFromConda ? 'share/code-server/lib/vscode' : 'lib/vscode'),
+  }
 }
 
-/**
- * Links our node_modules to the place where the server looks for its modules, because its package does not contain
- * them.
- */
-function linkServerModules() {
-  const link = path.join(vscodeFolder, 'node_modules')
-  if (!fs.existsSync(link)) fs.symlinkSync('../../..', link, 'dir')
+function archiveUrl() {
+  const system = { linux: 'linux', darwin: 'macos' }[process.platform]
+  const processor = { x64: 'amd64', arm64: 'arm64' }[process.arch]
+  if (!system || !processor)
+    throw new Error(`There is no browser VS Code for ${process.platform} ${process.arch}. Install VS Code itself.`)
+  const file = `code-server-${version}-${system}-${processor}.tar.gz`
+  return `https://github.com/coder/code-server/releases/download/v${version}/${file}`
 }

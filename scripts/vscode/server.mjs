@@ -1,11 +1,9 @@
-/**
- * The server of the browser VS Code: the build inside of the code-server package, on loopback, with an access token.
- */
+/** The server of the browser VS Code, on loopback, with an access token. */
 import { spawn, spawnSync } from 'node:child_process'
 import crypto from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import { nodeForServer, serverScript, vscodeFolder } from './install.mjs'
+import { installServer } from './install.mjs'
 import { quietSettings } from './settings.mjs'
 
 /**
@@ -19,8 +17,9 @@ import { quietSettings } from './settings.mjs'
  */
 export function manageExtensions(args, folders) {
   fs.mkdirSync(serverFolder(folders), { recursive: true })
-  const all = [serverScript, '--accept-server-license-terms', ...folderArguments(folders), ...args]
-  return spawnSync(nodeForServer(), all, { env: environment(), stdio: 'inherit' }).status ?? 1
+  const { node, vscodeFolder } = installServer()
+  const all = [serverScript(vscodeFolder), '--accept-server-license-terms', ...folderArguments(folders), ...args]
+  return spawnSync(node, all, { env: environment(), stdio: 'inherit' }).status ?? 1
 }
 
 /**
@@ -35,19 +34,20 @@ export function manageExtensions(args, folders) {
  * @returns {Promise<Server>}
  */
 export async function startServer(options) {
+  const { node, vscodeFolder } = installServer()
   fs.mkdirSync(options.extensionsDir, { recursive: true })
   writeSettings(options)
   const token = crypto.randomUUID()
   const logFile = path.join(options.userDataDir, 'server.log')
   const args = [
-    serverScript,
+    serverScript(vscodeFolder),
     ...['--host', '127.0.0.1', '--port', '0', '--connection-token', token],
     ...['--accept-server-license-terms', '--telemetry-level', 'off'],
-    ...['--builtin-extensions-dir', linkBuiltinExtensions(options)],
+    ...['--builtin-extensions-dir', linkBuiltinExtensions(vscodeFolder, options)],
     ...folderArguments(options),
     ...(options.serverArguments ?? []),
   ]
-  const child = spawn(nodeForServer(), args, {
+  const child = spawn(node, args, {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: environment(options.env),
     detached: true, // a process group of its own, so that its extension hosts end with it
@@ -95,6 +95,7 @@ export function windowUrl(server, { workspace, extensionDevelopmentPaths = [], e
   return url.href
 }
 
+const serverScript = (vscodeFolder) => path.join(vscodeFolder, 'out', 'server-main.js')
 const serverFolder = ({ userDataDir }) => path.join(userDataDir, 'server')
 
 function folderArguments(folders) {
@@ -116,11 +117,11 @@ function writeSettings({ userDataDir, settings }) {
   fs.writeFileSync(file, JSON.stringify({ ...quietSettings, ...own, ...settings }, null, 2))
 }
 
-/** Built-in extensions that are left out, because they need a network, an account or a native module. */
+/** Built-in extensions that are left out, because they need a network or an account, or serve no notebook. */
 const leftOut =
   /^(copilot|git|git-base|github|github-authentication|microsoft-authentication|tunnel-forwarding|ms-vscode\..*|terminal-suggest|debug-.*)$/
 
-function linkBuiltinExtensions({ userDataDir, builtins = /^/, extraExtensions = [] }) {
+function linkBuiltinExtensions(vscodeFolder, { userDataDir, builtins = /^/, extraExtensions = [] }) {
   const folder = path.join(userDataDir, 'builtin-extensions')
   fs.rmSync(folder, { recursive: true, force: true })
   fs.mkdirSync(folder, { recursive: true })

@@ -16,9 +16,8 @@ import {
   workspace,
 } from 'vscode'
 import { languageId, notebookType } from '../../server/wire/editor/messages.js'
-import { isLong } from '../effort.js'
 
-/** Folder that is open in VS Code: a copy of the gallery. */
+/** Folder that is open in VS Code. It has a copy of Raft, and in the long tests of the whole gallery. */
 export const folder = (): string => workspace.workspaceFolders?.[0]?.uri.fsPath ?? assert.fail('no folder is open')
 
 /** Writes a notebook file into the workspace, and returns its path. */
@@ -73,10 +72,9 @@ export const canReuseNotebook = (): boolean =>
 
 /**
  * As {@link openCells}, for a test that does not look at the file. Opening an editor takes seconds, so the tests of one
- * `describe` replace the cells of one notebook, except in the long tests.
+ * `describe` replace the cells of one notebook.
  */
 export async function showCells(name: string, ...cells: readonly string[]): Promise<NotebookDocument> {
-  if (isLong) return openCells(name, ...cells)
   if (!reusable || !canReuseNotebook()) return (reusable = await openCells(name, ...cells))
   await commands.executeCommand('notebook.clearAllCellsOutputs')
   const data = cells.map((text) => new NotebookCellData(NotebookCellKind.Code, text, languageId))

@@ -4,8 +4,10 @@
  */
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import Mocha from 'mocha'
 import { Uri, workspace } from 'vscode'
+import { isLong } from '../effort.js'
 import { canReuseNotebook, closeEditors, notebookOf, writeNotebook } from './notebook.js'
 
 /** While this notebook is open in the background, the language server keeps the parsed libraries. */
@@ -19,21 +21,35 @@ async function cleanUp(this: Mocha.Context): Promise<void> {
   if (!continues) await closeEditors()
 }
 
+function writeCounts(passed: number, failed: number): void {
+  writeFileSync(process.env.EDITOR_RESULT ?? '', JSON.stringify({ passed, failed }))
+}
+
+/** Mocha would `require` the files, which deadlocks: VS Code resolves the import of 'vscode' on the waiting thread. */
+async function loadTests(mocha: Mocha, folder: string): Promise<void> {
+  for (const name of readdirSync(folder).filter((each) => each.endsWith('.test.js'))) {
+    const file = join(folder, name)
+    mocha.suite.emit('pre-require', globalThis, file, mocha) // defines `describe` and `it`
+    await import(pathToFileURL(file).href)
+  }
+}
+
 export async function run(): Promise<void> {
+  writeCounts(0, 1) // the result if VS Code ends before the tests do
   const folder = join(import.meta.dirname, process.env.EDITOR_TESTS ?? '')
   const mocha = new Mocha({
     ui: 'bdd',
     color: false,
+    failZero: true,
     timeout: 600_000,
     rootHooks: { beforeEach: cleanUp, afterAll: closeEditors },
   })
-  for (const file of readdirSync(folder)) if (file.endsWith('.test.js')) mocha.addFile(join(folder, file))
-  mocha.grep(new RegExp(process.env.EDITOR_PATTERN ?? ''))
-  await mocha.loadFilesAsync()
+  const ofThisRun = isLong ? '(?=.*@long$)' : '(?!.*@long$)'
+  mocha.grep(new RegExp(`^${ofThisRun}.*(?:${process.env.EDITOR_PATTERN ?? ''})`))
+  await loadTests(mocha, folder)
   const failed = await new Promise<number>((resolve) => {
     const runner = mocha.run((failures) => {
-      const passed = runner.stats?.passes ?? 0
-      writeFileSync(process.env.EDITOR_RESULT ?? '', JSON.stringify({ passed, failed: failures }))
+      writeCounts(runner.stats?.passes ?? 0, failures)
       resolve(failures)
     })
   })

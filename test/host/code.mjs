@@ -6,7 +6,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { scratchFolder } from '../../scripts/locations.mjs'
-import { installServer, vscodeFolder } from '../../scripts/vscode/install.mjs'
+import { installServer } from '../../scripts/vscode/install.mjs'
 import { manageExtensions } from '../../scripts/vscode/server.mjs'
 import { managementArguments, readCommandLine, workspaceOf } from './commandLine.mjs'
 import { runSuite } from './suiteRun.mjs'
@@ -17,7 +17,7 @@ const userDataDir = path.resolve(flags['user-data-dir']?.[0] ?? scratchFolder('v
 const extensionsDir = path.resolve(flags['extensions-dir']?.[0] ?? path.join(userDataDir, 'extensions'))
 const management = managementArguments(flags)
 
-installServer()
+const { vscodeFolder } = installServer()
 if (flags.version) console.log(JSON.parse(fs.readFileSync(path.join(vscodeFolder, 'package.json'), 'utf8')).version)
 else if (management.length > 0) process.exitCode = manageExtensions(management, { userDataDir, extensionsDir })
 else if (flags.extensionTestsPath) process.exit(await test())
@@ -26,12 +26,8 @@ else {
   process.exitCode = 2
 }
 
-/**
- * Runs the suite. A run that did not begin is tried once more, because a machine that is short of memory can stall the
- * start. Failed tests are not repeated.
- */
-async function test() {
-  const options = {
+function test() {
+  return runSuite({
     userDataDir,
     extensionsDir,
     workspace: workspaceOf(line),
@@ -41,9 +37,5 @@ async function test() {
     artifacts: path.join(userDataDir, 'artifacts'),
     launchTimeout: 180_000,
     timeout: 2_400_000,
-  }
-  const { code, begun } = await runSuite(options)
-  if (code === 0 || begun) return code
-  console.error('The window did not come up; trying once more.')
-  return (await runSuite(options)).code
+  })
 }

@@ -20,7 +20,7 @@ const shim = path.join(import.meta.dirname, 'suiteShim.cjs')
  *   launchTimeout: number,  milliseconds until the suite must have begun
  *   timeout: number,  milliseconds for the whole run
  * }} options
- * @returns {Promise<{ code: number, begun: boolean }>} VS Code's exit code; has the suite begun?
+ * @returns {Promise<number>} VS Code's exit code
  */
 export async function runSuite(options) {
   const output = path.join(options.userDataDir, 'suite-output.txt')
@@ -55,7 +55,7 @@ export async function runSuite(options) {
     await stop()
     process.removeListener('SIGINT', onSignal).removeListener('SIGTERM', onSignal)
   }
-  return { code, begun: relay.begun() }
+  return code
 }
 
 /** Resolves with the exit code that VS Code reports. Rejects if there will be none. */

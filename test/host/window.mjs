@@ -9,7 +9,6 @@ import net from 'node:net'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { scratchFolder } from '../../scripts/locations.mjs'
-import { installServer } from '../../scripts/vscode/install.mjs'
 import { manageExtensions, windowUrl } from '../../scripts/vscode/server.mjs'
 import { vsixFile } from '../../scripts/vsix.mjs'
 import { sharedBrowser, timeoutMs } from './browser.mjs'
@@ -38,7 +37,6 @@ export class EditorWindow {
   #calls = 0
 
   async start() {
-    installServer()
     fs.mkdirSync(this.workspace)
     const folders = { userDataDir: this.userDataDir, extensionsDir: path.join(this.#scratch, 'extensions') }
     assert.equal(manageExtensions(['--install-extension', vsixFile()], folders), 0)

@@ -3,12 +3,18 @@ import { isLong } from '../../out/test/effort.js'
 import { startServer } from '../../scripts/vscode/server.mjs'
 import { newPage } from './browser.mjs'
 
-/** Some of the other built-in extensions load megabytes of scripts into every notebook, for formulas and diagrams. */
-const needed = /^(markdown-(basics|language-features)|notebook-renderers|theme-(defaults|seti)|typescript-.*)$/
+/**
+ * Some of the other built-in extensions load megabytes of scripts into every notebook, for formulas and diagrams.
+ * node_modules holds the TypeScript server.
+ */
+const needed =
+  /^(markdown-(basics|language-features)|node_modules|notebook-renderers|theme-(defaults|seti)|typescript-.*)$/
 
 const settings = {
   'editor.cursorBlinking': 'solid',
   'editor.minimap.enabled': false,
+  // TypeScript's full server would load the whole project whenever a test opens a file.
+  'typescript.tsserver.useSyntaxServer': isLong ? 'auto' : 'always',
   'workbench.reduceMotion': 'on',
 }
 

@@ -1,18 +1,29 @@
 /**
  * `node editorTests.mjs trusted|restricted VSIX [PATTERN]` runs the mocha tests of that folder of test/editor in a real
  * VS Code with the extension installed from its package. With `restricted`, the workspace is not trusted.
+ * With PROTOCOL_NOTEBOOK_LONG it runs the tests whose titles end in @long, and otherwise the others.
  */
 import { spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { downloadAndUnzipVSCode, resolveCliPathFromVSCodeExecutablePath, runTests } from '@vscode/test-electron'
+import { isLong } from '../../out/test/effort.js'
 import { repository, scratchFolder } from '../../scripts/locations.mjs'
 import { tell } from './command.mjs'
 
 const [name, vsix, pattern = ''] = process.argv.slice(2)
 const browserVSCode = path.join(repository, 'test', 'host', 'code.mjs')
-tell(await editorTests())
+const retried = []
+let counts = await editorTests()
+if (!counts) {
+  // A machine that is short of memory can stall the start. Failed tests are not repeated.
+  retried.push(`the start of VS Code (${name})`)
+  console.log('  RETRY the start of VS Code: the tests did not begin')
+  counts = await editorTests()
+}
+tell({ passed: 0, failed: 1, ...counts, retried })
 
+/** @returns the numbers of passed and failed tests; `undefined` if the tests did not begin */
 async function editorTests() {
   const executable = await findExecutable()
   const scratch = scratchFolder('protocol-notebook-test')
@@ -20,7 +31,7 @@ async function editorTests() {
   const userDataDir = path.join(scratch, 'user')
   const result = path.join(scratch, 'result.json')
   const args = [workspace, `--user-data-dir=${userDataDir}`, `--extensions-dir=${path.join(scratch, 'extensions')}`]
-  fs.cpSync(path.join(repository, 'notebooks', 'gallery'), workspace, { recursive: true })
+  fillWorkspace(workspace)
   writeSettings(userDataDir)
   install(executable, vsix, args)
   const tests = {
@@ -30,10 +41,17 @@ async function editorTests() {
   }
   if (name === 'trusted') await runTests({ ...tests, vscodeExecutablePath: executable, launchArgs: args }).catch(report)
   else await runRestricted(executable, tests, args)
-  if (!fs.existsSync(result)) return { passed: 0, failed: 1 }
+  if (!fs.existsSync(result)) return undefined
   const { passed, failed } = JSON.parse(fs.readFileSync(result, 'utf8'))
   if (failed === 0) fs.rmSync(scratch, { recursive: true, force: true, maxRetries: 3 })
   return { passed, failed }
+}
+
+/** Only the long tests get the whole gallery, because some requests read every notebook of the workspace. */
+function fillWorkspace(workspace) {
+  const gallery = path.join(repository, 'notebooks', 'gallery')
+  for (const name of isLong ? fs.readdirSync(gallery) : ['raft.protocol.md', 'raft.ts'])
+    fs.cpSync(path.join(gallery, name), path.join(workspace, name), { recursive: true })
 }
 
 async function findExecutable() {

@@ -1,9 +1,8 @@
 /** Opens the notebook that `npm start` opens, and steps through the counterexample that it shows without a click. */
+import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
-import { isLong } from '../../../out/test/effort.js'
-import { screenshot } from '../../host/browser.mjs'
-import { frameWith } from '../../host/looking.mjs'
+import { frameWith, until } from '../../host/looking.mjs'
 import { galleryText, scene } from './scene.mjs'
 
 scene('the first minute with Raft', async (code, page) => {
@@ -15,10 +14,10 @@ scene('the first minute with Raft', async (code, page) => {
     .first()
     .waitFor()
   await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()
-  await screenshot(page, 'ui/raft-opened')
   await walkCounterexample(page, outputs)
+  await openBeside(code, page, outputs)
   await marksInSource(code, page)
-  if (isLong) await runsToTheEnd(code)
+  assert.deepEqual(await errorMessages(code, page), [])
 })
 
 /** Steps through the first counterexample with the keyboard. */
@@ -35,8 +34,23 @@ async function walkCounterexample(page, outputs) {
   await press('Home', /^Initial state$/)
   await press('ArrowDown', /^Step 1 of /)
   await press('j', /^Step 2 of /)
-  await screenshot(page, 'ui/second-step')
   await press('End', last)
+}
+
+/** The trace opens beside raft.ts, for which VS Code starts its own TypeScript server. */
+async function openBeside(code, page, outputs) {
+  await outputs.getByRole('button', { name: 'Open Beside' }).first().click()
+  await frameWith(page, '.pn-beside .pn-trace')
+  await page.locator('.editor-instance .monaco-editor[data-uri$="raft.ts"]').waitFor()
+  await until('the TypeScript server answers', () => code.evaluate(askTypeScript, path.join(code.workspace, 'raft.ts')))
+}
+
+/** Runs in the extension host. */
+async function askTypeScript({ commands, Uri, workspace }, file) {
+  const document = await workspace.openTextDocument(Uri.file(file))
+  const { line, character } = document.positionAt(document.getText().search(/(?<=^(export )?const )/m))
+  const place = { file: document.uri, line: line + 1, offset: character + 1 }
+  return (await commands.executeCommand('typescript.tsserverRequest', 'quickinfo', place))?.success
 }
 
 /** The open trace marks the lines of its steps in the source. */
@@ -53,14 +67,17 @@ async function marksInSource(code, page) {
     )
   await code.command('protocolNotebook.showStepInSource')
   await show(true)
-  await screenshot(page, 'ui/marks')
   await page.locator('.editor-instance .monaco-editor.focused[data-uri$="raft.ts"]').waitFor()
   await page.keyboard.press('Escape')
   await show(false)
 }
 
-async function runsToTheEnd(code) {
-  await code.command('workbench.action.closeActiveEditor')
-  await code.shows('raft.protocol.md')
-  await code.runAll()
+/** Texts of the errors among VS Code's notifications. */
+async function errorMessages(code, page) {
+  await code.command('notifications.showList')
+  const list = page.locator('.notifications-center.visible')
+  await list.waitFor()
+  const texts = await list.locator('.notification-list-item:has(.codicon-error)').allInnerTexts()
+  await code.command('notifications.hideList')
+  return texts
 }

@@ -1,6 +1,5 @@
 /** Uses the keyboard in a cell. */
 import assert from 'node:assert/strict'
-import { screenshot } from '../../host/browser.mjs'
 import { frameWith } from '../../host/looking.mjs'
 import { cell, scene } from './scene.mjs'
 
@@ -63,7 +62,6 @@ async function measureDiagnostics(page, cell) {
   await cell.locator('.squiggly-error').first().waitFor()
   const seconds = (performance.now() - begin) / 1000
   console.log(`From the last keystroke to the mark under the mistake: ${seconds.toFixed(2)} s (aim: under 1)`)
-  await screenshot(page, 'ui/mistake')
   for (const key of ['Shift+Home', 'Backspace', 'Backspace']) await page.keyboard.press(key)
   await cell.locator('.squiggly-error').first().waitFor({ state: 'detached' })
 }

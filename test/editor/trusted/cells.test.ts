@@ -18,7 +18,7 @@ import {
 import { eventually, folder, showCells, showText } from '../notebook.js'
 
 describe('moving about and changing things in cells', () => {
-  it('renames in all cells', async () => {
+  it('renames in all cells @long', async () => {
     const document = await showCells('rename', 'const peers = [1]', 'peers.length', 'const a = { peers }')
     const edit = await eventually('the rename comes', async () => {
       const found = await commands.executeCommand<WorkspaceEdit>(
@@ -36,7 +36,7 @@ describe('moving about and changing things in cells', () => {
     ])
   })
 
-  it('goes to a definition in another cell, and in the kit', async () => {
+  it('goes to a definition in another cell, and in the kit @long', async () => {
     const document = await showCells(
       'definition',
       "import { send } from 'protocol-notebook'\nconst peers = [1]",
@@ -63,7 +63,7 @@ describe('moving about and changing things in cells', () => {
     assert.match((await workspace.openTextDocument(kit.uri)).getText(kit.range), /^send$/)
   })
 
-  it('completes what would have to be imported, and says from where', async () => {
+  it('completes what would have to be imported, and says from where @long', async () => {
     const document = await showCells('import', "import { send } from 'protocol-notebook'\nsend", 'broadc')
     const label = await eventually('the completion comes', async () => {
       const { items } = await commands.executeCommand<CompletionList>(
@@ -76,7 +76,7 @@ describe('moving about and changing things in cells', () => {
     assert.deepEqual(label, { label: 'broadcast', description: 'protocol-notebook' })
   })
 
-  it('has an outline', async () => {
+  it('has an outline @long', async () => {
     const document = await showCells('outline', 'const machine = { initial: 1 }\nfunction vote() {}')
     const symbols = await eventually('the outline comes', async () => {
       const found = await commands.executeCommand<DocumentSymbol[] | undefined>(
@@ -111,7 +111,7 @@ describe('moving about and changing things in cells', () => {
     )
   })
 
-  it('knows what is not saved yet in an imported file', async () => {
+  it('knows what is not saved yet in an imported file @long', async () => {
     const file = Uri.file(join(folder(), 'unsaved.ts'))
     writeFileSync(file.fsPath, 'export const size = 1\n')
     const document = await showCells('unsaved', "import { size } from './unsaved'\nconst n: number = size")

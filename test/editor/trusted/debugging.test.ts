@@ -65,7 +65,7 @@ describe('a trace in the debugger', () => {
     }
   })
 
-  it('starts in an untitled notebook without saving it', async () => {
+  it('starts in an untitled notebook without saving it @long', async () => {
     const cell = new NotebookCellData(NotebookCellKind.Code, `${counter}\nawait check(counting)`, languageId)
     const document = await workspace.openNotebookDocument(notebookType, new NotebookData([cell]))
     await showNotebook(document)

@@ -33,7 +33,7 @@ describe('what leads to traces beside checks', () => {
     }
   }).timeout(600_000)
 
-  it('opens a log from the list of files, and exports it as a page', async () => {
+  it('opens a log from the list of files, and exports it as a page @long', async () => {
     const log = join(folder(), 'lamp.jsonl')
     writeFileSync(log, '{"input": "press", "at": "lamp1", "state": "on"}\n')
     const document = await showCells('log from the list', lamp)

@@ -29,7 +29,7 @@ describe('TypeScript in cells', () => {
     await eventually('the type error goes away', () => problemsOf(cell).length === 0 || undefined)
   })
 
-  it('completes names of earlier cells and what they have', async () => {
+  it('completes names of earlier cells and what they have @long', async () => {
     const document = await showCells('completion', `const machine = { initial: 'off' }`, 'machine.')
     const labels = await eventually('completions come', async () => {
       const { items } = await at<CompletionList>('vscode.executeCompletionItemProvider', document.cellAt(1), 0, 8)
@@ -39,7 +39,7 @@ describe('TypeScript in cells', () => {
     assert.deepEqual(labels, ['initial'])
   })
 
-  it('goes to the cell of another notebook that declares an imported name', async () => {
+  it('goes to the cell of another notebook that declares an imported name @long', async () => {
     const file = writeNotebook('imported', `# A lamp\n\n${notebookOf('const one = 1', '\nconst lamp = one')}`)
     const document = await showCells('importing', `import { lamp } from './imported.protocol.md'`, 'lamp')
     const target = await eventually('the definition comes', async () => {
@@ -53,7 +53,7 @@ describe('TypeScript in cells', () => {
     assert.deepEqual(range?.start, new Position(1, 6))
   })
 
-  it('completes and checks the kit', async () => {
+  it('completes and checks the kit @long', async () => {
     const cell = `import { protocol } from 'protocol-notebook'\nprotocol({ name: 1, nodes: {} })`
     const document = await showCells('kit', cell)
     const [problem] = await eventually('the type error is reported', () => some(problemsOf(document.cellAt(0))))

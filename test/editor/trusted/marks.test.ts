@@ -30,7 +30,7 @@ const works = protocol({
 })`
 
 describe('protocols in the text of cells', () => {
-  it('checks from above a protocol, tells of a state, and shows the steps of a trace in cells and files', async () => {
+  it('checks from above a protocol, tells of a state, and shows the steps of a trace in cells and files @long', async () => {
     const file = join(folder(), 'worker.ts')
     writeFileSync(file, worker)
     const document = await openCells('marks', boss)

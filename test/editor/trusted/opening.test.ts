@@ -34,7 +34,7 @@ describe('opening a notebook', () => {
     assert.deepEqual(shown, expected)
   })
 
-  it('runs Raft as far as its first counterexample, but not if a file that it imports has changed', async () => {
+  it('runs Raft as far as its first counterexample, but not if a file that it imports has changed @long', async () => {
     const changed = join(folder(), 'changed-raft')
     for (const file of ['raft.protocol.md', 'raft.ts']) cpSync(join(folder(), file), join(changed, file))
     appendFileSync(join(changed, 'raft.ts'), '\nexport const more = 1\n')
@@ -46,7 +46,7 @@ describe('opening a notebook', () => {
     assert.deepEqual(withOutputs(other), [])
   })
 
-  it('makes a file of a template, and never over another one', async () => {
+  it('makes a file of a template, and never over another one @long', async () => {
     for (const name of ['lease', 'lease-2']) {
       await commands.executeCommand('protocolNotebook.new', 'lease.protocol.md')
       const file = join(folder(), `${name}.protocol.md`)
@@ -55,7 +55,7 @@ describe('opening a notebook', () => {
     }
   })
 
-  it('copies an example once, and brings the copy back', async () => {
+  it('copies an example once, and brings the copy back @long', async () => {
     const file = join(folder(), 'protocol-gallery', 'two-generals.protocol.md')
     await commands.executeCommand('protocolNotebook.openExample', 'two-generals.protocol.md')
     const copy = window.activeNotebookEditor?.notebook ?? assert.fail('no notebook is shown')
@@ -69,7 +69,7 @@ describe('opening a notebook', () => {
     assert.match(readFileSync(file, 'utf8'), /my note/)
   })
 
-  it('copies an example together with the files that it needs', async () => {
+  it('copies an example together with the files that it needs @long', async () => {
     const copies = mkdtempSync(join(tmpdir(), 'copies-'))
     for (const name of ['logs-of-a-system', 'logs-of-a-system-2']) {
       await commands.executeCommand('protocolNotebook.openExample', 'logs-of-a-system.protocol.md', Uri.file(copies))

@@ -23,7 +23,7 @@ const room = protocol({
 })`
 
 describe('renaming', () => {
-  it('changes a state where it stands in a file that is not saved, whatever its folder is called', async () => {
+  it('changes a state where it stands in a file that is not saved, whatever its folder is called @long', async () => {
     const place = join(folder(), '@acme', 'C++ (copy 2), 전등')
     const file = join(place, 'lamp.ts')
     mkdirSync(place, { recursive: true })

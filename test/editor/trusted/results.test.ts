@@ -44,7 +44,7 @@ describe('results', () => {
     assert.equal(renamed.getCells().map(shownText).join(''), '')
   })
 
-  it('are renewed by Run Stale Cells, and by themselves if the setting is on', async () => {
+  it('are renewed by Run Stale Cells, and by themselves if the setting is on @long', async () => {
     const document = await openCells('renewed', 'const n = 6', 'n * 7', '5 * 5')
     const user = await runCell(document, 1)
     const other = await runCell(document, 2)

@@ -79,7 +79,7 @@ describe('running cells', () => {
     )
   })
 
-  it('fails a cell whose check is not as expected', async () => {
+  it('fails a cell whose check is not as expected @long', async () => {
     const document = await showCells('unexpected', lamp, 'await check(lamp)')
     const cell = await runCell(document, 1)
     assert.equal(cell.executionSummary?.success, false)
@@ -99,12 +99,12 @@ describe('running cells', () => {
     )
   })
 
-  it('runs the cells first that a cell depends on', async () => {
+  it('runs the cells first that a cell depends on @long', async () => {
     const document = await showCells('dependence', 'const a = 6', 'a * 7')
     assert.match(shownText(await runCell(document, 1)), /42/)
   })
 
-  it('shows where in the cell an error was thrown', async () => {
+  it('shows where in the cell an error was thrown @long', async () => {
     const document = await showCells('thrown', `const one = 1\nthrow new RangeError('out of bounds')`)
     const cell = await runCell(document, 0)
     assert.equal(cell.executionSummary?.success, false)
@@ -124,7 +124,7 @@ describe('running cells', () => {
     assert.match(shownText(await runCell(document, 1)), /42/)
   })
 
-  it('names a cell that ends the process', async () => {
+  it('names a cell that ends the process @long', async () => {
     const document = await showCells('exit', 'process.exit(3)', '6 * 7')
     const cell = await runCell(document, 0)
     assert.equal(cell.executionSummary?.success, false)
@@ -132,7 +132,7 @@ describe('running cells', () => {
     assert.match(shownText(await runCell(document, 1)), /42/)
   })
 
-  it('names a cell that needs more memory than the kernel may take', async () => {
+  it('names a cell that needs more memory than the kernel may take @long', async () => {
     const hog = 'const kept: number[][] = []\nwhile (true) kept.push(new Array(1e6).fill(1))'
     const document = await showCells('memory', hog, '6 * 7')
     const cell = await runCell(document, 0)

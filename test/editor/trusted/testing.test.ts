@@ -36,7 +36,7 @@ describe('the Testing view', () => {
     assert.equal(document.cellAt(2).executionSummary?.success, undefined, 'what no test needs is not run')
   })
 
-  it('runs the checks of a notebook again when it is saved', async () => {
+  it('runs the checks of a notebook again when it is saved @long', async () => {
     const document = await openCells('saved', lamp, 'await check(lamp)')
     await eventually('the check is found', async () => (await testsIn(document, 1)).length > 0 || undefined)
     await commands.executeCommand('testing.startContinuousRun')

@@ -20,18 +20,21 @@ describe('traces', () => {
     chosen = await chosenTraces()
   })
   it('are drawn wide and narrow', drawAll)
-  it('have clocks, filters and comparisons', drawAbilities)
-  it('exchange the selected step with their host', talkWithHost)
-  it('can be used with the Tab key alone', walkByTab)
-  it('keep texts and columns in their boxes', fitTexts)
   it('become PNG files', rasterise)
-  it('draw only the visible rows if they are large', async () => {
-    const times = await measureDrawing(await sharedBrowser(), await bundleRenderer(), effort(1, 2), {
-      frames: effort(3, 30),
-    })
-    for (const drawn of times) console.log(drawingText(drawn))
-  })
+  if (isLong) {
+    it('have clocks, filters and comparisons', drawAbilities)
+    it('draw only the visible rows if they are large', drawLarge)
+  } else {
+    it('exchange the selected step with their host', talkWithHost)
+    it('can be used with the Tab key alone', walkByTab)
+    it('keep texts and columns in their boxes', fitTexts)
+  }
 })
+
+async function drawLarge() {
+  const times = await measureDrawing(await sharedBrowser(), await bundleRenderer(), 2, {})
+  for (const drawn of times) console.log(drawingText(drawn))
+}
 
 async function drawAll() {
   for (const { theme, width } of looks) {
@@ -189,7 +192,7 @@ async function coloursIn(png) {
 /** Uses the controls of a trace, by keyboard if there is a key. */
 async function drawAbilities() {
   const page = await pageWith('dark', 1280)
-  const { report: old, property } = traceOf(effort('raft', 'raft-advanced'))
+  const { report: old, property } = traceOf('raft-advanced')
   await open(page, old, property)
   await unfold(page)
   const list = page.getByRole('listbox')

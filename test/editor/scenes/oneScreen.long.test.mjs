@@ -5,7 +5,6 @@
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
-import { isLong } from '../../../out/test/effort.js'
 import { screenshot } from '../../host/browser.mjs'
 import { boxOf, frameWith, until } from '../../host/looking.mjs'
 import { laptop } from '../../host/window.mjs'
@@ -57,7 +56,7 @@ scene('a counterexample fits on one screen', async (code, page) => {
   await takesThreeLines(await show('proof'))
   await screenshot(page, 'ui/proof')
   assert.notEqual(crossed, await colourOf(outputOf('proof')), 'an expected violation does not look like a proof')
-  if (isLong) await inEveryLook(code, names, show)
+  await inEveryLook(code, names, show)
   await swapsTraces(await show('generals'))
 })
 

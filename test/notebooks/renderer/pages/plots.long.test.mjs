@@ -5,7 +5,6 @@
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import { exponential, plot, protocol, seconds, simulate, uniform } from '../../../../out/server/api.js'
-import { effort } from '../../../../out/test/effort.js'
 import { client, server } from '../../../../out/test/models/retry.js'
 import { screenshot } from '../../../host/browser.mjs'
 import { pageWith, themes } from './stage.mjs'
@@ -29,7 +28,7 @@ it('plots and playback respond to the pointer and the keyboard', async () => {
   })
   const curves = plot.series(report, ['messages sent', 'messages lost'])
   const byName = group(plot.bars(report, 'sent'), plot.series(report, 'sent', { rows: true }))
-  for (const [theme, width] of [...effort(['dark'], Object.keys(themes)).map((name) => [name, 1280]), ['dark', 400]]) {
+  for (const [theme, width] of [...Object.keys(themes).map((name) => [name, 1280]), ['dark', 400]]) {
     const page = await pageWith(theme, width)
     await show(page, report, group(curves), byName)
     await page.getByRole('button', { name: 'Watch the first fault' }).click()

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
-import { effort } from '../../../out/test/effort.js'
 import { screenshot } from '../../host/browser.mjs'
 import { frameWith } from '../../host/looking.mjs'
 import { scene } from './scene.mjs'
@@ -25,7 +24,7 @@ scene('a Jepsen history', async (code, page) => {
   const outputs = await frameWith(page, '.pn-cycle')
   assert.match(await outputs.locator('.pn-reason').textContent(), /^Write skew/)
   assert.match(await outputs.locator('.pn-cycle').textContent(), /T1.*line 3.*read-write.*T2.*line 4.*read-write/)
-  for (const theme of effort([], ['light', 'contrast', 'dark'])) {
+  for (const theme of ['light', 'contrast', 'dark']) {
     await code.setTheme(theme)
     await screenshot(page, `ui/history-${theme}`)
   }

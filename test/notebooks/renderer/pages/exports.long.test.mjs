@@ -7,7 +7,6 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { effort, isLong } from '../../../../out/test/effort.js'
 import { repository } from '../../../../scripts/locations.mjs'
 import { artifact, newPage, screenshot, sharedBrowser } from '../../../host/browser.mjs'
 import { installMermaid, mermaidFolder } from '../../../host/install.mjs'
@@ -19,9 +18,7 @@ describe('exported traces', () => {
   before(() => {
     installMermaid()
     fs.rmSync(folder, { recursive: true, force: true })
-    const notebooks = effort(['leases-and-clocks'], ['two-generals', 'leases-and-clocks']).map(
-      (name) => `notebooks/gallery/${name}.protocol.md`,
-    )
+    const notebooks = ['two-generals', 'leases-and-clocks'].map((name) => `notebooks/gallery/${name}.protocol.md`)
     const args = [
       'dist/cli.js',
       'run',
@@ -38,11 +35,10 @@ describe('exported traces', () => {
       0,
     )
   })
-  const sample = (names) => (isLong ? names : names.slice(0, 6))
-  it('are parsed and drawn by Mermaid', () => drawMermaid(sample(ending('.mmd'))))
-  it('are well-formed SVG', () => openPictures(sample(ending('.svg'))))
+  it('are parsed and drawn by Mermaid', () => drawMermaid(ending('.mmd')))
+  it('are well-formed SVG', () => openPictures(ending('.svg')))
   it('are pages that need no network', async () => {
-    for (const name of ending('.html').slice(0, effort(1, 3))) await openPage(name)
+    for (const name of ending('.html').slice(0, 3)) await openPage(name)
   })
 })
 

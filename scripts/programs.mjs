@@ -1,0 +1,49 @@
+/** Installs programs into .programs: from conda-forge if micromamba is on the PATH, otherwise from their makers. */
+import fs from 'node:fs'
+import path from 'node:path'
+import { run } from './install.mjs'
+import { findOnPath, repository } from './locations.mjs'
+
+/**
+ * Installs a program, unless that version is installed.
+ * @param {{
+ *   name: string,  of conda-forge's package
+ *   version: string,
+ *   archiveUrl: string,  of the makers' .tar.gz for this system, which holds one folder
+ * }} program
+ * @returns {string} its folder: a conda environment, or the folder of the archive
+ */
+export function installProgram({ name, version, archiveUrl }) {
+  const folder = path.join(repository, '.programs', `${name}-${version}`)
+  const stamp = path.join(folder, '.installed')
+  if (fs.existsSync(stamp)) return folder
+  const hasMicromamba = Boolean(findOnPath('micromamba'))
+  const source = hasMicromamba ? 'conda-forge' : archiveUrl
+  console.log(`Installing ${name} ${version} from ${source} into .programs (once) ...`)
+  fs.rmSync(folder, { recursive: true, force: true }) // what an interrupted installation has left
+  try {
+    if (hasMicromamba) createEnvironment(`${name}==${version}`, folder)
+    else unpack(archiveUrl, folder)
+  } catch (cause) {
+    const advice = hasMicromamba
+      ? 'take micromamba off the PATH to download it from its makers'
+      : 'put micromamba on the PATH to take it from conda-forge'
+    throw new Error(`${cause.message}\n${name} could not be installed. Check the network, or ${advice}.`, { cause })
+  }
+  fs.writeFileSync(stamp, source)
+  return folder
+}
+
+function createEnvironment(specification, folder) {
+  const channel = ['--override-channels', '--channel', 'conda-forge']
+  run('micromamba', ['create', '--yes', '--quiet', '--prefix', folder, ...channel, specification], repository)
+}
+
+function unpack(url, folder) {
+  const archive = path.join(folder, 'download.tar.gz')
+  fs.mkdirSync(folder, { recursive: true })
+  // Unlike Node's fetch, curl uses the proxy that the environment names.
+  run('curl', ['--fail', '--silent', '--show-error', '--location', '--output', archive, url], folder)
+  run('tar', ['-xzf', archive, '--strip-components=1', '--no-same-owner'], folder)
+  fs.rmSync(archive)
+}

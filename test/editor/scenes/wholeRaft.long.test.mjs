@@ -1,0 +1,27 @@
+/** Runs all of the notebook that `npm start` opens. */
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import path from 'node:path'
+import { screenshot } from '../../host/browser.mjs'
+import { frameWith, until } from '../../host/looking.mjs'
+import { galleryText, scene } from './scene.mjs'
+
+scene('Raft runs to its end', async (code, page) => {
+  fs.writeFileSync(path.join(code.workspace, 'raft.ts'), galleryText('raft.ts'))
+  await code.open('raft.protocol.md', galleryText('raft.protocol.md'))
+  await frameWith(page, '.pn-trace')
+  await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()
+  await screenshot(page, 'ui/raft-opened')
+  await code.runAll()
+  await until('all cells have succeeded', async () => {
+    const successes = await code.evaluate(successOfCells)
+    assert.ok(!successes.includes(false), `code cell ${successes.indexOf(false) + 1} has failed`)
+    return successes.every(Boolean)
+  })
+})
+
+/** Runs in the extension host. */
+function successOfCells({ window, NotebookCellKind }) {
+  const cells = window.activeNotebookEditor.notebook.getCells()
+  return cells.filter(({ kind }) => kind === NotebookCellKind.Code).map((cell) => cell.executionSummary?.success)
+}
