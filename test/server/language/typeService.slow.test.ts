@@ -244,7 +244,10 @@ longTest('another version of xstate gets one sentence, but only through a file',
     ['a', "import { setup } from 'xstate'\nconst wrong: string = 1"],
     ['b', "import { door } from './door'"],
   ])
-  assert.deepEqual(await notebook.messages('a'), ["Type 'number' is not assignable to type 'string'."])
+  assert.deepEqual(await notebook.messages('a'), [
+    "'setup' is declared but its value is never read.",
+    "Type 'number' is not assignable to type 'string'.",
+  ])
   assert.match((await notebook.messages('b')).join('\n'), /^.* uses XState 4\.38\.3, but .*$/)
 })
 
