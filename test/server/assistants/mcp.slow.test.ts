@@ -97,7 +97,7 @@ test('an assistant finds out why a queue loses jobs, and that a correction helps
   assert.equal(readFileSync(file, 'utf8'), queueNotebook, 'no tool changes the notebook')
 })
 
-test('an assistant doubts a protocol that holds, and is told to mend one that does not', async () => {
+longTest('an assistant doubts a protocol that holds, and is told to mend one that does not', async () => {
   const { result, findings } = await ask('doubt_protocol', { text: ticketsNotebook(), seconds })
   assert.match(result, /^The check kills \d of \d mutants/)
   assert.match(findings[0].found.join('\n'), /guard hasSeats \(line 10\): With/)
@@ -143,7 +143,7 @@ test('an assistant walks through a protocol step by step', async () => {
   assert.match(impossible.why[0], /Step 2 cannot happen: worker1 receives job\. Possible instead: /)
 })
 
-test('an assistant tries an idea in a cell of its own, and measures', async () => {
+longTest('an assistant tries an idea in a cell of its own, and measures', async () => {
   const cell = 'await check(jobs.with({ network: { loss: { max: 1 } }, name: "Lossy" }))\nawait check(job)'
   const { checks, errors } = await ask('check_protocol', { cell, seconds })
   assert.equal(checks[0].protocol, 'Lossy')

@@ -134,41 +134,44 @@ test('every kind of property is explained in the words of its source', async (co
   assert.deepEqual(traces.helped!.explanation!.unfollowed, [])
 })
 
-test('values are shown in the states where they change, and parts below the expression that contains them', async (context) => {
-  const notebook = new Recording(context)
-  notebook.write('more.js', 'export const other = 1')
-  const one = checked.replace(
-    /properties: .*/s,
-    `properties: ({ always }) => ({ p: always(({ lamp }) => fewOn(lamp, 1)) }) }))`,
-  )
-  notebook.edit([lamps, helpers, one])
-  await notebook.run()
-  const { explanation, steps } = notebook.reports[0]!.properties.p!.trace!
-  assert.equal(steps.length, 2)
-  const rows = explanation!.expressions.map(({ text, depth, values, decides }) => [
-    `${'  '.repeat(depth)}${text}`,
-    values.map(({ state, text, truth }) => `${state} ${text} ${truth}`).join(', '),
-    decides,
-  ])
-  assert.deepEqual(rows, [
-    ['fewOn(lamp, 1)', '0 true true, 2 false false', true],
-    ['  lamps.filter(isOn)', '0 [] undefined, 1 lamp1 undefined, 2 lamp1, lamp2 undefined', false],
-    [
-      "    lamp.matches('on')",
-      '0 false for all 3 false, 1 true for lamp1; false for lamp2, lamp3 undefined,' +
-        ' 2 true for lamp1, lamp2; false for lamp3 undefined',
-      false,
-    ],
-    ['  on.length <= most', '0 true true, 2 false false', true],
-    ['    on.length', '0 0 undefined, 1 1 undefined, 2 2 undefined', true],
-    ['      on', '0 [] undefined, 1 lamp1 undefined, 2 lamp1, lamp2 undefined', true],
-    ['    most', '0 1 undefined', true],
-  ])
-  const [call, filter] = explanation!.expressions
-  assert.deepEqual(call!.at, { uri: 'test:c', line: 5, column: 57, endLine: 5, endColumn: 71 })
-  assert.deepEqual(filter!.at, { uri: 'test:b', line: 3, column: 13, endLine: 3, endColumn: 31 })
-  assert.equal(filter!.parent, 0)
-})
+longTest(
+  'values are shown in the states where they change, and parts below the expression that contains them',
+  async (context) => {
+    const notebook = new Recording(context)
+    notebook.write('more.js', 'export const other = 1')
+    const one = checked.replace(
+      /properties: .*/s,
+      `properties: ({ always }) => ({ p: always(({ lamp }) => fewOn(lamp, 1)) }) }))`,
+    )
+    notebook.edit([lamps, helpers, one])
+    await notebook.run()
+    const { explanation, steps } = notebook.reports[0]!.properties.p!.trace!
+    assert.equal(steps.length, 2)
+    const rows = explanation!.expressions.map(({ text, depth, values, decides }) => [
+      `${'  '.repeat(depth)}${text}`,
+      values.map(({ state, text, truth }) => `${state} ${text} ${truth}`).join(', '),
+      decides,
+    ])
+    assert.deepEqual(rows, [
+      ['fewOn(lamp, 1)', '0 true true, 2 false false', true],
+      ['  lamps.filter(isOn)', '0 [] undefined, 1 lamp1 undefined, 2 lamp1, lamp2 undefined', false],
+      [
+        "    lamp.matches('on')",
+        '0 false for all 3 false, 1 true for lamp1; false for lamp2, lamp3 undefined,' +
+          ' 2 true for lamp1, lamp2; false for lamp3 undefined',
+        false,
+      ],
+      ['  on.length <= most', '0 true true, 2 false false', true],
+      ['    on.length', '0 0 undefined, 1 1 undefined, 2 2 undefined', true],
+      ['      on', '0 [] undefined, 1 lamp1 undefined, 2 lamp1, lamp2 undefined', true],
+      ['    most', '0 1 undefined', true],
+    ])
+    const [call, filter] = explanation!.expressions
+    assert.deepEqual(call!.at, { uri: 'test:c', line: 5, column: 57, endLine: 5, endColumn: 71 })
+    assert.deepEqual(filter!.at, { uri: 'test:b', line: 3, column: 13, endLine: 3, endColumn: 31 })
+    assert.equal(filter!.parent, 0)
+  },
+)
 
 longTest('a property that is not compiled from a cell has no explained parts', async () => {
   const plain = protocol({

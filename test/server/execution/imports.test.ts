@@ -17,7 +17,7 @@ async function run(context: TestContext, files: { [path: string]: string }, ...c
   return notebook
 }
 
-test('xstate and its parts are there without being installed', async (context) => {
+longTest('xstate and its parts are there without being installed', async (context) => {
   const notebook = await run(
     context,
     {},

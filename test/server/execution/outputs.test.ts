@@ -141,7 +141,7 @@ longTest('a wrong call of check is an error at its place', async (context) => {
   assert.equal(notebook.errors[0]?.frames[0]?.position?.line, 2)
 })
 
-test('a cell that prints much shows its first and last lines, and how many are missing', async (context) => {
+longTest('a cell that prints much shows its first and last lines, and how many are missing', async (context) => {
   const notebook = new Recording(context)
   notebook.edit(['for (let line = 1; line <= 5000; line++) console.log("line", line)\nconsole.error("problem")'])
   await notebook.run()

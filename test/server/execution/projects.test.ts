@@ -62,7 +62,7 @@ longTest('a change of tsconfig.json counts at the next run', async (context) => 
   assert.equal(notebook.texts.at(-1), '2')
 })
 
-test('subpath imports, and packages of a workspace that export their sources', async (context) => {
+longTest('subpath imports, and packages of a workspace that export their sources', async (context) => {
   const files = {
     'package.json': { imports: { '#lib/*': './lib/*.ts' } },
     'tsconfig.json': { compilerOptions: { customConditions: ['source'] } },
@@ -102,7 +102,7 @@ const values = [one, twice(1), three, four, six]`
   assert.deepEqual(await valuesOf(context, files, code), [1, 2, 3, 4, 6])
 })
 
-test('JSX, decorators and class fields mean what the project says', async (context) => {
+longTest('JSX, decorators and class fields mean what the project says', async (context) => {
   const files = {
     'plain/view.tsx': 'export const View = () => <b>no React is installed</b>\nexport const one = 1',
     'classic/tsconfig.json': { compilerOptions: { jsx: 'react', jsxFactory: 'h' } },

@@ -161,7 +161,7 @@ longTest('completes and checks states and actions that no machine has yet', asyn
   assert.equal((await mistakes(declared, fixture)).drawn, fixture)
 })
 
-test('elsewhere TypeScript completes', async () => {
+longTest('elsewhere TypeScript completes', async () => {
   assert.ok((await offered(declared, machineWith('ta⟦⟧'))).some((label) => label.startsWith('tags')))
 })
 
@@ -309,7 +309,7 @@ async function mistakes(...fixtures: string[]) {
   }
 }
 
-test('an unknown name has an error at its place, with a similar name and a quick fix', async () => {
+longTest('an unknown name has an error at its place, with a similar name and a quick fix', async () => {
   const fixture = `const server = both.createMachine({
   context: { peers: [] },
   initial: 'ilde',

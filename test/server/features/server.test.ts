@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { after, afterEach, before, test } from 'node:test'
+import { after, afterEach, before } from 'node:test'
 import { type Diagnostic, DiagnosticSeverity, DiagnosticTag, type MarkupContent } from 'vscode-languageserver-protocol'
+import { longTest, test } from '../../effort.js'
 import type { Editor } from './editor.js'
 import { acquireEditor, releaseEditor } from './sharedEditor.js'
 
@@ -46,7 +47,7 @@ test('publishes diagnostics of an opened notebook, with ranges and versions', as
   await notebook.close()
 })
 
-test('an edit of one cell refreshes the cells that use it', async () => {
+longTest('an edit of one cell refreshes the cells that use it', async () => {
   const notebook = await editor.open('edited.protocol.md', ['const n = 1', 'const m: number = n', 'const other = 2'])
   assert.deepEqual(await notebook.diagnostics(1), [])
   assert.deepEqual(await notebook.diagnostics(2), [])
@@ -58,7 +59,7 @@ test('an edit of one cell refreshes the cells that use it', async () => {
   await notebook.close()
 })
 
-test('only the last of several quick edits is published', async () => {
+longTest('only the last of several quick edits is published', async () => {
   const notebook = await editor.open('quick.protocol.md', ['let n = 1'])
   await notebook.diagnostics(0)
   editor.forget()
@@ -76,7 +77,7 @@ test('only the last of several quick edits is published', async () => {
   await notebook.close()
 })
 
-test('the error for a name of a later cell names that cell', async () => {
+longTest('the error for a name of a later cell names that cell', async () => {
   const notebook = await editor.open('later.protocol.md', ['console.log(raft)', 'const raft = 1'])
   const [problem] = await notebook.diagnostics(0)
   assert.equal(problem?.message, "'raft' is declared in a later cell; move this cell below it")
@@ -87,7 +88,7 @@ test('the error for a name of a later cell names that cell', async () => {
   await notebook.close()
 })
 
-test('inserting and removing cells changes the names that other cells can use', async () => {
+longTest('inserting and removing cells changes the names that other cells can use', async () => {
   const notebook = await editor.open('cells.protocol.md', ['const a = b + 1'])
   assert.deepEqual(messages(await notebook.diagnostics(0)), ["Cannot find name 'b'."])
   editor.forget()
@@ -101,7 +102,7 @@ test('inserting and removing cells changes the names that other cells can use', 
   await notebook.close()
 })
 
-test('code without effect is faded', async () => {
+longTest('code without effect is faded', async () => {
   const notebook = await editor.open('faded.protocol.md', ['function f() {\n  const unused = 1\n}'])
   const [problem] = await notebook.diagnostics(0)
   assert.deepEqual(problem?.tags, [DiagnosticTag.Unnecessary])
@@ -145,10 +146,10 @@ test('hover shows the type and the documentation of a name from another cell', a
   await notebook.close()
 })
 
-test('files beside the notebook are read, and read again when they change', async () => {
-  const file = join(editor.folder, 'config.ts')
-  const notebook = await editor.open('files.protocol.md', ["import { size } from './config'\nconst n: number = size"])
-  assert.match(messages(await notebook.diagnostics(0))[0] ?? '', /Cannot find module '.\/config'/)
+longTest('files beside the notebook are read, and read again when they change', async () => {
+  const file = join(editor.folder, 'sizes.ts')
+  const notebook = await editor.open('files.protocol.md', ["import { size } from './sizes'\nconst n: number = size"])
+  assert.match(messages(await notebook.diagnostics(0))[0] ?? '', /Cannot find module '.\/sizes'/)
   for (const [text, expected] of [
     ['export const size = 3', []],
     ["export const size = 'three'", ["Type 'string' is not assignable to type 'number'."]],
@@ -161,14 +162,14 @@ test('files beside the notebook are read, and read again when they change', asyn
   await notebook.close()
 })
 
-test('closing a notebook takes its diagnostics back', async () => {
+longTest('closing a notebook takes its diagnostics back', async () => {
   const notebook = await editor.open('closed.protocol.md', ['const n: number = true'])
   assert.equal((await notebook.diagnostics(0)).length, 1)
   await notebook.close()
   assert.deepEqual(await editor.diagnostics(notebook.cell(0)), [])
 })
 
-test('an untitled notebook has types too', async () => {
+longTest('an untitled notebook has types too', async () => {
   const uri = 'untitled:Untitled-1.protocol.md'
   const cell = 'vscode-notebook-cell:Untitled-1.protocol.md#c0'
   await editor.connection.sendNotification('notebookDocument/didOpen', {
@@ -178,7 +179,7 @@ test('an untitled notebook has types too', async () => {
   assert.equal((await editor.diagnostics(cell, 1)).length, 1)
 })
 
-test('two notebooks in one folder do not see each other', async () => {
+longTest('two notebooks in one folder do not see each other', async () => {
   const first = await editor.open('first.protocol.md', ['const secret = 1'])
   const second = await editor.open('second.protocol.md', ['secret'])
   assert.deepEqual(messages(await second.diagnostics(0)), ["Cannot find name 'secret'."])

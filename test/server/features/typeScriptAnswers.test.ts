@@ -169,7 +169,7 @@ test('the outline of a cell, and symbols by name', async () => {
   )
 })
 
-test('deprecated names are struck out', async () => {
+longTest('deprecated names are struck out', async () => {
   const marked = await open('/** @deprecated use other */\nfunction old() {}', 'old()')
   const [problem] = await marked.notebook.diagnostics(1)
   assert.deepEqual(problem?.tags, [2])

@@ -50,7 +50,7 @@ const pressed = {
   }),
 } as const
 
-test('violations by cause: same events before, whoever they happened to', async () => {
+longTest('violations by cause: same events before, whoever they happened to', async () => {
   const report = await simulate(locks, { ...pressed, runs: 60 })
   const { causes, compared, count } = report.properties.whole
   assert.equal(compared, Math.min(32, count))
@@ -92,7 +92,7 @@ test('coverage: what was gone through, what never, and when it was new', async (
   assert.ok(60 - nothingNew > 3 * last && 60 - nothingNew <= 3 * (last + 1))
 })
 
-test('the first run with a violation is the last, where that is wanted', async () => {
+longTest('the first run with a violation is the last, where that is wanted', async () => {
   const all = await simulate(locks, { ...pressed, runs: 60 })
   const first = all.runs.findIndex(({ violations }) => violations.length > 0)
   const report = await simulate(locks, { ...pressed, runs: 60, failFast: true })

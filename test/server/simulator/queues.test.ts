@@ -58,7 +58,7 @@ function erlangC(servers: number, load: number): number {
   return blocked / (1 - (load / servers) * (1 - blocked))
 }
 
-test('M/M/1: time in the system is 1 / (mu - lambda)', async () => {
+longTest('M/M/1: time in the system is 1 / (mu - lambda)', async () => {
   const metrics = await measured(8, { service: exponential(100) })
   agrees(metrics['time at server1'], 1000 / (10 - 8), 0.15)
   agrees(metrics['busy at server1'], 0.8, 0.05)

@@ -58,7 +58,7 @@ longTest('renames an exported name, a type, a property, and a destructured one',
   assert.deepEqual(bound.after(await rename(bound, 't')), ['const { term: t } = { term: 1 }', 't'])
 })
 
-test('renames in imported files, as they are in the editor, and the other way round', async () => {
+longTest('renames in imported files, as they are in the editor, and the other way round', async () => {
   const path = join(editor.folder, 'edited.ts')
   const uri = pathToFileURL(path).href
   await writeFile(path, '')
@@ -91,7 +91,7 @@ test('renames in imported files, as they are in the editor, and the other way ro
   await editor.connection.sendNotification('textDocument/didClose', { textDocument: { uri } })
 })
 
-test('an imported name gets an alias in the notebook; names inside the library cannot be renamed', async () => {
+longTest('an imported name gets an alias in the notebook; names inside the library cannot be renamed', async () => {
   const marked = await open("import { setup } from 'xstate'\nsetup", 'set⟦a⟧up({}).createMach⟦b⟧ine({})')
   assert.deepEqual(marked.after(await rename(marked, 'start', 'a')), [
     "import { setup as start } from 'xstate'\nstart",

@@ -1,6 +1,5 @@
 /** The trace of a violation must be possible in the simulated world, with its latencies, timers, clocks and faults. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import {
   exponential,
@@ -14,6 +13,7 @@ import {
 } from '../../../../protocols/model/index.js'
 import { simulate } from '../../../../server/simulator/simulate.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
+import { longTest, test } from '../../../effort.js'
 
 const pulse = setup({}).createMachine({
   initial: 'beating',
@@ -100,7 +100,7 @@ test('what is done to links, nodes and clocks is told where it happens', async (
   assert.deepEqual(jump.trace?.steps.at(-2)?.text, "watcher1's clock jumps 250 ms ahead")
 })
 
-test('different faults are different causes, though without time each would do', async () => {
+longTest('different faults are different causes, though without time each would do', async () => {
   const timeline: Options['timeline'] = ({ at, any }) => [at(150).crash(any('pulse')).for(400), at(5).cut('pulse1')]
   const both = await causesOf({ timeline })
   assert.equal(both.length, 1)

@@ -46,7 +46,7 @@ longTest('a Raft server that forgets its vote: found by chance, made as small as
   assert.equal(checked.properties['election safety'].trace?.steps.length, 8)
 })
 
-test('a deadline that faults break: the faults that do it, and no others', async () => {
+longTest('a deadline that faults break: the faults that do it, and no others', async () => {
   const raft = raftOf(3)
   const report = await simulate(raft, {
     duration: seconds(10),

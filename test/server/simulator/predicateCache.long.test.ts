@@ -3,11 +3,11 @@
  * result.
  */
 import assert from 'node:assert/strict'
+import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { type Protocol, poisson, protocol, seconds, within, workload } from '../../../protocols/model/index.js'
 import { simulate } from '../../../server/simulator/simulate.js'
-import { effort, scaledTest } from '../../effort.js'
 
 interface Context {
   readonly a: number
@@ -45,7 +45,7 @@ const parts: readonly ((node: Seen) => boolean)[] = [
   ({ context }) => JSON.stringify({ ...context }).length % 2 === 0,
 ]
 
-scaledTest('a condition has the same values whether or not it reads everything', async () => {
+test('a condition has the same values whether or not it reads everything', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.nat(parts.length - 1), { minLength: 1, maxLength: 3 }),
@@ -87,6 +87,6 @@ scaledTest('a condition has the same values whether or not it reads everything',
         assert.deepEqual(some.unavailable, all.unavailable)
       },
     ),
-    { seed: 1, numRuns: effort(2, 12) },
+    { seed: 1, numRuns: 12 },
   )
 })

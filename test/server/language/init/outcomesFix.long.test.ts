@@ -1,12 +1,11 @@
 /** The quick fix adds the outcomes that a node's actors lack, and keeps those that the author has written. */
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { after } from 'node:test'
+import { after, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { startTypeService } from '../../../../server/language/types/typeServiceThread.js'
 import { typeService } from '../../../bundles.js'
-import { longTest, test } from '../../../effort.js'
 
 const root = fileURLToPath(new URL('../../../../../', import.meta.url))
 const types = startTypeService({
@@ -48,14 +47,14 @@ test('a node without `actors` gets them', async () => {
   )
 })
 
-longTest('written options stay, also under the id of an invoke', async () => {
+test('written options stay, also under the id of an invoke', async () => {
   assert.equal(
     await fixed('{ machine, actors: {\n  saving: { hangs: true },\n} }', 'saving'),
     "{ machine, actors: {\n  saving: { hangs: true, resolves: [true, false] },\n  load: { resolves: ['full', 'empty'] },\n} }",
   )
 })
 
-longTest('it is not offered if nothing is missing, or elsewhere', async () => {
+test('it is not offered if nothing is missing, or elsewhere', async () => {
   assert.equal(
     await fixed("{ machine, actors: { load: { calls: 'db1' }, save: { resolves: [true] } } }", 'actors'),
     undefined,
