@@ -38,7 +38,8 @@ export function scaledTest(name: string, body: Body): void {
 
 /** @returns `few` in `npm test`, and `many` in `npm run test:long` */
 export function effort<T>(few: T, many: T): T {
-  if (shortTestName) throw new Error(`The large case of "${shortTestName}" would never run. Declare it with scaledTest.`)
+  if (shortTestName)
+    throw new Error(`The large case of "${shortTestName}" would never run. Declare it with scaledTest.`)
   return isLong ? many : few
 }
 

@@ -8,7 +8,7 @@ import { emptyTally, note, type Tally } from './tally.js'
 CheckFastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
 
 /** Number of protocols for each seed. */
-export const perSeed = 25
+const perSeed = 25
 /** Time limit for making a counterexample smaller. */
 const shrinkingMs = 180_000
 
@@ -21,7 +21,10 @@ export interface Disagreement {
 }
 
 /** Tries the protocols of one seed, which are the same each time. */
-export async function trySeed(seed: number): Promise<{ tally: Tally; disagreement?: Disagreement }> {
+export async function trySeed(
+  seed: number,
+  protocols = perSeed,
+): Promise<{ tally: Tally; disagreement?: Disagreement }> {
   const tally = { ...emptyTally(), seeds: 1 }
   let failing: { smallest: FuzzCase; error: unknown; since: number } | undefined
   const property = fc.asyncProperty(fuzzCase, async (tried) => {
@@ -34,6 +37,6 @@ export async function trySeed(seed: number): Promise<{ tally: Tally; disagreemen
       throw error
     }
   })
-  const { numShrinks } = await fc.check(property, { seed, numRuns: perSeed })
+  const { numShrinks } = await fc.check(property, { seed, numRuns: protocols })
   return { tally, ...(failing && { disagreement: { seed, shrunk: numShrinks, ...failing } }) }
 }

@@ -1,6 +1,6 @@
 /** One case of the fuzz: a random protocol, and the way to check it. */
 import fc from 'fast-check'
-import { agree } from '../reference/agreement.js'
+import { agree, type Expected } from '../reference/agreement.js'
 import { TooManyOrders } from '../reference/judging/histories.js'
 import { type ProtocolSpec, protocolOf, protocolSpec } from '../reference/random/randomProtocol.js'
 import { withChoices } from '../reference/random/withChoices.js'
@@ -63,13 +63,13 @@ function suited(engine: Engine, spec: ProtocolSpec): ProtocolSpec {
  */
 export async function judge({ spec, inFlight, states, engine, chooses }: FuzzCase): Promise<Answer | undefined> {
   const protocol = protocolOf(chooses ? withChoices(suited(engine, spec)) : suited(engine, spec))
+  let expected: Expected | undefined
   try {
-    const expected = await agree(protocol, inFlight, states)
+    expected = await agree(protocol, inFlight, states)
     if (expected) await agreeOn(engine, protocol, expected)
-    return expected?.answer
   } catch (error) {
-    // Random walks may reach longer histories than the reference did.
-    if (error instanceof TooManyOrders) return undefined
-    throw error
+    // Random walks may reach longer histories than the reference did. That depends on time, so the case still counts.
+    if (!(error instanceof TooManyOrders)) throw error
   }
+  return expected?.answer
 }

@@ -1,12 +1,14 @@
 /**
- * `npm run fuzz -- [--minutes 60] [--seed 1] [--jobs 1] [--only laws|reference]` tries random protocols, seed after
- * seed: against the laws of verdicts, and against the reference. Every 30 seconds it prints the number of protocols and
- * their features. A failure is shrunk, printed as a test that can be pasted, and ends the run with exit code 1. So does
- * a protocol that takes minutes, because only few states of each are searched.
+ * `npm run fuzz -- [--minutes 60] [--seed N] [--jobs 1] [--only laws|reference|trials]` tries random protocols, seed
+ * after seed: against the laws of verdicts, and against the reference. The first seed is drawn, unless it is given.
+ * Every 30 seconds it prints the number of protocols and their features. A failure is shrunk, printed as a test that can
+ * be pasted, and ends the run with exit code 1. So does a protocol that takes minutes, because only few states of each
+ * are searched. `--only trials` runs the seeded property tests instead, one file for each seed.
  *
  * This process counts and prints. Each job is a process of its own, so that a job that hangs is noticed.
  */
 import { fork } from 'node:child_process'
+import { randomInt } from 'node:crypto'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { type LawName, laws, tryLaw } from '../laws/laws.js'
@@ -14,6 +16,7 @@ import { tryFarViolations } from './farViolations.js'
 import { trySeed } from './fuzz.js'
 import { sourceOf } from './source.js'
 import { add, emptyTally, type Tally, textOf } from './tally.js'
+import { tryTrials } from './trials.js'
 
 /** Message of a job after a seed. */
 interface Done {
@@ -25,18 +28,19 @@ interface Done {
 const { values } = parseArgs({
   options: {
     minutes: { type: 'string', default: '60' },
-    seed: { type: 'string', default: '1' },
+    seed: { type: 'string', default: String(randomInt(1, 100_000_000)) },
     jobs: { type: 'string', default: '1' },
     only: { type: 'string' },
   },
 })
-if (![undefined, 'laws', 'reference'].includes(values.only))
-  throw new Error(`--only must be laws or reference, not "${values.only}".`)
+if (![undefined, 'laws', 'reference', 'trials'].includes(values.only))
+  throw new Error(`--only must be laws, reference or trials, not "${values.only}".`)
 const numberOf = (name: keyof typeof values) => {
   const number = Number(values[name])
   if (!Number.isFinite(number) || number < 0) throw new Error(`--${name} must be a number, not "${values[name]}".`)
   return number
 }
+if (!Number.isInteger(numberOf('seed'))) throw new Error(`--seed must be a whole number, not "${values.seed}".`)
 
 if (process.send) work(process.send.bind(process))
 else run(numberOf('minutes') * 60_000, numberOf('seed'), Math.max(1, numberOf('jobs')))
@@ -45,6 +49,7 @@ else run(numberOf('minutes') * 60_000, numberOf('seed'), Math.max(1, numberOf('j
 function work(tell: (done: Done) => void) {
   process.on('message', async (seed: number) => {
     const tally = { ...emptyTally(), seeds: 1 }
+    if (values.only === 'trials') return tell({ tally, found: await againstTrials(seed, tally) })
     let found = values.only === 'reference' ? undefined : await againstLaws(seed, tally)
     if (values.only !== 'laws') found ??= await againstReference(seed, tally)
     tell({ tally, found })
@@ -53,8 +58,8 @@ function work(tell: (done: Done) => void) {
 
 async function againstLaws(seed: number, tally: Tally): Promise<string | undefined> {
   for (const name of Object.keys(laws) as LawName[]) {
-    const { protocols, compared, broken } = await tryLaw(name, seed)
-    const counts = Object.fromEntries(Object.entries(compared).map(([what, count]) => [`${name}: ${what}`, count]))
+    const { protocols, outcomes, broken } = await tryLaw(name, seed)
+    const counts = Object.fromEntries(Object.entries(outcomes).map(([what, count]) => [`${name}: ${what}`, count]))
     add(tally, { ...emptyTally(), forLaws: protocols, counts })
     if (broken) return `The law ${name} is broken.\n\n${broken}`
   }
@@ -70,7 +75,14 @@ async function againstReference(seed: number, tally: Tally): Promise<string | un
   return `The checker and the reference disagree.\n\n${said}\n\nSeed ${seed}, made smaller ${shrunk} times:\n\n${sourceOf(smallest, seed)}`
 }
 
+async function againstTrials(seed: number, tally: Tally): Promise<string | undefined> {
+  const { file, failure } = await tryTrials(seed)
+  tally.counts[file] = 1
+  return failure
+}
+
 function run(duration: number, firstSeed: number, jobs: number) {
+  console.log(`The first seed is ${firstSeed}. To repeat this run, pass --seed ${firstSeed}.`)
   const tally = emptyTally()
   const begin = Date.now()
   /** Longer than a counterexample is made smaller for. In milliseconds. */

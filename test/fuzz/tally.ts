@@ -72,7 +72,7 @@ function outcomes({ properties, cut, depth }: Answer): string[] {
 export function textOf({ seeds, forLaws, protocols, refused, states, counts }: Tally, columns = 120): string {
   const average = Math.round(states / Math.max(1, protocols - refused))
   const head = `${seeds} seeds: ${forLaws} protocols against the laws, ${protocols} against the reference (${refused} refused, ${average} states on average)`
-  const lines = [head, ' ']
+  const lines = [forLaws + protocols > 0 ? head : `${seeds} seeds:`, ' ']
   for (const [feature, count] of Object.entries(counts).sort(([a], [b]) => (a < b ? -1 : 1))) {
     const part = ` ${feature} ${count},`
     if (lines.at(-1)!.length + part.length > columns) lines.push(' ')

@@ -4,10 +4,10 @@
  * and depth.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import type { Machines, Protocol } from '../../protocols/model/index.js'
 import { check } from '../../server/checker/check.js'
 import type { PropertyReport, Verdict } from '../../server/wire/report.js'
+import { longTest, test } from '../effort.js'
 import { alternatingBit, alternatingBitInOneNode, starts } from '../models/alternatingBit.js'
 import { changRoberts } from '../models/changRoberts.js'
 import { diningPhilosophers } from '../models/diningPhilosophers.js'
@@ -38,7 +38,8 @@ const twoPhaseCommitSizes: readonly Size[] = [
 ]
 
 for (const [index, size] of twoPhaseCommitSizes.entries()) {
-  test(`two-phase commit, ${index + 1} resource managers`, async () => {
+  const declare = index < 4 ? test : longTest
+  declare(`two-phase commit, ${index + 1} resource managers`, async () => {
     assert.deepEqual(await explore(twoPhaseCommit(index + 1)), { size, verdicts: { consistent: 'holds' } })
   })
 }
@@ -66,7 +67,7 @@ test('Chang-Roberts ring, 3 nodes: the choices of initiators share no state', as
   assert.deepEqual(size, [137, 227, 10])
 })
 
-test('EWD 840: termination detection that starts in any state with a black token', async () => {
+longTest('EWD 840: termination detection that starts in any state with a black token', async () => {
   const sizes: readonly Size[] = [
     [302, 1_817, 9],
     [1_566, 14_962, 12],
@@ -100,7 +101,7 @@ test('dining philosophers, 5', async () => {
   })
 })
 
-test('the slow reference search finds the same sizes', async () => {
+longTest('the slow reference search finds the same sizes', async () => {
   const protocols = [
     changRoberts(['maybe', 'maybe', 'maybe']),
     alternatingBit,

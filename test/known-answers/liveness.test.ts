@@ -3,10 +3,10 @@
  * reached.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import type { Machines, Protocol } from '../../protocols/model/index.js'
 import { check } from '../../server/checker/check.js'
 import type { CheckReport, PropertyReport } from '../../server/wire/report.js'
+import { longTest, test } from '../effort.js'
 import { blockingCommit, blockingCommitWithCrash } from '../models/liveness/blockingCommit.js'
 import { raftLinks } from '../models/liveness/raftLinks.js'
 import { undecided } from '../models/liveness/undecided.js'
@@ -40,7 +40,7 @@ const star = [
 ] as const
 const repaired = { preVote: true, quorumCheck: true }
 
-test('Raft: with the links 1-2-3, 4-2 and 5-3 no leader lasts', async () => {
+longTest('Raft: with the links 1-2-3, 4-2 and 5-3 no leader lasts', async () => {
   const { properties } = await judged(raftLinks({ links, leader: 3, preVote: false, quorumCheck: false }))
   const { verdict, trace } = properties['a leader lasts']
   assert.equal(verdict, 'violated')
@@ -75,7 +75,7 @@ test('two-phase commit blocks when the coordinator crashes, unless it starts aga
   assert.deepEqual(verdictsOf(await judged(restarted)), { consistent: 'holds', [learns]: 'holds' })
 })
 
-test('consensus in an asynchronous system: a fair run without any fault that never decides', async () => {
+longTest('consensus in an asynchronous system: a fair run without any fault that never decides', async () => {
   const report = await judged(undecided(1, 7))
   assert.deepEqual(verdictsOf(report), {
     agreement: 'holds',

@@ -1,10 +1,10 @@
 /** Promises weaker than linearizability, kept and broken by a register with a late copy. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { queue } from '../../protocols/library/index.js'
 import { exponential, seconds, workload } from '../../protocols/model/index.js'
 import { check } from '../../server/checker/index.js'
 import { simulate } from '../../server/simulator/index.js'
+import { effort, scaledTest, test } from '../effort.js'
 import { type Ask, lateCopy } from '../models/lateCopy.js'
 
 const read = (server: string): Ask => ({ type: 'read', server })
@@ -41,9 +41,9 @@ test('a client that asks both servers may read the old value after the new one',
   ])
 })
 
-test('a simulation judges the same promises', async () => {
+scaledTest('a simulation judges the same promises', async () => {
   const { properties } = await simulate(lateCopy(all), {
-    duration: seconds(20),
+    duration: seconds(effort(4, 20)),
     network: { latency: exponential(10), links: [{ from: 'server1', to: 'server2', latency: exponential(200) }] },
     workload: [
       workload.closed({ to: 'writer', think: exponential(50), event: ({ number }) => write(number + 1) }),

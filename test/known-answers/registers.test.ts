@@ -1,9 +1,9 @@
 /** Registers and consensus have the sizes that Stateright reports for its examples, with the history of operations. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import type { Machines, Protocol } from '../../protocols/model/index.js'
 import { check } from '../../server/checker/check.js'
 import type { PropertyReport } from '../../server/wire/report.js'
+import { longTest, test } from '../effort.js'
 import { paxos } from '../models/paxos.js'
 import { quorumRegister } from '../models/quorumRegister.js'
 import { unreplicatedRegister } from '../models/unreplicatedRegister.js'
@@ -27,7 +27,7 @@ async function holdsIn<R extends Machines, P extends string>(protocol: Protocol<
 
 test('one unreplicated server, 2 clients', () => holdsIn(unreplicatedRegister(1), [93, 121]))
 test('ABD quorum register, 2 servers, 2 clients', () => holdsIn(quorumRegister(), [544, 875]))
-test('single-decree Paxos, 3 servers, 2 clients', () => holdsIn(paxos(3, 2), [16_668, 32_971]))
+longTest('single-decree Paxos, 3 servers, 2 clients', () => holdsIn(paxos(3, 2), [16_668, 32_971]))
 
 test('two unreplicated servers: 62 states, and not linearizable after 4 deliveries', async () => {
   const { size, properties } = await sizeOf(unreplicatedRegister(2))
@@ -47,15 +47,18 @@ test('two unreplicated servers: 62 states, and not linearizable after 4 deliveri
   ])
 })
 
-test('linearizable alone remembers less than the whole history: same verdicts, fewer states or as many', async () => {
-  const alone = async <R extends Machines>(
-    protocol: Protocol<R, 'linearizable' | 'value chosen' | 'whole history'>,
-  ) => {
-    const { statistics, properties } = await check(protocol, { complete: true, only: ['linearizable'] })
-    return [properties.linearizable.verdict, statistics.distinct, statistics.generated]
-  }
-  assert.deepEqual(await alone(unreplicatedRegister(1)), ['holds', 67, 105])
-  assert.deepEqual(await alone(unreplicatedRegister(2)), ['violated', 43, 69])
-  assert.deepEqual(await alone(quorumRegister()), ['holds', 465, 809])
-  assert.deepEqual(await alone(paxos(3, 2)), ['holds', 16_668, 32_971])
-})
+longTest(
+  'linearizable alone remembers less than the whole history: same verdicts, fewer states or as many',
+  async () => {
+    const alone = async <R extends Machines>(
+      protocol: Protocol<R, 'linearizable' | 'value chosen' | 'whole history'>,
+    ) => {
+      const { statistics, properties } = await check(protocol, { complete: true, only: ['linearizable'] })
+      return [properties.linearizable.verdict, statistics.distinct, statistics.generated]
+    }
+    assert.deepEqual(await alone(unreplicatedRegister(1)), ['holds', 67, 105])
+    assert.deepEqual(await alone(unreplicatedRegister(2)), ['violated', 43, 69])
+    assert.deepEqual(await alone(quorumRegister()), ['holds', 465, 809])
+    assert.deepEqual(await alone(paxos(3, 2)), ['holds', 16_668, 32_971])
+  },
+)

@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import type { CheckOptions } from '../../server/checker/index.js'
 import { literal } from '../fuzz/source.js'
+import { Counts } from '../seeded.js'
 import { laws } from './laws.js'
 import { kinds } from './random/properties.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
-import { assertSameVerdicts, checked } from './support/law.js'
+import { assertSameVerdicts, checked, outcomeOf } from './support/law.js'
 
 const { protocols, verify } = laws.runsAreRuns.law
 
@@ -52,12 +53,12 @@ export const combinations: Record<string, readonly [fc.Arbitrary<ProtocolSpec>, 
   'midStep in simulations': [protocols.map(withMidStep), (spec, index) => verify({ spec, choice: 3 * index + 1 })],
 }
 
-/** @returns the number of protocols that were compared */
-export async function tryCombination(name: string, numRuns: number): Promise<number> {
+export async function tryCombination(name: string, numRuns: number): Promise<Counts> {
   const [specs, compare] = combinations[name]!
-  let compared = 0
+  const counts = new Counts()
   for (const [index, spec] of fc.sample(specs, { seed: 1, numRuns, unbiased: true }).entries()) {
-    if (await compare(spec, index).catch(({ stack }) => assert.fail(`${stack}\n${literal(spec, '')}`))) compared++
+    const outcome = outcomeOf(async () => ((await compare(spec, index)) ? 'compared' : undefined))
+    counts.add(await outcome.catch(({ stack }) => assert.fail(`${stack}\n${literal(spec, '')}`)))
   }
-  return compared
+  return counts
 }

@@ -12,7 +12,7 @@ import { moreBehaviour } from './moreBehaviour.js'
 import { neutralOptions } from './neutralOptions.js'
 import { remembered } from './remembered.js'
 import { runsAreRuns } from './runsAreRuns.js'
-import type { Law, Trial } from './support/law.js'
+import { type Law, outcomeOf, type Trial } from './support/law.js'
 
 // Random machines only add and compare times and terms, and compare nothing with a constant object. Probing a thousand
 // other dates, and asking the inspector for constants, would take most of the time.
@@ -38,22 +38,22 @@ const shrinkingMs = 20_000
 
 export interface Outcome {
   readonly protocols: number
-  /** Number of protocols by what the law could compare. */
-  readonly compared: Record<string, number>
+  /** Number of protocols by what the law could compare, or by why it could not. */
+  readonly outcomes: Record<string, number>
   /** How the law is broken, with the source of a test for the smallest protocol found. */
   readonly broken?: string
 }
 
 export async function tryLaw(name: LawName, seed: number, protocols = laws[name].perSeed): Promise<Outcome> {
   const { law } = laws[name]
-  const compared: Record<string, number> = {}
+  const outcomes: Record<string, number> = {}
   let broken: { trial: Trial; error: unknown; since: number } | undefined
   const trials = fc.record({ spec: law.protocols, choice: fc.noShrink(fc.nat(2 ** 20)) })
   const property = fc.asyncProperty(trials, async (trial) => {
     if (broken && Date.now() - broken.since > shrinkingMs) return
     try {
-      const what = await law.verify(trial)
-      if (what && !broken) compared[what] = (compared[what] ?? 0) + 1
+      const what = await outcomeOf(() => law.verify(trial))
+      if (!broken) outcomes[what] = (outcomes[what] ?? 0) + 1
     } catch (error) {
       broken = { trial, error, since: broken?.since ?? Date.now() }
       throw error
@@ -62,7 +62,7 @@ export async function tryLaw(name: LawName, seed: number, protocols = laws[name]
   // Each law gets other protocols for a seed.
   const own = seed * Object.keys(laws).length + Object.keys(laws).indexOf(name)
   const { numRuns } = await fc.check(property, { seed: own, numRuns: protocols, unbiased: true })
-  return { protocols: numRuns, compared, ...(broken && { broken: reportOf(name, seed, broken) }) }
+  return { protocols: numRuns, outcomes, ...(broken && { broken: reportOf(name, seed, broken) }) }
 }
 
 const reportOf = (name: LawName, seed: number, { trial, error }: { trial: Trial; error: unknown }): string =>

@@ -58,6 +58,9 @@ for (const [one, other] of combined)
 /** Options that work with a checkpoint. */
 export const resumable = ['symmetry', 'partial order', 'both reductions', 'fingerprints', 'depth-first']
 
+/** The outcome of every search with a time limit, because what it decides depends on the load. */
+export const timeLimited = 'timeLimited'
+
 type Search = () => Promise<CheckReport | undefined>
 
 const ofOrder = { not: false, of: 'some', is: 'voted for itself first' } as const
@@ -143,6 +146,8 @@ export const neutralOptions: Law = {
     const all = searches(spec, plain, choice >> 8)
     const [change, search] = (isCrowd && pick({ symmetry: all.symmetry }, 0)) || pick(all, choice >> 2)!
     const report = await search()
-    return report && assertSameVerdicts(plain, report, change) > 0 ? change : undefined
+    const decided = report ? assertSameVerdicts(plain, report, change) : 0
+    if (searchOptions[change]?.seconds) return timeLimited
+    return decided > 0 ? change : undefined
   },
 }

@@ -1,6 +1,6 @@
 /** Compares the reference with published numbers, before other tests compare the checker with the reference. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { effort, scaledTest, test } from '../effort.js'
 import { twoPhaseCommit } from '../models/twoPhaseCommit.js'
 import { search } from './search.js'
 import { withoutOrders } from './values.js'
@@ -11,8 +11,8 @@ const published = [
   { distinct: 288, generated: 1146, depth: 11 },
 ]
 
-test('two-phase commit has as many states as TLC counts', () => {
-  for (const [index, expected] of published.entries()) {
+scaledTest('two-phase commit has as many states as TLC counts', () => {
+  for (const [index, expected] of published.slice(0, effort(2, 3)).entries()) {
     // TLC's sets have no order.
     const { distinct, generated, depth, properties } = withoutOrders(() => search(twoPhaseCommit(index + 1)))
     assert.deepEqual({ distinct, generated, depth }, expected)

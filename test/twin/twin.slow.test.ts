@@ -3,16 +3,16 @@
  * out/test/twin/run.js` tries many more.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
-import { trials } from '../effort.js'
+import { effort, scaledTest } from '../effort.js'
+import { seedsFrom } from '../seeded.js'
 import { families, statecharts } from './seeds.js'
 
 for (const [machines, kind, generator] of [
-  [trials(2000), 'statecharts', statecharts],
-  [trials(500), 'machines with actors', families],
+  [effort(160, 2000), 'statecharts', statecharts],
+  [effort(32, 500), 'machines with actors', families],
 ] as const) {
-  test(`${machines} random ${kind} do here what they do in XState`, () => {
-    for (let seed = 1; seed <= machines; seed++) {
+  scaledTest(`${machines} random ${kind} do here what they do in XState`, () => {
+    for (const seed of seedsFrom(1, machines)) {
       const difference = generator.differs(seed)
       assert.ok(!difference, difference && generator.told(seed, difference))
     }

@@ -24,13 +24,22 @@ export interface Law {
 /** Larger spaces find no more faults in the same time. */
 export const limits = { states: 150, threads: 1 } as const
 
+let refusals = 0
+
+/** @returns what a trial has compared; if nothing, `refused` after a refusal, and otherwise `skipped` */
+export async function outcomeOf(trial: () => Promise<string | undefined>): Promise<string> {
+  const before = refusals
+  return (await trial()) || (refusals > before ? 'refused' : 'skipped')
+}
+
 /** @returns `undefined` if the protocol or an option is refused */
 export const unlessRefused = <T>(work: () => Promise<T>): Promise<T | undefined> =>
   Promise.resolve()
     .then(work)
     .catch((error) => {
-      if (error instanceof ProtocolError) return undefined
-      throw error
+      if (!(error instanceof ProtocolError)) throw error
+      refusals++
+      return undefined
     })
 
 export const checked = (protocol: Protocol, options: CheckOptions = {}): Promise<CheckReport | undefined> =>

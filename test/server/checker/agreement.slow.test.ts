@@ -3,28 +3,31 @@
  * same verdicts, and the reference must be able to replay the traces. `npm run fuzz` tries more protocols.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { check } from '../../../server/checker/check.js'
-import { trials } from '../../effort.js'
+import { effort, scaledTest } from '../../effort.js'
 import { agree } from '../../reference/agreement.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
 import { replay } from '../../reference/replay.js'
 import { search } from '../../reference/search.js'
+import { Counts, seedOr } from '../../seeded.js'
 
-const seed = Number(process.env.AGREEMENT_SEED ?? 20261121)
-const numRuns = Number(process.env.AGREEMENT_RUNS ?? trials(150))
+const seed = seedOr(20261121)
+const numRuns = effort(9, 150)
 /** Limit on the states of a protocol that the reference searches. */
 const states = 100
 
-test('the checker agrees with the reference on random protocols', async () => {
+scaledTest('the checker agrees with the reference on random protocols', async () => {
+  const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, fc.constantFrom(2, 3, 4), async (spec, inFlight) => {
-    await agree(protocolOf(spec), inFlight, states)
+    const expected = await agree(protocolOf(spec), inFlight, states)
+    counts.add(expected ? 'compared' : 'refused')
   })
   await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
+  counts.pin(effort({ compared: 10, refused: 2 }, {}))
 })
 
-test('a limit of states keeps so many, and what it finds is true', async () => {
+scaledTest('a limit of states keeps so many, and what it finds is true', async () => {
   const property = fc.asyncProperty(protocolSpec, fc.integer({ min: 1, max: 40 }), async (spec, most) => {
     const protocol = protocolOf({ ...spec, within: undefined })
     const answer = search(protocol, { inFlight: 3, states: most })

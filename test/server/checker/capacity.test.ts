@@ -1,6 +1,5 @@
 /** Nodes with a limited queue: small protocols with known answers, and all orders in which messages may arrive. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, enqueueActions, setup } from 'xstate'
 import {
@@ -15,7 +14,9 @@ import {
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { simulate } from '../../../server/simulator/simulate.js'
+import { effort, scaledTest, test } from '../../effort.js'
 import { agree } from '../../reference/agreement.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 const client = setup({
   types: { events: {} as Message<{ type: 'done' } | { type: 'busy' }>, input: {} as NodeInput },
@@ -128,8 +129,8 @@ const crowd = (jobs: readonly number[], capacity: Capacity, order: 'unordered' |
     properties: ({ step }) => ({ 'nothing is lost': step((_before, _after, action) => action.type !== 'lose') }),
   }) as unknown as Protocol
 
-test('a queue turns away what it does in some order in which the messages may arrive', async () => {
-  let full = 0
+scaledTest('a queue turns away what it does in some order in which the messages may arrive', async () => {
+  const counts = new Counts()
   const property = fc.asyncProperty(
     fc.constantFrom([1, 2], [2, 2], [1, 3], [1, 1, 2]),
     fc.record({
@@ -141,9 +142,10 @@ test('a queue turns away what it does in some order in which the messages may ar
     fc.boolean(),
     async (jobs, capacity, order, isCut) => {
       const expected = await agree(crowd(jobs, capacity, order, isCut), 4, 400)
-      if (expected?.answer.properties['nothing is lost']?.verdict === 'violated') full++
+      counts.add(expected ? 'compared' : 'refused')
+      if (expected?.answer.properties['nothing is lost']?.verdict === 'violated') counts.add('full')
     },
   )
-  await fc.assert(property, { seed: 5, numRuns: 12 })
-  assert.ok(full >= 6, `${full} of 12 queues were full`)
+  await fc.assert(property, { seed: seedOr(5), numRuns: effort(3, 12) })
+  counts.pin(effort({ compared: 3, full: 3 }, {}))
 })

@@ -1,14 +1,14 @@
 /** Compares the number of steps of each transition with a separate walk over all states. */
 
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { exercisedBy } from '../../../server/checker/exercised.js'
 import { coreSearch, directSearch } from '../../../server/search/assemble.js'
 import { ActionKind, Model, pure, type Step, Successors, transitionText } from '../../../server/semantics/index.js'
-import { effort, trials } from '../../effort.js'
+import { effort, scaledTest } from '../../effort.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
+import { Counts, seedOr } from '../../seeded.js'
 import type { SearchKind } from '../search/searches.js'
 
 const now = performance.now.bind(performance)
@@ -81,23 +81,23 @@ function countedByHand(protocol: Protocol): Map<string, number> {
   return counts
 }
 
-test('each transition is counted once for each local state and what came to it there', () => {
-  let compared = 0
+scaledTest('each transition is counted once for each local state and what came to it there', () => {
+  const counts = new Counts()
   fc.assert(
     fc.property(protocolSpec, (spec) => {
       // The walk ignores `within` and the local states that ticks make, so the protocol has neither.
       // A history in which more and more operations never end takes minutes, and counts no transition.
       const properties = spec.properties.filter(({ kind }) => kind !== 'linearizable')
       const protocol = protocolOf({ ...spec, properties, timing: undefined, within: undefined, starts: undefined })
-      if (protocol.faults.storage) return
-      const counts = counted(coreSearch, protocol)
-      assert.deepEqual(counts, counted(directSearch, protocol))
-      if (!counts) return
-      const taken = new Map([...counts].filter(([, count]) => count > 0))
+      if (protocol.faults.storage) return counts.add('withStorage')
+      const inCore = counted(coreSearch, protocol)
+      assert.deepEqual(inCore, counted(directSearch, protocol))
+      if (!inCore) return counts.add('skipped')
+      const taken = new Map([...inCore].filter(([, count]) => count > 0))
       assert.deepEqual(new Map([...taken].sort()), new Map([...pure(() => countedByHand(protocol))].sort()))
-      compared++
+      counts.add('compared')
     }),
-    { seed: 1, numRuns: trials(40), endOnFailure: true },
+    { seed: seedOr(1), numRuns: effort(4, 40), endOnFailure: true },
   )
-  assert.ok(compared > effort(0, 5), `${compared} compared`)
+  counts.pin(effort({ compared: 7, skipped: 1 }, {}))
 })

@@ -3,7 +3,6 @@
  * leave open.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { type Action, type Protocol, ProtocolError, protocol } from '../../../protocols/model/index.js'
 import { explains } from '../../../server/conformance/claims.js'
@@ -12,11 +11,12 @@ import { unnoticed } from '../../../server/conformance/log/hiddenSteps.js'
 import { conforms } from '../../../server/conformance/replayRun.js'
 import type { SystemLog } from '../../../server/wire/log.js'
 import type { JsonValue } from '../../../server/wire/trace/trace.js'
-import { trials } from '../../effort.js'
+import { effort, longTest, scaledTest, test, trials } from '../../effort.js'
 import { client, server } from '../../models/retry.js'
 import { successors } from '../../reference/actions.js'
 import { initialStates } from '../../reference/initialStates.js'
 import { type ProtocolSpec, protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
+import { Counts, seedOr } from '../../seeded.js'
 import { canHappen, contentOf, type Entry, seenOf } from './slowValidation.js'
 
 const logOf = (steps: readonly object[]): SystemLog => ({
@@ -94,8 +94,8 @@ async function grown(of: Protocol, { entries, file }: SystemLog, how: 'hosts' | 
 /** Limit on the combinations of a state and the entries so far that the slow search may try. */
 const most = 300
 
-test('random protocols: the verdict on a log is that of trying everything', async () => {
-  const count = { holds: 0, violated: 0, reordered: 0 }
+scaledTest('random protocols: the verdict on a log is that of trying everything', async () => {
+  const counts = new Counts()
   const tampered = fc.record({ at: fc.nat(), n: fc.nat(2), drop: fc.boolean(), really: fc.nat(3).map(Boolean) })
   const property = fc.asyncProperty(
     protocolSpec,
@@ -108,7 +108,7 @@ test('random protocols: the verdict on a log is that of trying everything', asyn
       try {
         of = protocolOf(plain(spec))
       } catch (error) {
-        if (error instanceof ProtocolError) return
+        if (error instanceof ProtocolError) return counts.add('refused')
         throw error
       }
       const run = walk(of, choices, details)
@@ -127,7 +127,7 @@ test('random protocols: the verdict on a log is that of trying everything', asyn
       }
       const inAnyOrder = canHappen(of, lanes, most)
       const asWritten = canHappen(of, [mixed], most)
-      if (inAnyOrder === undefined || asWritten === undefined) return
+      if (inAnyOrder === undefined || asWritten === undefined) return counts.add('tooLarge')
       const steps = mixed.map(wordsOf)
       const verdict = async (how: 'hosts' | 'written') => {
         const report = (await conforms(of, logOf(steps), { order: how })).properties[explains]!
@@ -143,15 +143,15 @@ test('random protocols: the verdict on a log is that of trying everything', asyn
       assert.equal(hosts.verdict === 'holds', inAnyOrder, hosts.text)
       const written = await verdict('written')
       assert.equal(written.verdict === 'holds', asWritten, written.text)
-      count[inAnyOrder ? 'holds' : 'violated']++
+      counts.add(inAnyOrder ? 'holds' : 'violated')
       if (inAnyOrder && !asWritten) {
-        count.reordered++
+        counts.add('reordered')
         assert.match(hosts.text, /though not in the order in which they are written: line \d+ has to wait for line \d+/)
       }
     },
   )
-  await fc.assert(property, { numRuns: trials(25), seed: 5 })
-  assert.ok(count.holds > 0 && count.violated > 0, JSON.stringify(count))
+  await fc.assert(property, { numRuns: trials(25), seed: seedOr(5) })
+  counts.pin(effort({ holds: 4, violated: 1 }, {}))
 })
 
 const jobs = protocol({
@@ -196,7 +196,7 @@ test('a wrong entry in a log with inconsistent clocks is reported at its own pla
   assert.match(trace!.steps[0]!.text, /\(line 2\)$/)
 })
 
-test('many retries without a logged receiver are explained by one run', async () => {
+longTest('many retries without a logged receiver are explained by one run', async () => {
   const retries = Array.from({ length: 1000 }, (_, index) => ({ timer: 'patience', at: `client${1 + (index % 2)}` }))
   const answer = { deliver: 'work', from: 'client1', to: 'server1', context: { executed: 1 } }
   const good = await conforms(jobs, logOf([...retries, answer]))

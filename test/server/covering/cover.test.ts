@@ -3,12 +3,13 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
 import { and, assign, setup } from 'xstate'
 import { type Message, protocol, reply, send, toss } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
 import { cover } from '../../../server/execution/cover.js'
 import { neverTaken } from '../../../server/wire/neverTaken.js'
+import { longTest, test } from '../../effort.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-test-'))
 after(() => rmSync(folder, { recursive: true }))
@@ -116,7 +117,7 @@ test('traces that cannot be kept cost a warning', async () => {
   assert.match(String(report.warnings), /^Not all traces could be kept in ".*traces": E/)
 })
 
-test('files stay as they are, and only what is missing gets a new one', async () => {
+longTest('files stay as they are, and only what is missing gets a new one', async () => {
   const place = join(folder, 'kept')
   const filesIn = () => readdirSync(place).map((file) => [file, readFileSync(join(place, file), 'utf8')])
   const first = await cover(counting(), { folder: place })

@@ -1,23 +1,24 @@
 /** Walks by hand: compared with the reference search on random protocols, and tested step by step on a small one. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { branchRows } from '../../../notebooks/renderer/explore/branches/branchRows.js'
 import { oneOf, type Property, type Protocol, protocol } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { Walk } from '../../../server/explorer/walk.js'
-import { trials } from '../../effort.js'
+import { effort, longTest, scaledTest, test, trials } from '../../effort.js'
 import { client, server } from '../../models/retry.js'
 import { successors } from '../../reference/actions.js'
 import { keyOfState } from '../../reference/globalState.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
 import { followed, replay } from '../../reference/replay.js'
 import { search } from '../../reference/search.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 const distinct = (values: Iterable<unknown>): number => new Set(values).size
 
-test('the possible actions of a random walk are those of the reference', () => {
+scaledTest('the possible actions of a random walk are those of the reference', () => {
+  const counts = new Counts()
   const property = fc.property(protocolSpec, fc.array(fc.nat(), { maxLength: 6 }), (spec, choices) => {
     const declared = protocolOf({ ...spec, within: undefined }) as unknown as Protocol
     const walk = new Walk(declared)
@@ -38,7 +39,8 @@ test('the possible actions of a random walk are those of the reference', () => {
           return action.type === 'duplicate' && !fault ? 'deliver' : action.type
         })
         assert.deepEqual(kinds(actions), kinds(expected.map(({ action }) => action.type)))
-      }
+        counts.add('compared')
+      } else counts.add('ambiguous')
       if (enabled.length === 0) break
       walk.choose(choice % enabled.length)
     }
@@ -47,25 +49,29 @@ test('the possible actions of a random walk are those of the reference', () => {
     assert.equal(again.follow(trace), trace.steps.length)
     assert.deepEqual(again.trace(), trace)
   })
-  fc.assert(property, { seed: 20261121, numRuns: trials(20) })
+  fc.assert(property, { seed: seedOr(20261121), numRuns: trials(20) })
+  counts.pin(effort({ ambiguous: 8, compared: 9 }, {}))
 })
 
-test('the path to a condition is as short as that of the reference', async () => {
+longTest('the path to a condition is as short as that of the reference', async () => {
+  const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const all = protocolOf({ ...spec, within: undefined }) as unknown as Protocol
     const claims = Object.entries<Property<never>>(all.properties).filter(([, { kind }]) => kind === 'reachable')
     const declared = { ...all, properties: Object.fromEntries(claims) } as unknown as Protocol
     const answer = search(declared, { states: 60 })
-    if (Object.values(answer.cut).some((cut) => cut > 0)) return
+    if (Object.values(answer.cut).some((cut) => cut > 0)) return counts.add('tooLarge')
     for (const [name, claim] of claims) {
       assert.ok(claim.kind === 'reachable')
       const walk = new Walk(declared)
       const found = await walk.reach(claim.predicate)
       assert.equal(found.steps, answer.properties[name].length)
       assert.equal(walk.trace().steps.length, found.steps ?? 0)
+      counts.add('compared')
     }
   })
-  await fc.assert(property, { seed: 20261121, numRuns: trials(25) })
+  await fc.assert(property, { seed: seedOr(20261121), numRuns: 25 })
+  counts.pin({})
 })
 
 const request = protocol({

@@ -1,6 +1,5 @@
 /** Compares the judgement of recorded histories with all orders of their operations. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { kvMap, queue, register } from '../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../protocols/model/index.js'
@@ -13,18 +12,19 @@ import {
   UnjudgedOperations,
 } from '../../../server/history/index.js'
 import { CanonicalValues, Sequential } from '../../../server/semantics/index.js'
+import { effort, scaledTest, test, trials } from '../../effort.js'
+import { Counts, seedOr } from '../../seeded.js'
 import { hasOrder, randomHistory } from './randomHistory.js'
 
-const verdicts = { yes: 0, no: 0 }
-
-test('random histories: the same verdict as all orders, an order that fits, a conflict that is one', () => {
+scaledTest('random histories: the same verdict as all orders, an order that fits, a conflict that is one', () => {
+  const counts = new Counts()
   fc.assert(
     fc.property(randomHistory, ({ spec, events }) => {
       const operations = operationsOf(events)
       const report = checkHistory(spec, events)
       assert.equal(report.linearizable, hasOrder(spec, operations))
       if (report.linearizable) {
-        verdicts.yes++
+        counts.add('holds')
         // With these times the reported order is the only possible one, so it must be correct.
         const ordered = report.order.map((operation, index) => ({ ...operation, invoked: index, responded: index }))
         const answered = report.order.map(({ responded }) => responded !== undefined)
@@ -40,7 +40,7 @@ test('random histories: the same verdict as all orders, an order that fits, a co
         })
         return
       }
-      verdicts.no++
+      counts.add('violated')
       const { conflict, text } = report
       const until = conflict[conflict.length - 1].responded ?? 0
       const without = (spared?: unknown) =>
@@ -55,9 +55,9 @@ test('random histories: the same verdict as all orders, an order that fits, a co
       for (const one of conflict) assert.equal(hasOrder(spec, without(one)), true, 'none can be spared')
       for (const { process } of conflict) assert.ok(text.includes(process))
     }),
-    { seed: 1, numRuns: 4000 },
+    { seed: seedOr(1), numRuns: trials(4000) },
   )
-  assert.ok(verdicts.yes > 500 && verdicts.no > 500, JSON.stringify(verdicts))
+  counts.pin(effort({ holds: 443, violated: 357 }, {}))
 })
 
 /** Does the specification explain operations in this order? An operation without a response may have any result. */

@@ -1,12 +1,12 @@
 /** The judge of transactions: against all orders of small histories, on known anomalies, and on long histories. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { kvMap, listMap } from '../../../protocols/library/index.js'
 import type { IsolationLevel, Outcome, SequentialSpec } from '../../../protocols/model/index.js'
 import { failedOperationsOf, type HistoryEvent, operationsOf, violationOf } from '../../../server/history/index.js'
 import { CanonicalValues, sequentialOf } from '../../../server/semantics/index.js'
-import { effort } from '../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../effort.js'
 import { keeps } from '../../reference/judging/promises.js'
+import { seedsFrom } from '../../seeded.js'
 
 const levels = ['readCommitted', 'snapshotIsolation', 'serializable', 'strictlySerializable'] as const
 
@@ -93,9 +93,9 @@ const objects: readonly (readonly [SequentialSpec, string])[] = [
   [sortedLists, 'append'],
 ]
 
-test('small random histories: every level is judged as all orders say', () => {
+scaledTest('small random histories: every level is judged as all orders say', () => {
   const patterns = new Set<string>()
-  for (let seed = 0; seed < effort(450, 30_000); seed++) {
+  for (const seed of seedsFrom(0, effort(450, 30_000))) {
     const [spec, write] = objects[seed % 3]!
     const database = { spec, write, size: 2 + (seed % 4), stale: 40, repeats: seed % 5 === 0 }
     const events = historyOf({ ...database, keyOf: (random) => random % 2 }, seed)
@@ -162,10 +162,10 @@ test('each part of an object starts from the initial state', () => {
   for (const level of levels) assert.equal(judged(level, sortedLists, story('x+1 y→[]; x→[1]')), undefined)
 })
 
-test('long histories of a correct database hold, and one anomaly among them is found', () => {
+longTest('long histories of a correct database hold, and one anomaly among them is found', () => {
   for (const [spec, write] of objects.slice(0, 2)) {
     const keyOf = (random: number, begun: number) => (random % 5) + Math.floor(begun / 50)
-    const events = historyOf({ spec, write, size: effort(1000, 30_000), keyOf, stale: 0 }, 1)
+    const events = historyOf({ spec, write, size: 30_000, keyOf, stale: 0 }, 1)
     const skew = story(write === 'put' ? 'y=1; y→1 y=2; y→1 y=3' : 'x+1 y+1; x→[] y→[1]')
     for (const level of levels) assert.equal(judged(level, spec, events), undefined, level)
     assert.equal(judged('serializable', spec, [...events, ...skew])?.cycle?.length, 2)

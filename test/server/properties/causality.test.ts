@@ -1,6 +1,5 @@
 /** Pairs of observations of which one happened before the other, in checks and simulations. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, createMachine, emit, setup } from 'xstate'
 import {
@@ -13,7 +12,8 @@ import {
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { simulate } from '../../../server/simulator/simulate.js'
-import { trials } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 /** Nodes that tell each other the time of a Lamport clock. @param heed does a node learn from the clocks of others? */
 const clock = (heed: boolean) =>
@@ -193,28 +193,22 @@ function twoWays({ does, isFifo, faults, relation }: World) {
   }
 }
 
-test('random nodes are judged as if each message said what happened before it', async () => {
-  const verdicts = new Map<string, number>()
+scaledTest('random nodes are judged as if each message said what happened before it', async () => {
+  const counts = new Counts()
   await fc.assert(
     fc.asyncProperty(world, async (drawn) => {
       const { told, open } = twoWays(drawn)
       const limits = { states: 4000 }
       const [one, other] = [await check(told, limits), await check(open, limits)]
       const [a, b] = [one.properties.related, other.properties.related]
-      if (a.verdict === 'unknown' || b.verdict === 'unknown') return
+      if (a.verdict === 'unknown' || b.verdict === 'unknown') return counts.add('tooLarge')
       assert.equal(a.verdict, b.verdict)
       assert.equal(a.trace?.steps.length, b.trace?.steps.length)
-      verdicts.set(a.verdict, (verdicts.get(a.verdict) ?? 0) + 1)
+      counts.add(a.verdict)
     }),
-    {
-      seed: Number(process.env.CAUSALITY_SEED ?? 20261223),
-      numRuns: Number(process.env.CAUSALITY_RUNS ?? trials(120)),
-    },
+    { seed: seedOr(20261223), numRuns: effort(10, 120) },
   )
-  assert.ok(
-    [...verdicts.values()].every((count) => count > trials(20)) && verdicts.size === 2,
-    JSON.stringify([...verdicts]),
-  )
+  counts.pin(effort({ holds: 17, violated: 7 }, {}))
 })
 
 test('a check refuses protocols in which it cannot know what happened before', async () => {

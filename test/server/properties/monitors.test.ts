@@ -3,11 +3,11 @@
  * monitors.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { type AnyStateMachine, assign, createMachine, emit, raise, sendTo, setup } from 'xstate'
 import { type Message, type MonitorInput, protocol, reply, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { simulate } from '../../../server/simulator/index.js'
+import { longTest, test } from '../../effort.js'
 
 /** A lock that a server grants to one client at a time. Clients wait for the grant only if `careful` is set. */
 const lock = (careful: boolean) => {
@@ -270,7 +270,8 @@ const refused: readonly [name: string, machine: AnyStateMachine, message: RegExp
   ],
 ]
 for (const [name, machine, message] of refused) {
-  test(`refused in a monitor: ${name}`, async () => {
+  const declare = name === 'an endless macrostep' ? longTest : test
+  declare(`refused in a monitor: ${name}`, async () => {
     await assert.rejects(check(locked(true, machine)), { name: 'ProtocolError', message })
   })
 }

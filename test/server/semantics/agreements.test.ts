@@ -1,11 +1,12 @@
 /** Eventual consistency of recorded answers, compared with all orders of the writes. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { kvMap } from '../../../protocols/library/index.js'
 import { disagreementOf, type HistoryEvent, operationsOf } from '../../../server/history/index.js'
 import { Agreements, CanonicalValues, Sequential } from '../../../server/semantics/index.js'
+import { effort, scaledTest, trials } from '../../effort.js'
 import { agreeInTheEnd } from '../../reference/judging/promises.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 const process = fc.constantFrom('a', 'b', 'c')
 const key = fc.constantFrom('x', 'y')
@@ -31,42 +32,45 @@ function after(histories: Agreements, start: number, events: readonly HistoryEve
   })
 }
 
-test('random runs: mistakes stop if and only if one order of the writes explains the answers that are repeated', () => {
-  const seen = { agree: 0, disagree: 0 }
-  fc.assert(
-    fc.property(run, ({ writes, reads }) => {
-      const first = writes.flatMap(({ process, key, value, isAnswered }): HistoryEvent[] => [
-        { process, type: 'invoke', operation: { type: 'put', key, value } },
-        ...(isAnswered ? [{ process, type: 'respond' } as const] : []),
-      ])
-      const repeated = reads.flatMap(({ process, key, result }): HistoryEvent[] => [
-        { process, type: 'invoke', operation: { type: 'get', key } },
-        { process, type: 'respond', result },
-      ])
-      const operations = operationsOf([...first, ...repeated])
-      const isLate = ({ invoked }: { readonly invoked: number }) => invoked >= first.length
-      const expected = agreeInTheEnd(
-        kvMap(),
-        operations.filter((one) => !isLate(one)),
-        operations.filter(isLate),
-      )
-      seen[expected ? 'agree' : 'disagree']++
+scaledTest(
+  'random runs: mistakes stop if and only if one order of the writes explains the answers that are repeated',
+  () => {
+    const counts = new Counts()
+    fc.assert(
+      fc.property(run, ({ writes, reads }) => {
+        const first = writes.flatMap(({ process, key, value, isAnswered }): HistoryEvent[] => [
+          { process, type: 'invoke', operation: { type: 'put', key, value } },
+          ...(isAnswered ? [{ process, type: 'respond' } as const] : []),
+        ])
+        const repeated = reads.flatMap(({ process, key, result }): HistoryEvent[] => [
+          { process, type: 'invoke', operation: { type: 'get', key } },
+          { process, type: 'respond', result },
+        ])
+        const operations = operationsOf([...first, ...repeated])
+        const isLate = ({ invoked }: { readonly invoked: number }) => invoked >= first.length
+        const expected = agreeInTheEnd(
+          kvMap(),
+          operations.filter((one) => !isLate(one)),
+          operations.filter(isLate),
+        )
+        counts.add(expected ? 'agree' : 'disagree')
 
-      const histories = new Agreements(new Sequential(kvMap(), new CanonicalValues()))
-      const rounds = [after(histories, histories.initial, first)]
-      // A round begins in one of few states, so it soon begins in the same one as an earlier round.
-      while (rounds.length < 12) rounds.push(after(histories, rounds.at(-1)?.at(-1) ?? histories.initial, repeated))
-      const mistakes = rounds
-        .slice(-4)
-        .flat()
-        .filter((state) => histories.mistake(state) > 0)
-      assert.equal(mistakes.length === 0, expected, 'while the history grows')
+        const histories = new Agreements(new Sequential(kvMap(), new CanonicalValues()))
+        const rounds = [after(histories, histories.initial, first)]
+        // A round begins in one of few states, so it soon begins in the same one as an earlier round.
+        while (rounds.length < 12) rounds.push(after(histories, rounds.at(-1)?.at(-1) ?? histories.initial, repeated))
+        const mistakes = rounds
+          .slice(-4)
+          .flat()
+          .filter((state) => histories.mistake(state) > 0)
+        assert.equal(mistakes.length === 0, expected, 'while the history grows')
 
-      const found = disagreementOf(new Sequential(kvMap(), new CanonicalValues()), operations, isLate)
-      assert.equal(found === undefined, expected, 'when it is over')
-      for (const { process } of found?.conflict ?? []) assert.ok(found?.text.includes(process))
-    }),
-    { numRuns: 1000, seed: 1 },
-  )
-  assert.ok(seen.agree > 100 && seen.disagree > 100, JSON.stringify(seen))
-})
+        const found = disagreementOf(new Sequential(kvMap(), new CanonicalValues()), operations, isLate)
+        assert.equal(found === undefined, expected, 'when it is over')
+        for (const { process } of found?.conflict ?? []) assert.ok(found?.text.includes(process))
+      }),
+      { numRuns: trials(1000), seed: seedOr(1) },
+    )
+    counts.pin(effort({ agree: 26, disagree: 174 }, {}))
+  },
+)

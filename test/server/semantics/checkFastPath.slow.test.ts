@@ -1,16 +1,16 @@
 /** Checks whose steps follow the code paths of earlier ones from the first step on. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { type AnyStateMachine, assign, createMachine, enqueueActions } from 'xstate'
 import { type Protocol, protocol } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { CheckFastPath } from '../../../server/semantics/locals/checkFastPath.js'
 import { LocalStepper } from '../../../server/semantics/machine/localStep.js'
-import { trials } from '../../effort.js'
+import { effort, scaledTest, test, trials } from '../../effort.js'
 import { paxos } from '../../models/paxos.js'
 import { agree } from '../../reference/agreement.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 CheckFastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
 
@@ -23,11 +23,14 @@ const alone = (machine: AnyStateMachine, ...types: string[]) =>
     properties: ({ always }: { always(holds: () => boolean): unknown }) => ({ runs: always(() => true) }),
   } as never) as Protocol
 
-test('a check that follows code paths agrees with the reference on random protocols', async () => {
+scaledTest('a check that follows code paths agrees with the reference on random protocols', async () => {
+  const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
-    await agree(protocolOf(spec), 3, 100)
+    const expected = await agree(protocolOf(spec), 3, 100)
+    counts.add(expected ? 'compared' : 'refused')
   })
-  await fc.assert(property, { seed: 20261225, numRuns: trials(10) })
+  await fc.assert(property, { seed: seedOr(20261225), numRuns: trials(10) })
+  counts.pin(effort({ compared: 2 }, {}))
 })
 
 test('XState takes few steps of Paxos, whose machines see orders', async (context) => {

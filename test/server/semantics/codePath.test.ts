@@ -1,6 +1,6 @@
 /** Recorded code paths of steps: to follow a code path with another context and event gives the result of XState, or none. */
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
 import fc from 'fast-check'
 import {
   type AnyStateMachine,
@@ -19,7 +19,9 @@ import { clockOfNode, protocol, reply, send } from '../../../protocols/model/ind
 import { check } from '../../../server/checker/index.js'
 import { LocalStepper, prepareMachine } from '../../../server/semantics/index.js'
 import { CodePathRecorder, follow } from '../../../server/semantics/machine/codePaths/codePath.js'
+import { effort, scaledTest, test, trials } from '../../effort.js'
 import { search } from '../../reference/search.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 interface Given {
   readonly context: { readonly a: number; readonly b: string; readonly seen: readonly string[] }
@@ -84,7 +86,8 @@ const implementations = {
   },
 }
 
-test('who follows a code path does what XState does, or does not say', () => {
+scaledTest('who follows a code path does what XState does, or does not say', () => {
+  const counts = new Counts()
   const machine = prepareMachine(createMachine(config as never, implementations as never) as AnyStateMachine)
   const nodes = { node: ['node1'], peer: ['peer2'] }
   const stepper = new LocalStepper(machine, { id: 'node1', peers: [], nodes }, ['node1', 'peer2'])
@@ -100,7 +103,6 @@ test('who follows a code path does what XState does, or does not say', () => {
     from: fc.constantFrom('node1', 'peer2'),
     n: fc.nat(4),
   })
-  const known = { followed: 0, left: 0, unsaid: 0 }
   const property = fc.property(
     fc.constantFrom('one', 'two', 'three'),
     fc.tuple(context, context),
@@ -108,25 +110,19 @@ test('who follows a code path does what XState does, or does not say', () => {
     (value, contexts, [first, other]) => {
       const [before, there] = contexts.map((context) => ({ ...machine.resolveState({ value, context }), children: {} }))
       const codePath = codePaths.of(stepper, before as never, first)
-      if (!codePath) {
-        known.unsaid++
-        return
-      }
+      if (!codePath) return counts.add('unsaid')
       const second = { ...other, type: first.type }
       const end = follow(stepper, codePath, there!.context, second)
-      if (!end) {
-        known.left++
-        return
-      }
-      known.followed++
+      if (!end) return counts.add('left')
+      counts.add('followed')
       const { snapshot, sent, observed } = stepper.step(there as never, second, [])
       assert.deepEqual(end, { context: snapshot.context, sent, observed })
       assert.deepEqual(snapshot.value, stepper.step(before as never, first, []).snapshot.value)
     },
   )
   assert.equal(initial.value, 'one')
-  fc.assert(property, { seed: Number(process.env.AGREEMENT_SEED ?? 20261122), numRuns: 600 })
-  for (const [what, count] of Object.entries(known)) assert.ok(count > 40, `${what}: ${count}`)
+  fc.assert(property, { seed: seedOr(20261122), numRuns: trials(600) })
+  counts.pin(effort({ followed: 67, left: 26, unsaid: 27 }, {}))
 })
 
 test('a code path is followed only if it enqueues the same timers', async () => {

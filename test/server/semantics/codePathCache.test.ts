@@ -1,11 +1,11 @@
 /** Steps that follow cached code paths have the same results as steps of XState, which hardly runs. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, cancel, type EventObject, emit, enqueueActions, raise, setup } from 'xstate'
 import { broadcast, type Protocol, protocol, readClock, reply, send } from '../../../protocols/model/index.js'
 import { CanonicalValues, CodePathCache, Model, pure, type Step } from '../../../server/semantics/index.js'
-import { trials } from '../../effort.js'
+import { effort, scaledTest, test, trials } from '../../effort.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 type Event = { type: 'add'; n: number } | { type: 'stop'; n: number } | { type: 'ring'; n: number } | { type: 'own' }
 
@@ -74,7 +74,7 @@ function told({ localStates, envelopes }: Model, step: Step | undefined): unknow
   }
 }
 
-test('a step on a known way is the one that XState does', () => {
+scaledTest('a step on a known way is the one that XState does', () => {
   const declared = protocol({ name: 'Busy', nodes: { busy: { machine: busy, count: 2 } } }) as unknown as Protocol
   const [known, plain] = [new Model(declared), new Model(declared)]
   known.localStates.codePaths = new CodePathCache()
@@ -94,7 +94,7 @@ test('a step on a known way is the one that XState does', () => {
         })
       }
     }),
-    { seed: 1, numRuns: trials(150) },
+    { seed: seedOr(1), numRuns: trials(150) },
   )
 })
 
@@ -124,7 +124,8 @@ test('a machine that counts goes through XState a few times, not at each step', 
   assert.ok(asked > 0 && asked < 10, `XState was asked ${asked} times`)
 })
 
-test('a step on a counter that has counted for long is the one that XState does', () => {
+scaledTest('a step on a counter that has counted for long is the one that XState does', () => {
+  const counts = new Counts()
   const counter = setup({ types: { context: {} as Record<string, unknown>, events: {} as EventObject } }).createMachine(
     {
       context: { n: 0, last: 'none', list: [] },
@@ -171,8 +172,10 @@ test('a step on a counter that has counted for long is the one that XState does'
         const [first, second] = [step(known, one, type), step(plain, other, type)]
         if (typeof first === 'string' || typeof second === 'string') {
           assert.equal(first, second)
+          counts.add('refused')
           continue
         }
+        counts.add('compared')
         assert.deepEqual(told(known, first), told(plain, second))
         assert.equal(first?.next === one, second?.next === other)
         one = first?.next ?? one
@@ -183,11 +186,13 @@ test('a step on a counter that has counted for long is the one that XState does'
         assert.deepEqual(values.hashesOf(context), others.hashesOf(others.of(context).value as object))
       }
     }),
-    { seed: 1, numRuns: trials(150) },
+    { seed: seedOr(1), numRuns: trials(150) },
   )
+  counts.pin(effort({ compared: 108, refused: 26 }, {}))
 })
 
-test('guards and assignments of a counter do what XState does, whatever the keys are called', () => {
+scaledTest('guards and assignments of a counter do what XState does, whatever the keys are called', () => {
+  const counts = new Counts()
   type Context = Record<string, number | string | null | number[]>
   const odd = '"}; throw 1 //\n\u2028'
   const of = (value: unknown) => value as number
@@ -238,8 +243,10 @@ test('guards and assignments of a counter do what XState does, whatever the keys
         const [first, second] = [step(known, one, type), step(plain, other, type)]
         if (typeof first === 'string' || typeof second === 'string') {
           assert.equal(first, second)
+          counts.add('refused')
           continue
         }
+        counts.add('compared')
         assert.deepEqual(told(known, first), told(plain, second))
         assert.equal(first?.next === one, second?.next === other)
         one = first?.next ?? one
@@ -251,8 +258,9 @@ test('guards and assignments of a counter do what XState does, whatever the keys
         )
       }
     }),
-    { seed: 1, numRuns: trials(20) },
+    { seed: seedOr(1), numRuns: trials(20) },
   )
+  counts.pin(effort({ compared: 1600 }, {}))
 })
 
 test('a counter reads the time of its own step', () => {
@@ -289,14 +297,15 @@ test('a counter that begins to use hidden state late is noticed', () => {
   }, /counter\d* on "add"/)
 })
 
-test('a counter that also sends, emits and ignores does what XState does, which hardly runs', () => {
+scaledTest('a counter that also sends, emits and ignores does what XState does, which hardly runs', () => {
+  const counts = new Counts()
   type Heard = { type: string; from: string; n: number }
-  const counts = assign<{ n: number }, Heard, undefined, Heard, never>({ n: ({ context }) => context.n + 1 })
+  const adds = assign<{ n: number }, Heard, undefined, Heard, never>({ n: ({ context }) => context.n + 1 })
   const server = setup({ types: { context: {} as { n: number }, events: {} as Heard } }).createMachine({
     context: { n: 0 },
     initial: 'one',
     on: {
-      same: { actions: [counts, reply({ type: 'ok' }), emit({ type: 'answered' })] },
+      same: { actions: [adds, reply({ type: 'ok' }), emit({ type: 'answered' })] },
       echo: { actions: reply(({ event }) => ({ type: 'ok', n: event.n === 3 ? -0 : event.n, list: [event.n] })) },
       order: { actions: reply(({ event }) => (event.n % 2 ? { type: 'ok', a: 1, b: 2 } : { type: 'ok', b: 2, a: 1 })) },
       all: { actions: broadcast({ type: 'ok' }, { to: ({ event }) => ['server2', 'server3'].slice(event.n % 3) }) },
@@ -305,7 +314,7 @@ test('a counter that also sends, emits and ignores does what XState does, which 
         actions: enqueueActions(({ event, enqueue }) => {
           if (event.n === 0) enqueue.raise({ type: 'same', from: 'server2', n: 0 }, { delay: 5, id: 'late' })
           if (event.n === 1) enqueue.cancel('late')
-          if (event.n === 2) enqueue(counts)
+          if (event.n === 2) enqueue(adds)
         }),
       },
       faulty: { actions: reply(({ event }) => ({ type: 'ok', n: event.n === 0 ? () => 0 : 0 })) },
@@ -347,8 +356,10 @@ test('a counter that also sends, emits and ignores does what XState does, which 
         const [first, second] = [deliver(known, one, from, { ...message }), deliver(plain, other, from, { ...message })]
         if (typeof first === 'string' || typeof second === 'string') {
           assert.equal(first, second)
+          counts.add('refused')
           continue
         }
+        counts.add('compared')
         assert.deepEqual(told(known, first), told(plain, second))
         assert.deepEqual(texts(known, first), texts(plain, second))
         assert.equal(first.next === one, second.next === other)
@@ -356,8 +367,9 @@ test('a counter that also sends, emits and ignores does what XState does, which 
         other = second.next
       }
     }),
-    { seed: 1, numRuns: trials(400) },
+    { seed: seedOr(1), numRuns: trials(400) },
   )
+  counts.pin(effort({ compared: 341, refused: 4 }, {}))
 })
 
 test('an eventless transition repeats while it enqueues a change, although it did not in an earlier step', () => {

@@ -1,10 +1,8 @@
 /**
  * Compares local steps with XState. A random machine takes a random run twice: as one real actor, and step by step in
- * the product. Both must have the same snapshots and the same effects in the same order. The environment variables
- * DIFFERENTIAL_SEED and DIFFERENTIAL_RUNS change the seed and the number of runs.
+ * the product. Both must have the same snapshots and the same effects in the same order.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import {
   type AnyActorRef,
@@ -18,10 +16,11 @@ import {
 import type { NodeInput } from '../../../protocols/model/index.js'
 import { LocalStepper, prepareMachine } from '../../../server/semantics/index.js'
 import { afterFiring, type Timer } from '../../../server/semantics/timers/timers.js'
-import { trials } from '../../effort.js'
+import { effort, scaledTest } from '../../effort.js'
 import { inputTypes, messageTypes } from '../../reference/random/randomActions.js'
 import { machineOf, machineSpec } from '../../reference/random/randomMachine.js'
 import { keyOf } from '../../reference/values.js'
+import { seedOr } from '../../seeded.js'
 
 const ids = ['p1', 'p2', 'q1']
 const input: NodeInput = { id: 'p1', peers: ['p2'], nodes: { p: ['p1', 'p2'], q: ['q1'] } }
@@ -51,7 +50,7 @@ interface Life {
   fire(timer: string): Shown
 }
 
-test('a run step by step is the run of a real actor', () => {
+scaledTest('a run step by step is the run of a real actor', () => {
   const property = fc.property(machineSpec, fc.array(happening, { minLength: 5, maxLength: 20 }), (spec, run) => {
     const machine = machineOf(spec)
     const real = realLife(machine)
@@ -69,8 +68,8 @@ test('a run step by step is the run of a real actor', () => {
       }
     }
   })
-  const seed = Number(process.env.DIFFERENTIAL_SEED ?? 20261121)
-  fc.assert(property, { seed, numRuns: Number(process.env.DIFFERENTIAL_RUNS ?? trials(500)) })
+  const seed = seedOr(20261121)
+  fc.assert(property, { seed, numRuns: effort(50, 500) })
 })
 
 const keyOfSnapshot = ({ value, context, historyValue, status, output }: AnyMachineSnapshot) =>

@@ -1,13 +1,13 @@
 /** Machines that tell equal objects apart are refused at that line. Those whose results do not depend on it are not. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { assign, createMachine, emit, raise } from 'xstate'
 import { type Protocol, protocol, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { RunningNode } from '../../../server/semantics/index.js'
 import { simulate } from '../../../server/simulator/index.js'
+import { longTest, test } from '../../effort.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: these machines are written as in a cell without types
 type Any = any
@@ -107,7 +107,7 @@ test('a constant is also recognised in an input', async () => {
   await assert.rejects(check(declared(server, { inputs })), byIdentity)
 })
 
-test('a comparison that comes late is refused, when few steps run twice', async () => {
+longTest('a comparison that comes late is refused, when few steps run twice', async () => {
   const last = 20_107
   const count = assign({
     count: ({ context }: Any) => context.count + 1,
@@ -131,7 +131,7 @@ function counting(assigners: object): Protocol {
   return declared({}, { nodes: { server: { machine } } })
 }
 
-test('a run with copies is a full second run: it shows a comparison, a constant and hidden state', async () => {
+longTest('a run with copies is a full second run: it shows a comparison, a constant and hidden state', async () => {
   const isLate = ({ count }: Any) => count === 900
   await assertRefused(counting({ same: ({ context }: Any) => isLate(context) && context.a === context.b }), 2000)
 

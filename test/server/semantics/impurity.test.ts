@@ -1,9 +1,10 @@
 /** A machine whose steps depend on more than its state and the event is refused. The error names the faulty line. */
 import assert from 'node:assert/strict'
-import { suite, test } from 'node:test'
+import { suite } from 'node:test'
 import { type AnyStateMachine, assign, createMachine, emit, sendTo } from 'xstate'
 import { ProtocolError, protocol, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
+import { longTest, test } from '../../effort.js'
 
 let outside = 0
 const counterOutside = () => ++outside
@@ -104,7 +105,8 @@ const end = lineIn(new Error('here')) as number
 
 suite('what a machine must not do', () => {
   for (const [name, machine, message, position] of refused) {
-    test(name, async () => {
+    const declare = name === 'an endless loop of always' ? longTest : test
+    declare(name, async () => {
       const go = protocol({
         name: 'impure',
         nodes: { p: { machine, count: 2 } },

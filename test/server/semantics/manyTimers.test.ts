@@ -3,12 +3,13 @@
  * verified.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, raise, setup } from 'xstate'
 import { protocol, synchronous } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { follow, type Pending, type Timer, timerChange } from '../../../server/semantics/timers/timers.js'
+import { effort, scaledTest, test } from '../../effort.js'
+import { seedOr } from '../../seeded.js'
 
 const count = 150
 
@@ -44,7 +45,7 @@ test('timers that say different things are as many actions, unless their turns a
   assert.deepEqual([inTurn.distinct, inTurn.generated], [6, 6])
 })
 
-test('what a step says of its timers leads from the list before it to the one after it', () => {
+scaledTest('what a step says of its timers leads from the list before it to the one after it', () => {
   const delays = fc.uniqueArray(fc.nat(99), { maxLength: 4 })
   const places = fc.nat(12).chain((before) => fc.shuffledSubarray(Array.from({ length: before }, (_, place) => place)))
   fc.assert(
@@ -68,6 +69,6 @@ test('what a step says of its timers leads from the list before it to the one af
           .sort(),
       )
     }),
-    { seed: 1 },
+    { seed: seedOr(1), numRuns: effort(50, 500) },
   )
 })

@@ -1,12 +1,13 @@
 /** Compares the promises that are weaker than linearizability with all orders of small random histories. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { kvMap, register } from '../../../protocols/library/index.js'
 import type { SequentialSpec, WeakPromise } from '../../../protocols/model/index.js'
 import { type HistoryEvent, operationsOf, violationOf } from '../../../server/history/index.js'
 import { CanonicalValues, Histories, Sequential, unexplained } from '../../../server/semantics/index.js'
+import { effort, scaledTest, test, trials } from '../../effort.js'
 import { isLinearizable, keeps } from '../../reference/judging/promises.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 const sequentialOf = (spec: SequentialSpec) => new Sequential(spec, new CanonicalValues())
 
@@ -67,9 +68,8 @@ const order: readonly [stronger: WeakPromise | 'linearizable', weaker: WeakPromi
 ]
 const promises = [...new Set(order.map(([, weaker]) => weaker))]
 
-test('random histories: each promise is judged as all orders say, and stronger ones imply weaker ones', () => {
-  const told = new Map<string, number>()
-  const count = (what: string) => told.set(what, (told.get(what) ?? 0) + 1)
+scaledTest('random histories: each promise is judged as all orders say, and stronger ones imply weaker ones', () => {
+  const counts = new Counts()
   fc.assert(
     fc.property(readsAndWrites, ({ spec, events }) => {
       const operations = operationsOf(events)
@@ -77,25 +77,40 @@ test('random histories: each promise is judged as all orders say, and stronger o
       for (const promise of promises) {
         const expected = keeps(promise, spec, operations)
         kept.set(promise, expected)
-        count(`${promise} ${expected}`)
+        counts.add(`${promise} ${expected}`)
         const violation = violationOf(promise, sequentialOf(spec), operations)
         assert.equal(violation === undefined, expected, promise)
         for (const { process } of violation?.conflict ?? []) assert.ok(violation?.text.includes(process))
       }
       for (const [stronger, weaker] of order) {
         assert.ok(!kept.get(stronger) || kept.get(weaker), `${stronger} implies ${weaker}`)
-        if (kept.get(weaker) && !kept.get(stronger)) count(`${weaker}, not ${stronger}`)
+        if (kept.get(weaker) && !kept.get(stronger)) counts.add(`${weaker}, not ${stronger}`)
       }
     }),
-    { numRuns: 1500, seed: 1 },
+    { numRuns: trials(1500), seed: seedOr(1) },
   )
-  for (const each of promises.flatMap((promise) => [`${promise} true`, `${promise} false`]))
-    assert.ok((told.get(each) ?? 0) > 30, `${each}: ${told.get(each)}`)
-  for (const [stronger, weaker] of order)
-    assert.ok(told.has(`${weaker}, not ${stronger}`), `${weaker}, not ${stronger}`)
+  counts.pin(
+    effort(
+      {
+        'causallyConsistent false': 35,
+        'causallyConsistent true': 265,
+        'causallyConsistent, not sequentiallyConsistent': 1,
+        'monotonicReads false': 16,
+        'monotonicReads true': 284,
+        'monotonicReads, not causallyConsistent': 19,
+        'readYourWrites false': 28,
+        'readYourWrites true': 272,
+        'readYourWrites, not causallyConsistent': 7,
+        'sequentiallyConsistent false': 36,
+        'sequentiallyConsistent true': 264,
+        'sequentiallyConsistent, not linearizable': 30,
+      },
+      {},
+    ),
+  )
 })
 
-test('random histories: judged while they grow, they break a promise as soon as a part of them does', () => {
+scaledTest('random histories: judged while they grow, they break a promise as soon as a part of them does', () => {
   fc.assert(
     fc.property(readsAndWrites, fc.constantFrom(...promises), ({ spec, events }, promise) => {
       const histories = new Histories(promise, sequentialOf(spec))
@@ -111,7 +126,7 @@ test('random histories: judged while they grow, they break a promise as soon as 
         assert.equal(state !== unexplained, isKept, `${promise} after event ${index + 1}`)
       })
     }),
-    { numRuns: 1500, seed: 2 },
+    { numRuns: trials(1500), seed: seedOr(2) },
   )
 })
 

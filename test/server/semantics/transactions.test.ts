@@ -1,11 +1,12 @@
 /** Compares serializability and snapshot isolation with all orders of small random transactions. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { kvMap } from '../../../protocols/library/index.js'
 import { type HistoryEvent, operationsOf, violationOf } from '../../../server/history/index.js'
 import { CanonicalValues, Histories, sequentialOf, unexplained } from '../../../server/semantics/index.js'
+import { effort, scaledTest, test, trials } from '../../effort.js'
 import { keeps } from '../../reference/judging/promises.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 const spec = kvMap<number>({ x: 0, y: 0 })
 const promises = ['serializable', 'snapshotIsolation', 'readCommitted'] as const
@@ -38,8 +39,8 @@ const randomTransactions = fc
     ),
   ])
 
-test('random transactions: judged as all orders of begins and commits say', () => {
-  const told = new Map<string, number>()
+scaledTest('random transactions: judged as all orders of begins and commits say', () => {
+  const counts = new Counts()
   fc.assert(
     fc.property(randomTransactions, (events) => {
       const operations = operationsOf(events)
@@ -57,12 +58,13 @@ test('random transactions: judged as all orders of begins and commits say', () =
         return expected
       })
       assert.ok(!kept[0] || kept[1], 'serializable implies snapshot isolation')
-      told.set(`${kept}`, (told.get(`${kept}`) ?? 0) + 1)
+      counts.add(`${kept}`)
     }),
-    { numRuns: 800, seed: 3 },
+    { numRuns: trials(800), seed: seedOr(3) },
   )
-  for (const kept of ['true,true,true', 'false,true,true', 'false,false,true', 'false,false,false'])
-    assert.ok((told.get(kept) ?? 0) > 5, `${kept}: ${told.get(kept)}`)
+  counts.pin(
+    effort({ 'false,false,false': 86, 'false,false,true': 15, 'false,true,true': 5, 'true,true,true': 54 }, {}),
+  )
 })
 
 /** Transactions at the same time, such as `x→0 y=1`: reads 0 from x, then writes 1 to y. */

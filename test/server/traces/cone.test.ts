@@ -3,7 +3,6 @@
  * run with the same result.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import {
@@ -16,11 +15,12 @@ import {
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
-import { effort, trials } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
 import type { RandomContext } from '../../reference/random/randomActions.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
 import { replay } from '../../reference/replay.js'
 import type { AnyView } from '../../reference/view.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 const counter = setup({
   types: {
@@ -172,44 +172,51 @@ test('the shortest trace has nothing to leave out', async () => {
   )
 })
 
-test('on random protocols the cone is closed under happens-before, and by itself a run that shows the same', async () => {
-  let folded = 0
-  const property = fc.asyncProperty(
-    protocolSpec,
-    fc.constantFrom('random', 'priority', 'depth-first', 'depth-first', 'depth-first'),
-    fc.nat(),
-    async (spec, order, seed) => {
-      const random = protocolOf(spec)
-      const whole = random.with({
-        properties: (kinds: never) => ({ ...random.properties, ...ofOneNode(kinds) }),
-      } as never)
-      try {
-        const { properties } = await check(whole, {
-          inFlight: 3,
-          seconds: 0.05,
-          states: 1000,
-          depth: 40,
-          order,
-          seed,
+scaledTest(
+  'on random protocols the cone is closed under happens-before, and by itself a run that shows the same',
+  async () => {
+    const counts = new Counts()
+    const property = fc.asyncProperty(
+      protocolSpec,
+      fc.constantFrom('random', 'priority', 'depth-first', 'depth-first', 'depth-first'),
+      fc.nat(),
+      async (spec, order, seed) => {
+        const random = protocolOf(spec)
+        const whole = random.with({
+          properties: (kinds: never) => ({ ...random.properties, ...ofOneNode(kinds) }),
         } as never)
-        for (const { trace } of Object.values(properties)) {
-          if (!trace) continue
-          assertClosed(trace)
-          const steps = trace.steps.filter(({ inCone }) => inCone)
-          folded += trace.steps.length - steps.length
-          const { loop } = trace
-          const stem = trace.steps.slice(0, loop).filter(({ inCone }) => inCone).length
-          replay(whole, { ...trace, steps, ...(loop !== undefined && { loop: stem }) })
+        // Walks end by the clock, so what they find is not counted.
+        const isWalk = order !== 'depth-first'
+        if (isWalk) counts.add('timeLimited')
+        try {
+          const { properties } = await check(whole, {
+            inFlight: 3,
+            ...(isWalk && { seconds: 0.05 }),
+            states: 1000,
+            depth: 40,
+            order,
+            seed,
+          } as never)
+          for (const { trace } of Object.values(properties)) {
+            if (!trace) continue
+            assertClosed(trace)
+            const steps = trace.steps.filter(({ inCone }) => inCone)
+            if (!isWalk) counts.add('foldedSteps', trace.steps.length - steps.length)
+            const { loop } = trace
+            const stem = trace.steps.slice(0, loop).filter(({ inCone }) => inCone).length
+            replay(whole, { ...trace, steps, ...(loop !== undefined && { loop: stem }) })
+          }
+          if (!isWalk) counts.add('compared')
+        } catch (error) {
+          if (!(error instanceof ProtocolError)) throw error
+          if (!isWalk) counts.add('refused')
         }
-      } catch (error) {
-        if (!(error instanceof ProtocolError)) throw error
-      }
-    },
-  )
-  await fc.assert(property, { seed: 20261121, numRuns: trials(80) })
-  // the number of searched states in a given time depends on the machine
-  assert.ok(folded > effort(0, 3), `${folded} steps were folded`)
-})
+      },
+    )
+    await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(16, 80) })
+    counts.pin(effort({ compared: 3, timeLimited: 3 }, {}))
+  },
+)
 
 /** Properties of the first node only, so that steps of other nodes may be irrelevant. */
 const ofOneNode = ({ always, step }: PropertyKinds<AnyView>) => ({

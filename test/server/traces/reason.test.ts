@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import { existsSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { test } from 'node:test'
 import { assign, createMachine, emit, enqueueActions, setup } from 'xstate'
 import {
   type Message,
@@ -19,6 +18,7 @@ import { check } from '../../../server/checker/index.js'
 import { simulate } from '../../../server/simulator/index.js'
 import { reportText } from '../../../server/text/index.js'
 import { reasonOf, sentencesOf, verdictText } from '../../../server/wire/trace/reason.js'
+import { longTest, test } from '../../effort.js'
 
 const candidate = setup({
   types: {
@@ -232,7 +232,7 @@ test('among many nodes, the reason names those that decide', async () => {
   assert.equal(await reason(({ reachable }) => reachable(isLastIdle), crowd), 'server1 is `idle`.')
 })
 
-test('an effect that only made-up values or `because` reach is refused, and leaves the verdict alone', async () => {
+longTest('an effect that only made-up values or `because` reach is refused, and leaves the verdict alone', async () => {
   const file = join(tmpdir(), `reason-${process.pid}`)
   const write = () => String(writeFileSync(file, ''))
   const isPositive = ({ server: [first] }: State) =>
@@ -243,7 +243,7 @@ test('an effect that only made-up values or `because` reach is refused, and leav
   assert.ok(!existsSync(file))
 })
 
-test('a predicate that does not end on made-up values still gets a reason', async () => {
+longTest('a predicate that does not end on made-up values still gets a reason', async () => {
   const countsDown = ({ server }: State) => {
     for (let left = server[0]!.context.term; left !== 0; left--);
     return server[0]!.context.term > 0

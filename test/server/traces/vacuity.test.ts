@@ -1,6 +1,5 @@
 /** Warnings about inputs, messages and conditions that never occurred. There must be none if the search cannot know. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { setup } from 'xstate'
 import {
@@ -14,11 +13,12 @@ import {
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { reportText } from '../../../server/text/index.js'
-import { effort, trials } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
 import type { RandomContext } from '../../reference/random/randomActions.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
 import { search } from '../../reference/search.js'
 import type { AnyView } from '../../reference/view.js'
+import { Counts, seedOr } from '../../seeded.js'
 
 type Kinds = PropertyKinds<AnyView>
 
@@ -132,9 +132,8 @@ const conditions: ((view: AnyView) => boolean)[] = [
   ({ messages }) => messages.length > 1,
 ]
 
-test('on random protocols, the conditions reported as never true are those of the reference', async () => {
-  let idle = 0
-  let asked = 0
+scaledTest('on random protocols, the conditions reported as never true are those of the reference', async () => {
+  const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, fc.nat(4), async (spec, n) => {
     const random = protocolOf(spec)
     const isAsked = conditions[n]!
@@ -143,17 +142,17 @@ test('on random protocols, the conditions reported as never true are those of th
     const reached = claiming(({ reachable }) => ({ claim: reachable(isAsked) }))
     try {
       const { vacuity, statistics } = await check(whole, { inFlight: 3, states: 400, only: ['claim'], complete: true })
-      if (!statistics.complete) return
+      if (!statistics.complete) return counts.add('tooLarge')
       const isNever = search(reached, { inFlight: 3 }).properties.claim!.verdict !== 'holds'
       assert.equal(vacuity.antecedents.length, isNever ? 1 : 0)
-      if (isNever) idle++
-      else asked++
+      counts.add(isNever ? 'neverTrue' : 'sometimesTrue')
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
+      counts.add('refused')
     }
   })
-  await fc.assert(property, { seed: 20261121, numRuns: trials(60) })
-  assert.ok(idle > effort(0, 3) && asked > effort(0, 2), `${idle} never, ${asked} at least once`)
+  await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(8, 60) })
+  counts.pin(effort({ neverTrue: 3, refused: 1, sometimesTrue: 1, tooLarge: 3 }, {}))
 })
 
 test('messages are listed by name, not in the order in which a search meets them', async () => {

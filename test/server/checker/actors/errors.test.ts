@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { test } from 'node:test'
 import { assign, createMachine, fromPromise, setup } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { type CheckOptions, check, frontier } from '../../../../server/checker/index.js'
@@ -11,6 +10,7 @@ import { replay } from '../../../../server/conformance/index.js'
 import { cover } from '../../../../server/execution/cover.js'
 import { explore } from '../../../../server/explorer/index.js'
 import { simulate, sweep } from '../../../../server/simulator/index.js'
+import { longTest, test } from '../../../effort.js'
 import { assertSame, NearMachines } from '../cluster/nearMachines.js'
 
 const implied = 'no unhandled error'
@@ -169,7 +169,7 @@ test('a rejection that nobody takes names its actor, also through a child, and a
   )
 })
 
-test('a cluster and a continued check agree with one machine', async () => {
+longTest('a cluster and a continued check agree with one machine', async () => {
   const alone = await checked(failing)
   const machines = new NearMachines()
   const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))

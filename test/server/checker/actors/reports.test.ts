@@ -1,12 +1,12 @@
 /** What a report says about actors: the bound on children, assumptions, warnings and coverage. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, createMachine, fromCallback, fromPromise, sendParent, setup } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { check, frontier } from '../../../../server/checker/index.js'
 import { simulate } from '../../../../server/simulator/index.js'
 import { reportText } from '../../../../server/text/index.js'
 import { plainLayout } from '../../../../server/text/style.js'
+import { longTest, test } from '../../../effort.js'
 import { assertSame, NearMachines } from '../cluster/nearMachines.js'
 
 const pool = protocol({
@@ -34,7 +34,7 @@ const pool = protocol({
   }),
 })
 
-test('a state with too many children is outside the bound, and the verdicts name the option', async () => {
+longTest('a state with too many children is outside the bound, and the verdicts name the option', async () => {
   const report = await check(pool)
   const { distinct, outside, complete, bounds } = report.statistics
   const option = '`actors: { job: { max: 2 } }` of pool'

@@ -1,11 +1,11 @@
 /** The advice after `unknown` can be pasted, and keeps the question. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { broadcast, protocol, synchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/index.js'
 import { remedyText } from '../../../../server/wire/largeParts.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
+import { longTest, test } from '../../../effort.js'
 
 const server = setup({
   types: { context: {} as { term: number }, events: {} as { type: 'write' } },
@@ -56,7 +56,7 @@ test('nothing is suggested that would be refused, or could not decide the proper
   assert.doesNotMatch(suggested(await check(elections, { states, storage: 'fingerprints' })).join(), /hunt/)
 })
 
-test('the advice fits the reductions that were asked for, and crashes in the middle of a broadcast', async () => {
+longTest('the advice fits the reductions that were asked for, and crashes in the middle of a broadcast', async () => {
   const machine = setup({}).createMachine({
     initial: 'beating',
     states: {

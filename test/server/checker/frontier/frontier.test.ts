@@ -1,15 +1,15 @@
 /** Compares minimal budgets with a separate check of every budget, and tests the result if a limit cuts. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { type Message, type Protocol, ProtocolError, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { frontier } from '../../../../server/checker/frontier/frontier.js'
 import { frontierText } from '../../../../server/text/index.js'
-import { effort, trials } from '../../../effort.js'
+import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { replay } from '../../../reference/replay.js'
+import { Counts, seedOr } from '../../../seeded.js'
 
 const client = setup({ types: { events: {} as Message<{ type: 'done' }> }, delays: { patience: 100 } }).createMachine({
   initial: 'asking',
@@ -92,7 +92,7 @@ test('expectations are held against the least combinations', async () => {
   assert.match(frontierText(wrong), /Expected: 1 loss\./)
 })
 
-test('what a limit leaves open is unknown, never safe', async () => {
+longTest('what a limit leaves open is unknown, never safe', async () => {
   const only = ['never a hundred', 'at most thrice'] as const
   const { properties, limits, asExpected } = await frontier(request, { only, depth: 5 })
   const { verdict, safe, unknown, text } = properties['never a hundred']
@@ -167,18 +167,19 @@ async function everyPoint(random: Protocol, limits: { readonly inFlight: number;
   return points
 }
 
-test('agrees with a check of each combination on random protocols', async () => {
-  let compared = 0
+scaledTest('agrees with a check of each combination on random protocols', async () => {
+  const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const random = protocolOf(spec)
-    if (Object.keys(random.properties).length === 0) return
+    if (Object.keys(random.properties).length === 0) return counts.add('noProperties')
     const limits = { inFlight: 3, states: 300 }
     const points = await everyPoint(random, limits).catch((error: Error) => error)
     if (points instanceof Error) {
       // A protocol that cannot be checked has no frontier.
       await assert.rejects(frontier(random, { upTo: { crash: 1, loss: 1, duplication: 1 }, ...limits }))
-      return
+      return counts.add('refused')
     }
+    counts.add('compared')
     const { properties } = await frontier(random, { upTo: { crash: 1, loss: 1, duplication: 1 }, ...limits })
     for (const [name, { minimal }] of Object.entries(properties)) {
       for (const { trace, budgets } of minimal) {
@@ -197,10 +198,10 @@ test('agrees with a check of each combination on random protocols', async () => 
         if (expected === undefined) continue
         const isAbove = least.some((below) => below.every((amount, at) => amount <= point[at]!))
         assert.equal(isAbove, expected, `${name} at ${point} of ${JSON.stringify(spec)}`)
-        compared++
+        counts.add('verdicts')
       }
     }
   })
-  await fc.assert(property, { seed: 20261121, numRuns: trials(15) })
-  assert.ok(compared > effort(3, 30), String(compared))
+  await fc.assert(property, { seed: seedOr(20261121), numRuns: trials(15) })
+  counts.pin(effort({ compared: 1, refused: 2, verdicts: 4 }, {}))
 })

@@ -1,6 +1,5 @@
 /** Several hunters give one report: what the first one finds, and what all of them have covered. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import {
   type CheckOptions,
@@ -9,6 +8,7 @@ import {
   type HunterPool,
   serveHunter,
 } from '../../../../server/checker/index.js'
+import { longTest, test } from '../../../effort.js'
 import { plantedMistakes } from '../../../models/planted/planted.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { replay } from '../../../reference/replay.js'
@@ -36,7 +36,7 @@ function poolOf(protocol: Protocol, options: CheckOptions, started: (count: numb
   }
 }
 
-test('hunters that find nothing give one report of all, which is unknown', async () => {
+longTest('hunters that find nothing give one report of all, which is unknown', async () => {
   const protocol = twoPhaseCommit(6) as unknown as Protocol
   const stop = new AbortController()
   const options = { order: 'hunt', threads: 3, seed: 11, signal: stop.signal } as const

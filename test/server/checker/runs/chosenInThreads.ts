@@ -27,10 +27,10 @@ const randomCase = fc.record({
 })
 
 /**
- * @returns the number of chosen runs
+ * @returns the number of chosen runs; `undefined` if the protocol is refused
  * @throws AssertionError if they depend on the search, or if the core has skipped a better state
  */
-export async function compareChosenOn(seed: number): Promise<number> {
+export async function compareChosenOn(seed: number): Promise<number | undefined> {
   const [{ spec, inFlight, threads, compactFrom }] = fc.sample(randomCase, { seed, numRuns: 1 })
   try {
     const random = protocolOf(spec)
@@ -55,7 +55,7 @@ export async function compareChosenOn(seed: number): Promise<number> {
     for (const trace of Object.values(alone)) replay(protocol, trace)
     return Object.keys(alone).length
   } catch (error) {
-    if (error instanceof ProtocolError) return 0
+    if (error instanceof ProtocolError) return undefined
     throw error
   }
 }

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
 import { assign, createMachine, emit } from 'xstate'
 import { type Protocol, protocol, readClock, synchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { Premises } from '../../../../server/checker/ticks/premises.js'
 import { SearchDriver } from '../../../../server/search/driver.js'
 import { mostTries } from '../../../../server/search/relative/invariance.js'
+import { longTest, test } from '../../../effort.js'
 
 const usualTries = { ...mostTries }
 after(() => Object.assign(mostTries, usualTries))
@@ -68,7 +69,7 @@ async function grainOf(declared: Protocol): Promise<number | undefined> {
   return premises.grain
 }
 
-test('the grain divides the constants that steps and properties add and compare', async () => {
+longTest('the grain divides the constants that steps and properties add and compare', async () => {
   const lapMonitor = createMachine({
     initial: 'fine',
     states: {
@@ -150,7 +151,7 @@ test('a chain of strict comparisons is followed', async () => {
   assert.match(properties.ten.text, /Ticks of 1 ms give the same verdict \(\d+ states\)\.$/)
 })
 
-test('three strict comparisons in a row are found, although half a tick shows nothing new', async () => {
+longTest('three strict comparisons in a row are found, although half a tick shows nothing new', async () => {
   const machine = createMachine({
     types: { context: {} as { first: number; last: number; laps: number } },
     context: () => ({ first: readClock(), last: readClock(), laps: 0 }),

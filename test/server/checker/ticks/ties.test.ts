@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { test } from 'node:test'
 import { assign, createMachine, raise } from 'xstate'
 import { type Protocol, protocol, send, synchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
@@ -13,6 +12,7 @@ import { readLog } from '../../../../server/exchange/logs/readLog.js'
 import { walkOf } from '../../../../server/explorer/explore.js'
 import { SearchDriver } from '../../../../server/search/index.js'
 import { ForgottenOrders, now } from '../../../../server/semantics/index.js'
+import { longTest, test } from '../../../effort.js'
 import { replay } from '../../../reference/replay.js'
 import { NearMachines } from '../cluster/nearMachines.js'
 
@@ -59,7 +59,7 @@ const five = (unit: number) =>
 const verdicts = ({ properties }: Awaited<ReturnType<typeof check>>) =>
   Object.values(properties).map(({ verdict }) => verdict)
 
-test('an order that needs a step between two ticks is found, with every kind of search', async () => {
+longTest('an order that needs a step between two ticks is found, with every kind of search', async () => {
   for (const options of [{}, { order: 'depth-first' }, { reductions: 'auto' }] as const) {
     const report = await check(five(10), options)
     assert.deepEqual(verdicts(report), ['violated', 'holds', 'violated', 'holds'])
@@ -69,13 +69,13 @@ test('an order that needs a step between two ticks is found, with every kind of 
   }
 })
 
-test('a check on a cluster knows of ties, too', async (t) => {
+longTest('a check on a cluster knows of ties, too', async (t) => {
   const machines = new NearMachines()
   t.after(() => machines.remove())
   assert.equal((await machines.check(five(10), { only: ['never'] })).verdict, 'violated')
 })
 
-test('the run keeps its tick in the reference, in the explorer and as a log', async () => {
+longTest('the run keeps its tick in the reference, in the explorer and as a log', async () => {
   const declared = five(10) as unknown as Protocol
   const trace = (await check(declared, { only: ['never'] })).properties.never.trace!
   assert.equal(trace.tick, 5)
@@ -143,35 +143,38 @@ test('if only timers cause steps, no step falls between two ticks', async () => 
   assert.equal(report.verdict, 'holds')
 })
 
-test('a resumed check has its own time for finer ticks, and keeps its checkpoint until they are searched', async (t) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-ticks-'))
-  t.after(() => fs.rmSync(folder, { recursive: true }))
-  const checkpoint = path.join(folder, 'search')
-  const two = five(10).with({
-    nodes: { node: { count: 2 } },
-    properties: ({ always }) => ({ never: always(({ node }) => node[0].context.log !== 'EBADC') }),
-  }) as unknown as Protocol
+longTest(
+  'a resumed check has its own time for finer ticks, and keeps its checkpoint until they are searched',
+  async (t) => {
+    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-ticks-'))
+    t.after(() => fs.rmSync(folder, { recursive: true }))
+    const checkpoint = path.join(folder, 'search')
+    const two = five(10).with({
+      nodes: { node: { count: 2 } },
+      properties: ({ always }) => ({ never: always(({ node }) => node[0].context.log !== 'EBADC') }),
+    }) as unknown as Protocol
 
-  const searchForAnHour = async () => {
-    const driver = await SearchDriver.begin(
-      two,
-      { checkpoint },
-      new ForgottenOrders(['node1', 'node2']),
-      false,
-      now() - 3_600_000,
-    )
-    await driver.run()
-    await driver.save()
-    driver.close()
-  }
+    const searchForAnHour = async () => {
+      const driver = await SearchDriver.begin(
+        two,
+        { checkpoint },
+        new ForgottenOrders(['node1', 'node2']),
+        false,
+        now() - 3_600_000,
+      )
+      await driver.run()
+      await driver.save()
+      driver.close()
+    }
 
-  await searchForAnHour()
-  const resumed = await check(two, { checkpoint, seconds: 600 })
-  assert.ok(resumed.statistics.seconds > 3600)
-  assert.deepEqual([resumed.verdict, fs.readdirSync(folder)], ['violated', []])
+    await searchForAnHour()
+    const resumed = await check(two, { checkpoint, seconds: 600 })
+    assert.ok(resumed.statistics.seconds > 3600)
+    assert.deepEqual([resumed.verdict, fs.readdirSync(folder)], ['violated', []])
 
-  await searchForAnHour()
-  // A fast machine may finish before it notices the interruption.
-  const { verdict } = await check(two, { checkpoint, signal: AbortSignal.abort() })
-  assert.equal(fs.existsSync(checkpoint), verdict === 'unknown')
-})
+    await searchForAnHour()
+    // A fast machine may finish before it notices the interruption.
+    const { verdict } = await check(two, { checkpoint, signal: AbortSignal.abort() })
+    assert.equal(fs.existsSync(checkpoint), verdict === 'unknown')
+  },
+)

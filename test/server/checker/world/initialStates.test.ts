@@ -1,6 +1,5 @@
 /** Protocols that may start in any of several states: searches, traces, walks, written runs and simulations. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { setup } from 'xstate'
 import {
   broadcast,
@@ -14,6 +13,7 @@ import { check } from '../../../../server/checker/check.js'
 import { conforms, replay as replayRun } from '../../../../server/conformance/index.js'
 import { Walk } from '../../../../server/explorer/walk.js'
 import { simulate } from '../../../../server/simulator/index.js'
+import { longTest, test } from '../../../effort.js'
 import { changRoberts } from '../../../models/changRoberts.js'
 import { replay } from '../../../reference/replay.js'
 
@@ -136,7 +136,7 @@ test('a node starts again with the input that it had', async () => {
   assert.equal((await check(again)).verdict, 'holds')
 })
 
-test('written runs, walks and simulations know all initial states', async () => {
+longTest('written runs, walks and simulations know all initial states', async () => {
   // Only a member that votes yes can commit, and only one that votes no can veto.
   const steps = [
     { timer: '100', at: 'member1' },

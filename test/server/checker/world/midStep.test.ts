@@ -1,6 +1,5 @@
 /** Crashes in the middle of a step, which make a broadcast unreliable. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, createMachine, emit, setup } from 'xstate'
 import {
   broadcast,
@@ -17,6 +16,7 @@ import { check } from '../../../../server/checker/check.js'
 import { frontier } from '../../../../server/checker/frontier/frontier.js'
 import { replay } from '../../../../server/conformance/replayRun.js'
 import { simulate } from '../../../../server/simulator/simulate.js'
+import { longTest, test } from '../../../effort.js'
 
 const input = {} as NodeInput
 
@@ -248,7 +248,7 @@ test('a timeline crashes a node after some of its messages', async () => {
   await assert.rejects(async () => simulate(telling(false), crashing(1)), /Declare `faults.crash` with `midStep: true`/)
 })
 
-test('random crashes fall into steps, and their timeline repeats them', async () => {
+longTest('random crashes fall into steps, and their timeline repeats them', async () => {
   const chaos = { crash: { every: exponential(10), nodes: ['speaker'] } } as const
   const options = { duration: 100, threads: 1, shortest: 0 }
   const whole = later.with({ faults: { crash: { midStep: false } } })

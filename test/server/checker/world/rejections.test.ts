@@ -1,9 +1,9 @@
 /** `fairness: { rejections: 'finite' }`: a full queue does not drop for ever. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { setup } from 'xstate'
 import { type Fairness, type Message, type Protocol, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/index.js'
+import { longTest, test } from '../../../effort.js'
 import { agree } from '../../../reference/agreement.js'
 
 const baker = setup({ types: { events: {} as Message<{ type: 'order' } | { type: 'full' }> } }).createMachine({
@@ -38,7 +38,7 @@ const bakery = (fairness: Fairness) =>
     }),
   })
 
-test('finitely many rejections may come before a loop, but not in it', async () => {
+longTest('finitely many rejections may come before a loop, but not in it', async () => {
   for (const [fairness, verdicts] of [
     [{}, ['violated', 'violated', 'violated']],
     [{ deliveries: 'strong' }, ['holds', 'violated', 'violated']],

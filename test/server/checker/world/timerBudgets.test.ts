@@ -1,6 +1,5 @@
 /** Budgets of timers leave runs out, and change nothing else. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { type Protocol, protocol, synchronous } from '../../../../protocols/model/index.js'
@@ -9,11 +8,12 @@ import { replay } from '../../../../server/conformance/index.js'
 import { simulate } from '../../../../server/simulator/index.js'
 import { tlaOf } from '../../../../server/tla/index.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
-import { effort } from '../../../effort.js'
+import { effort, scaledTest, test } from '../../../effort.js'
 import { resumed } from '../../../laws/support/checkpoints.js'
 import { agree } from '../../../reference/agreement.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { budgetsFor } from '../../../reference/random/timerBudgets.js'
+import { Counts, seedOr } from '../../../seeded.js'
 
 const server = setup({ types: { context: {} as { term: number } }, delays: { election: 20 } }).createMachine({
   context: { term: 0 },
@@ -124,12 +124,15 @@ test('budgets are validated, and name their variant', () => {
   )
 })
 
-test('the checker agrees with the reference on random protocols with budgets of timers', async () => {
+scaledTest('the checker agrees with the reference on random protocols with budgets of timers', async () => {
+  const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, fc.nat(2), async (spec, max) => {
     const declared = protocolOf(spec)
-    await agree(declared.with({ timers: budgetsFor(declared.nodes, { max }) }), 3, 60)
+    const expected = await agree(declared.with({ timers: budgetsFor(declared.nodes, { max }) }), 3, 60)
+    counts.add(expected ? 'compared' : 'refused')
   })
-  await fc.assert(property, { seed: 1, numRuns: effort(4, 60), endOnFailure: true })
+  await fc.assert(property, { seed: seedOr(1), numRuns: effort(4, 60), endOnFailure: true })
+  counts.pin(effort({ compared: 4 }, {}))
 })
 
 test("a budget that names a child's timer without the child gets a warning", async () => {

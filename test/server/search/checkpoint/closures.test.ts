@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
-import { test } from 'node:test'
 import { promisify } from 'node:util'
 import { and, assign, createActor, createMachine, not, setup, stateIn } from 'xstate'
 import { send } from '../../../../protocols/model/index.js'
 import { digestOf, numbersIn } from '../../../../server/search/checkpoint/closures.js'
+import { longTest, test } from '../../../effort.js'
 
 const closures = new URL('../../../../server/search/checkpoint/closures.js', import.meta.url).href
 
@@ -135,7 +135,7 @@ test("variables that change in Node's modules make no difference", () => {
   assert.equal(digestIn(script, 'used'), digestIn(script, 'unused'))
 })
 
-test('another process comes to the same', () => {
+longTest('another process comes to the same', () => {
   const model = new URL('../../../bench/raft.js', import.meta.url).href
   const script = `
     const { raft } = await import(${JSON.stringify(model)})

@@ -2,12 +2,13 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { SearchDriver } from '../../../../server/search/driver.js'
 import type { CheckOptions } from '../../../../server/search/index.js'
 import { ForgottenOrders, now, pure } from '../../../../server/semantics/index.js'
+import { longTest, test } from '../../../effort.js'
 import {
   adding,
   type Counting,
@@ -63,7 +64,7 @@ test('a state that was passed decides `reachable`', async () => {
   assert.equal((await resumed(declared, 99, 2)).verdict, 'holds')
 })
 
-test('a bound that admits other states is refused, and the same one is not', async () => {
+longTest('a bound that admits other states is refused, and the same one is not', async () => {
   for (const declared of changedBounds) {
     for (const other of [3, 5]) await assert.rejects(resumed(declared, 4, other), /its `within` admits other states/)
     const { statistics } = await resumed(declared, 4, 4)

@@ -4,14 +4,14 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../../server/checker/index.js'
 import { SearchDriver } from '../../../../server/search/driver.js'
 import { Random } from '../../../../server/search/index.js'
 import { now } from '../../../../server/semantics/index.js'
 import { reportText } from '../../../../server/text/index.js'
-import { effort } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { result } from './keptCheck.js'
 
@@ -39,7 +39,7 @@ for (const [limit, options] of Object.entries(stops)) {
   })
 }
 
-test('a check that is interrupted while it judges paths need not search again', async () => {
+longTest('a check that is interrupted while it judges paths need not search again', async () => {
   const checkpoint = newFile()
   const stop = new AbortController()
   const withPaths = twoPhaseCommit(6).with({
@@ -61,7 +61,7 @@ test('no file is kept for paths that cannot be judged with fingerprints', async 
   assert.deepEqual([verdict, filesBeside(checkpoint)], ['unknown', []])
 })
 
-test('writes that fail end no search, and give one warning', async () => {
+longTest('writes that fail end no search, and give one warning', async () => {
   const file = newFile()
   fs.mkdirSync(`${file}.part`)
   const model = twoPhaseCommit(7)
@@ -97,7 +97,7 @@ test('a file that cannot be deleted costs a warning', async () => {
   assert.deepEqual(filesBeside(checkpoint), ['search'])
 })
 
-test('a flipped bit, a block of zeros, a cut or a tail is refused, and the file stays', async () => {
+scaledTest('a flipped bit, a block of zeros, a cut or a tail is refused, and the file stays', async () => {
   const checkpoint = newFile()
   await check(large, { checkpoint, seconds: 0, threads: 1 })
   const whole = fs.readFileSync(checkpoint)

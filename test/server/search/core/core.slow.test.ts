@@ -5,7 +5,6 @@
 
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CoreSearch } from '../../../../server/search/assemble.js'
@@ -17,10 +16,11 @@ import { planOf } from '../../../../server/search/plan.js'
 import type { Search } from '../../../../server/search/search.js'
 import { ActionKind, Model, pure } from '../../../../server/semantics/index.js'
 import type { CodedAction } from '../../../../server/semantics/stateSpace.js'
-import { longTest, trials } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { choices } from '../../../models/choices.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
+import { Counts, seedOr } from '../../../seeded.js'
 import { described } from '../../checker/described.js'
 import type { SearchKind } from '../searches.js'
 
@@ -89,26 +89,31 @@ const limits: fc.Arbitrary<Limits> = fc.record(
   { requiredKeys: [] },
 )
 
-test('on random protocols the core does what plain TypeScript does', () => {
+scaledTest('on random protocols the core does what plain TypeScript does', () => {
+  const counts = new Counts()
   fc.assert(
     fc.property(protocolSpec, limits, fc.boolean(), fc.boolean(), (spec, limits, complete, early) => {
       const protocol = protocolOf(spec)
       const bounded = { states: 1500, ...limits }
       const expected = outcome(directSearch, protocol, bounded, complete)
       assert.deepEqual(outcome(coreSearch, protocol, bounded, complete), expected)
+      counts.add('fault' in expected ? 'refused' : 'compared')
       if (early)
         groupingEarly(() =>
           assert.deepEqual(outcome(coreSearch, protocol, bounded, complete), expected, 'small components as one'),
         )
       const hasImage = planOf(new Model(protocol), { checkpoint: 'file' }).engine === 'core'
-      if (hasImage && 'states' in expected && expected.states.length > 300)
+      if (hasImage && 'states' in expected && expected.states.length > 300) {
         assert.deepEqual(outcome(coreSearch, protocol, bounded, complete, true), expected, 'kept and gone on with')
+        counts.add('resumed')
+      }
     }),
-    { seed: 20261121, numRuns: trials(150) },
+    { seed: seedOr(20261121), numRuns: effort(15, 150) },
   )
+  counts.pin(effort({ compared: 13, refused: 2 }, {}))
 })
 
-test('with vectors of several leaves and tables that grow', () => {
+longTest('with vectors of several leaves and tables that grow', () => {
   assert.deepEqual(
     outcome(coreSearch, twoPhaseCommit(5) as unknown as Protocol, {}, true),
     outcome(directSearch, twoPhaseCommit(5) as unknown as Protocol, {}, true),

@@ -3,11 +3,12 @@
  * its new number.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { closeGaps } from '../../../../server/search/core/gaps.js'
+import { effort, scaledTest } from '../../../effort.js'
+import { seedOr } from '../../../seeded.js'
 
-test('all numbers stay in use, without gaps, and each is found under its new number', () => {
+scaledTest('all numbers stay in use, without gaps, and each is found under its new number', () => {
   fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 60 }), fc.func(fc.integer()), (used, order) => {
       // First number of each state, by its current number; `undefined` if the number is a gap.
@@ -24,6 +25,6 @@ test('all numbers stay in use, without gaps, and each is found under its new num
       )
       for (const number of expected) assert.equal(log[moved(number)], number)
     }),
-    { seed: 1 },
+    { seed: seedOr(1), numRuns: effort(50, 500) },
   )
 })

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { CoreMemory } from '../../../../server/search/core/coreMemory.js'
+import { scaledTest, test, trials } from '../../../effort.js'
+import { seedOr } from '../../../seeded.js'
 
 /** A step allocates a block of `words`, or frees the block at `index`. */
 const steps = fc.array(fc.record({ frees: fc.boolean(), words: fc.integer({ min: 1, max: 200 }), index: fc.nat() }), {
@@ -9,7 +10,7 @@ const steps = fc.array(fc.record({ frees: fc.boolean(), words: fc.integer({ min:
   maxLength: 600,
 })
 
-test('blocks keep their content, and all freed memory becomes one block again', () => {
+scaledTest('blocks keep their content, and all freed memory becomes one block again', () => {
   fc.assert(
     fc.property(steps, (all) => {
       const memory = new CoreMemory()
@@ -35,7 +36,7 @@ test('blocks keep their content, and all freed memory becomes one block again', 
       assert.equal(memory.core.freeBytes(), memory.bytes - start)
       assert.equal(memory.allocate(memory.bytes - start), start)
     }),
-    { seed: 1, numRuns: 20 },
+    { seed: seedOr(1), numRuns: trials(20) },
   )
 })
 

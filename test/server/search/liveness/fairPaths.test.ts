@@ -1,13 +1,14 @@
 /** Compares the search for lassos with a test of every set of states, on thousands of small random graphs. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { FairPaths } from '../../../../server/search/liveness/fairPaths.js'
 import type { Lasso } from '../../../../server/search/liveness/lasso.js'
+import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
+import { Counts, seedOr } from '../../../seeded.js'
 import { type Case, fairGraphOf, faultsOf, randomCase, shortestStem } from './randomGraph.js'
 
-const seed = Number(process.env.LIVENESS_SEED ?? 20261121)
-const numRuns = Number(process.env.LIVENESS_RUNS ?? 5000)
+const seed = seedOr(20261121)
+const numRuns = trials(5000)
 
 /** Result of a generator that pauses. */
 function run<R>(paused: Generator<void, R>): R {
@@ -19,7 +20,7 @@ function run<R>(paused: Generator<void, R>): R {
 
 const lassoOf = ({ graph, forbidden }: Case) => run(new FairPaths(fairGraphOf(graph)).lasso(forbidden))
 
-test('a lasso is found where there is one, with the shortest stem, and it is fair', () => {
+scaledTest('a lasso is found where there is one, with the shortest stem, and it is fair', () => {
   fc.assert(
     fc.property(randomCase, (found) => {
       const lasso = lassoOf(found)
@@ -42,19 +43,20 @@ function hasShorterLoop({ graph, forbidden }: Case, lasso: Lasso): boolean {
   return tried([], start)
 }
 
-test('no fair loop from where the path begins to repeat is shorter', () => {
-  let long = 0
+scaledTest('no fair loop from where the path begins to repeat is shorter', () => {
+  const counts = new Counts()
   fc.assert(
     fc.property(randomCase, (found) => {
       const lasso = lassoOf(found)
-      if (!lasso || lasso.loop.length > 6) return
+      if (!lasso || lasso.loop.length > 6) return counts.add('skipped')
+      counts.add('compared')
       assert.ok(lasso.isLeastLoop)
-      if (lasso.loop.length > 2) long++
+      if (lasso.loop.length > 2) counts.add('longLoops')
       assert.ok(!hasShorterLoop(found, lasso), 'a shorter loop is fair')
     }),
     { seed, numRuns: numRuns / 2 },
   )
-  assert.ok(long > 50, `${long} long loops`)
+  counts.pin(effort({ compared: 205, longLoops: 20, skipped: 295 }, {}))
 })
 
 /**
@@ -111,7 +113,7 @@ test('a path may stay where nothing fair is possible, though something unfair is
   assert.deepEqual(lasso, { stem: [0, 1], loop: [], isLeastLoop: true })
 })
 
-test('a long chain and a long cycle need no recursion', () => {
+longTest('a long chain and a long cycle need no recursion', () => {
   const length = 300_000
   const targets = new Int32Array(1)
   const graph = {

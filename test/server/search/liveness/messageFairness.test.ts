@@ -1,9 +1,9 @@
 /** Each message and each timer is fair by itself: the delivery of one is not a delivery of another. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, createMachine, raise, setup } from 'xstate'
 import { type Fairness, type Message, type Network, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
+import { longTest, test } from '../../../effort.js'
 import { agree } from '../../../reference/agreement.js'
 
 type Letter = { type: 'letter'; to: 'nobody' | 'anna' }
@@ -79,7 +79,7 @@ const link = (deliveries: 'weak' | 'strong') =>
     }),
   })
 
-test('over a lossy link whatever is sent for ever arrives, if deliveries are strongly fair', async () => {
+longTest('over a lossy link whatever is sent for ever arrives, if deliveries are strongly fair', async () => {
   assert.equal(await verdictOf(link('strong') as never), 'holds')
   assert.equal(await verdictOf(link('weak') as never), 'violated')
 })

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Message, type Protocol, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/index.js'
 import { worthThreads } from '../../../../server/search/options.js'
 import { reportText } from '../../../../server/text/report.js'
+import { longTest, test } from '../../../effort.js'
 import { replay } from '../../../reference/replay.js'
 
 /** Asks until it gets an answer. Then it pays, once, and says goodbye. */
@@ -82,7 +82,7 @@ test('the number of threads changes no verdict, run or count', async () => {
   }
 })
 
-test('sets are tried if retries add nothing to a network with unbounded duplication', async () => {
+longTest('sets are tried if retries add nothing to a network with unbounded duplication', async () => {
   const entry = Array.from({ length: 22 }, (_, number) => send('sink1', { type: 'part', number }))
   const sender = setup({}).createMachine({
     initial: 'sending',
@@ -111,28 +111,31 @@ test('properties that sets cannot judge are left to the search of all states', a
   assert.equal(limits[0].limit, 'states')
 })
 
-test('a bound on the number of messages hides no violation, and the run is one of the declared network', async () => {
-  for (const [max, symmetry] of [
-    [0, false],
-    [1, false],
-    [1, true],
-  ] as const) {
-    const network = { duplication: { max } }
-    const only = ['paid once', 'one unpaid', 'few messages', 'no lost payment'] as const
-    const { properties } = await check(narrow.with({ network }), { threads, only, reductions: { symmetry } })
-    assert.deepEqual(
-      only.map((name) => [properties[name].verdict, properties[name].anyMessages]),
-      [
-        [max ? 'violated' : 'holds', true],
-        ['violated', true],
-        ['holds', undefined],
-        ['holds', undefined],
-      ],
-    )
-    for (const { trace } of Object.values(properties))
-      if (trace) replay(market.with({ network }) as unknown as Protocol, trace)
-  }
-})
+longTest(
+  'a bound on the number of messages hides no violation, and the run is one of the declared network',
+  async () => {
+    for (const [max, symmetry] of [
+      [0, false],
+      [1, false],
+      [1, true],
+    ] as const) {
+      const network = { duplication: { max } }
+      const only = ['paid once', 'one unpaid', 'few messages', 'no lost payment'] as const
+      const { properties } = await check(narrow.with({ network }), { threads, only, reductions: { symmetry } })
+      assert.deepEqual(
+        only.map((name) => [properties[name].verdict, properties[name].anyMessages]),
+        [
+          [max ? 'violated' : 'holds', true],
+          ['violated', true],
+          ['holds', undefined],
+          ['holds', undefined],
+        ],
+      )
+      for (const { trace } of Object.values(properties))
+        if (trace) replay(market.with({ network }) as unknown as Protocol, trace)
+    }
+  },
+)
 
 test('the bound is also lifted for the messages that wait in the middle of a step', async () => {
   const faults = { crash: { max: 1, midStep: true, restart: false } }

@@ -1,13 +1,13 @@
 /** Message sets against the reference search, on random machines that are tables of states, messages and replies. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { broadcast, type NodeInput, type Protocol, protocol, reply } from '../../../../protocols/model/index.js'
 import { directSearch } from '../../../../server/search/assemble.js'
 import { Random } from '../../../../server/search/index.js'
 import { Model } from '../../../../server/semantics/index.js'
-import { effort } from '../../../effort.js'
+import { effort, longTest, scaledTest } from '../../../effort.js'
 import { search } from '../../../reference/search.js'
+import { seedsFrom } from '../../../seeded.js'
 import { searchedSets } from './searchedSets.js'
 
 const types = ['a', 'b', 'c', 'd']
@@ -65,8 +65,8 @@ function seenBy(run: (protocol: Protocol) => unknown, seed: number, count: numbe
   return [...seen].sort()
 }
 
-test('message sets reach the same configurations as the reference', () => {
-  for (let seed = 1; seed <= effort(12, 100); seed++)
+scaledTest('message sets reach the same configurations as the reference', () => {
+  for (const seed of seedsFrom(1, effort(5, 100)))
     assert.deepEqual(
       seenBy((each) => searchedSets(each, {}), seed, 2),
       seenBy(search, seed, 2),
@@ -74,9 +74,9 @@ test('message sets reach the same configurations as the reference', () => {
     )
 })
 
-test('with symmetry and counted messages, they miss no configuration of three nodes', () => {
+longTest('with symmetry and counted messages, they miss no configuration of three nodes', () => {
   const all = (each: Protocol) => directSearch(new Model(each), { states: 20_000 }).run(() => 0, 1)
-  for (let seed = 1; seed <= effort(6, 150); seed++) {
+  for (const seed of seedsFrom(1, 150)) {
     const max = [undefined, 0, 1][seed % 3]
     const counted = max === undefined ? [] : types.slice(seed % 4)
     const [plain, reduced] = [false, true].map((symmetry) =>

@@ -1,10 +1,10 @@
 /** A model without end is called so if that is proved. One that only looks like it is not. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Message, type Protocol, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { growthText } from '../../../../server/wire/estimate.js'
+import { longTest, test } from '../../../effort.js'
 
 type Counting = (given: { context: { count: number } }) => number
 
@@ -54,7 +54,7 @@ test('a timer without a name is called by its delay', () => {
   assert.equal(growthText(growing), 'the state space is infinite: `count` of `node` grows by 1 every 1,500 ms')
 })
 
-test('counters that stop far away only seem to have no end', async () => {
+longTest('counters that stop far away only seem to have no end', async () => {
   const far = 1e9
   const finite = [
     beating(
@@ -76,7 +76,7 @@ test('counters that stop far away only seem to have no end', async () => {
   }
 })
 
-test('a bound of the model, or a budget, is an end', async () => {
+longTest('a bound of the model, or a budget, is an end', async () => {
   const machine = beating(({ context }) => context.count + 1)
   const within = ({ node }: { node: { context: { count: number } }[] }) =>
     node.every(({ context }) => context.count < 1e9)
@@ -119,7 +119,7 @@ function retrying(
   return of({ client: { machine: client }, server: { machine: server } })
 }
 
-test('a question and its answer that repeat, unless the question tells the number', async () => {
+longTest('a question and its answer that repeat, unless the question tells the number', async () => {
   assert.equal((await endlessIn(retrying((number) => ({ type: 'ask', number }), 1e9)))?.with, undefined)
   const client = setup({
     types: { context: {} as { tries: string[] }, events: {} as Message<{ type: 'retry' }> },

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { estimateOf } from '../../../../server/search/progress/estimate.js'
 import { estimateText } from '../../../../server/wire/estimate.js'
+import { effort, scaledTest, test, trials } from '../../../effort.js'
+import { Counts, seedOr } from '../../../seeded.js'
 
 /** First state of each level, for levels of these sizes. */
 const startsOf = (sizes: readonly number[]) => {
@@ -20,7 +21,8 @@ const startsOf = (sizes: readonly number[]) => {
 const bell = (peak: number, middle: number, width: number) =>
   Array.from({ length: 2 * middle }, (_, level) => Math.ceil(peak * Math.exp(-(((level - middle) / width) ** 2))))
 
-test('of a bell whose growth slows the rest lies in the range, once there is one', () => {
+scaledTest('of a bell whose growth slows the rest lies in the range, once there is one', () => {
+  const counts = new Counts()
   fc.assert(
     fc.property(
       fc.integer({ min: 1e4, max: 1e7 }),
@@ -33,7 +35,8 @@ test('of a bell whose growth slows the rest lies in the range, once there is one
         const size = starts[done]!
         const estimate = estimateOf(starts, size, 1000)
         const left = sizes.slice(done).reduce((sum, level) => sum + level, 0)
-        if (!estimate?.states) return
+        if (!estimate?.states) return counts.add('noRange')
+        counts.add('compared')
         const [lowest, highest] = estimate.states
         assert.ok(lowest <= highest)
         // levels have whole sizes, and the last ones are small
@@ -43,10 +46,11 @@ test('of a bell whose growth slows the rest lies in the range, once there is one
         )
       },
     ),
-    { seed: 1, numRuns: 300 },
+    { seed: seedOr(1), numRuns: trials(300) },
   )
   const halfway = estimateOf(startsOf(bell(1e6, 20, 8).slice(0, 20)), 0, 1000)
   assert.ok(halfway?.states, 'there is a range')
+  counts.pin(effort({ compared: 35, noRange: 25 }, {}))
 })
 
 test('nothing is said of levels that grow ever faster, or of too few', () => {

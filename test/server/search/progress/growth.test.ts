@@ -1,9 +1,9 @@
 /** A check names the part of a protocol that may grow for ever, but not a part that stops growing. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Message, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
+import { longTest, test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 
 const counting = (most: number) => {
@@ -37,7 +37,7 @@ test('a counter without an end is named, and nobody says when it will end', asyn
   assert.ok(growing!.largest > 60)
 })
 
-test('a list that grows, and messages that nobody waits for', async () => {
+longTest('a list that grows, and messages that nobody waits for', async () => {
   const sender = setup({ delays: { beat: 10 } }).createMachine({
     initial: 'on',
     states: {

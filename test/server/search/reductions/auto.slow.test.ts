@@ -1,12 +1,11 @@
 /** `reductions: 'auto'`: the same verdicts, few states, and reasons for what was not used. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { type AnyStateMachine, createMachine } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import type { PropertyReport } from '../../../../server/wire/report.js'
 import { raft } from '../../../bench/raft.js'
-import { longTest } from '../../../effort.js'
+import { longTest, test } from '../../../effort.js'
 import { changRoberts } from '../../../models/changRoberts.js'
 import { shardedTickets } from '../../../models/shardedTickets.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
@@ -21,7 +20,7 @@ test('a small state space is searched in full, with the report of a check withou
   assert.deepEqual(properties, plain.properties)
 })
 
-test('a ring is reduced by partial order, and keeps the shortest runs that were found before', async () => {
+longTest('a ring is reduced by partial order, and keeps the shortest runs that were found before', async () => {
   const declared = ring(8)
   const early = ({ member }: { member: readonly { matches(state: string): boolean }[] }) =>
     !member[1]!.matches('candidate')
@@ -47,7 +46,7 @@ test('equal nodes are reduced by symmetry if partial order leaves too many state
   assert.match(statistics.reductions!.refused!.join(), /`partialOrder` is not used: it saves too little/)
 })
 
-test('few equal nodes are reduced by symmetry only if there is no room for all states', async () => {
+longTest('few equal nodes are reduced by symmetry only if there is no room for all states', async () => {
   const three = raft({ terms: 2, candidates: 3 }) as unknown as Protocol
   const { statistics: all } = await check(three, { reductions: 'auto' })
   assert.equal(all.distinct, 285_684)
@@ -58,29 +57,32 @@ test('few equal nodes are reduced by symmetry only if there is no room for all s
   assert.equal(statistics.distinct, 47_708)
 })
 
-test('equal nodes of one role are reduced if those of another role differ, together with partial order', async () => {
-  const machine = createMachine({
-    context: ({ input }: { input: object }) => input,
-    initial: 'one',
-    states: { one: { after: { 10: 'two' } }, two: { after: { 10: 'done' } }, done: {} },
-  } as never) as AnyStateMachine
-  const workers = protocol({
-    name: 'Workers',
-    nodes: {
-      equal: { machine, count: 8, input: () => ({}) },
-      ranked: { machine, count: 3, input: (id: string) => ({ rank: Number(id.slice(-1)) }) },
-    },
-    properties: ({ noDeadlock }: PropertyKinds<never>) => ({ lives: noDeadlock() }),
-  } as never) as unknown as Protocol
-  const { statistics, verdict } = await check(workers, { reductions: 'auto', complete: true })
-  assert.equal(verdict, 'violated')
-  const { symmetry, partialOrder, refused } = statistics.reductions!
-  assert.deepEqual(symmetry?.roles, ['equal'])
-  // One node after the other takes its two steps.
-  assert.equal(statistics.distinct, 1 + 2 * 11)
-  assert.equal(partialOrder?.reduced, 2 * 11 - 2)
-  assert.match(refused!.join(), /`symmetry` is refused: ranked1 and ranked2 differ at the start/)
-})
+longTest(
+  'equal nodes of one role are reduced if those of another role differ, together with partial order',
+  async () => {
+    const machine = createMachine({
+      context: ({ input }: { input: object }) => input,
+      initial: 'one',
+      states: { one: { after: { 10: 'two' } }, two: { after: { 10: 'done' } }, done: {} },
+    } as never) as AnyStateMachine
+    const workers = protocol({
+      name: 'Workers',
+      nodes: {
+        equal: { machine, count: 8, input: () => ({}) },
+        ranked: { machine, count: 3, input: (id: string) => ({ rank: Number(id.slice(-1)) }) },
+      },
+      properties: ({ noDeadlock }: PropertyKinds<never>) => ({ lives: noDeadlock() }),
+    } as never) as unknown as Protocol
+    const { statistics, verdict } = await check(workers, { reductions: 'auto', complete: true })
+    assert.equal(verdict, 'violated')
+    const { symmetry, partialOrder, refused } = statistics.reductions!
+    assert.deepEqual(symmetry?.roles, ['equal'])
+    // One node after the other takes its two steps.
+    assert.equal(statistics.distinct, 1 + 2 * 11)
+    assert.equal(partialOrder?.reduced, 2 * 11 - 2)
+    assert.match(refused!.join(), /`symmetry` is refused: ranked1 and ranked2 differ at the start/)
+  },
+)
 
 test('without a reduction, the report says why', async () => {
   const { statistics } = await check(ring(4), { reductions: 'auto', order: 'depth-first' })
@@ -120,7 +122,7 @@ test('without the option or with none, a check of fewer states visits all of the
   }
 })
 
-test('the search goes on after its pause, with the same counts for any number of threads', async () => {
+longTest('the search goes on after its pause, with the same counts for any number of threads', async () => {
   const three = raft({ terms: 2, candidates: 3 }) as unknown as Protocol
   const { statistics: plain } = await check(three, { reductions: 'none' })
   for (const threads of [1, 2]) {
@@ -132,7 +134,7 @@ test('the search goes on after its pause, with the same counts for any number of
   }
 })
 
-test('a reduced search that the depth has cut does not replace the search of all states', async () => {
+longTest('a reduced search that the depth has cut does not replace the search of all states', async () => {
   const declared = workers(14, ({ noDeadlock }) => ({ lives: noDeadlock() }))
   const { statistics, limits } = await check(declared, { reductions: 'auto', depth: 10 })
   assert.deepEqual(
@@ -143,7 +145,7 @@ test('a reduced search that the depth has cut does not replace the search of all
   assert.equal(statistics.reductions?.partialOrder, undefined)
 })
 
-test('partial order is used for many states if it saves most of the first levels', async () => {
+longTest('partial order is used for many states if it saves most of the first levels', async () => {
   const { statistics, verdict } = await check(shardedTickets(5) as unknown as Protocol, { reductions: 'auto' })
   assert.equal(verdict, 'holds')
   assert.ok(statistics.distinct > 10_000)

@@ -1,11 +1,10 @@
 /** Partial-order reduction keeps the order of observations. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, createMachine, emit } from 'xstate'
 import { register } from '../../../../protocols/library/index.js'
 import { broadcast, invoke, protocol, reply, respond, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/index.js'
-import { effort } from '../../../effort.js'
+import { longTest, test } from '../../../effort.js'
 
 const replica = createMachine({
   context: { value: 0 },
@@ -30,8 +29,9 @@ const writer = (quorum: number) =>
     },
   })
 
-for (const order of (['unordered', 'fifo'] as const).slice(0, effort(1, 2))) {
-  test(`linearizability has the same verdict with fewer states: ${order}`, async () => {
+for (const order of ['unordered', 'fifo'] as const) {
+  const declare = order === 'fifo' ? longTest : test
+  declare(`linearizability has the same verdict with fewer states: ${order}`, async () => {
     for (const [quorum, verdict] of [
       [3, 'holds'],
       [2, 'violated'],

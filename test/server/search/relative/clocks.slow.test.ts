@@ -1,6 +1,5 @@
 /** Machines that read the clock of their node. These tests need their own process, because test/reference replaces that clock. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, createActor, SimulatedClock, setup } from 'xstate'
 import {
   asynchronous,
@@ -18,6 +17,7 @@ import {
 import { check } from '../../../../server/checker/check.js'
 import { simulate } from '../../../../server/simulator/simulate.js'
 import { clockStart } from '../../../../server/wire/text/times.js'
+import { longTest, test } from '../../../effort.js'
 
 /** Reads its clock after 20 ms. */
 const reader = setup({ types: { context: {} as { at: number } }, delays: { rest: 20 } }).createMachine({
@@ -113,7 +113,7 @@ test('every difference within the skew is tried, and the trace tells which one m
   assert.match(trace?.text ?? '', /At the start the clocks show: server1 t\+\d+, server2 t\+\d+\./)
 })
 
-test('drifting clocks get apart, but not beyond the skew', async () => {
+longTest('drifting clocks get apart, but not beyond the skew', async () => {
   // The clocks agree when the protocol starts, and after 10 ms they may differ by 2 ms.
   const timing = (drift: number) => synchronous({ delta: 0, skew: 10, drift, tick: 10, horizon: 30 })
   const differing = (most: number, drift: number) =>
@@ -212,7 +212,7 @@ test('simulated clocks have the offset, the drift and the jumps of the scenario'
   assert.deepEqual([last('clock1'), last('clock2'), last('clock3')], [1400, 950, 810])
 })
 
-test('paths go on for ever, although each date comes once', async () => {
+longTest('paths go on for ever, although each date comes once', async () => {
   const server = setup({ types: { context: {} as { turn: number } }, delays: { term: 20 } }).createMachine({
     context: { turn: 1 },
     initial: 'lent',

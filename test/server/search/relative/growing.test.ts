@@ -1,6 +1,5 @@
 /** Numbers that only grow: states that differ only in their size are one. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { type AnyStateMachine, assign, emit, setup } from 'xstate'
 import {
   boot,
@@ -15,10 +14,12 @@ import {
 } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { Random } from '../../../../server/search/random.js'
+import { effort, scaledTest, test } from '../../../effort.js'
 import { successors } from '../../../reference/actions.js'
 import { type GlobalState, keyOfState } from '../../../reference/globalState.js'
 import { initialStates } from '../../../reference/initialStates.js'
 import { viewOf } from '../../../reference/view.js'
+import { seedsFrom } from '../../../seeded.js'
 
 interface Voter {
   readonly id: NodeId
@@ -341,11 +342,8 @@ function countByReference(declared: Protocol, levels: number): number {
   return found.size
 }
 
-/** `SEEDS=100` tries more. */
-const seeds = Array.from({ length: Number(process.env.SEEDS ?? 4) }, (_, index) => index)
-
-test('random protocols have the same verdicts with and without the word', async () => {
-  for (const seed of seeds) {
+scaledTest('random protocols have the same verdicts with and without the word', async () => {
+  for (const seed of seedsFrom(0, effort(1, 4))) {
     const random = new Random(seed, 'growing')
     const bound = 1 + random.below(3)
     const plain = protocol({

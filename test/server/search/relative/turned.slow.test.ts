@@ -1,17 +1,17 @@
 /** Machines that turn their clocks with `adjustClock`. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, createActor, SimulatedClock, setup } from 'xstate'
 import { adjustClock, protocol, readClock, synchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { simulate } from '../../../../server/simulator/simulate.js'
 import { clockStart } from '../../../../server/wire/text/times.js'
-import { trials } from '../../../effort.js'
+import { longTest, scaledTest, test, trials } from '../../../effort.js'
 import { checkInOwnTicks } from '../../../reference/time/ownTicks.js'
+import { seedsFrom } from '../../../seeded.js'
 import { turnedClocks } from './turnedClocks.js'
 
-/** The clocks of every fourth seed drift; `SEEDS=100` tries more. */
-const seeds = Array.from({ length: Number(process.env.SEEDS ?? trials(4)) }, (_, index) => index + 3)
+/** The clocks of every fourth seed drift. */
+const seeds = seedsFrom(3, trials(4))
 const driftOf = (seed: number) => (seed % 4 === 0 ? 0.1 : 0)
 const random = (seed: number, kept: Parameters<typeof turnedClocks>[1]) =>
   turnedClocks(seed, kept, 10 * (seed % 3), driftOf(seed))
@@ -20,7 +20,7 @@ const random = (seed: number, kept: Parameters<typeof turnedClocks>[1]) =>
 const verdicts = ({ properties }: Awaited<ReturnType<typeof check>>) =>
   Object.entries(properties).map(([name, { verdict, trace }]) => [name, verdict, trace?.steps.length])
 
-test('a turned clock does the same as an offset in the context', async () => {
+longTest('a turned clock does the same as an offset in the context', async () => {
   for (const seed of seeds) {
     // Drifting clocks have too many states to visit them all.
     const limits = { complete: true, states: 4000, ...(driftOf(seed) > 0 && { depth: 4 }) }
@@ -31,7 +31,7 @@ test('a turned clock does the same as an offset in the context', async () => {
   }
 })
 
-test('states with turned clocks that differ only in their date have the same future', async () => {
+scaledTest('states with turned clocks that differ only in their date have the same future', async () => {
   for (const seed of seeds) {
     const limits = { complete: true, depth: driftOf(seed) > 0 ? 4 : 8 }
     const found = random(seed, 'on the clock')
@@ -136,7 +136,7 @@ const beside = protocol({
   }),
 })
 
-test('a turned clock is read at once, changes no timer, and outlasts a crash', async () => {
+longTest('a turned clock is read at once, changes no timer, and outlasts a crash', async () => {
   const { properties } = await check(beside)
   assert.deepEqual(
     Object.values(properties).map(({ verdict }) => verdict),

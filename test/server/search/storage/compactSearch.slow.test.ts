@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type TestContext, test } from 'node:test'
+import type { TestContext } from 'node:test'
 import fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
@@ -15,11 +15,12 @@ import { RecordFiles } from '../../../../server/search/storage/recordFiles.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { frontierText } from '../../../../server/text/frontier.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
-import { trials } from '../../../effort.js'
+import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
 import { counters, ranks } from '../../../models/counters.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { replay } from '../../../reference/replay.js'
+import { Counts, seedOr } from '../../../seeded.js'
 import { described } from '../../checker/described.js'
 import { searchedCompactly } from './compactSearches.js'
 
@@ -77,7 +78,8 @@ for (const [name, protocol, mostCombinations, isExact] of [
   ['keys that become shorter by a group', ranks(30), 1024, false],
   ['keys that become longer, because a group has too many combinations', ranks(30), 48, false],
 ] as const) {
-  test(`states go to disk and come back: ${name}`, async (context) => {
+  const declare = isExact ? test : longTest
+  declare(`states go to disk and come back: ${name}`, async (context) => {
     const before = Components.mostCombinations
     context.after(() => {
       Components.mostCombinations = before
@@ -98,21 +100,24 @@ for (const [name, protocol, mostCombinations, isExact] of [
   })
 }
 
-test('on random protocols', async () => {
+scaledTest('on random protocols', async () => {
+  const counts = new Counts()
   const run = fc.record({ threads: fc.integer({ min: 1, max: 3 }), from: fc.constantFrom(0, 20, 1200) })
   const property = fc.asyncProperty(protocolSpec, run, async (spec, run) => {
     const protocol = protocolOf(spec)
     const first = await check(protocol, { inFlight: 4, states: 4000, complete: true }).catch(() => undefined)
     // Other tests cover the errors of machines.
-    if (!first) return
+    if (!first) return counts.add('refused')
+    counts.add('compared')
     const limits = { inFlight: 4, depth: Math.max(1, first.statistics.depth - 1) }
     const expected = plainOutcome(protocol, limits)
     assert.deepEqual(await searchedCompactly(protocol, { ...run, limits }, outcome), expected)
   })
-  await fc.assert(property, { seed: 20261225, numRuns: trials(15) })
+  await fc.assert(property, { seed: seedOr(20261225), numRuns: trials(15) })
+  counts.pin(effort({ compared: 3 }, {}))
 })
 
-test('each step is judged, also if a bounded search has forgotten the configuration before it', async () => {
+longTest('each step is judged, also if a bounded search has forgotten the configuration before it', async () => {
   type State = { readonly other: readonly { readonly context: { readonly count: number } }[] }
   const countsOf = (now: object) => (now as State).other.map(({ context }) => context.count).join('')
   const protocol = (counters(4, 6) as unknown as Protocol).with({
@@ -134,7 +139,7 @@ test('short keys stay exact when memory is full, so that a property holds', asyn
   assert.deepEqual(readdirSync(folder), [])
 })
 
-test('after memory was full, a run is real and the shortest, and paths are not judged', async () => {
+longTest('after memory was full, a run is real and the shortest, and paths are not judged', async () => {
   type State = { readonly rm: readonly { matches(state: never): boolean }[] }
   const allCommit = (now: object) => (now as State).rm.every((node) => node.matches('committed' as never))
   const protocol = (twoPhaseCommit(6) as unknown as Protocol).with({
@@ -154,7 +159,7 @@ test('after memory was full, a run is real and the shortest, and paths are not j
   )
 })
 
-test('states for which the disk has no room stay in memory, until that is full, too', async (context) => {
+longTest('states for which the disk has no room stay in memory, until that is full, too', async (context) => {
   const { roomBytes } = RecordFiles
   context.after(() => {
     RecordFiles.roomBytes = roomBytes
@@ -166,7 +171,7 @@ test('states for which the disk has no room stay in memory, until that is full, 
   assert.deepEqual([verdict, limits.map(({ limit }) => limit)], ['unknown', ['memory', 'disk']])
 })
 
-test('without a folder for temporary files, a check ends when memory is full', async (context) => {
+longTest('without a folder for temporary files, a check ends when memory is full', async (context) => {
   useTemporaryFolder(context, 'missing')
   const { verdict, limits, warnings } = await check(twoPhaseCommit(7), { memory: 3 * 2 ** 20, threads: 1 })
   assert.deepEqual([verdict, limits.map(({ limit }) => limit)], ['unknown', ['memory', 'disk']])

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
@@ -13,12 +12,13 @@ import { reportText } from '../../../../server/text/index.js'
 import { plainLayout } from '../../../../server/text/style.js'
 import type { CheckReport, CheckStatistics, PropertyReport } from '../../../../server/wire/report.js'
 import { raft } from '../../../bench/raft.js'
-import { trials } from '../../../effort.js'
+import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
 import { alternatingBit as model } from '../../../models/alternatingBit.js'
 import { paxos } from '../../../models/paxos.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { replay } from '../../../reference/replay.js'
+import { Counts, seedOr } from '../../../seeded.js'
 
 /** Measured numbers have different lengths in each run, so lines would break at different words. */
 const unbroken = { ...plainLayout, width: Number.POSITIVE_INFINITY }
@@ -66,7 +66,7 @@ test('a search that found nothing says how probable it is that a state was misse
   assert.match(reportText(report, unbroken), /fingerprints of 64 bits \([\d.]+ bytes per state; a state is missed with/)
 })
 
-test('where memory is full and keys are long, a check goes on with fingerprints', async () => {
+longTest('where memory is full and keys are long, a check goes on with fingerprints', async () => {
   const options = { states: 400_000, threads: 1 }
   const exact = await check(paxos(3, 3), options)
   const report = await check(paxos(3, 3), { ...options, memory: 10 * 2 ** 20 })
@@ -78,20 +78,23 @@ test('where memory is full and keys are long, a check goes on with fingerprints'
   assert.match(reportText(report, unbroken), /states were stored as fingerprints once 10 MB of memory were full/)
 })
 
-test('where the core has no more memory, in the middle of a round or before one, a check goes on all the same', async () => {
-  const { mostBytes } = CoreMemory
-  CoreMemory.mostBytes = 4.25 * 2 ** 20
-  try {
-    const options = { complete: true, states: 250_000 }
-    const { verdict, limits, statistics } = await check(twoPhaseCommit(7), { ...options, threads: 2 })
-    assert.equal(statistics.distinct, options.states)
-    assert.deepEqual([verdict, limits.map(({ limit }) => limit)], ['unknown', ['states']])
-    const exact = await check(twoPhaseCommit(7), { ...options, threads: 2, storage: 'exact' })
-    assert.deepEqual(exact.limits[0]?.limit, 'memory')
-  } finally {
-    CoreMemory.mostBytes = mostBytes
-  }
-})
+longTest(
+  'where the core has no more memory, in the middle of a round or before one, a check goes on all the same',
+  async () => {
+    const { mostBytes } = CoreMemory
+    CoreMemory.mostBytes = 4.25 * 2 ** 20
+    try {
+      const options = { complete: true, states: 250_000 }
+      const { verdict, limits, statistics } = await check(twoPhaseCommit(7), { ...options, threads: 2 })
+      assert.equal(statistics.distinct, options.states)
+      assert.deepEqual([verdict, limits.map(({ limit }) => limit)], ['unknown', ['states']])
+      const exact = await check(twoPhaseCommit(7), { ...options, threads: 2, storage: 'exact' })
+      assert.deepEqual(exact.limits[0]?.limit, 'memory')
+    } finally {
+      CoreMemory.mostBytes = mostBytes
+    }
+  },
+)
 
 test('storage: exact ends when memory is full, and so does a search that is kept in a checkpoint', async (context) => {
   const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
@@ -121,14 +124,16 @@ test('fingerprints are refused together with what needs states', async () => {
 /** Limits of the checks of random protocols. */
 const limits = { inFlight: 3, states: 400 }
 
-test('on random protocols: the same counts and violations, with runs that the reference can follow', async () => {
+scaledTest('on random protocols: the same counts and violations, with runs that the reference can follow', async () => {
+  const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const random = protocolOf(spec)
     const exact: CheckReport | Error = await check(random, { ...limits, complete: true }).catch((error) => error)
     if (exact instanceof Error) {
       await assert.rejects(check(random, { ...limits, complete: true, storage: 'fingerprints' }), exact)
-      return
+      return counts.add('refused')
     }
+    counts.add('compared')
     const compact = await check(random, { ...limits, complete: true, storage: 'fingerprints' })
     const { distinct, generated, depth, outside } = exact.statistics
     const found = compact.statistics
@@ -148,15 +153,18 @@ test('on random protocols: the same counts and violations, with runs that the re
       }
     }
   })
-  await fc.assert(property, { seed: 20261121, numRuns: trials(25) })
+  await fc.assert(property, { seed: seedOr(20261121), numRuns: trials(25) })
+  counts.pin(effort({ compared: 4, refused: 1 }, {}))
 })
 
-test('on random protocols: a table that moves to disk on the way ends like an exact one', async () => {
+longTest('on random protocols: a table that moves to disk on the way ends like an exact one', async () => {
+  const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, fc.integer({ min: 0, max: 3 }), async (spec, slices) => {
     const random = protocolOf(spec)
     const exact: CheckReport | undefined = await check(random, { ...limits, complete: true }).catch(() => undefined)
     // Another test covers the errors of machines.
-    if (!exact) return
+    if (!exact) return counts.add('refused')
+    counts.add('compared')
     const model = new Model(random)
     const search = pure(() => directSearch(model, { ...limits, complete: true }))
     const clock = () => 1
@@ -179,11 +187,8 @@ test('on random protocols: a table that moves to disk on the way ends like an ex
     while (!ended && !pure(() => search.run(clock, 0)));
     const { states, generated, outside } = search
     const { depth } = search.schedule
-    const { distinct, ...counts }: CheckStatistics = exact.statistics
-    assert.deepEqual(
-      [states.size, generated, depth, outside],
-      [distinct, counts.generated, counts.depth, counts.outside],
-    )
+    const { distinct, ...sizes }: CheckStatistics = exact.statistics
+    assert.deepEqual([states.size, generated, depth, outside], [distinct, sizes.generated, sizes.depth, sizes.outside])
     for (const finding of search.findings) {
       const { run } = pure(() => search.runTo(finding))
       // A step that violates a property starts from the last state of the run. Any other finding is the last state
@@ -193,5 +198,6 @@ test('on random protocols: a table that moves to disk on the way ends like an ex
     }
     search.store.files.close()
   })
-  await fc.assert(property, { seed: 20261121, numRuns: trials(20) })
+  await fc.assert(property, { seed: seedOr(20261121), numRuns: 20 })
+  counts.pin({})
 })

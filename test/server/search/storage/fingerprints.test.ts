@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { Fingerprint, FingerprintSet, missProbability } from '../../../../server/search/storage/fingerprints.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
+import { seedOr } from '../../../seeded.js'
 
-test('a set of fingerprints knows what was added, and nothing else', () => {
+scaledTest('a set of fingerprints knows what was added, and nothing else', () => {
   const half = fc.oneof(
     fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }),
     fc.constantFrom(0, 1, -1, 1 << 22, 2 ** 31 - 1),
@@ -26,11 +27,11 @@ test('a set of fingerprints knows what was added, and nothing else', () => {
       }
       assert.equal(set.size, known.size)
     }),
-    { seed: 1 },
+    { seed: seedOr(1), numRuns: effort(50, 500) },
   )
 })
 
-test('a fingerprint takes 8 to 9 bytes, however many there are', () => {
+longTest('a fingerprint takes 8 to 9 bytes, however many there are', () => {
   const set = new FingerprintSet()
   const fingerprint = new Fingerprint()
   for (let state = 1; state <= 400_000; state++) {
@@ -41,7 +42,7 @@ test('a fingerprint takes 8 to 9 bytes, however many there are', () => {
   assert.equal(set.size, 400_000)
 })
 
-test('fingerprints of states that differ little spread like random numbers', () => {
+longTest('fingerprints of states that differ little spread like random numbers', () => {
   // All vectors of small numbers, which local states and mailboxes have. A bad hash would map them to few values.
   const fingerprint = new Fingerprint()
   const seen = { high: new Set<number>(), low: new Set<number>(), mixed: new Set<number>(), all: new Set<string>() }

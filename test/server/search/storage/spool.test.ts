@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { arrayOf } from '../../../../server/search/checkpoint/fileFormat.js'
 import { RecordFiles } from '../../../../server/search/storage/recordFiles.js'
 import { Spool } from '../../../../server/search/storage/spool.js'
+import { scaledTest, test, trials } from '../../../effort.js'
+import { seedOr } from '../../../seeded.js'
 
-test('a spool is a sequence, wherever its words are', (context) => {
+scaledTest('a spool is a sequence, wherever its words are', (context) => {
   context.after(() => {
     RecordFiles.roomBytes = Number.POSITIVE_INFINITY
   })
@@ -25,7 +26,7 @@ test('a spool is a sequence, wherever its words are', (context) => {
       spool.files.close()
     }
   })
-  fc.assert(property, { seed: 1, numRuns: 40 })
+  fc.assert(property, { seed: seedOr(1), numRuns: trials(40) })
 })
 
 test('its words leave the memory, and the folder goes with its files', () => {

@@ -1,9 +1,9 @@
 /** Child machines as parts of a node's state. That their steps are XState's is tested in test/twin. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { assign, forwardTo, sendParent, sendTo, spawnChild, stopChild } from 'xstate'
 import { send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
+import { longTest, test } from '../../../effort.js'
 import { declared, machine, manager, noting, seen, verdicts } from './machines.js'
 
 const given = (...types) => ({ p: types.map((type) => ({ event: { type }, max: 'unbounded' })) })
@@ -141,7 +141,7 @@ test('a child that reads the order of a Set gets every order', async () => {
   assert.deepEqual(await seen(model, ({ p }) => p[0].context.text), ['', 'a', 'ab', 'b', 'ba'])
 })
 
-test('a machine that tells a child and itself the same for ever is refused', async () => {
+longTest('a machine that tells a child and itself the same for ever is refused', async () => {
   const again = [sendTo('kid', { type: 'go' }), ({ self }) => self.send({ type: 'go' })]
   const p = machine({ invoke: { id: 'kid', src: idle }, on: { go: { actions: again } } })
   await assert.rejects(check(declared({ nodes: { p: { machine: p } }, inputs: given('go') })), /does not stop/)

@@ -1,6 +1,5 @@
 /** Actors in the engines beside the plain check. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { synchronous, uniform } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { conforms, replay } from '../../../../server/conformance/index.js'
@@ -9,6 +8,7 @@ import { explore } from '../../../../server/explorer/index.js'
 import { simulate } from '../../../../server/simulator/simulate.js'
 import { tlaOf } from '../../../../server/tla/module.js'
 import { nodeChangesTexts } from '../../../../server/wire/text/values.js'
+import { longTest, test } from '../../../effort.js'
 import { bank, declared, machine, manager, noting, shop, verdicts, work } from './machines.js'
 
 const managers = (count) =>
@@ -82,7 +82,7 @@ const checkout = declared({
   properties: ({ always }) => ({ once: always(({ bank }) => bank[0].context.charges <= 1) }),
 })
 
-test('with clocks, a call that is answered in time is not made again', async () => {
+longTest('with clocks, a call that is answered in time is not made again', async () => {
   const timed = (delta) => checkout.with({ timing: synchronous({ delta, skew: 0 }) })
   assert.deepEqual(
     [verdicts(await check(timed(25))), verdicts(await check(timed(50)))],
@@ -104,7 +104,7 @@ test('traces cover the transitions on outcomes', async () => {
   assert.ok(texts.some((text) => text.includes('→ paid')))
 })
 
-test('a simulation finds the second charge only if the bank can be slower than the timeout', async () => {
+longTest('a simulation finds the second charge only if the bank can be slower than the timeout', async () => {
   const verdict = async (latency) =>
     (await simulate(checkout, { runs: 20, duration: 1000, network: { latency } } as never)).properties.once.judgement
   assert.notEqual(await verdict(uniform(1, 40)), 'violated')

@@ -1,6 +1,6 @@
 /** Choices in every kind of search, in simulations, walks, logs and running nodes. */
 import assert from 'node:assert/strict'
-import { suite, test } from 'node:test'
+import { suite } from 'node:test'
 import { assign, createMachine, enqueueActions, setup } from 'xstate'
 import {
   choose,
@@ -20,6 +20,7 @@ import { simulate } from '../../../../server/execution/nodeSimulations.js'
 import { Walk } from '../../../../server/explorer/index.js'
 import type { CheckOptions } from '../../../../server/search/index.js'
 import { RunningNode } from '../../../../server/semantics/index.js'
+import { longTest, test } from '../../../effort.js'
 
 /** A node passes a token on to any peer, and may count it. */
 const passer = setup({
@@ -198,7 +199,7 @@ suite('simulations', () => {
     assert.equal(heads, (trace!.steps.at(-1)!.nodes.node1!.context as { heads: number }).heads)
   })
 
-  test('a shrunk violation is a run of the protocol', async () => {
+  longTest('a shrunk violation is a run of the protocol', async () => {
     const { properties } = await simulate(passing, { runs: 3, duration: 2000, stop: false })
     for (const name of ['not all count twice', 'tokens are counted'] as const) {
       const replayed = await replay(passing, recordedSteps(properties[name].causes[0]!.trace!) as never)

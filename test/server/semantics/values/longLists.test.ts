@@ -1,8 +1,9 @@
 /** Long frozen lists behave like any array, and cannot be changed. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import { CanonicalValues } from '../../../../server/semantics/index.js'
+import { scaledTest, trials } from '../../../effort.js'
+import { seedOr } from '../../../seeded.js'
 
 type List = readonly number[]
 
@@ -43,7 +44,7 @@ const questions: readonly ((list: List, n: number) => unknown)[] = [
   (list, n) => [list.slice.call([n, 1, 2], 1), list.every.call([n], (each) => each === n)],
 ]
 
-test('a long list answers as any array does, and cannot be changed', () => {
+scaledTest('a long list answers as any array does, and cannot be changed', () => {
   const lists = fc.array(fc.nat(60), { minLength: 40, maxLength: 90 })
   fc.assert(
     fc.property(lists, fc.nat(60), (plain, n) => {
@@ -71,6 +72,6 @@ test('a long list answers as any array does, and cannot be changed', () => {
         assert.deepEqual(list.slice(), plain)
       }
     }),
-    { seed: 1, numRuns: 40 },
+    { seed: seedOr(1), numRuns: trials(40) },
   )
 })

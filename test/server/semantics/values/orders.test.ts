@@ -3,7 +3,6 @@
  * orders tried by hand.
  */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { inspect } from 'node:util'
 import { serialize } from 'node:v8'
 import fc from 'fast-check'
@@ -15,6 +14,8 @@ import {
   pure,
   watchNatives,
 } from '../../../../server/semantics/index.js'
+import { effort, scaledTest, test, trials } from '../../../effort.js'
+import { Counts, seedOr } from '../../../seeded.js'
 
 type Items = Set<string>
 
@@ -64,7 +65,8 @@ const outcomeOf = (run: () => unknown): string => {
   }
 }
 
-test('what comes of a Set hangs on its order, or is said to, wherever it does', () => {
+scaledTest('what comes of a Set hangs on its order, or is said to, wherever it does', () => {
+  const counts = new Counts()
   const program = fc.record({
     size: fc.nat(4),
     steps: fc.array(fc.constantFrom(...Object.keys(changes)), { maxLength: 3 }),
@@ -79,19 +81,24 @@ test('what comes of a Set hangs on its order, or is said to, wherever it does', 
       forgotten.learn('collections')
       const { value } = new CanonicalValues(forgotten).of(new Set(items))
       const tried = () => pure(() => outcomeOf(() => inAnyOrder(() => run(value as Items))))
-      if (outcomes.size > 1) assert.throws(tried, OrderMatters)
-      else {
+      if (outcomes.size > 1) {
+        assert.throws(tried, OrderMatters)
+        counts.add('orderMatters')
+      } else {
         try {
           assert.deepEqual(new Set([tried()]), outcomes)
+          counts.add('compared')
         } catch (error) {
           // A Set that is read twice counts as two Sets, which have more orders together than the Set has.
           if (!(error instanceof OrderMatters)) throw error
           assert.ok(steps.length + Number(end !== 'size') > 1 || end === 'a before b')
+          counts.add('refused')
         }
       }
     }),
-    { seed: 1, numRuns: 1000 },
+    { seed: seedOr(1), numRuns: trials(1000) },
   )
+  counts.pin(effort({ compared: 141, orderMatters: 57, refused: 2 }, {}))
 })
 
 test('the keys of an object are watched once they have come in another order', () => {

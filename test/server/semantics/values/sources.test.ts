@@ -1,11 +1,11 @@
 /** Times, ids and random numbers in a check. */
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { test } from 'node:test'
 import { assign, createMachine, emit } from 'xstate'
 import { protocol, type Role, synchronous, type Timing } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { withRepeatableIds } from '../../../../server/execution/modules/repeatableIds.js'
+import { longTest, test } from '../../../effort.js'
 
 /** Nodes that draw a value and keep it, twice. @returns the report, and the lists that all nodes have at one moment */
 async function drawn(draw: () => unknown, role: Partial<Role> = {}, more: { timing?: Timing } = {}) {
@@ -83,7 +83,7 @@ test('with `now`, time stands still, and the report says so', async () => {
   assert.ok(assumptions.includes('Date.now() in p always returns 5'))
 })
 
-test('with clocks, the present time is that of the node', async () => {
+longTest('with clocks, the present time is that of the node', async () => {
   const timing = synchronous({ delta: 1, skew: 0, horizon: 1 })
   for (const draw of [() => Date.now(), () => new Date()]) {
     const { lists } = await drawn(draw, {}, { timing })

@@ -1,6 +1,5 @@
 /** Compares canonical values with a text of each value's contents. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
 import {
   CanonicalValues,
@@ -9,6 +8,8 @@ import {
   NotPlainError,
   OrderMatters,
 } from '../../../../server/semantics/index.js'
+import { effort, scaledTest, test } from '../../../effort.js'
+import { seedOr } from '../../../seeded.js'
 
 /**
  * Text of a value's contents, as a program sees them.
@@ -88,39 +89,42 @@ test('the two zeros are two values', () => {
 })
 
 for (const isOrdered of [true, false]) {
-  test(`values with one meaning are one, in one table and by their texts in two, orders ${isOrdered ? 'kept' : 'forgotten'}`, () => {
-    fc.assert(
-      fc.property(fc.array(value, { minLength: 1, maxLength: 4 }), (some) => {
-        const all = [...some, ...some.map(refilled)]
-        const made = () => {
-          const values = new CanonicalValues()
-          return isOrdered ? { values, here: all.map((each) => values.of(each)) } : forgetting(all)
-        }
-        const { values, here } = made()
-        const { here: there } = made()
-        const means = all.map((each) => meaning(each, isOrdered))
-        for (const [i, a] of here.entries()) {
-          assert.equal(meaning(a.value, isOrdered), means[i])
-          assert.ok(Object.is(values.of(a.value).value, a.value), 'a representative is its own')
-          assert.equal(a.sortedKey, here[i % some.length]!.sortedKey)
-          for (const [j, b] of here.entries()) {
-            const isSameMeaning = means[i] === means[j]
-            assert.equal(a.name === b.name, isSameMeaning)
-            assert.equal(Object.is(a.value, b.value), isSameMeaning)
-            assert.equal(a.key === there[j]!.key, isSameMeaning)
-            if (isSameMeaning) assert.deepEqual([a.a, a.b], [there[j]!.a, there[j]!.b])
-            // `isSame` may miss that two values are equal. But two values that it calls equal may differ in their
-            // orders only.
-            assert.ok(meaning(all[i], false) === meaning(all[j], false) || !isSame(all[i], b.value))
+  scaledTest(
+    `values with one meaning are one, in one table and by their texts in two, orders ${isOrdered ? 'kept' : 'forgotten'}`,
+    () => {
+      fc.assert(
+        fc.property(fc.array(value, { minLength: 1, maxLength: 4 }), (some) => {
+          const all = [...some, ...some.map(refilled)]
+          const made = () => {
+            const values = new CanonicalValues()
+            return isOrdered ? { values, here: all.map((each) => values.of(each)) } : forgetting(all)
           }
-        }
-      }),
-      { seed: 1 },
-    )
-  })
+          const { values, here } = made()
+          const { here: there } = made()
+          const means = all.map((each) => meaning(each, isOrdered))
+          for (const [i, a] of here.entries()) {
+            assert.equal(meaning(a.value, isOrdered), means[i])
+            assert.ok(Object.is(values.of(a.value).value, a.value), 'a representative is its own')
+            assert.equal(a.sortedKey, here[i % some.length]!.sortedKey)
+            for (const [j, b] of here.entries()) {
+              const isSameMeaning = means[i] === means[j]
+              assert.equal(a.name === b.name, isSameMeaning)
+              assert.equal(Object.is(a.value, b.value), isSameMeaning)
+              assert.equal(a.key === there[j]!.key, isSameMeaning)
+              if (isSameMeaning) assert.deepEqual([a.a, a.b], [there[j]!.a, there[j]!.b])
+              // `isSame` may miss that two values are equal. But two values that it calls equal may differ in their
+              // orders only.
+              assert.ok(meaning(all[i], false) === meaning(all[j], false) || !isSame(all[i], b.value))
+            }
+          }
+        }),
+        { seed: seedOr(1), numRuns: effort(25, 500) },
+      )
+    },
+  )
 }
 
-test('logs: longer, cut, changed and put together, each is what it is', () => {
+scaledTest('logs: longer, cut, changed and put together, each is what it is', () => {
   const entry = fc.record({ term: fc.nat(2), value: fc.constantFrom('x', 'y') }, { noNullPrototype: true })
   const change = fc.oneof(
     fc.record({ type: fc.constant('longer' as const), by: fc.array(entry, { minLength: 1, maxLength: 20 }) }),
@@ -148,7 +152,7 @@ test('logs: longer, cut, changed and put together, each is what it is', () => {
         all.push(value as unknown[])
       }
     }),
-    { seed: 1 },
+    { seed: seedOr(1), numRuns: effort(25, 500) },
   )
 })
 
@@ -217,12 +221,12 @@ test('a value that is nested too deeply is refused, be it given whole or grown a
     })
 })
 
-test('a value is recognised by its canonical one without being made canonical', () => {
+scaledTest('a value is recognised by its canonical one without being made canonical', () => {
   fc.assert(
     fc.property(fc.jsonValue(), fc.array(fc.string()), (json, items) => {
       const value = { json, set: new Set(items), map: new Map(items.map((item) => [item, { item }])) }
       assert.ok(isSame(value, new CanonicalValues().of(value).value))
     }),
-    { seed: 1 },
+    { seed: seedOr(1), numRuns: effort(25, 500) },
   )
 })

@@ -1,0 +1,4 @@
+/** The law that compares a model with a wider one. */
+import { testLaw } from './testLaw.js'
+
+testLaw('moreBehaviour', 125, {})

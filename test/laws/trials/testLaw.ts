@@ -1,0 +1,17 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { Counts, type Pinned } from '../../seeded.js'
+import { type LawName, tryLaw } from '../laws.js'
+import { timeLimited } from '../neutralOptions.js'
+
+/** Declares the test of a law on the same protocols each time. `npm run fuzz` tries others. */
+export function testLaw(name: LawName, protocols: number, pinned: Pinned): void {
+  test(`the law ${name} holds of ${protocols} random protocols`, async () => {
+    const { outcomes, broken } = await tryLaw(name, 0, protocols)
+    if (broken) assert.fail(broken)
+    const counts = new Counts()
+    for (const [outcome, count] of Object.entries(outcomes))
+      counts.add(['refused', 'skipped', timeLimited].includes(outcome) ? outcome : 'compared', count)
+    counts.pin(pinned)
+  })
+}

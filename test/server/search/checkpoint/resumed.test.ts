@@ -1,0 +1,103 @@
+/** A search that is saved and restored again and again ends like one that was never interrupted. */
+
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { after } from 'node:test'
+import fc from 'fast-check'
+import { nodesOf, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { SearchDriver } from '../../../../server/search/driver.js'
+import type { SearchOptions } from '../../../../server/search/plan.js'
+import { SavesTooLittle } from '../../../../server/search/reductions/refusal.js'
+import { DatesMatter } from '../../../../server/search/relative/invariance.js'
+import { ForgottenOrders, now, OrderMatters, pure } from '../../../../server/semantics/index.js'
+import { effort, scaledTest } from '../../../effort.js'
+import { protocolSpec } from '../../../laws/random/drawProtocols.js'
+import { protocolOf } from '../../../laws/random/protocols.js'
+import { Counts, type Pinned, seedsFrom } from '../../../seeded.js'
+import { roleProtocol, tableProtocol, tables } from '../reductions/tables.js'
+import { randomClocks } from '../relative/randomClocks.js'
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-resumed-'))
+after(() => fs.rmSync(folder, { recursive: true, force: true }))
+
+/** @param stops numbers of states after which the search is saved, and a new one continues */
+async function outcome(protocol: Protocol, options: SearchOptions, stops: readonly number[]) {
+  const checkpoint = stops.length > 0 ? path.join(folder, 'search') : undefined
+  const begin = () =>
+    SearchDriver.begin(
+      protocol,
+      { ...options, checkpoint },
+      new ForgottenOrders(nodesOf(protocol).map(({ id }) => id)),
+      false,
+      now(),
+    )
+  if (checkpoint) fs.rmSync(checkpoint, { force: true })
+  let driver = await begin()
+  for (const stop of stops) {
+    const { search } = driver
+    while ((search.states.size < stop || !search.isConsistent) && !pure(() => search.run(now, 0)));
+    if (search.stopped) break
+    await driver.checkpoint!.write(0)
+    driver.close()
+    driver = await begin()
+    pure(() => [...driver.checkpoint!.judgeAgain()])
+    assert.ok(driver.search.states.size >= search.states.size)
+  }
+  const { search } = driver
+  pure(() => search.run(now, Number.POSITIVE_INFINITY))
+  driver.close()
+  const { distinct, outside, generated } = search.result.counts
+  // At the state limit, the core has counted a part of a batch.
+  const counts = search.cutByStates ? {} : { outside, generated, reductions: search.reductions }
+  return { distinct, counts, levels: search.levelEnds, found: search.findings.map(({ property }) => property).sort() }
+}
+
+const drawn = protocolSpec.map(protocolOf)
+const ofRoles = tables.map((spec) => roleProtocol(spec, undefined))
+const symmetry = { reductions: { symmetry: true } }
+const cases: Record<string, readonly [fc.Arbitrary<Protocol>, SearchOptions]> = {
+  'the direct expander': [drawn, { isDirect: true }],
+  clocks: [fc.nat(99).map((seed) => randomClocks(seed, 0, 0, 60) as never), {}],
+  'fingerprints, depth-first': [drawn, { storage: 'fingerprints', order: 'depth-first' }],
+  symmetry: [fc.oneof(drawn, ofRoles), symmetry],
+  'symmetry in the direct expander': [fc.oneof(drawn, ofRoles), { ...symmetry, isDirect: true }],
+  'partial order': [tables.map(tableProtocol), { reductions: { partialOrder: true } }],
+  'both reductions': [ofRoles, { reductions: { symmetry: true, partialOrder: true } }],
+}
+
+const pinned: Record<string, Pinned> = {
+  'the direct expander': effort({ compared: 1 }, {}),
+  clocks: effort({ compared: 1 }, {}),
+  'fingerprints, depth-first': effort({ compared: 1 }, {}),
+  symmetry: effort({ compared: 1 }, {}),
+  'symmetry in the direct expander': effort({ compared: 1 }, {}),
+  'partial order': effort({ compared: 1 }, {}),
+  'both reductions': effort({ compared: 1 }, {}),
+}
+
+for (const [name, [protocols, wanted]] of Object.entries(cases)) {
+  scaledTest(name, async () => {
+    const counts = new Counts()
+    const options = { ...wanted, states: 200, inFlight: 5, complete: true }
+    let left = effort(1, 12)
+    // With both reductions, the first protocol meets shapes that a thread has cached in the image.
+    for (const seed of seedsFrom(name === 'both reductions' ? 42 : 1, 1000)) {
+      const [protocol] = fc.sample(protocols, { seed, numRuns: 1, unbiased: true })
+      const whole = await outcome(protocol!, options, []).catch((error) => {
+        if (![ProtocolError, OrderMatters, DatesMatter, SavesTooLittle].some((kind) => error instanceof kind))
+          throw error
+      })
+      if (!whole || whole.distinct < 20) {
+        counts.add(whole ? 'tooSmall' : 'refused')
+        continue
+      }
+      const stops = [whole.distinct / 4, whole.distinct / 1.5]
+      assert.deepEqual(await outcome(protocol!, options, stops).catch(String), whole, `seed ${seed}`)
+      counts.add('compared')
+      if (--left === 0) break
+    }
+    counts.pin(pinned[name])
+  })
+}
