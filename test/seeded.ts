@@ -15,7 +15,7 @@ export function seedsFrom(fixed: number, count: number): number[] {
 }
 
 /** Number of cases by outcome. An outcome that is left out never occurs. */
-export type Pinned = Readonly<Record<string, number>>
+export type Pinned = Readonly<Partial<Record<string, number>>>
 
 /** Counts the outcomes of a trial, which would otherwise pass even if it skipped every case. */
 export class Counts {

@@ -214,7 +214,7 @@ scaledTest(
       },
     )
     await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(16, 80) })
-    counts.pin(effort({ compared: 3, timeLimited: 3 }, {}))
+    counts.pin(effort({ compared: 10, foldedSteps: 6, timeLimited: 6 }, {}))
   },
 )
 

@@ -94,7 +94,7 @@ scaledTest('no run as short has fewer faults, or as many and fewer nodes', async
     }
   })
   await fc.assert(property, { seed: seedOr(3), numRuns: effort(16, 120) })
-  counts.pin(effort({}, {}))
+  counts.pin(effort({ compared: 2, withFaults: 2 }, {}))
 })
 
 longTest('no stem of a lasso as short has fewer faults, or as many and fewer nodes', async () => {

@@ -19,7 +19,7 @@ import { model, result } from './keptCheck.js'
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-checkpoint-'))
 after(() => fs.rmSync(folder, { recursive: true, force: true }))
 
-longTest('a search that its time ends goes on where it was, in one thread and in several', async () => {
+test('a search that its time ends goes on where it was, in one thread and in several', async () => {
   const whole = result(await check(model()))
   for (const threads of [1, 3]) {
     const checkpoint = path.join(folder, `limited-${threads}`)
@@ -36,7 +36,7 @@ longTest('a search that its time ends goes on where it was, in one thread and in
   }
 })
 
-test('an interrupted check goes on where it was', async () => {
+longTest('an interrupted check goes on where it was', async () => {
   const whole = result(await check(model()))
   const checkpoint = { file: path.join(folder, 'interrupted'), every: 0 }
   const signalAfter = (milliseconds: number) => AbortSignal.timeout(milliseconds)

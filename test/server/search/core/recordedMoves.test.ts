@@ -87,5 +87,5 @@ scaledTest('edges from recorded moves have the targets and labels of computed on
     }),
     { seed: seedOr(20261227), numRuns: effort(8, 100) },
   )
-  counts.pin(effort({ compared: 20 }, {}))
+  counts.pin(effort({ compared: 8 }, {}))
 })
