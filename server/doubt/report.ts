@@ -2,6 +2,7 @@ import type { DoubtReport, MutantReport, VariationReport } from '../wire/doubt/d
 import type { CheckProgress, CheckReport } from '../wire/report.js'
 import { outOfTime, threadLost } from './examiner.js'
 import type { Inquiry } from './inquiry.js'
+import { currentName } from './mutants/mutants.js'
 
 const ranks = { breaks: 0, narrow: 0, survived: 1, undecided: 2, holds: 3, killed: 3 }
 
@@ -12,9 +13,10 @@ const worstFirst = <T extends MutantReport | VariationReport>(all: readonly T[])
 export function reportOf(
   checked: CheckReport,
   { examiner, fates, varied, options }: Inquiry,
-  expect: readonly string[] | undefined,
+  expected: readonly string[] | undefined,
   statistics: DoubtReport['statistics'],
 ): DoubtReport {
+  const expect = expected?.map((name) => currentName(name, examiner.mutator.mutants))
   const mutants = examiner.mutator.mutants.map(({ name, kind, role, transition, place }, index): MutantReport => {
     const { text, at } = place() ?? {}
     const where = { ...(transition && { transition }), ...(text && { place: text }), ...(at && { at }) }

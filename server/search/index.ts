@@ -2,7 +2,8 @@
 
 export type { Finding } from '../properties/index.js'
 export { type DirectSearch, directSearch } from './assemble.js'
-export { digestOf } from './checkpoint/closures.js'
+export { digestOf, portableDigestOf } from './checkpoint/closures.js'
+export { decidingParts } from './checkpoint/decidingParts.js'
 export { Dictionary, OtherDerivations, type SharedAction } from './cluster/dictionary.js'
 export { Partition } from './cluster/partition.js'
 export { ShardReader } from './cluster/shardReader.js'

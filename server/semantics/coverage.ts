@@ -1,5 +1,5 @@
 /** Coverage: the states, transitions, guards and messages that computed steps have used. */
-import { type AnyMachineSnapshot, type AnyStateMachine, and, not, or } from 'xstate'
+import { type AnyMachineSnapshot, type AnyStateMachine, and, not, or, stateIn } from 'xstate'
 import { actorTrigger, transitionText as describe, siteText } from '../wire/text/transitions.js'
 import type { TransitionId } from '../wire/trace/trace.js'
 import { actorsBeyondBound, childNameOf } from './actors/tree.js'
@@ -299,6 +299,7 @@ const joined = new Map([
   [checkOf(or([])), ' or '],
 ])
 const negated = checkOf(not(''))
+const inState = checkOf(stateIn(''))
 
 export function guardText(guard: unknown): string {
   if (typeof guard === 'string') return guard
@@ -307,6 +308,8 @@ export function guardText(guard: unknown): string {
   const join = joined.get(checkOf(guard))
   if (guards && join) return guards.map(guardText).join(join)
   if (guards && checkOf(guard) === negated) return `not ${guards.map(guardText).join()}`
+  // A bundler numbers the name of this function.
+  if (checkOf(guard) === inState) return 'stateIn'
   if (typeof guard === 'function') return guard.name && guard.name !== 'guard' ? guard.name : 'a condition'
   return type ?? 'a condition'
 }

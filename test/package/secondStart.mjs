@@ -25,7 +25,6 @@ const lamp = protocol({ name, nodes: { lamp: { machine } }, properties: ({ alway
 const calm = scenario(lamp, { name: 'calm', duration: 100 })
 await check(lamp)`
 fs.writeFileSync(file(notebook), `\`\`\`ts protocol\n${cell}\n\`\`\`\n`)
-fs.writeFileSync(file('plain.md'), '```ts protocol\n1\n```\n')
 fs.writeFileSync(file('run.jsonl'), '{"seen":"lamp1"}\n')
 fs.writeFileSync(file('history.edn'), '{:process 0, :type :invoke, :f :read}\n')
 fs.mkdirSync(file('node_modules/names'), { recursive: true })
@@ -44,14 +43,14 @@ const starts = {
   validate: { args: [notebook, 'run.jsonl'], prints: /holds/ },
   history: { args: ['history.edn', '--model', 'register'], prints: /holds/ },
   lint: { args: [notebook] },
-  types: { args: [effort('plain.md', notebook)] },
+  types: { args: [notebook] },
   merge: { args: ['run.json'], prints: /Lamp/ },
   mcp: { input: line({ jsonrpc: '2.0', id: 1, method: 'ping' }), prints: /"result"/ },
   node: { args: [notebook], input: line({ src: 'c1', dest: 'lamp1', body: init }), prints: /init_ok/ },
   cluster: { args: [notebook], prints: /lamp1/ },
   init: { args: ['none.ts'], code: 2, prints: /There is no file/ },
   tla: { args: [notebook], prints: /Lamp\.tla/ },
-  // installed.mjs starts a worker that has a queue.
+  // installed.slow.test.mjs starts a worker that has a queue.
   worker: { code: 2, prints: /PROTOCOL_NOTEBOOK_REDIS/ },
 }
 
@@ -68,7 +67,8 @@ async function fillCache() {
 
 export async function testSecondStarts(context) {
   await fillCache()
-  for (const name of commandNames) {
+  // `types` takes as long as all other commands together.
+  for (const name of commandNames.filter((each) => isLong || each !== 'types')) {
     await context.test(name, () => {
       const { args = [], input = '', code = 0, prints = /^/ } = starts[name]
       // Earlier commands have filled the cache, so even one start is a second start.

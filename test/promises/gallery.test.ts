@@ -1,10 +1,9 @@
 /** The protocols of released notebooks, and the functions that make them, can be imported from the same files. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { cellsOfFile } from '../../server/execution/compile/importedNotebook.js'
 import { declaringCells } from '../../server/language/types/importedNotebooks.js'
-import { longTest } from '../effort.js'
+import { longTest, test } from '../effort.js'
 import { fileOf, gallery } from '../notebooks/gallery/notebooks.js'
 import { Recording } from '../server/execution/recording.js'
 

@@ -1,13 +1,11 @@
 /** What the program offers is written down, and has everything that each release offered. */
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
-import path from 'node:path'
-import { test } from 'node:test'
+import { longTest, test } from '../effort.js'
 import { apiLosses } from './apiLosses.js'
 import { offers, writtenOffer } from './offered.js'
+import { recordedText, releases } from './releases.js'
 
-const releases = path.resolve(import.meta.dirname, '../../../test/promises/fixtures')
-const versions = fs.readdirSync(releases).filter((name) => /^\d/.test(name))
 const read = (file: string): string => fs.readFileSync(file, 'utf8')
 
 for (const [file, textOf] of Object.entries(offers)) {
@@ -16,8 +14,8 @@ for (const [file, textOf] of Object.entries(offers)) {
   })
 }
 
-for (const version of versions) {
-  const then = (file: string) => read(path.join(releases, version, file))
+for (const version of releases) {
+  const then = (file: string) => recordedText(version, file)
 
   test(`${version}: commands, options, JSON fields, exit codes, keys and settings are all there`, () => {
     const linesOf = (text: string) =>
@@ -34,7 +32,8 @@ for (const version of versions) {
     )
   })
 
-  test(`${version}: all names and fields of the API are there, and take what they took`, () => {
+  const testIfLatest = version === releases.at(-1) ? test : longTest
+  testIfLatest(`${version}: all names and fields of the API are there, and take what they took`, () => {
     const report = 'protocol-notebook.api.md'
     assert.deepEqual(apiLosses(then(report), read(writtenOffer(report))), [])
   })

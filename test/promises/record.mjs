@@ -1,15 +1,18 @@
 /**
  * Records what a release offers and stores, for the tests in this folder: `node test/promises/record.mjs CLONE`. The
  * release has to be built in that clone (`npm run compile && npm run build`). The folder is named after its version and commit.
+ * `recordCheckpoints.mjs` has to follow, for the builds `development` and `package`.
  */
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
+import { scratchFolder } from '../../scripts/locations.mjs'
 import { askClerk } from './fixtures/clerk.mjs'
 import { bumpyRide, courier, punctual } from './fixtures/courier.mjs'
+import { resultOf } from './fixtures/parcels.mjs'
 
 const clone = path.resolve(process.argv[2])
 const load = (file) => import(pathToFileURL(path.join(clone, file)).href)
@@ -21,8 +24,6 @@ const write = (name, value) =>
     path.join(folder, name),
     typeof value === 'string' ? value : `${JSON.stringify(value, undefined, 1)}\n`,
   )
-// The digest in a checkpoint covers the source text of the library's actions, which differs between out/ and dist/.
-// The tests run out/, so that is what records.
 const kit = await load('out/server/api.js')
 const xstate = createRequire(path.join(clone, 'package.json'))('xstate')
 fs.rmSync(folder, { recursive: true, force: true })
@@ -76,6 +77,40 @@ write('run.json', `${JSON.stringify(JSON.parse(printed))}\n`)
 for (const name of ['run.json', ...fs.readdirSync(path.join(folder, 'traces')).map((name) => `traces/${name}`)])
   write(name, fs.readFileSync(path.join(folder, name), 'utf8').replaceAll(folder, ''))
 
+// the outputs that the editor keeps, with the report of the notebook's check
+const { ResultStore } = await load('out/extension/results/resultStore.js')
+const { cellsOfFile } = await load('out/server/execution/compile/importedNotebook.js')
+const { codeKeys } = await load('out/server/execution/freshness.js')
+const cells = cellsOfFile(path.join(folder, notebook))
+const keys = codeKeys(cells)
+const [report] = JSON.parse(printed.replaceAll(folder, '')).notebooks[0].checks
+const output = { text: report.verdict, report: { kind: 'check', json: JSON.stringify(report) } }
+const kept = cells.map(({ id, text }) => {
+  const outputs = text.includes('await check') ? [output] : []
+  return { uri: id, text, result: { key: keys.get(id), text, files: [], time: Date.now(), outputs } }
+})
+new ResultStore(path.join(folder, 'outputs')).save(`/moved/${notebook}`, kept)
+
+/** Records a file, and returns the JSON that a command prints for it outside a project, so with the bundled XState. */
+function jsonFor(name, text, ...command) {
+  write(name, text)
+  const cwd = scratchFolder('protocol-notebook-record')
+  fs.writeFileSync(path.join(cwd, name), text)
+  const { stdout } = spawnSync(process.execPath, [program, ...command, '--json', name], { encoding: 'utf8', cwd })
+  fs.rmSync(cwd, { recursive: true })
+  return JSON.parse(stdout.replaceAll(cwd, ''))
+}
+const fixture = (name) => fs.readFileSync(path.join(import.meta.dirname, 'fixtures', name), 'utf8')
+
+// a notebook that expects its surviving mutants by name
+const door = fixture('door.protocol.md')
+const doubt = (text) => jsonFor('door.protocol.md', text, 'run', '--no-cache', '--types', 'ignore')
+const { mutants } = doubt(door).notebooks[0].doubts[0]
+const survivors = mutants.filter(({ outcome }) => outcome !== 'killed').map(({ name }) => name)
+write('doubt.json', doubt(door.replace('expect: []', `expect: ${JSON.stringify(survivors)}`)))
+
+write('history.json', jsonFor('history.edn', fixture('history.edn'), 'history', '--model', 'register'))
+
 const protocol = courier(kit, xstate)
 await recordSearch(protocol, 'search.gz', 'check.json')
 await recordSearch(punctual(protocol), 'liveness-search.gz', 'liveness-check.json')
@@ -83,14 +118,12 @@ await recordSearch(punctual(protocol), 'liveness-search.gz', 'liveness-check.jso
 /** Records the checkpoint of a search that stopped after some states, and the result of the whole search. */
 async function recordSearch(protocol, searchFile, resultFile) {
   const checkpoint = path.join(folder, 'search')
-  // A limit on states would be part of the checkpoint's fingerprint, so the search advances in short slices of time.
+  // A limit on states would also bind the check that resumes, so the search advances in short slices of time.
   const advance = () => kit.check(protocol, { checkpoint, seconds: 0.0001, threads: 1 })
   while ((await advance()).statistics.distinct < 500);
   write(searchFile, gzipSync(fs.readFileSync(checkpoint), { level: 9 }).toString('base64'))
   fs.rmSync(checkpoint)
-  const { verdict, properties, statistics } = await kit.check(protocol)
-  const verdicts = Object.fromEntries(Object.entries(properties).map(([name, property]) => [name, property.verdict]))
-  write(resultFile, { verdict, verdicts, distinct: statistics.distinct, generated: statistics.generated })
+  write(resultFile, resultOf(await kit.check(protocol)))
 }
 
 // the traces that `cover` keeps

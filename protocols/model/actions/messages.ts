@@ -164,10 +164,7 @@ export function reply<
   return madeBy('reply', send<C, X, P, E>(sender as Expression<C, X, E, NodeId>, answer as never), message)
 }
 
-/**
- * A reply that has a condition, or reads the action's parameters. Plain replies keep their own functions, because the
- * digests of stored checkpoints cover that source text.
- */
+/** A reply that has a condition, or reads the action's parameters. */
 function enqueuedReply(
   message: Expression<MachineContext, EventObject, EventObject, Sent>,
   when: (args: never, params: never) => boolean,

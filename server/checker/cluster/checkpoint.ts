@@ -3,9 +3,12 @@ import type { ClusterOptions, Incident } from '../../search/index.js'
 import { type ForgottenOrders, OrderMatters } from '../../semantics/index.js'
 import type { LevelResult, Orders } from './tasks.js'
 
+/** Raise it when checkpoints, shards or pages change their form, or when states move to other partitions. */
+export const storeVersion = 1
+
 export interface Checkpoint {
   readonly identity: string
-  readonly build: string
+  readonly version: number
   readonly partitions: number
   readonly orders: Orders
   readonly incidents: readonly Incident[]
@@ -20,13 +23,8 @@ export interface Checkpoint {
 export class StaleCheckpoint extends Error {}
 
 /** Reason why a check cannot go on from a checkpoint; `undefined` if it can. */
-export function difference(
-  saved: Checkpoint,
-  identity: string,
-  build: string,
-  wanted: ClusterOptions,
-): string | undefined {
-  if (saved.build !== build) return 'was made by another version of this program'
+export function difference(saved: Checkpoint, identity: string, wanted: ClusterOptions): string | undefined {
+  if (saved.version !== storeVersion) return 'was made by another version of this program'
   if (saved.identity !== identity) return 'is of another protocol, or of a check with other limits'
   if (saved.partitions !== (wanted.partitions ?? saved.partitions)) return 'has another number of partitions'
   return undefined

@@ -38,10 +38,10 @@ import { minimiseFirstLevels } from '../runs/firstLevels.js'
 import { secondsForChoosing } from '../runs/shownRuns.js'
 import type { Premises } from '../ticks/premises.js'
 import { CheckFolder, hashOf, Unstored } from './checkFolder.js'
-import { adopt, type Checkpoint, difference, StaleCheckpoint } from './checkpoint.js'
+import { adopt, type Checkpoint, difference, StaleCheckpoint, storeVersion } from './checkpoint.js'
 import { chosenStates } from './chosenStates.js'
 import { ClusterProgress } from './clusterProgress.js'
-import { identityOf, ordersOf } from './identity.js'
+import { identityOf, ordersOf, storedIdentityOf } from './identity.js'
 import { type End, Levels, type PlacedFinding } from './levels.js'
 import { PartitionWorker } from './partitionWorker.js'
 import { addRun } from './shardRun.js'
@@ -66,12 +66,14 @@ export async function checkOnCluster(
   warnings: Set<string>,
 ): Promise<CheckReport> {
   const wanted: ClusterOptions = typeof options.cluster === 'object' ? options.cluster : {}
-  const [identity, { build, key }] = [identityOf(protocol, options), cluster]
-  const name = wanted.folder ?? hashOf(`${identity} ${build} ${wanted.partitions}`, key)
+  const { key } = cluster
+  const identity = storedIdentityOf(protocol, options)
+  const taskIdentity = identityOf(protocol, options)
+  const name = wanted.folder ?? hashOf(`${identity} ${storeVersion} ${wanted.partitions}`, key)
   const folder = new CheckFolder(cluster.store, name, warnings, key)
   await folder.removeAbandoned()
   const saved = (await folder.getCheckpoint()) as Checkpoint | undefined
-  const other = saved && difference(saved, identity, build, wanted)
+  const other = saved && difference(saved, identity, wanted)
   const refusal = (why: string) =>
     new ProtocolError(`"${folder.path}" in the store ${why}. Choose another \`folder\`, or delete that one.`)
   if (other) throw refusal(other)
@@ -81,10 +83,18 @@ export async function checkOnCluster(
   const incidents = incidentsOf(protocol)
   const checkpoint =
     saved && isDeepStrictEqual([saved.orders, saved.incidents], [orders, incidents]) ? saved : undefined
-  const empty = { identity, build, orders, incidents, seconds: 0, results: [], partitions: wanted.partitions ?? 0 }
+  const empty = {
+    identity,
+    version: storeVersion,
+    orders,
+    incidents,
+    seconds: 0,
+    results: [],
+    partitions: wanted.partitions ?? 0,
+  }
   const from = async (first: Checkpoint) => {
     const model = pure(() => new Model(protocol, undefined, forgotten))
-    const report = await new ClusterCheck(cluster, folder, first, model, options, started).report()
+    const report = await new ClusterCheck(cluster, folder, first, taskIdentity, model, options, started).report()
     premises.learnTies(model)
     return report
   }
@@ -133,6 +143,8 @@ class ClusterCheck {
     readonly cluster: Cluster,
     readonly folder: CheckFolder,
     readonly checkpoint: Checkpoint,
+    /** See {@link identityOf}. */
+    readonly identity: string,
     readonly model: Model,
     readonly options: CheckOptions,
     readonly started: number,
@@ -281,7 +293,8 @@ class ClusterCheck {
   /** Common part of each partition's task. @param last last level that the partitions need */
   #tasksOf(last: number): PartitionTask[] {
     const [levels, partitions] = [this.#levels, this.#partitions]
-    const { identity, orders, incidents } = this.checkpoint
+    const { identity } = this
+    const { orders, incidents } = this.checkpoint
     const { decided } = levels
     return Array.from({ length: partitions }, (_, partition) => ({
       ...{ search: this.#id, identity, folder: this.folder.name, orders, incidents, partition, partitions, decided },

@@ -1,29 +1,22 @@
 /** What must be the same on all machines of a check, and in a check that goes on from its checkpoint. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { type CheckOptions, digestOf, unprepared } from '../../search/index.js'
+import { type CheckOptions, decidingParts, digestOf, portableDigestOf } from '../../search/index.js'
 import { ForgottenOrders } from '../../semantics/index.js'
 import type { Orders } from './tasks.js'
 
-/**
- * Digest of all that determines the states and the verdicts, down to the values that functions use. Those of this
- * program are left out, because its build is compared anyway.
- */
-export function identityOf(protocol: Protocol, { depth, inFlight, complete = false }: CheckOptions): string {
-  const { nodes, initially, network, timing, faults, membership, inputs, delays, timers, within, properties } =
-    unprepared(protocol)
-  const behaviour = [
-    nodes,
-    initially,
-    network,
-    timing,
-    faults,
-    membership,
-    inputs,
-    delays,
-    ...(timers ? [{ timers }] : []),
-  ]
-  return digestOf([protocol.identity, ...behaviour, within, properties, depth, inFlight, complete])
-}
+const partsOf = (protocol: Protocol, { depth, inFlight, complete = false }: CheckOptions): unknown[] => [
+  ...decidingParts(protocol),
+  depth,
+  inFlight,
+  complete,
+]
+
+/** Digest by which the machines of a check, which all run one build, compare their protocols. */
+export const identityOf = (protocol: Protocol, options: CheckOptions): string => digestOf(partsOf(protocol, options))
+
+/** Digest by which any build finds the checkpoint of a check in the store. */
+export const storedIdentityOf = (protocol: Protocol, options: CheckOptions): string =>
+  portableDigestOf(partsOf(protocol, options))
 
 export const ordersOf = (forgotten: ForgottenOrders | undefined): Orders =>
   forgotten && { collections: forgotten.areCollectionsMoving, keys: [...forgotten.moving].sort() }

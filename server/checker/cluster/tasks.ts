@@ -18,8 +18,6 @@ export interface Store {
 /** Other machines that share a check. */
 export interface Cluster {
   readonly store: Store
-  /** Name of the build of this program. Another build does not go on from its checkpoints. */
-  readonly build: string
   /** Shared secret that signs the checkpoint. */
   readonly key?: string | undefined
   /** Number of available workers; 0 while waiting for the first, `undefined` if this machine must do the tasks. */

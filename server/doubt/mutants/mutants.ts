@@ -80,3 +80,7 @@ export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
       return count === 1 ? mutant : { ...mutant, name: `${mutant.name} #${count}` }
     })
 }
+
+/** In 0.2.0 the bundler gave the guard `stateIn` a number, which a name in `expect` may still have. */
+export const currentName = (expected: string, mutants: readonly Mutant[]): string =>
+  mutants.some(({ name }) => name === expected) ? expected : expected.replace(/\bstateIn\d+\b/g, 'stateIn')

@@ -27,9 +27,9 @@ export async function checkWorkers(folder: string, title: string, start: ThreadS
     return undefined
   }
   const consequence = 'The check goes on with the machines that are left'
-  const { connect, build, warn } = await connectorTo(settings.redis, folder, consequence)
+  const { connect, warn } = await connectorTo(settings.redis, folder, consequence)
   const store = await openStore(settings.store, folder)
-  return new CheckWorkers(await connect({ start }, leaseSeconds), store, build, title, warn)
+  return new CheckWorkers(await connect({ start }, leaseSeconds), store, title, warn)
 }
 
 class CheckWorkers implements Cluster {
@@ -42,7 +42,6 @@ class CheckWorkers implements Cluster {
   constructor(
     readonly queue: Coordinator,
     readonly store: Store,
-    readonly build: string,
     readonly title: string,
     readonly warn: (problem: string) => void,
   ) {}

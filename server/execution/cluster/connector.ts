@@ -5,7 +5,6 @@ import { buildOf, packed, type SentWork } from './sentWork.js'
 import { assertRedisAddress, settings } from './settings.js'
 
 export interface Connector {
-  readonly build: string
   /** Prints a problem below the cell, once. */
   warn(problem: string): void
   /** Offers a simulation or a check to the workers. */
@@ -27,7 +26,6 @@ export async function connectorTo(address: string, folder: string, consequence: 
     printed.add(problem)
   }
   return {
-    build,
     warn,
     connect: async (work, leaseSeconds) =>
       coordinate({ address, key: settings.key, build, warn, leaseSeconds, payload: await packed(work) }),

@@ -3,33 +3,34 @@
  * process. Each write creates a new file and then renames it, so that the file is complete whenever the process dies.
  */
 
-import { createHash } from 'node:crypto'
 import fs from 'node:fs/promises'
 import path from 'node:path'
-import type { AnyStateMachine } from 'xstate'
-import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { OrderMatters, type OrderRead, pure, stateNodes } from '../../semantics/index.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { OrderMatters, type OrderRead, pure } from '../../semantics/index.js'
 import type { CoreSearch } from '../assemble.js'
 import { OtherSteps } from '../core/journal.js'
 import { DirectExpander } from '../directExpander.js'
-import { assertPreparedFor, type Incident, incidentsOf, unprepared } from '../incidents.js'
+import { assertPreparedFor, type Incident, incidentsOf } from '../incidents.js'
 import type { CheckOptions } from '../options.js'
 import { SavesTooLittle } from '../reductions/refusal.js'
 import { DatesMatter } from '../relative/invariance.js'
 import type { Search } from '../search.js'
 import { markTemporary } from '../storage/temporaryFiles.js'
-import { digestOf } from './closures.js'
+import { portableDigestOf } from './closures.js'
 import { CoreImage } from './coreImage.js'
+import { decidingParts } from './decidingParts.js'
 import { ExpansionLog } from './expansionLog.js'
-import { BadFile, type Resumable, readContent, writeContent } from './fileFormat.js'
+import { BadFile, OtherCheck, type Resumable, readContent, writeContent } from './fileFormat.js'
 
 interface Header {
-  readonly fingerprint: string
-  /**
-   * Digest of the protocol with the values that its functions close over. It only gives an early, clear error: the
-   * steps and the states of a file are verified in any case. `undefined` in files of earlier releases.
-   */
-  readonly digest?: string
+  /** See {@link subjectOf}. `undefined` in files of earlier releases, like the next two fields. */
+  readonly subject?: string
+  /** Digest of the protocol. A file with another one is not refused, but verified more thoroughly. */
+  readonly protocol?: string
+  /** Does the search distinguish states by the order in which Sets, Maps and objects were filled? */
+  readonly keepsOrders?: boolean
+  /** Only in files of earlier releases: a hash that no other build can compute, then " ordered" for `keepsOrders`. */
+  readonly fingerprint?: string
   /** Incidents for which the search was prepared. `undefined` in files of earlier releases. */
   readonly incidents?: readonly Incident[]
   readonly datesMatter?: boolean
@@ -39,12 +40,6 @@ interface Header {
   readonly seconds: number
   readonly scalars: unknown
 }
-
-/**
- * End of the fingerprint of a search that distinguishes states by the order in which Sets, Maps and objects were
- * filled.
- */
-const ordered = ' ordered'
 
 const defaultIntervalSeconds = 60
 
@@ -56,7 +51,7 @@ export class Checkpoint {
   /** Why the search keeps orders, for the report of the check that resumes it. */
   orderRead: OrderRead | undefined
   readonly #resumable: Resumable
-  readonly #identity: Required<Omit<Header, 'orderRead' | 'seconds' | 'scalars'>>
+  readonly #identity: Required<Omit<Header, 'fingerprint' | 'orderRead' | 'seconds' | 'scalars'>>
 
   /** @param search must not have expanded a state yet */
   constructor(
@@ -70,8 +65,9 @@ export class Checkpoint {
     this.#resumable =
       expander instanceof DirectExpander ? new ExpansionLog(expander) : new CoreImage(search as CoreSearch)
     this.#identity = {
-      fingerprint: fingerprintOf(search, options) + (model.values.forgotten ? '' : ordered),
-      digest: digestOf([...explored(model.protocol), model.protocol.delays]),
+      subject: subjectOf(search, options),
+      protocol: portableDigestOf(decidingParts(model.protocol)),
+      keepsOrders: !model.values.forgotten,
       incidents: incidentsOf(model.protocol),
       datesMatter: model.datesMatter,
       partialOrder: search.reductions?.partialOrder !== undefined,
@@ -95,7 +91,8 @@ export class Checkpoint {
       handle = await fs.open(this.file)
       const { header, arrays } = readContent<Header>(handle.fd)
       if (!this.#continues(header)) return undefined
-      pure(() => this.#resumable.restore({ ...header, arrays }))
+      const isRecognised = header.protocol === this.#identity.protocol
+      pure(() => this.#resumable.restore({ ...header, arrays }, isRecognised))
       return header.seconds
     } catch (error) {
       if (error instanceof BadFile || error instanceof OtherSteps) throw this.#error(error.message)
@@ -152,27 +149,22 @@ export class Checkpoint {
 
   /** Can this search go on from the file? For the errors, see {@link load}. */
   #continues({
-    fingerprint,
-    digest,
+    subject = this.#identity.subject,
+    fingerprint = '',
+    keepsOrders = fingerprint.endsWith(' ordered'),
     orderRead,
     incidents = [],
     datesMatter = false,
     partialOrder = false,
   }: Header): boolean {
     const own = this.#identity
-    if (
-      String(fingerprint).replace(ordered, '') !== own.fingerprint.replace(ordered, '') ||
-      (partialOrder && !own.partialOrder)
-    )
-      throw this.#error('is of another protocol, or of a check with other limits or options')
-    if (digest !== undefined && digest !== own.digest)
-      throw this.#error('is of another protocol: values that its functions use, or its delays, have changed')
+    if (subject !== own.subject || (partialOrder && !own.partialOrder)) throw new OtherCheck()
     assertPreparedFor(this.search.model.protocol, incidents)
     if (incidents.length < own.incidents.length) return false
     if (partialOrder !== own.partialOrder) throw new SavesTooLittle()
     if (datesMatter && !own.datesMatter) throw new DatesMatter()
-    if (fingerprint === own.fingerprint + ordered) throw new OrderMatters(undefined, orderRead)
-    return fingerprint === own.fingerprint && datesMatter === own.datesMatter
+    if (keepsOrders && !own.keepsOrders) throw new OrderMatters(undefined, orderRead)
+    return keepsOrders === own.keepsOrders && datesMatter === own.datesMatter
   }
 
   /** @param what the fault of the file, as the end of a sentence */
@@ -181,68 +173,12 @@ export class Checkpoint {
   }
 }
 
-/**
- * Digest of the protocol and the limits of a check, with functions as source text. One check may continue another one
- * only if both have the same.
- */
-function fingerprintOf(
-  { model: { protocol, mailboxes }, expander, schedule, store, reductions }: Search,
+/** The protocol's name and the options that shape the search. One check continues another only if both have the same. */
+function subjectOf(
+  { model, schedule, store, reductions }: Search,
   { depth, states, inFlight, complete, only }: CheckOptions,
 ): string {
-  const direct =
-    expander instanceof DirectExpander
-      ? [schedule.kind, store.isIndexed, protocol.capacity, protocol.growing]
-      : undefined
-  const limits = { depth, states, inFlight, complete, only, direct, symmetry: reductions?.symmetry?.roles }
-  // Older checkpoints do not mark arrived messages. They must not match, because resuming one would miss deadlocks.
-  const marks = mailboxes.marksArrivals && protocol.timing.kind === 'asynchronous' ? ['marks arrivals'] : []
-  const text = JSON.stringify([...explored(protocol), limits, ...marks], written())
-  return createHash('sha256').update(text).digest('hex')
+  const limits = { depth, states, inFlight, complete, only }
+  const method = { order: schedule.kind, isIndexed: store.isIndexed, symmetry: reductions?.symmetry?.roles }
+  return JSON.stringify({ name: model.protocol.identity, ...limits, ...method })
 }
-
-/** Parts of a protocol that determine its behaviour and its verdicts. */
-const explored = (protocol: Protocol) => {
-  const { identity, nodes, network, timing, faults, inputs, within, properties, initially, membership, timers } =
-    unprepared(protocol)
-  return [
-    identity,
-    nodes,
-    network,
-    timing,
-    faults,
-    inputs,
-    within,
-    properties,
-    // Checkpoints of earlier releases lack these parts, so they must not change the digest of a protocol without them.
-    ...(initially ? [initially] : []),
-    ...(membership ? [{ membership }] : []),
-    ...(timers ? [{ timers }] : []),
-  ]
-}
-
-/**
- * Replacer for `JSON.stringify`: writes functions as source text, and values that JSON lacks as strings or lists. An
- * object is written once, so that an object that contains itself does no harm.
- */
-function written() {
-  const seen = new Set<unknown>()
-  return function write(this: unknown, key: string, value: unknown): unknown {
-    // `value` is the result of `toJSON`, which leaves out the functions of a machine.
-    const original = (this as Record<string, unknown>)[key]
-    if (isMachine(original)) {
-      const { actions, guards, delays } = original.implementations
-      return [original.config, actions, guards, delays, stateNodes(original.root).map(({ id }) => id)]
-    }
-    if (typeof value === 'function') return String(value)
-    if (typeof value === 'bigint') return `${value}n`
-    if (value instanceof Set || value instanceof Map) return [...value]
-    if (typeof value === 'object' && value !== null) {
-      if (seen.has(value)) return 'again'
-      seen.add(value)
-    }
-    return value
-  }
-}
-
-const isMachine = (value: unknown): value is AnyStateMachine =>
-  typeof value === 'object' && value !== null && 'implementations' in value && 'root' in value

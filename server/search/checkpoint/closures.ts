@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import * as xstate from 'xstate'
+import { originOf } from '../../../protocols/model/actions/action.js'
 import { type AnyFunction, type Scopes, withScopes } from '../../semantics/index.js'
 import { namesInNode } from './nodeModules.js'
 
@@ -13,15 +14,23 @@ interface Reader {
   bytes(bytes: Uint8Array): void
 }
 
-/** Digest of values. Equal values have the same digest in every process. Variables of this program are left out. */
-export function digestOf(values: readonly unknown[]): string {
+/** Digest of values. Equal values have the same digest in every process of one build, so it must not be stored. */
+export const digestOf = (values: readonly unknown[]): string => hashOf(values, Walk)
+
+/**
+ * Digest that may be stored, because it leaves out the code of this program and of XState. It also misses the values
+ * that only this code closes over, so what is stored under it has to be verified.
+ */
+export const portableDigestOf = (values: readonly unknown[]): string => hashOf(values, PortableWalk)
+
+function hashOf(values: readonly unknown[], Walker: typeof Walk): string {
   const hash = createHash('sha256')
   const reader: Reader = {
     // The length prefix makes the boundaries between texts unambiguous.
     text: (kind, text) => hash.update(`${kind} ${text.length} ${text}\n`),
     bytes: (bytes) => hash.update(bytes),
   }
-  read(values, reader)
+  read(values, reader, Walker)
   return hash.digest('hex')
 }
 
@@ -47,8 +56,8 @@ const literals = /(?:(?<![\w$.])|(?<=\.\.\.))(?:0x[\da-f_]+|(?:\d[\d_]*(?:\.\d+)
 
 type Names = ReadonlyMap<unknown, string>
 
-function read(values: readonly unknown[], reader: Reader): void {
-  withScopes((scopes) => new Walk(reader, scopes, namesInNode()).visit(values))
+function read(values: readonly unknown[], reader: Reader, Walker = Walk): void {
+  withScopes((scopes) => new Walker(reader, scopes, namesInNode()).visit(values))
 }
 
 /** Matches `process.env.NAME` and `process.env['NAME']`. */
@@ -58,7 +67,7 @@ const environment = /\bprocess\s*\.\s*env\s*(?:\.\s*|\[\s*['"`])([\w$]+)/g
 const ofLibrary = new Map<unknown, string>(Object.entries(xstate).map(([name, value]) => [value, `xstate.${name}`]))
 
 /** Members of XState's actions and guards that are left out, because they are the same for all. */
-const ignoredMembers = new Set(['resolve', 'execute', 'check'])
+const ignoredMembers = new Set(['resolve', 'retryResolve', 'execute', 'check'])
 
 class Walk {
   readonly #numbers = new Map<unknown, number>()
@@ -131,6 +140,25 @@ class Walk {
     }
   }
 }
+
+/** Visits only what the author has given to the functions of this program and of XState. */
+class PortableWalk extends Walk {
+  override visit(value: unknown): void {
+    if (isActorLogic(value)) this.visit(value.config)
+    else if (typeof value !== 'function' || ofLibrary.has(value) || this.named.has(value)) super.visit(value)
+    else if (isBuiltIn(value)) super.visit(originOf(value) ?? argumentsOf(value))
+    else if (this.scopes.isOfThisProgram(value as AnyFunction)) this.reader.text('known', 'library')
+    else super.visit(value)
+  }
+}
+
+/** Is the function an action or a guard that XState has made? The project's own XState is not in our bundle. */
+const isBuiltIn = (value: object): boolean => 'resolve' in value || 'check' in value
+
+const argumentsOf = (builtIn: object): unknown[] => Object.entries(builtIn).filter(([key]) => !ignoredMembers.has(key))
+
+const isActorLogic = (value: unknown): value is { readonly config: unknown } =>
+  typeof value === 'object' && value !== null && 'getInitialSnapshot' in value && !isMachine(value)
 
 interface Machine {
   readonly config: unknown

@@ -2,14 +2,33 @@ import { type Finding, propertyOf } from '../../properties/index.js'
 import { OrderMatters } from '../../semantics/index.js'
 import type { CoreSearch } from '../assemble.js'
 import { judgesSuccessors } from '../core/coreJudging.js'
-import { field, isOutOfMemory } from '../core/coreMemory.js'
+import { type CoreMemory, field, isOutOfMemory } from '../core/coreMemory.js'
 import { OtherSteps } from '../core/journal.js'
 import type { Counts } from '../parts.js'
 import { isOneOf, pairOf } from '../vectorPairs.js'
-import { arrayOf, type Resumable, type SavedSearch, wordsOf } from './fileFormat.js'
+import { arrayOf, OtherCheck, type Resumable, type SavedSearch, wordsOf } from './fileFormat.js'
 
-/** Fields that say how a model's states and moves are laid out in the memory. */
-const layoutFields = [field.components, field.configuration, field.messageBytes, field.mailboxMoves, field.judgesStuck]
+/** Fields that say how a model's states and moves are laid out in the memory, and what limits the search. */
+const setupFields = [
+  field.components,
+  field.configuration,
+  field.nodes,
+  field.observers,
+  field.messageBytes,
+  field.mailboxMoves,
+  field.judgesStuck,
+  field.bounded,
+  field.mostStates,
+  field.mostInFlight,
+]
+/** Fields with the address of a table that only some searches have. */
+const optionalTables = [field.steps, field.symmetry]
+
+const setupOf = (memory: CoreMemory): string =>
+  [
+    ...setupFields.map((offset) => memory.get(offset)),
+    ...optionalTables.map((offset) => memory.get(offset) !== 0),
+  ].join()
 
 /** Number of stored states that are expanded again between two yields. */
 const stride = 1024
@@ -31,6 +50,8 @@ interface Scalars {
 export class CoreImage implements Resumable {
   readonly #initial: Counts
   #savedFindings: readonly Finding[] = []
+  /** May the saved search have passed over deadlocks or successors, because it had other properties? */
+  #mayHaveGaps = false
 
   /** @param search must not have expanded a state yet */
   constructor(readonly search: CoreSearch) {
@@ -50,19 +71,25 @@ export class CoreImage implements Resumable {
     return { scalars, arrays: arrays.map(wordsOf) }
   }
 
-  restore(saved: SavedSearch): void {
+  restore(saved: SavedSearch, isRecognised = true): void {
     const { search } = this
     const { schedule, expander } = search
     const { cursor, level, levelEnds, whole, findings, counts } = saved.scalars as Scalars
+    if (saved.arrays.length !== 3) throw new OtherCheck()
     this.#restoreTables(saved)
     search.generated += counts[0]
     search.outside += counts[1]
     search.cutByInFlight = counts[2]
     Object.assign(schedule, { level, levelEnds: [...levelEnds], levelCounts: whole })
-    // States at the depth limit were probed without recorded moves, so they are probed again.
-    expander.cursor = schedule.isAtDepthLimit ? (levelEnds.at(-2) ?? 0) : cursor
+    if (schedule.depth > (search.limits.depth ?? Number.POSITIVE_INFINITY)) throw new OtherCheck()
+    // States at a depth limit were only probed, which records no moves and counts no successors. So they are visited again.
+    const mayBeProbed = schedule.isAtDepthLimit || search.generated === whole?.generated
+    expander.cursor = mayBeProbed ? (levelEnds.at(-2) ?? 0) : cursor
+    const { memory } = search.store
+    this.#mayHaveGaps = (!isRecognised && search.judge.judgesStuck) || memory.get(field.stopped) !== 0
+    memory.set(field.stopped, 0)
     // The moves alone decide `noDeadlock`. All other findings depend on predicates.
-    const deadlocks = findings.filter(({ property, state }) => {
+    const deadlocks = (isRecognised ? findings : []).filter(({ property, state }) => {
       const { decidedBy, judges } = propertyOf(search.model.protocol, property)!
       return decidedBy === 'deadlock' && !judges && state < expander.cursor
     })
@@ -78,12 +105,15 @@ export class CoreImage implements Resumable {
     const { store } = search
     const { memory } = store
     const { room, reductions = [] } = scalars as Scalars
-    const layout = layoutFields.map((offset) => memory.get(offset))
+    const { mailboxes, protocol } = search.model
+    // These versions do not mark arrived messages, so resuming would miss deadlocks.
+    if (version! < 8 && mailboxes.marksArrivals && protocol.timing.kind === 'asynchronous') throw new OtherSteps()
+    const setup = setupOf(memory)
     const initial = Array.from({ length: store.size }, (_, state) => isOneOf([pairOf(search, state)]))
     const calls = arrayOf(journal)
     memory.putBack(image)
     if (version === 6) memory.core.migrateVersion6()
-    if (layoutFields.some((offset, index) => memory.get(offset) !== layout[index])) throw new OtherSteps()
+    if (setupOf(memory) !== setup) throw new OtherCheck()
     store.components.restore(arrayOf(components))
     const isInitial = (state: number) => state < store.size && search.isInitial(state)
     if (isInitial(initial.length) || !initial.every((is, state) => isInitial(state) && is(pairOf(search, state))))
@@ -100,14 +130,14 @@ export class CoreImage implements Resumable {
   *judgeAgain(): Generator<void, void> {
     const { model, store, judge, expander, findings, reductions } = this.search
     const { judging } = expander
-    const needsSuccessors = judgesSuccessors(model) || !(yield* judging.areStillOutside())
+    const needsSuccessors = this.#mayHaveGaps || judgesSuccessors(model) || !(yield* judging.areStillOutside())
     store.memory.core.forgetJudgements(Number(model.protocol.within !== undefined && !needsSuccessors))
     judge.forget()
     if (!(yield* judging.judgeStored(0)) || (needsSuccessors && !(yield* this.#expandAgain())))
       throw new OtherSteps('is of another protocol: its `within` admits other states')
     // Partial-order reduction stops preserving a property once it is decided.
     const isReopened = ({ property }: Finding) =>
-      propertyOf(model.protocol, property)!.decidedBy === 'state' &&
+      (propertyOf(model.protocol, property)?.decidedBy ?? 'state') === 'state' &&
       !findings.some((each) => each.property === property)
     if (reductions?.partialOrder && this.#savedFindings.some(isReopened))
       throw new OtherSteps('is of another protocol: a property has changed')

@@ -5,7 +5,7 @@ import { OtherSteps } from '../core/journal.js'
 import type { DirectExpander } from '../directExpander.js'
 import { Spool } from '../storage/spool.js'
 import { pairIn } from '../vectorPairs.js'
-import type { Resumable, SavedSearch } from './fileFormat.js'
+import { OtherCheck, type Resumable, type SavedSearch } from './fileFormat.js'
 
 /** Log marker that replaces the successor count if a replay must compute the expansion again. */
 const repeated = -1
@@ -27,6 +27,8 @@ export class ExpansionLog implements Resumable, SuccessorSink {
   #next = 0
   #end = 0
   #checksum = 0
+  /** Without the protocol's digest, the listed states are not taken on trust: every expansion is computed again. */
+  #isRecognised = true
   readonly #steps = new Set<Step>()
   /** The pairs of a local state and surroundings (remaining budgets, active partition) that have been expanded. */
   readonly #expanded = new PairMemo()
@@ -48,7 +50,9 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     return { scalars: {}, arrays: [this.#words] }
   }
 
-  restore({ arrays: [log] }: SavedSearch): void {
+  restore({ arrays: [log, ...others] }: SavedSearch, isRecognised = true): void {
+    if (others.length > 0) throw new OtherCheck()
+    this.#isRecognised = isRecognised
     for (const piece of log.pieces()) this.#words.push(piece)
     this.#end = log.length
   }
@@ -66,7 +70,7 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     for (let input = 0; input < model.inputs.length; input++)
       this.#mix([Number(unlessFailing(() => successors.isInputAllowed(input)) ?? 2)])
     if (this.#next < this.#end) this.#replay()
-    else this.#record()
+    else this.#words.push(this.#computeEntry())
   }
 
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
@@ -81,7 +85,7 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     return this.expander.successor(kind, a, b, step)
   }
 
-  #record(): void {
+  #computeEntry(): number[] {
     const { search } = this.expander
     const { generated, judge, model } = search
     const { size } = search.states
@@ -91,10 +95,8 @@ export class ExpansionLog implements Resumable, SuccessorSink {
       if (this.#expanded.get(local, surroundings) < 0) this.#expanded.add(local, surroundings, 0)
     this.#compute()
     const choosesActions = search.reducers.some(({ report }) => report?.partialOrder)
-    if (this.#novelty() !== novelty || judgesSteps || choosesActions || !search.successors.progress) {
-      this.#words.push([repeated, this.#checksum])
-      return
-    }
+    if (this.#novelty() !== novelty || judgesSteps || choosesActions || !search.successors.progress)
+      return [repeated, this.#checksum]
     const entry = [search.generated - generated, checksum, search.states.size - size]
     for (let state = size; state < search.states.size; state++) {
       search.readState(state, this.#childPair.configuration, this.#childPair.network)
@@ -102,14 +104,18 @@ export class ExpansionLog implements Resumable, SuccessorSink {
         if (this.#child[at] !== this.#parent[at]) entry.push(at, this.#child[at])
       entry.push(-1)
     }
-    this.#words.push(entry)
+    return entry
   }
 
   #replay(): void {
     const { search } = this.expander
     const read = () => this.#words.at(this.#next++)
-    const [successors, checksum] = [read(), read()]
     try {
+      if (!this.#isRecognised) {
+        this.#verifyEntry(read)
+        return
+      }
+      const [successors, checksum] = [read(), read()]
       if (successors === repeated) this.#compute()
       if (checksum !== this.#checksum && !search.stopped) throw new OtherSteps()
       if (successors === repeated) return
@@ -123,6 +129,12 @@ export class ExpansionLog implements Resumable, SuccessorSink {
       // The protocol must have changed, because no checkpoint is written after a machine or predicate has failed.
       throw error instanceof ProtocolError ? new OtherSteps() : error
     }
+  }
+
+  #verifyEntry(read: () => number): void {
+    const entry = this.#computeEntry()
+    const expected = this.#words.at(this.#next) === repeated ? [repeated, this.#checksum] : entry
+    if (!this.expander.search.stopped && expected.some((word) => word !== read())) throw new OtherSteps()
   }
 
   #compute(): void {

@@ -38,13 +38,23 @@ export interface SavedSearch {
 /** Saves and restores one search. Both steps of restoring throw `OtherSteps` if the file is of another protocol. */
 export interface Resumable {
   save(): SavedSearch
-  restore(saved: SavedSearch): void
+  /**
+   * @param isRecognised does the file have this protocol's digest? If not, anything may differ: the network, the kinds
+   * of the properties and, in a file of an earlier release, the options.
+   */
+  restore(saved: SavedSearch, isRecognised: boolean): void
   /** Judges the restored states, because no digest proves that the predicates are the same. Yields often. */
   judgeAgain(): Generator<void, void>
 }
 
 /** Error of a file that cannot be used. Its message is the end of a sentence about the file. */
 export class BadFile extends Error {}
+
+export class OtherCheck extends BadFile {
+  constructor() {
+    super('is of another protocol, or of a check with other limits or options')
+  }
+}
 
 export async function writeContent(handle: FileHandle, header: object, arrays: readonly Words[]): Promise<void> {
   const layout: Layout = { version, lengths: arrays.map(({ length }) => length) }

@@ -108,6 +108,11 @@ export class Scopes {
     }
   }
 
+  /** Is the function's code in our own bundle? */
+  isOfThisProgram(value: AnyFunction): boolean {
+    return this.of(value).variables.some((scope) => scope.scopeOfThisProgram === scopeOfThisProgram)
+  }
+
   /** URL of a script, with `/` between folders. The first call takes some tens of milliseconds. */
   urlOf(script: string): string {
     if (!urls.has(script)) {

@@ -51,7 +51,7 @@ export class NearMachines {
       return result
     }
     const cluster: Cluster = {
-      ...{ store, build: 'test', workers: 2, threads: async () => 2 },
+      ...{ store, workers: 2, threads: async () => 2 },
       close: async () => void (await Promise.allSettled(underWay)),
       async perform(task) {
         before?.(task)

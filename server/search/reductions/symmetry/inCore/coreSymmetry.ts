@@ -90,7 +90,7 @@ export class CoreSymmetry implements Reduction, Orbits, StepListener {
   }
 
   restore(): void {
-    this.moves.memory.core.forgetShapes()
+    this.#shapes.restore()
   }
 
   outlineOf(value: unknown): number {

@@ -19,6 +19,8 @@ export class Shapes {
   /** Addresses of the core's hash tables that cache the descriptions and the renamings of values. */
   readonly #shapes: number
   readonly #images: number
+  /** The words that tell the core which nodes are interchangeable. */
+  readonly #setup: number[]
   readonly #record: Record<'shape' | 'image', ReturnType<Journal['kind']>>
 
   constructor(
@@ -35,7 +37,8 @@ export class Shapes {
     this.#images = memory.memo()
     const firsts = listOf(classes.flatMap((members) => members.map(() => nodes.indexOf(members[0]))))
     const places = nodes.flatMap((node) => [node, components.width + node])
-    memory.set(field.symmetry, this.#written([...firsts, nodes.length, this.#shapes, this.#images, ...places]))
+    this.#setup = [...firsts, nodes.length, this.#shapes, this.#images, ...places]
+    memory.set(field.symmetry, this.#written(this.#setup))
     this.#record = {
       shape: moves.journal.kind(([component, number]) => {
         if (!memory.core.remembered(this.#shapes, component, number, 0)) this.describe(component, number)
@@ -44,6 +47,14 @@ export class Shapes {
         if (this.#renamed(component, number, toLow, toHigh).image !== image) throw new OtherSteps()
       }),
     }
+  }
+
+  /** @throws OtherSteps if other nodes are interchangeable in the memory that a checkpoint has restored */
+  restore(): void {
+    const { memory } = this.moves
+    const address = memory.get(field.symmetry)
+    if (this.#setup.some((word, index) => memory.at(address + 4 * index) !== (word | 0))) throw new OtherSteps()
+    memory.core.forgetShapes()
   }
 
   /** Tells the core how node ids occur in a component's value. See `describe` in assembly/imports.ts. */

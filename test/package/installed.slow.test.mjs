@@ -1,19 +1,20 @@
 /**
- * Installs npm's package without a network into an empty project, and uses it as users do: `node --test installed.mjs`,
- * after `npm run package` has made dist/.
+ * Installs npm's package without a network into an empty project, and uses it as users do, also with the files
+ * of each release. dist/ has to be a production build.
  */
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { test } from 'node:test'
 import ts from 'typescript'
-import { effort } from '../../out/test/effort.js'
+import { effort, longTest, scaledTest, test } from '../../out/test/effort.js'
 import { commit } from '../../out/test/server/cluster/commit.js'
 import { RedisServer } from '../../out/test/server/cluster/redis.js'
 import { repository } from '../../scripts/locations.mjs'
 import { cli, file, files, project, run } from './project.mjs'
 import { testSecondStarts } from './secondStart.mjs'
+import '../promises/notebookCheckpoints.mjs'
+import '../promises/storedFiles.mjs'
 
 test('the package has no files that only the extension or a debugger needs', () => {
   const needless = /\.map$|^l10n|nls|templates|walkthrough|dist\/(extension|server)\.cjs$/
@@ -23,7 +24,7 @@ test('the package has no files that only the extension or a debugger needs', () 
   )
 })
 
-test('npx runs the first notebook of the README', () => {
+scaledTest('npx runs the first notebook of the README', () => {
   const [, notebook] = /```ts protocol\n(.*?)```/s.exec(fs.readFileSync(path.join(repository, 'README.md'), 'utf8'))
   fs.writeFileSync(file('hello.protocol.md'), `\`\`\`ts protocol\n${notebook}\`\`\`\n`)
   const { code, out, errors } = run(
@@ -32,7 +33,7 @@ test('npx runs the first notebook of the README', () => {
     'protocol-notebook',
     'run',
     '--types',
-    'fail',
+    effort('ignore', 'fail'),
     'hello.protocol.md',
   )
   assert.equal(errors, '')
@@ -40,7 +41,7 @@ test('npx runs the first notebook of the README', () => {
   assert.equal(code, 1)
 })
 
-test('a notebook whose machines send messages goes on from its checkpoint, unless a value has changed', () => {
+longTest('a notebook whose machines send messages goes on from its checkpoint, unless its steps have changed', () => {
   const cell = (most) => `import { assign, createMachine } from 'xstate'
     import { broadcast, check, protocol } from 'protocol-notebook'
     const most = ${most}
@@ -48,14 +49,14 @@ test('a notebook whose machines send messages goes on from its checkpoint, unles
     const machine = createMachine({ context: ({ input }) => ({ ...input, n: 0 }), on: { up } })
     const inputs = { digit: [{ event: { type: 'up' }, max: 'unbounded' }] }
     await check(protocol({ name: 'Digits', nodes: { digit: { machine, count: 8 } }, inputs }), { checkpoint: 'digits.bin', seconds: 0.1 })`
-  const [first, second, changed] = [9, 9, 8].map((most) => {
+  const [first, second, changed] = [9, 9, 0].map((most) => {
     fs.writeFileSync(file('digits.protocol.md'), `\`\`\`ts protocol\n${cell(most)}\n\`\`\`\n`)
     const { out } = run('node', cli, 'run', '--types', 'ignore', '--json', 'digits.protocol.md')
     return JSON.parse(out).notebooks[0]
   })
   assert.deepEqual(second.errors, [])
   assert.ok(second.checks[0].statistics.seconds > first.checks[0].statistics.seconds)
-  assert.match(changed.errors[0].message, /is of another protocol: values/)
+  assert.match(changed.errors[0].message, /is of another protocol/)
 })
 
 test('without the package of the queue, a worker says what to install', (context) => {
@@ -100,7 +101,7 @@ export const report: Promise<CheckReport<'lit'>> = check(lamp)
 protocol({ name: 'lamp', nodes: { lamp: { machine } }, properties: ({ always }) => ({ lit: always(({ lamp }) => lamp[0]!.matches('lit')) }) })
 `
 
-test('TypeScript checks a program, and all declarations of the package', () => {
+longTest('TypeScript checks a program, and all declarations of the package', () => {
   fs.writeFileSync(file('program.mts'), program)
   // These come from Node's types or from those of browsers, whose own check takes longer than all the rest.
   fs.writeFileSync(file('globals.d.ts'), 'interface AbortSignal {}\ninterface URL {}\n')
@@ -131,7 +132,7 @@ test('every way to resolve modules finds the declarations', () => {
   }
 })
 
-test('with the package of the queue, a worker takes part in a check, also in a second start', async (context) => {
+longTest('with the package of the queue, a worker takes part in a check, also in a second start', async (context) => {
   const { address } = await RedisServer.started(context)
   const linked = file('node_modules/protocol-notebook-cluster')
   fs.symlinkSync(path.join(repository, 'server/cluster'), linked, 'junction')
@@ -151,7 +152,7 @@ test('with the package of the queue, a worker takes part in a check, also in a s
   for (const _ of ['first', 'second']) {
     const { stdout, stderr } = spawnSync(
       process.execPath,
-      [cli, 'run', '--no-cache', '--types', effort('ignore', 'report'), 'shared.protocol.md'],
+      [cli, 'run', '--no-cache', '--types', 'report', 'shared.protocol.md'],
       options,
     )
     assert.match(stdout, /All 1,568 reachable states were visited/)
@@ -159,4 +160,4 @@ test('with the package of the queue, a worker takes part in a check, also in a s
   }
 })
 
-test('every command starts from the code cache', testSecondStarts)
+scaledTest('every command starts from the code cache', testSecondStarts)
