@@ -4,7 +4,7 @@ import fs from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { effort, longTest, scaledTest, test } from '../../out/test/effort.js'
+import { effort, isLong, longTest, scaledTest, test } from '../../out/test/effort.js'
 import { recordedFile, recordedJson, releases } from '../../out/test/promises/releases.js'
 import { cli, project, run as runInProject } from '../package/project.mjs'
 import { askClerk } from './fixtures/clerk.mjs'
@@ -33,7 +33,9 @@ for (const version of releases) {
 
   testIfLatest(of('a notebook comes to the same verdicts, and its JSON has every field'), () => {
     const notebook = file('ping-pong.protocol.md')
-    const { out, code } = run('run', '--json', '--no-cache', ...effort(['--types', 'ignore'], []), notebook)
+    // All releases have the same notebook, so its types are checked once.
+    const types = isLong && version === releases[0] ? [] : ['--types', 'ignore']
+    const { out, code } = run('run', '--json', '--no-cache', ...types, notebook)
     assert.equal(code, 0)
     const [then, now] = [read('run.json'), JSON.parse(out)]
     assert.deepEqual(fieldsMissing(then, now), [])
