@@ -170,17 +170,10 @@ scaledTest('any bytes are text, and the same bytes again', () => {
 })
 
 test('text with lone surrogates is encoded, if only with replacement characters', () => {
-  const counts = { compared: 0, skipped: 0 }
+  // U+DC80 to U+DCFF are left out, because they stand for bytes that are no UTF-8.
+  const unit = fc.constantFrom('a', '한', '\uD800', '\uDBFF', '\uDC00', '\uDC7F', '\uDD00', '\uDFFF')
   fc.assert(
-    fc.property(fc.string({ unit: 'binary' }), (text) => {
-      if (/[\uDC80-\uDCFF]/u.test(text)) {
-        counts.skipped++
-        return
-      }
-      counts.compared++
-      assert.deepEqual(encodeText(text), new TextEncoder().encode(text))
-    }),
+    fc.property(fc.string({ unit }), (text) => assert.deepEqual(encodeText(text), new TextEncoder().encode(text))),
     { seed: 1 },
   )
-  assert.deepEqual(counts, { compared: 100, skipped: 0 })
 })
