@@ -9,17 +9,11 @@ import { after } from 'node:test'
 import { marksCell } from '../../notebooks/format/fences.js'
 import { NotebookSession } from '../../server/execution/session.js'
 import type { CellOutput } from '../../server/wire/output.js'
-import { effort, longTest, scaledTest, test } from '../effort.js'
+import { longTest, test } from '../effort.js'
 import { blocksOf, manual, root } from './pages.js'
 import { typeErrors } from './types.js'
 
-/** `npm test` runs only the first cells of these costly pages. `npm run test:long` runs them all. */
-const firstCells: Record<string, number> = {
-  'docs/parts.md': 4,
-  'docs/programs.md': 2,
-  'docs/protocols.md': 20,
-  'docs/simulation.md': 5,
-}
+const costlyPages = ['checking', 'parts', 'programs', 'protocols', 'simulation'].map((name) => `docs/${name}.md`)
 
 /** Outputs of each cell, by its id. */
 const outputs = new Map<string, CellOutput[]>()
@@ -49,9 +43,9 @@ longTest('the examples have correct types', () => {
 
 for (const page of manual) {
   const blocks = blocksOf(page)
-  const cells = blocks.filter(marksCell).slice(0, effort(firstCells[page], undefined))
+  const cells = blocks.filter(marksCell)
   if (cells.length === 0) continue
-  const declare = page in firstCells ? scaledTest : test
+  const declare = costlyPages.includes(page) ? longTest : test
   declare(`${page}: the examples run, and print what the page shows`, async () => {
     const ids = cells.map(({ id }) => id)
     await session.run(cells, ids)

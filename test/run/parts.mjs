@@ -81,7 +81,8 @@ const notebookParts = (group, prefix, file, notebooks) =>
 const compiled = (file) => import(new URL(`../../out/test/${file}`, import.meta.url))
 
 async function longParts() {
-  const { large } = await compiled('notebooks/gallery/notebooks.js')
+  const { originals, small } = await compiled('notebooks/gallery/notebooks.js')
+  const large = originals.filter((name) => !small.includes(name))
   // The tests inside VS Code start as one suite.
   const long = files.filter((file) => hasLongTests(file) || folderOf(file) === 'editor/trusted')
   const parts = partsOf('long', long, (file) => (isInEditor(file) ? folderOf(file) : nameOf(file)))

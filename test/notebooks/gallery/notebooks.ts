@@ -18,11 +18,8 @@ export const translations: readonly string[] = names.filter((name) => name.endsW
 
 export const originals: readonly string[] = names.filter((name) => !name.endsWith('.ko'))
 
-/** Notebooks that `npm test` runs. */
+/** Notebooks that `npm test` runs. Each of the others is a part of the long tests. */
 export const small: readonly string[] = ['checkout', 'logs-of-a-system', 'two-generals']
-
-/** Each of these is a part of the long tests. */
-export const large: readonly string[] = originals.filter((name) => !small.includes(name))
 
 /** The notebook that a part such as `gallery:raft` is about. */
 export const subject: string | undefined = process.env.PROTOCOL_NOTEBOOK_SUBJECT
