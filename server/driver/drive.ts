@@ -135,7 +135,8 @@ async function driven(
     { commands: texts, trace: traces[0], ...(isRepeatable && { isRepeatable }) },
     follow && answer && { trace: follow, answer },
   )
-  return keeper.warnings.length > 0 ? { ...made, warnings: keeper.warnings } : made
+  const warnings = [...(made.warnings ?? []), ...keeper.warnings]
+  return warnings.length > 0 ? { ...made, warnings } : made
 }
 
 /**

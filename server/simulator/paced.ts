@@ -3,7 +3,7 @@
  * simulation. The caller advances the run, and injects the messages of the programs.
  */
 import type { Protocol } from '../../protocols/model/index.js'
-import { now, pure } from '../semantics/index.js'
+import { now, pure, skippedWarnings } from '../semantics/index.js'
 import type { Cause } from '../wire/simulation/campaign.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../wire/simulation/simulation.js'
 import { Coverage } from './campaign/coverage.js'
@@ -114,7 +114,8 @@ export class PacedRuns {
     const fresh = this.#machines.taken()
     this.#coverage.add(fresh)
     const histograms = run.meter?.histograms ?? []
-    this.#tally.add({ plan, summary, measured: numbers.measured, histograms, fresh })
+    const warnings = skippedWarnings(run.memory.model.nodes)
+    this.#tally.add({ plan, summary, measured: numbers.measured, histograms, fresh, warnings })
   }
 
   /** The report of all runs so far, of which there is at least one. */

@@ -4,14 +4,14 @@
  * A simulation also runs an action whose only side effects are on the notebook's own variables.
  */
 import { type AnyStateMachine, enqueueActions } from 'xstate'
-import { isSync, type Protocol, type Role } from '../../../protocols/model/index.js'
+import { isSync, type Machines, type Protocol, type Role } from '../../../protocols/model/index.js'
 import { anonymous, type WrittenAction, withActions } from '../../../protocols/model/roles/actionNames.js'
 import { ImpureError, unguarded } from '../values/purity.js'
 import type { AnyFunction } from '../values/scopes.js'
 import { conductOf, type Info } from './conduct.js'
 import type { Reading } from './reading/reader.js'
 import { Readings } from './readings.js'
-import { decidersOf, type Read, readBy } from './sharedState.js'
+import { consultedBy, decidersOf, type Read, readBy } from './sharedState.js'
 import { type Skipped, skipped } from './skipped.js'
 
 type Plain = (info: Info, params: unknown) => unknown
@@ -55,6 +55,7 @@ export class EffectRules {
   /** The role's machines as the user wrote them: its own, and those of the children seen so far. */
   readonly #machines = new Set<AnyStateMachine>()
   readonly #read = new Map<string, Read>()
+  readonly #consulted = new WeakMap<Reading, readonly Read[]>()
   readonly #readings: Readings
   /** In a simulation: analyses that allow changes of the notebook's own variables. */
   readonly #ownReadings: Readings | undefined
@@ -64,6 +65,8 @@ export class EffectRules {
     readonly role?: string,
     readonly options: Pick<Role, 'effects' | 'runs'> = {},
     mode: Mode = 'check',
+    /** Needed only in a simulation. */
+    readonly protocol?: Protocol,
   ) {
     this.isProgram = mode === 'program'
     this.#readings = new Readings(false, readings.get(options))
@@ -156,8 +159,10 @@ export class EffectRules {
     if (touches === undefined) return perform(action, name, info, params)
     const enqueued = isEnqueued ? action.toString() : undefined
     const own = this.#ownReadings?.of(action, info, isEnqueued)
-    const reason = own ? (conductOf(own, info, params).touches ?? this.#feedback(own, info, enqueued)) : touches
+    const reason = own ? conductOf(own, info, params).touches : touches
     if (reason === undefined) {
+      const feedback = this.#feedback(action, own!, info, enqueued)
+      if (feedback) throw this.#unclear(name, touches, feedback, 'assign({ ... })')
       perform(action, name, info, params)
       // Record it all the same: monitors must observe what they would in a check.
       return new Skip({ ...skipped(name, params), ran: true })
@@ -171,10 +176,33 @@ export class EffectRules {
     return new Skip(skipped(name, params))
   }
 
-  /** Describes a change of a variable that the machine reads. Cached steps would miss it. */
-  #feedback(reading: Reading, info: Info, enqueued: string | undefined): string | undefined {
+  /**
+   * Describes a change of a variable on which a step or a verdict depends. They would be wrong, because a step may be
+   * computed several times, or taken from the cache.
+   */
+  #feedback(action: Plain, reading: Reading, info: Info, enqueued: string | undefined): string | undefined {
     const shared = this.#shared(reading, new Set(), info, enqueued)
-    return shared && `changes ${shared}, which the machine reads`
+    if (shared) return `change ${shared}, which the machine reads`
+    const reads = this.#consulted.get(reading) ?? this.#consultedWith(action, info, enqueued)
+    this.#consulted.set(reading, reads)
+    const [name] = reads.flatMap(({ state }) => [...reading.written].flatMap((each) => state.get(each) ?? []))
+    return name && `change ${name}, which a machine or a property reads`
+  }
+
+  /** What the machines and properties of a simulation depend on, and the action itself if it affects its step. */
+  #consultedWith(action: Plain, info: Info, enqueued: string | undefined): Read[] {
+    const { nodes, properties } = this.protocol as Protocol<Machines>
+    const matters = (each: AnyFunction) => 'resolve' in each || affectsStep(this.#ownReadings!.of(each, info))
+    const deciders = () => [
+      ...Object.values(nodes).flatMap(({ machine }) => [...decidersOf(machine, matters)]),
+      ...Object.values<object>(properties)
+        .flatMap(Object.values)
+        .filter((part) => typeof part === 'function'),
+    ]
+    const key = `protocol ${enqueued}`
+    const read = this.#read.get(key) ?? consultedBy(deciders(), enqueued)
+    this.#read.set(key, read)
+    return matters(action) ? [read, consultedBy([action])] : [read]
   }
 
   /**
@@ -184,12 +212,7 @@ export class EffectRules {
    */
   #shared({ written }: Reading, clients: ReadonlySet<string>, info: Info, enqueued?: string): string | undefined {
     const isBuiltin = (action: AnyFunction): boolean => 'resolve' in action
-    const matters = (action: AnyFunction): boolean => {
-      if (isBuiltin(action)) return true
-      const { touches, sends, changesContext, asserts, uses } = this.#readings.of(action, info)
-      const acts = [...uses.values()].some(({ how, path }) => how === 'assigns' || path.at(-1) === 'send')
-      return touches === undefined && (sends || changesContext || asserts || acts)
-    }
+    const matters = (action: AnyFunction) => isBuiltin(action) || affectsStep(this.#readings.of(action, info))
     for (const each of written) {
       const { state, words } = this.#readBy('variables', matters, enqueued)
       const global = typeof each === 'string' && /^(?:globalThis|global|process\.env)\.([\w$]+)$/.exec(each)
@@ -221,6 +244,12 @@ export class EffectRules {
       `The action "${name}" ${touches}, so it is not run. But it may also ${might}, and skipping that could hide a violation. ${advice}`,
     )
   }
+}
+
+/** Is the action run, and may it change the outcome of its step? */
+function affectsStep({ touches, sends, changesContext, asserts, uses }: Reading): boolean {
+  const acts = [...uses.values()].some(({ how, path }) => how === 'assigns' || path.at(-1) === 'send')
+  return touches === undefined && (sends || changesContext || asserts || acts)
 }
 
 function perform(action: Plain, name: string, info: Info, params: unknown): unknown {

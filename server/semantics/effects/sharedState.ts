@@ -5,7 +5,8 @@ import type { AnyStateMachine } from 'xstate'
 import { isMachine } from '../actors/kinds.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
 import { type AnyFunction, isModule, type Scopes, sourceOf, withScopes } from '../values/scopes.js'
-import { isCollection, isObject, itemsOf, propertyOf } from './reading/objects.js'
+import { mutators } from './reading/builtins.js'
+import { isCollection, isData, isObject, itemsOf, propertyOf } from './reading/objects.js'
 import { childrenOf, syntaxOf } from './reading/syntax.js'
 
 /** Limits on the walk, which may lead into a large package. */
@@ -65,6 +66,10 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
 export const readBy = (functions: Iterable<AnyFunction>, apart?: string): Read =>
   withScopes((scopes) => new Walk(scopes, apart).from(functions))
 
+/** Like {@link readBy}, but without the variables that the functions only write to, as in `samples.push(level)`. */
+export const consultedBy = (functions: Iterable<AnyFunction>, apart?: string): Read =>
+  withScopes((scopes) => new Walk(scopes, apart, true).from(functions))
+
 /** An object that a function can reach, and the variable that leads to it. */
 type Reached = readonly [value: unknown, variable: string]
 
@@ -76,15 +81,19 @@ class Walk {
   constructor(
     readonly scopes: Scopes,
     readonly apart: string | undefined,
+    readonly ignoresWrites = false,
   ) {}
 
   from(functions: Iterable<AnyFunction>): Read {
     for (const each of functions) this.#meet(each)
     for (const [each, reached] of this.#functions) {
+      if (this.ignoresWrites && this.#isOfNode(each)) continue
       const inside = this.scopes.inside(each)
+      const ignored = this.ignoresWrites ? onlyWrittenIn(each) : []
       for (let i = inside.length % 2; i < inside.length; i += 2) {
         const [name, value] = [inside[i], inside[i + 1]]
         const variable = typeof name === 'string' ? name.replace(/^(exports|\w+_\d+)\./, '') : each.name
+        if (ignored.includes(variable) && isData(value)) continue
         if (typeof name === 'string') this.#state.set(variable, variable)
         if (typeof value === 'function') this.#meet(value as AnyFunction)
         reached.push([value, variable])
@@ -95,6 +104,12 @@ class Walk {
     const words = new Set(code.match(/[\w$]+/g))
     if (!/\bcontext\.[\w$]+(\?\.)?\(/.test(code)) words.delete('context')
     return { state: this.#state, words }
+  }
+
+  /** Functions of Node.js, such as `assert`, read none of the user's variables, and take seconds to walk. */
+  #isOfNode(value: AnyFunction): boolean {
+    const { script } = this.scopes.of(value)
+    return script !== undefined && this.scopes.urlOf(script).startsWith('node:')
   }
 
   #meet(value: AnyFunction, owner?: Reached): void {
@@ -123,6 +138,34 @@ class Walk {
         for (const item of itemsOf(object).slice(0, most.objects)) reached.push([item, variable])
     }
   }
+}
+
+/** Names that occur in a function only in the targets of statements that write. */
+function onlyWrittenIn(value: AnyFunction): string[] {
+  const written = new Set<string>()
+  const read = new Set<string>()
+  const targets = new Set<AnyNode | undefined>()
+  const visit = (node: AnyNode): void => {
+    if (node.type === 'ExpressionStatement') targets.add(targetOf(node.expression))
+    else if (node.type === 'UnaryExpression' && node.operator === 'void') targets.add(targetOf(node.argument))
+    else if (node.type === 'MemberExpression' && targets.has(node)) {
+      targets.add(node.object)
+      if (!node.computed) targets.add(node.property)
+    } else if (node.type === 'Identifier') (targets.has(node) ? written : read).add(node.name)
+    for (const child of childrenOf(node)) visit(child)
+  }
+  const syntax = syntaxOf(sourceOf(value))
+  if (syntax) visit(syntax as AnyNode)
+  return [...written].filter((name) => !read.has(name))
+}
+
+/** What an expression changes, if it is an assignment or a call such as `list.push(item)`. */
+function targetOf(node: AnyNode): AnyNode | undefined {
+  if (node.type === 'AssignmentExpression') return node.left
+  if (node.type === 'UpdateExpression') return node.argument
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return undefined
+  const { object, property } = node.callee
+  return property.type === 'Identifier' && mutators.has(property.name) ? object : undefined
 }
 
 /** Stands for a member whose name is computed. */

@@ -78,7 +78,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       prepareMachine(
         coverage.watch(role, machine),
         delays,
-        new EffectRules(role, protocol.nodes[role], modeOf(protocol)),
+        new EffectRules(role, protocol.nodes[role], modeOf(protocol), protocol),
       ),
     ]),
   )

@@ -129,7 +129,6 @@ export const commands = {
       update: { short: 'u', help: 'rewrite each expect option to match the actual verdicts' },
       'no-cache': { help: 'ignore cached results' },
       watch: { short: 'w', help: 'rerun notebooks when they or their dependencies change' },
-      // A pipeline must not hang on an endless search.
       timeout,
       ...running,
     },

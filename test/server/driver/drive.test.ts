@@ -264,3 +264,12 @@ test('wrong options are refused before anything starts', async () => {
   await refused({ program, duraton: 5 }, /duraton is unknown; did you mean duration\?/)
   await refused({ program, threads: 2 }, /threads is for simulations/)
 })
+
+test('the report warns of an action that a machine has skipped', async () => {
+  const machine = setup({ actions: { announce: () => process.emitWarning('started') } }).createMachine({
+    entry: 'announce',
+  })
+  const announcing = protocol({ name: 'Announcing', nodes: { ...store.nodes, herald: { machine } } })
+  const { warnings } = await drive(announcing, { program: { server: node(register1, 'let value = 0') }, duration: 50 })
+  assert.match(String(warnings), /The action "announce" of herald was not run/)
+})

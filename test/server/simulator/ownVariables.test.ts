@@ -105,7 +105,9 @@ test('an action that also writes a file is skipped whole, with a warning', async
   }
   const emitter = new EventEmitter().on('level', write)
   const file = Object.defineProperty({ text: '' }, 'text', { set: write })
-  for (const act of [write, () => emitter.emit('level'), () => (file.text = 'level')]) {
+  const { env } = process
+  const indirect = [() => Object.assign(file, { text: 'level' }), () => (env.TANK_LEVEL = 'high')]
+  for (const act of [...indirect, write, () => emitter.emit('level'), () => (file.text = 'level')]) {
     const { warnings = [] } = await simulate(tank(act), { ...options, runs: 2 })
     assert.match(warnings.join('\n'), /^The action "act" of meter was not run, because it .*`runs: \['act'\]`.*$/)
   }
@@ -139,4 +141,33 @@ test('an action that collects and asserts has a counterexample', async () => {
   const [{ judgement, causes }] = Object.values((await simulate(asserting, options)).properties)
   assert.equal(judgement, 'violated')
   assert.deepEqual(causes[0].trace?.steps.map(skippedIn), [[], [], []])
+})
+
+test('an action is refused if what it asserts or sends depends on a variable that it changes', async () => {
+  const seen = new Set<number>()
+  const unique: Plain = ({ context }) => {
+    assert.ok(!seen.has(context.level))
+    seen.add(context.level)
+  }
+  let calls = 0
+  const alarm: Plain = ({ self }) => {
+    if (++calls > 3) self.send({ type: 'alarm' })
+  }
+  await assert.rejects(simulate(tank(unique), options), /change seen, which a machine or a property reads/)
+  await assert.rejects(simulate(tank(alarm), options), /change calls, which a machine or a property reads/)
+})
+
+test('a variable that a property or another role reads is refused', async () => {
+  let calls = 0
+  const { meter } = tank(() => calls++).nodes
+  const machine = createMachine({ after: { 50: { guard: () => calls > 3 } } })
+  const watched = protocol({ name: 'Watched', nodes: { meter, watcher: { machine } } })
+  const judged = protocol({
+    name: 'Judged',
+    nodes: { meter },
+    properties: ({ always }) => ({ few: always(() => calls <= 3) }),
+  })
+  await assert.rejects(simulate(watched, options), /change calls, which a machine or a property reads/)
+  await assert.rejects(simulate(judged, options), /change calls, which a machine or a property reads/)
+  assert.equal(calls, 0)
 })

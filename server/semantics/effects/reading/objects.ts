@@ -29,6 +29,17 @@ export function propertyOf(object: object, key: string): PropertyDescriptor | un
   return undefined
 }
 
+/** Does the object have or inherit a setter, other than `__proto__`? */
+export function hasSetter(object: object): boolean {
+  for (let at: object | null = object; at; at = Object.getPrototypeOf(at)) {
+    // Lists may be very long.
+    if (Array.isArray(at) || ArrayBuffer.isView(at)) continue
+    const properties = Object.entries(Object.getOwnPropertyDescriptors(at))
+    if (properties.some(([key, { set }]) => set && key !== '__proto__')) return true
+  }
+  return false
+}
+
 /** Items of a collection, keys and values of a Map, or the values of an object's own fields. */
 export function itemsOf(object: object): unknown[] {
   if (isCollection(object)) return types.isMap(object) ? [...object].flat() : [...object]

@@ -9,7 +9,7 @@ import { type AnyFunction, type Scopes, withScopes } from '../../values/scopes.j
 import { continuations, creators, isBuiltinMethod, isOfHost, isVarying, iterators } from './builtins.js'
 import { throughFunction, throughMethod } from './flows.js'
 import { Members } from './members.js'
-import { hasBuiltinMethods, isActorOf, isData, isObject, propertyOf } from './objects.js'
+import { hasBuiltinMethods, hasSetter, isActorOf, isData, isObject, propertyOf } from './objects.js'
 import { Origins } from './origins.js'
 import {
   actor,
@@ -194,8 +194,9 @@ class Reader implements Meaning {
 
   #isOwnField(thing: Thing, key: Key): boolean {
     if (thing.kind !== 'outer' || !isObject(thing.value) || this.#members.isImported(thing)) return false
+    if (thing.value === process.env) return false
     // Setters are not analysed.
-    return key === anyKey || propertyOf(thing.value, key)?.set === undefined
+    return key === anyKey ? !hasSetter(thing.value) : propertyOf(thing.value, key)?.set === undefined
   }
 
   /** `emit` of Node's `EventEmitter` does what the listeners do. Those of every event count. */
