@@ -16,5 +16,5 @@ scaledTest('the checker and the reference agree on random protocols of every kin
     counts.add('refused', tally.refused)
     if (disagreement) throw new Error(sourceOf(disagreement.smallest, seed), { cause: disagreement.error })
   }
-  counts.pin(effort({ compared: 5 }, {}))
+  counts.pin(effort({ compared: 5 }, { compared: 99, refused: 1 }))
 })

@@ -24,7 +24,7 @@ scaledTest('the checker agrees with the reference on random protocols', async ()
     counts.add(expected ? 'compared' : 'refused')
   })
   await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
-  counts.pin(effort({ compared: 7, refused: 2 }, {}))
+  counts.pin(effort({ compared: 7, refused: 2 }, { compared: 145, refused: 5 }))
 })
 
 scaledTest('a limit of states keeps so many, and what it finds is true', async () => {

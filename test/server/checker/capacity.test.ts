@@ -147,5 +147,5 @@ scaledTest('a queue turns away what it does in some order in which the messages 
     },
   )
   await fc.assert(property, { seed: seedOr(5), numRuns: effort(3, 12) })
-  counts.pin(effort({ compared: 3, full: 3 }, {}))
+  counts.pin(effort({ compared: 3, full: 3 }, { compared: 12, full: 12 }))
 })

@@ -99,5 +99,5 @@ scaledTest('each transition is counted once for each local state and what came t
     }),
     { seed: seedOr(1), numRuns: effort(4, 40), endOnFailure: true },
   )
-  counts.pin(effort({ compared: 4 }, {}))
+  counts.pin(effort({ compared: 4 }, { compared: 20, skipped: 9, withStorage: 11 }))
 })

@@ -41,7 +41,7 @@ scaledTest(
       }
     })
     await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(5, 80) })
-    counts.pin(effort({ compared: 2, onlyReplayed: 2, refused: 1 }, {}))
+    counts.pin(effort({ compared: 2, onlyReplayed: 2, refused: 1 }, { compared: 37, onlyReplayed: 39, refused: 4 }))
   },
 )
 
@@ -69,7 +69,7 @@ scaledTest('a walk never says that something holds, and what it finds can be fol
     },
   )
   await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(3, 40) })
-  counts.pin(effort({ compared: 1, onlyReplayed: 1, refused: 1 }, {}))
+  counts.pin(effort({ compared: 1, onlyReplayed: 1, refused: 1 }, { compared: 17, onlyReplayed: 21, refused: 2 }))
 })
 
 test('walks see the last philosopher eat, on the same way for the same seed', async () => {

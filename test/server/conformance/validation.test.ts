@@ -151,7 +151,7 @@ scaledTest('random protocols: the verdict on a log is that of trying everything'
     },
   )
   await fc.assert(property, { numRuns: trials(25), seed: seedOr(5) })
-  counts.pin(effort({ holds: 4, violated: 1 }, {}))
+  counts.pin(effort({ holds: 4, violated: 1 }, { holds: 19, tooLarge: 1, violated: 5 }))
 })
 
 const jobs = protocol({

@@ -50,7 +50,7 @@ scaledTest('the possible actions of a random walk are those of the reference', (
     assert.deepEqual(again.trace(), trace)
   })
   fc.assert(property, { seed: seedOr(20261121), numRuns: trials(20) })
-  counts.pin(effort({ ambiguous: 8, compared: 9 }, {}))
+  counts.pin(effort({ ambiguous: 8, compared: 9 }, { ambiguous: 14, compared: 39 }))
 })
 
 longTest('the path to a condition is as short as that of the reference', async () => {
@@ -71,7 +71,7 @@ longTest('the path to a condition is as short as that of the reference', async (
     }
   })
   await fc.assert(property, { seed: seedOr(20261121), numRuns: 25 })
-  counts.pin({})
+  counts.pin({ compared: 1, tooLarge: 15 })
 })
 
 const request = protocol({

@@ -57,7 +57,7 @@ scaledTest('random histories: the same verdict as all orders, an order that fits
     }),
     { seed: seedOr(1), numRuns: trials(4000) },
   )
-  counts.pin(effort({ holds: 443, violated: 357 }, {}))
+  counts.pin(effort({ holds: 443, violated: 357 }, { holds: 2147, violated: 1853 }))
 })
 
 /** Does the specification explain operations in this order? An operation without a response may have any result. */

@@ -208,7 +208,7 @@ scaledTest('random nodes are judged as if each message said what happened before
     }),
     { seed: seedOr(20261223), numRuns: effort(10, 120) },
   )
-  counts.pin(effort({ holds: 8, violated: 2 }, {}))
+  counts.pin(effort({ holds: 8, violated: 2 }, { holds: 83, violated: 37 }))
 })
 
 test('a check refuses protocols in which it cannot know what happened before', async () => {

@@ -71,6 +71,6 @@ scaledTest(
       }),
       { numRuns: trials(1000), seed: seedOr(1) },
     )
-    counts.pin(effort({ agree: 26, disagree: 174 }, {}))
+    counts.pin(effort({ agree: 26, disagree: 174 }, { agree: 133, disagree: 867 }))
   },
 )

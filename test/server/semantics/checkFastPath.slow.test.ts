@@ -30,7 +30,7 @@ scaledTest('a check that follows code paths agrees with the reference on random 
     counts.add(expected ? 'compared' : 'refused')
   })
   await fc.assert(property, { seed: seedOr(20261225), numRuns: trials(10) })
-  counts.pin(effort({ compared: 2 }, {}))
+  counts.pin(effort({ compared: 2 }, { compared: 9, refused: 1 }))
 })
 
 test('XState takes few steps of Paxos, whose machines see orders', async (context) => {

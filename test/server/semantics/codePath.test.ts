@@ -122,7 +122,7 @@ scaledTest('who follows a code path does what XState does, or does not say', () 
   )
   assert.equal(initial.value, 'one')
   fc.assert(property, { seed: seedOr(20261122), numRuns: trials(600) })
-  counts.pin(effort({ followed: 67, left: 26, unsaid: 27 }, {}))
+  counts.pin(effort({ followed: 67, left: 26, unsaid: 27 }, { followed: 311, left: 137, unsaid: 152 }))
 })
 
 test('a code path is followed only if it enqueues the same timers', async () => {

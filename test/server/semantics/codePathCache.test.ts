@@ -188,7 +188,7 @@ scaledTest('a step on a counter that has counted for long is the one that XState
     }),
     { seed: seedOr(1), numRuns: trials(150) },
   )
-  counts.pin(effort({ compared: 108, refused: 26 }, {}))
+  counts.pin(effort({ compared: 108, refused: 26 }, { compared: 589, refused: 82 }))
 })
 
 scaledTest('guards and assignments of a counter do what XState does, whatever the keys are called', () => {
@@ -260,7 +260,7 @@ scaledTest('guards and assignments of a counter do what XState does, whatever th
     }),
     { seed: seedOr(1), numRuns: trials(20) },
   )
-  counts.pin(effort({ compared: 1600 }, {}))
+  counts.pin(effort({ compared: 1600 }, { compared: 8000 }))
 })
 
 test('a counter reads the time of its own step', () => {
@@ -369,7 +369,7 @@ scaledTest('a counter that also sends, emits and ignores does what XState does, 
     }),
     { seed: seedOr(1), numRuns: trials(400) },
   )
-  counts.pin(effort({ compared: 341, refused: 4 }, {}))
+  counts.pin(effort({ compared: 341, refused: 4 }, { compared: 1866, refused: 37 }))
 })
 
 test('an eventless transition repeats while it enqueues a change, although it did not in an earlier step', () => {

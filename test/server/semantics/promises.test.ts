@@ -105,7 +105,20 @@ scaledTest('random histories: each promise is judged as all orders say, and stro
         'sequentiallyConsistent true': 264,
         'sequentiallyConsistent, not linearizable': 30,
       },
-      {},
+      {
+        'causallyConsistent false': 154,
+        'causallyConsistent true': 1346,
+        'causallyConsistent, not sequentiallyConsistent': 5,
+        'monotonicReads false': 58,
+        'monotonicReads true': 1442,
+        'monotonicReads, not causallyConsistent': 96,
+        'readYourWrites false': 117,
+        'readYourWrites true': 1383,
+        'readYourWrites, not causallyConsistent': 37,
+        'sequentiallyConsistent false': 159,
+        'sequentiallyConsistent true': 1341,
+        'sequentiallyConsistent, not linearizable': 133,
+      },
     ),
   )
 })

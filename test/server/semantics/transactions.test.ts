@@ -63,7 +63,10 @@ scaledTest('random transactions: judged as all orders of begins and commits say'
     { numRuns: trials(800), seed: seedOr(3) },
   )
   counts.pin(
-    effort({ 'false,false,false': 86, 'false,false,true': 15, 'false,true,true': 5, 'true,true,true': 54 }, {}),
+    effort(
+      { 'false,false,false': 86, 'false,false,true': 15, 'false,true,true': 5, 'true,true,true': 54 },
+      { 'false,false,false': 428, 'false,false,true': 86, 'false,true,true': 11, 'true,true,true': 275 },
+    ),
   )
 })
 

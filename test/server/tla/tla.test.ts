@@ -102,7 +102,7 @@ scaledTest('the modules of random protocols agree with the checker', async () =>
   })
   await fc.assert(property, { seed: seedOr(1224), numRuns: trials(30), verbose: fc.VerbosityLevel.None })
   counts.add('compared', compared)
-  counts.pin(effort({ compared: 4, refused: 2 }, {}))
+  counts.pin(effort({ compared: 4, refused: 2 }, { compared: 17, refused: 13 }))
 })
 
 test('the events of an input with anyNode share one budget', async () => {

@@ -214,7 +214,12 @@ scaledTest(
       },
     )
     await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(16, 80) })
-    counts.pin(effort({ compared: 10, foldedSteps: 6, timeLimited: 6 }, {}))
+    counts.pin(
+      effort(
+        { compared: 10, foldedSteps: 6, timeLimited: 6 },
+        { compared: 38, foldedSteps: 12, refused: 1, timeLimited: 41 },
+      ),
+    )
   },
 )
 

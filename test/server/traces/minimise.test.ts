@@ -94,7 +94,7 @@ scaledTest('no run as short has fewer faults, or as many and fewer nodes', async
     }
   })
   await fc.assert(property, { seed: seedOr(3), numRuns: effort(16, 120) })
-  counts.pin(effort({ compared: 2, withFaults: 2 }, {}))
+  counts.pin(effort({ compared: 2, withFaults: 2 }, { compared: 26, refused: 2, withFaults: 11 }))
 })
 
 longTest('no stem of a lasso as short has fewer faults, or as many and fewer nodes', async () => {
@@ -121,7 +121,7 @@ longTest('no stem of a lasso as short has fewer faults, or as many and fewer nod
     }
   })
   await fc.assert(property, { seed: seedOr(4), numRuns: 50 })
-  counts.pin({})
+  counts.pin({ compared: 8, refused: 2, skipped: 43, withFaults: 3 })
 })
 
 const costOf = (actions: readonly (Action | TraceAction)[]): Cost => ({

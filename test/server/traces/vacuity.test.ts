@@ -152,7 +152,12 @@ scaledTest('on random protocols, the conditions reported as never true are those
     }
   })
   await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(8, 60) })
-  counts.pin(effort({ neverTrue: 3, refused: 1, sometimesTrue: 1, tooLarge: 3 }, {}))
+  counts.pin(
+    effort(
+      { neverTrue: 3, refused: 1, sometimesTrue: 1, tooLarge: 3 },
+      { neverTrue: 17, refused: 3, sometimesTrue: 8, tooLarge: 32 },
+    ),
+  )
 })
 
 test('messages are listed by name, not in the order in which a search meets them', async () => {

@@ -43,7 +43,7 @@ longTest('Paxos is linearizable', async (context) => {
 scaledTest('random protocols, with workers that lose and repeat tasks', async () => {
   const counts = new Counts()
   for (const seed of seedsFrom(1, trials(20))) counts.add((await compareOn(seed)) ? 'compared' : 'refused')
-  counts.pin(effort({ compared: 3, refused: 1 }, {}))
+  counts.pin(effort({ compared: 3, refused: 1 }, { compared: 18, refused: 2 }))
 })
 
 longTest('sentences about steps leave out those beyond the limit on the depth', async () => {

@@ -203,5 +203,7 @@ scaledTest('agrees with a check of each combination on random protocols', async 
     }
   })
   await fc.assert(property, { seed: seedOr(20261121), numRuns: trials(15) })
-  counts.pin(effort({ compared: 1, refused: 2, verdicts: 4 }, {}))
+  counts.pin(
+    effort({ compared: 1, refused: 2, verdicts: 4 }, { compared: 9, noProperties: 2, refused: 4, verdicts: 172 }),
+  )
 })

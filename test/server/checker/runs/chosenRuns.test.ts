@@ -55,14 +55,14 @@ scaledTest('random protocols, in threads and with a compact table', async () => 
     else counts.add(runs > 0 ? 'compared' : 'skipped')
     counts.add('runs', runs ?? 0)
   }
-  counts.pin(effort({ compared: 2, runs: 4 }, {}))
+  counts.pin(effort({ compared: 2, runs: 4 }, { compared: 11, refused: 1, runs: 26 }))
 })
 
 longTest('random protocols, on a cluster whose workers lose and repeat tasks', async (context) => {
   const counts = new Counts()
   minimisingAtMost(context, 0)
   for (const seed of seedsFrom(1, 6)) counts.add((await compareOn(seed, withFarProperties)) ? 'compared' : 'refused')
-  counts.pin({})
+  counts.pin({ compared: 5, refused: 1 })
 })
 
 longTest('threads and checkpoints do not change a run', async (context) => {

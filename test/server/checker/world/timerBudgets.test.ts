@@ -132,7 +132,7 @@ scaledTest('the checker agrees with the reference on random protocols with budge
     counts.add(expected ? 'compared' : 'refused')
   })
   await fc.assert(property, { seed: seedOr(1), numRuns: effort(4, 60), endOnFailure: true })
-  counts.pin(effort({ compared: 4 }, {}))
+  counts.pin(effort({ compared: 4 }, { compared: 59, refused: 1 }))
 })
 
 test("a budget that names a child's timer without the child gets a warning", async () => {

@@ -68,13 +68,13 @@ const cases: Record<string, readonly [fc.Arbitrary<Protocol>, SearchOptions]> = 
 }
 
 const pinned: Record<string, Pinned> = {
-  'the direct expander': effort({ compared: 1 }, {}),
-  clocks: effort({ compared: 1 }, {}),
-  'fingerprints, depth-first': effort({ compared: 1 }, {}),
-  symmetry: effort({ compared: 1 }, {}),
-  'symmetry in the direct expander': effort({ compared: 1 }, {}),
-  'partial order': effort({ compared: 1 }, {}),
-  'both reductions': effort({ compared: 1 }, {}),
+  'the direct expander': effort({ compared: 1 }, { compared: 12, refused: 2, tooSmall: 7 }),
+  clocks: effort({ compared: 1 }, { compared: 12 }),
+  'fingerprints, depth-first': effort({ compared: 1 }, { compared: 12, refused: 2, tooSmall: 7 }),
+  symmetry: effort({ compared: 1 }, { compared: 12, refused: 14, tooSmall: 3 }),
+  'symmetry in the direct expander': effort({ compared: 1 }, { compared: 12, refused: 14, tooSmall: 3 }),
+  'partial order': effort({ compared: 1 }, { compared: 12, tooSmall: 9 }),
+  'both reductions': effort({ compared: 1 }, { compared: 12, refused: 12, tooSmall: 20 }),
 }
 
 for (const [name, [protocols, wanted]] of Object.entries(cases)) {

@@ -110,7 +110,7 @@ scaledTest('on random protocols the core does what plain TypeScript does', () =>
     }),
     { seed: seedOr(20261121), numRuns: effort(15, 150) },
   )
-  counts.pin(effort({ compared: 13, refused: 2 }, {}))
+  counts.pin(effort({ compared: 13, refused: 2 }, { compared: 145, refused: 5, resumed: 4 }))
 })
 
 longTest('with vectors of several leaves and tables that grow', () => {

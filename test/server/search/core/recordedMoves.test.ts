@@ -87,5 +87,5 @@ scaledTest('edges from recorded moves have the targets and labels of computed on
     }),
     { seed: seedOr(20261227), numRuns: effort(8, 100) },
   )
-  counts.pin(effort({ compared: 8 }, {}))
+  counts.pin(effort({ compared: 8 }, { compared: 100, refused: 2 }))
 })

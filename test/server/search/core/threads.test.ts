@@ -130,7 +130,7 @@ scaledTest('on random protocols', async () => {
     },
   )
   await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(4, 40) })
-  counts.pin(effort({ compared: 3, refused: 1 }, {}))
+  counts.pin(effort({ compared: 3, refused: 1 }, { compared: 36, refused: 2, tooLarge: 2 }))
 })
 
 longTest('a search that is ended by what it was asked', async () => {

@@ -56,7 +56,7 @@ scaledTest('no fair loop from where the path begins to repeat is shorter', () =>
     }),
     { seed, numRuns: numRuns / 2 },
   )
-  counts.pin(effort({ compared: 205, longLoops: 20, skipped: 295 }, {}))
+  counts.pin(effort({ compared: 205, longLoops: 20, skipped: 295 }, { compared: 1018, longLoops: 71, skipped: 1482 }))
 })
 
 /**

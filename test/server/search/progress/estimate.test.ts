@@ -50,7 +50,7 @@ scaledTest('of a bell whose growth slows the rest lies in the range, once there 
   )
   const halfway = estimateOf(startsOf(bell(1e6, 20, 8).slice(0, 20)), 0, 1000)
   assert.ok(halfway?.states, 'there is a range')
-  counts.pin(effort({ compared: 35, noRange: 25 }, {}))
+  counts.pin(effort({ compared: 35, noRange: 25 }, { compared: 153, noRange: 147 }))
 })
 
 test('nothing is said of levels that grow ever faster, or of too few', () => {

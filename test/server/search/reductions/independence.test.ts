@@ -45,7 +45,9 @@ function textOf({ nodes, localStates, mailboxes, envelopes }: Model, configurati
 }
 
 scaledTest('small random protocols: the same findings and the same stuck states', () => {
-  compare(tables).pin(effort({ compared: 7, smaller: 6, tooLarge: 5 }, {}))
+  compare(tables).pin(
+    effort({ compared: 7, smaller: 6, tooLarge: 5 }, { compared: 202, refused: 1, smaller: 114, tooLarge: 97 }),
+  )
 })
 
 longTest('the same for machines that count, whose sets come from the links of a fifo network', () => {
@@ -53,7 +55,7 @@ longTest('the same for machines that count, whose sets come from the links of a 
     const machines = spec.machines.map((machine) => ({ ...machine, counts: true }))
     return { ...spec, order: 'fifo', machines }
   })
-  compare(counting).pin({})
+  compare(counting).pin({ compared: 184, refused: 1, smaller: 81, tooLarge: 115 })
 })
 
 function compare(specs: fc.Arbitrary<Tables>) {

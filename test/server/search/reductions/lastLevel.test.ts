@@ -131,6 +131,6 @@ scaledTest(
       }
     })
     await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
-    counts.pin(effort({ compared: 4, refused: 3, undecided: 11 }, {}))
+    counts.pin(effort({ compared: 4, refused: 3, undecided: 11 }, { compared: 26, refused: 11, undecided: 44 }))
   },
 )

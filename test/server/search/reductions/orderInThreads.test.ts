@@ -24,7 +24,7 @@ scaledTest('random protocols have the same result in two threads as in one', asy
     counts.add(typeof alone === 'string' ? 'refused' : 'compared')
   })
   await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
-  counts.pin(effort({ compared: 2, refused: 1 }, {}))
+  counts.pin(effort({ compared: 2, refused: 1 }, { compared: 11, refused: 1 }))
 })
 
 longTest('wide levels are sampled in samples, and keys are repacked meanwhile', async (t) => {

@@ -75,7 +75,21 @@ scaledTest('random protocols: the same verdicts and the same stuck states, real 
         smaller: 3,
         tooLarge: 3,
       },
-      {},
+      {
+        'always holds': 27,
+        'always violated': 13,
+        compared: 209,
+        invalid: 7,
+        'noDeadlock holds': 3,
+        'noDeadlock violated': 23,
+        'quiescent holds': 24,
+        'quiescent violated': 1,
+        'reachable holds': 4,
+        'reachable unknown': 1,
+        'reachable violated': 20,
+        smaller: 87,
+        tooLarge: 104,
+      },
     ),
   )
 })

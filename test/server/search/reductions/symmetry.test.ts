@@ -76,7 +76,12 @@ scaledTest('random protocols: as many orbits as brute force finds, the same verd
     }
   })
   await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
-  counts.pin(effort({ compared: 3, refused: 2, skipped: 7, smaller: 3 }, {}))
+  counts.pin(
+    effort(
+      { compared: 3, refused: 2, skipped: 7, smaller: 3 },
+      { compared: 26, refused: 36, skipped: 88, smaller: 23 },
+    ),
+  )
 })
 
 interface Ring {
@@ -174,7 +179,7 @@ longTest('of interchangeable nodes one is followed, and all are counted', async 
     }
   })
   await fc.assert(property, { seed, numRuns: Math.ceil(numRuns / 3) })
-  counts.pin({})
+  counts.pin({ compared: 10, refused: 27, tooLarge: 13 })
 })
 
 test('ids as names are renamed in lists, values and queues', async () => {

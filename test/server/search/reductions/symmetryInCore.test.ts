@@ -52,7 +52,7 @@ scaledTest('random protocols have the orbits of the plain search, in one thread 
     counts.add(result ? 'compared' : 'refused')
   })
   await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
-  counts.pin(effort({ compared: 1, refused: 2 }, {}))
+  counts.pin(effort({ compared: 1, refused: 2 }, { compared: 5, refused: 7 }))
 })
 
 longTest('with partial order, random protocols have the same result in two threads as in one', async () => {
@@ -65,7 +65,7 @@ longTest('with partial order, random protocols have the same result in two threa
     counts.add(typeof alone === 'string' ? 'refused' : 'compared')
   })
   await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
-  counts.pin({})
+  counts.pin({ compared: 12 })
 })
 
 longTest('Raft has the same orbits while keys are repacked piece by piece', async (t) => {

@@ -78,8 +78,14 @@ function renamingsOf(nodes: Model['nodes']): ReadonlyMap<string, string>[] {
 }
 
 const pinned: Record<string, Pinned> = {
-  directSearch: effort({ compared: 4, smaller: 4, smallest: 4, tooLarge: 8 }, {}),
-  coreSearch: effort({ compared: 4, smaller: 4, smallest: 4, tooLarge: 8 }, {}),
+  directSearch: effort(
+    { compared: 4, smaller: 4, smallest: 4, tooLarge: 8 },
+    { compared: 184, refused: 13, smaller: 135, smallest: 49, tooLarge: 203 },
+  ),
+  coreSearch: effort(
+    { compared: 4, smaller: 4, smallest: 4, tooLarge: 8 },
+    { compared: 184, refused: 13, smaller: 135, smallest: 49, tooLarge: 203 },
+  ),
 }
 
 for (const engine of [directSearch, coreSearch]) {
@@ -146,7 +152,7 @@ longTest('random protocols with timers, crashes and partitions: the same verdict
     }
   })
   await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
-  counts.pin({})
+  counts.pin({ compared: 128, refused: 114, smaller: 119, tooLarge: 158 })
 })
 
 longTest('known models: fewer states than with one of the two reductions', async () => {

@@ -26,7 +26,7 @@ scaledTest('the checker finds the same states and verdicts as the reference', as
     const expected = await agree(bounded as never, 3, 400)
     counts.add(expected ? 'compared' : 'refused')
   }
-  counts.pin(effort({ compared: 1 }, {}))
+  counts.pin(effort({ compared: 1 }, { compared: 3 }))
 })
 
 longTest('states that differ only in their date have the same future', async () => {

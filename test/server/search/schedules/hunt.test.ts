@@ -60,7 +60,7 @@ scaledTest('a hunt never says that something holds, and what it finds can be fol
     }
   })
   await fc.assert(property, { seed: seedOr(20261224), numRuns: effort(3, 60) })
-  counts.pin(effort({ compared: 3 }, {}))
+  counts.pin(effort({ compared: 3 }, { compared: 30, onlyReplayed: 28, refused: 2 }))
 })
 
 test('a hunt without a violation is unknown, and says what it has covered', async () => {

@@ -114,7 +114,7 @@ scaledTest('on random protocols', async () => {
     assert.deepEqual(await searchedCompactly(protocol, { ...run, limits }, outcome), expected)
   })
   await fc.assert(property, { seed: seedOr(20261225), numRuns: trials(15) })
-  counts.pin(effort({ compared: 3 }, {}))
+  counts.pin(effort({ compared: 3 }, { compared: 14, refused: 1 }))
 })
 
 longTest('each step is judged, also if a bounded search has forgotten the configuration before it', async () => {

@@ -154,7 +154,7 @@ scaledTest('on random protocols: the same counts and violations, with runs that 
     }
   })
   await fc.assert(property, { seed: seedOr(20261121), numRuns: trials(25) })
-  counts.pin(effort({ compared: 4, refused: 1 }, {}))
+  counts.pin(effort({ compared: 4, refused: 1 }, { compared: 23, refused: 2 }))
 })
 
 longTest('on random protocols: a table that moves to disk on the way ends like an exact one', async () => {
@@ -199,5 +199,5 @@ longTest('on random protocols: a table that moves to disk on the way ends like a
     search.store.files.close()
   })
   await fc.assert(property, { seed: seedOr(20261121), numRuns: 20 })
-  counts.pin({})
+  counts.pin({ compared: 18, refused: 2 })
 })

@@ -98,7 +98,7 @@ scaledTest('what comes of a Set hangs on its order, or is said to, wherever it d
     }),
     { seed: seedOr(1), numRuns: trials(1000) },
   )
-  counts.pin(effort({ compared: 141, orderMatters: 57, refused: 2 }, {}))
+  counts.pin(effort({ compared: 141, orderMatters: 57, refused: 2 }, { compared: 667, orderMatters: 324, refused: 9 }))
 })
 
 test('the keys of an object are watched once they have come in another order', () => {
