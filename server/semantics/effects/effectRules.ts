@@ -6,9 +6,11 @@
 import { type AnyStateMachine, enqueueActions } from 'xstate'
 import { isSync, type Machines, type Protocol, type Role } from '../../../protocols/model/index.js'
 import { anonymous, type WrittenAction, withActions } from '../../../protocols/model/roles/actionNames.js'
+import { isMachine } from '../actors/kinds.js'
 import { ImpureError, unguarded } from '../values/purity.js'
 import type { AnyFunction } from '../values/scopes.js'
 import { conductOf, type Info } from './conduct.js'
+import { isObject } from './reading/objects.js'
 import type { Reading } from './reading/reader.js'
 import { Readings } from './readings.js'
 import { consultedBy, decidersOf, type Read, readBy } from './sharedState.js'
@@ -193,11 +195,14 @@ export class EffectRules {
   #consultedWith(action: Plain, info: Info, enqueued: string | undefined): Read[] {
     const { nodes, properties } = this.protocol as Protocol<Machines>
     const matters = (each: AnyFunction) => 'resolve' in each || affectsStep(this.#ownReadings!.of(each, info))
+    const parts = Object.values<object>(properties).flatMap(Object.values)
+    const machines = [
+      ...Object.values(nodes).map(({ machine }) => machine),
+      ...parts.filter((part) => isObject(part) && isMachine(part)),
+    ]
     const deciders = () => [
-      ...Object.values(nodes).flatMap(({ machine }) => [...decidersOf(machine, matters)]),
-      ...Object.values<object>(properties)
-        .flatMap(Object.values)
-        .filter((part) => typeof part === 'function'),
+      ...machines.flatMap((machine) => [...decidersOf(machine, matters)]),
+      ...parts.filter((part) => typeof part === 'function'),
     ]
     const key = `protocol ${enqueued}`
     const read = this.#read.get(key) ?? consultedBy(deciders(), enqueued)

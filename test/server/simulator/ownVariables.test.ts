@@ -167,6 +167,13 @@ test('a variable that a property or another role reads is refused', async () => 
     nodes: { meter },
     properties: ({ always }) => ({ few: always(() => calls <= 3) }),
   })
+  const observer = createMachine({ on: { 'effect.act': { guard: () => calls > 3 } } })
+  const monitored = protocol({
+    name: 'Monitored',
+    nodes: { meter },
+    properties: ({ monitor }) => ({ few: monitor(observer) }),
+  })
+  await assert.rejects(simulate(monitored, options), /change calls, which a machine or a property reads/)
   await assert.rejects(simulate(watched, options), /change calls, which a machine or a property reads/)
   await assert.rejects(simulate(judged, options), /change calls, which a machine or a property reads/)
   assert.equal(calls, 0)
