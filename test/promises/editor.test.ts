@@ -3,17 +3,17 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { test } from 'node:test'
 import { ResultStore } from '../../extension/results/resultStore.js'
 import { cellsOfFile } from '../../server/execution/compile/importedNotebook.js'
 import { codeKeys } from '../../server/execution/freshness.js'
+import { longTest, test } from '../effort.js'
 import { Editor } from '../server/features/editor.js'
 import { recordedFile, recordedJson, releases, releasesSince } from './releases.js'
 
 /** Error code of JSON-RPC. */
 const methodNotFound = -32601
 
-test('the server knows every request of every release', async (context) => {
+longTest('the server knows every request of every release', async (context) => {
   assert.ok(releases.includes('0.1.0'))
   const editor = await Editor.start()
   context.after(() => editor.close())

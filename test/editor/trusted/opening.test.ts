@@ -94,7 +94,8 @@ describe('opening a notebook', () => {
     'that is empty': new Uint8Array(),
   }
   for (const [name, bytes] of Object.entries(torn)) {
-    it(`opens and saves unchanged a file ${name}`, async () => {
+    const tag = name === 'cut inside a character' ? '' : ' @long'
+    it(`opens and saves unchanged a file ${name}${tag}`, async () => {
       const file = writeNotebook(`torn ${name}`, bytes)
       const document = await workspace.openNotebookDocument(Uri.file(file))
       const cell = new NotebookCellData(NotebookCellKind.Markup, 'a cell that comes and goes', 'markdown')

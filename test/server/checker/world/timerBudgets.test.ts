@@ -1,4 +1,5 @@
 /** Budgets of timers leave runs out, and change nothing else. */
+
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { assign, setup } from 'xstate'
@@ -7,7 +8,7 @@ import { check, frontier } from '../../../../server/checker/index.js'
 import { replay } from '../../../../server/conformance/index.js'
 import { simulate } from '../../../../server/simulator/index.js'
 import { tlaOf } from '../../../../server/tla/index.js'
-import type { CheckReport } from '../../../../server/wire/report.js'
+import type { CheckReport, CheckReport } from '../../../../server/wire/report.js'
 import { effort, scaledTest, test } from '../../../effort.js'
 import { resumed } from '../../../laws/support/checkpoints.js'
 import { agree } from '../../../reference/agreement.js'
@@ -87,10 +88,21 @@ test('reductions keep the runs in which another node spends the budget', async (
   }
 })
 
-test('a checkpoint belongs to its budgets', async () => {
+test('a checkpoint is refused once a changed budget has affected its states', async () => {
   const [four, six] = [4, 6].map((max) => elections(max) as unknown as Protocol)
   assert.equal((await resumed(four, 2, () => four))?.properties.ends.verdict, 'unknown')
-  assert.equal(await resumed(four, 2, () => six), undefined)
+  const outcomeOf = ({ statistics, properties }: CheckReport) => [
+    statistics.distinct,
+    Object.values(properties).map(({ verdict }) => verdict),
+  ]
+  const fresh = outcomeOf(await check(six))
+  const refused: number[] = []
+  for (const stop of [2, 12, 20]) {
+    const report = await resumed(four, stop, () => six)
+    if (report) assert.deepEqual(outcomeOf(report), fresh)
+    else refused.push(stop)
+  }
+  assert.deepEqual(refused, [20])
 })
 
 test('frontier finds the fewest timeouts', async () => {

@@ -16,7 +16,7 @@ import { planOf } from '../../../../server/search/plan.js'
 import type { Search } from '../../../../server/search/search.js'
 import { ActionKind, Model, pure } from '../../../../server/semantics/index.js'
 import type { CodedAction } from '../../../../server/semantics/stateSpace.js'
-import { effort, longTest, scaledTest, test } from '../../../effort.js'
+import { effort, longTest, scaledTest } from '../../../effort.js'
 import { choices } from '../../../models/choices.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
@@ -125,7 +125,7 @@ longTest('with more successors of a state than have room at a time', () => {
   assert.deepEqual(outcome(coreSearch, protocol, {}, true), outcome(directSearch, protocol, {}, true))
 })
 
-test('the core that is shipped was compiled from its source', async () => {
+longTest('the core that is shipped was compiled from its source', async () => {
   const folder = new URL('../../../../../server/search/core/', import.meta.url)
   const { compile } = (await import(new URL('assembly/build.mjs', folder).href)) as { compile(): Promise<string> }
   assert.equal(fs.readFileSync(new URL('coreBinary.ts', folder), 'utf8'), await compile(), 'run: npm run core')
