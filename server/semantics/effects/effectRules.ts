@@ -18,16 +18,18 @@ import { type Skipped, skipped } from './skipped.js'
 
 type Plain = (info: Info, params: unknown) => unknown
 
+interface Simulated extends Protocol {
+  /** The protocol with all its properties: a simulation judges monitors outside of its model. */
+  readonly simulationOf: Protocol
+}
+
 /** Marks a protocol as simulated. Copies that are made by spreading keep the mark. */
-export const asSimulated = (protocol: Protocol): Protocol & { readonly isSimulated: true } => ({
-  ...protocol,
-  isSimulated: true,
-})
+export const asSimulated = (protocol: Protocol): Simulated => ({ ...protocol, simulationOf: protocol })
 
 /** What a machine runs in. In a real program, all side effects must happen. */
 type Mode = 'check' | 'simulation' | 'program'
 
-export const modeOf = (protocol: Protocol): Mode => ('isSimulated' in protocol ? 'simulation' : 'check')
+export const modeOf = (protocol: Protocol): Mode => ('simulationOf' in protocol ? 'simulation' : 'check')
 
 /** What an action with side effects returns, so that the step records it. */
 export class Skip {
@@ -193,7 +195,7 @@ export class EffectRules {
 
   /** What the machines and properties of a simulation depend on, and the action itself if it affects its step. */
   #consultedWith(action: Plain, info: Info, enqueued: string | undefined): Read[] {
-    const { nodes, properties } = this.protocol as Protocol<Machines>
+    const { nodes, properties } = (this.protocol as Simulated).simulationOf as Protocol<Machines>
     const matters = (each: AnyFunction) => 'resolve' in each || affectsStep(this.#ownReadings!.of(each, info))
     const parts = Object.values<object>(properties).flatMap(Object.values)
     const machines = [
