@@ -5,12 +5,12 @@ import { appendFileSync } from 'node:fs'
 import { devNull } from 'node:os'
 import { test } from 'node:test'
 import { assign, createMachine, enqueueActions } from 'xstate'
-import { protocol, type Role } from '../../../protocols/model/index.js'
-import { check } from '../../../server/checker/check.js'
-import { simulate, sweep } from '../../../server/simulator/index.js'
-import { sweepText } from '../../../server/text/simulation/sweep.js'
-import { skippedIn } from '../../../server/wire/trace/skippedActions.js'
-import type { Any, Plain } from '../semantics/effects/doing.js'
+import { protocol, type Role } from '../../../../protocols/model/index.js'
+import { check } from '../../../../server/checker/check.js'
+import { simulate, sweep } from '../../../../server/simulator/index.js'
+import { sweepText } from '../../../../server/text/simulation/sweep.js'
+import { skippedIn } from '../../../../server/wire/trace/skippedActions.js'
+import type { Any, Plain } from './doing.js'
 
 /** Runs `act` at the levels 1, 2 and 3. */
 function tank(

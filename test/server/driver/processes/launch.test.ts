@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { text } from 'node:stream/consumers'
 import { test } from 'node:test'
-import { launch, spawnArguments, treeKiller } from '../../../server/driver/processes/launch.js'
+import { launch, spawnArguments, treeKiller } from '../../../../server/driver/processes/launch.js'
 
 test('arguments arrive as they are', async () => {
   const args = ['two words', '"quoted"', 'a&b|c', '%PATH%', '$HOME', 'end\\', '']
