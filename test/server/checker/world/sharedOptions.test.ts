@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine } from 'xstate'
-import { protocol } from '../../../protocols/model/index.js'
-import { check } from '../../../server/checker/check.js'
-import { simulate } from '../../../server/simulator/index.js'
+import { protocol } from '../../../../protocols/model/index.js'
+import { check } from '../../../../server/checker/check.js'
+import { simulate } from '../../../../server/simulator/index.js'
 
 const machine = createMachine({ initial: 'on', states: { on: { after: { 10: 'off' } }, off: {} } })
 const lamp = protocol({ name: 'Lamp', nodes: { lamp: { machine } } })
