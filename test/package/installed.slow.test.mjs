@@ -30,6 +30,7 @@ scaledTest('npx runs the first notebook of the README', () => {
   const { code, out, errors } = run(
     'npx',
     '--offline',
+    '--loglevel=error', // npm's warnings about the user's configuration are not ours
     'protocol-notebook',
     'run',
     '--types',
