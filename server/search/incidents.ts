@@ -4,16 +4,20 @@
  */
 import type { Protocol } from '../../protocols/model/index.js'
 import { impliedName, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
-import type { Model } from '../semantics/index.js'
+import type { Model, Observed } from '../semantics/index.js'
 
-/** `error`: a node stops with an error. `excess`: a node has more live children than it may. */
-export type Incident = 'error' | 'excess'
+/**
+ * - `error`: a node stops with an error.
+ * - `excess`: a node has more live children than it may.
+ * - `failure`: an operation fails, so `readYourWrites` has to remember which open writes were read.
+ */
+export type Incident = 'error' | 'excess' | 'failure'
 
 /**
  * A protocol that says whether its search handles node errors and excess children. Without `preparedFor`, a search
  * ignores both.
  */
-interface Prepared extends Protocol {
+interface Prepared extends Observed {
   readonly preparedFor?: readonly Incident[]
   /** The protocol without the additions that handle node errors and excess children. */
   readonly unprepared?: Protocol
@@ -32,7 +36,12 @@ export function prepared(protocol: Protocol, declared: Protocol, incidents: read
   const judged = incidents.includes('error') ? withImpliedProperty(protocol, declared) : protocol
   const bounded = incidents.includes('excess') ? withBoundOnChildren(judged) : judged
   const preparedFor = united(incidents, impliedName(declared) === undefined ? ['error'] : [])
-  return { ...bounded, preparedFor, unprepared: protocol } as Prepared
+  return {
+    ...bounded,
+    preparedFor,
+    unprepared: protocol,
+    isWithoutFailures: !incidents.includes('failure'),
+  } as Prepared
 }
 
 export const incidentsOf = (protocol: Prepared): readonly Incident[] => protocol.preparedFor ?? []
@@ -46,10 +55,12 @@ export function assertPreparedFor({ preparedFor }: Prepared, incidents: readonly
     throw new NewIncident(united(preparedFor, incidents))
 }
 
-/** @throws NewIncident if a step has caused a node error or excess children, and the search does not handle that yet */
+/** @throws NewIncident if a step has caused an incident that the search does not handle yet */
 export function assertPrepared({ protocol, coverage }: Model): void {
   if (coverage.hasErrors) assertPreparedFor(protocol, ['error'])
   if (coverage.excesses.size > 0) assertPreparedFor(protocol, ['excess'])
+  if (coverage.hasFailures && Object.values(protocol.properties).some(({ kind }) => kind === 'readYourWrites'))
+    assertPreparedFor(protocol, ['failure'])
 }
 
 const united = (some: readonly Incident[], others: readonly Incident[]): Incident[] =>

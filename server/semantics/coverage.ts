@@ -28,6 +28,8 @@ type Guard = ((...args: unknown[]) => unknown) & { check?: unknown }
 export class Coverage {
   /** Has a step left a node with the status `error`? */
   hasErrors = false
+  /** Has a step recorded that an operation failed? */
+  hasFailures = false
   /** The bounds on live children that steps have exceeded. */
   readonly excesses = new Map<string, { readonly role: string; readonly name: string; readonly max: number }>()
   readonly #guards = new Map<string, { true: boolean }>()

@@ -78,6 +78,7 @@ export { isProgress, type SuccessorSink } from './nodeActions.js'
 export { Causality, refuseUnknownOrder, type Seen } from './observers/causality.js'
 export { monitorTags, saidByMonitor } from './observers/monitor.js'
 export type { Observer } from './observers/observer.js'
+export type { Observed } from './observers/observersOf.js'
 export { type Placed, PureMachine } from './observers/pureMachine.js'
 export {
   type HistoryObservation,

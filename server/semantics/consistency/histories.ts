@@ -1,6 +1,7 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { unexplained } from '../linearizability/linearizations.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
+import { accessesOf } from './accesses.js'
 import { judges, type Timeless } from './judges.js'
 import { mostWork } from './order.js'
 import { isIsolationLevel } from './transactions/transactions.js'
@@ -17,6 +18,8 @@ interface Session {
   readonly past: readonly Entry[]
   /** Id of the operation that waits for its response; `undefined` if none does. */
   readonly waiting: number | undefined
+  /** True if a read has returned the value of the waiting write. Only for `readYourWrites`, which keeps no reads. */
+  readonly isSeen?: boolean
 }
 
 /**
@@ -31,9 +34,11 @@ export class Histories {
   readonly #states: (readonly Session[])[] = []
   readonly #numbers = new Map<string, number>()
 
+  /** @param mayFail false if no operation fails, which saves states */
   constructor(
     readonly promise: Timeless,
     readonly sequential: Sequential,
+    readonly mayFail = true,
   ) {
     this.#intern([])
     this.#states.push([])
@@ -59,7 +64,7 @@ export class Histories {
 
   /** State after the waiting operation of a process has failed without an effect. Throws like {@link respond}. */
   fail(state: number, process: string): number {
-    return this.#ended(state, process, () => [])
+    return this.#sessionOf(state, process).isSeen ? unexplained : this.#ended(state, process, () => [])
   }
 
   /** @param entriesOf what remains of the waiting operation */
@@ -68,21 +73,29 @@ export class Histories {
     if (operation === undefined)
       throw new ProtocolError(`${process} responds, but has no open operation: emit its invocation first.`)
     const answered = [...past, ...entriesOf(operation)]
-    const isKept = judges[this.promise](
-      this.sequential,
-      this.#with(state, { process, past: answered, waiting: undefined }).flatMap(operationsOf),
-      { left: mostWork },
-    )
+    const operations = this.#with(state, { process, past: answered, waiting: undefined }).flatMap(operationsOf)
+    const isKept = judges[this.promise](this.sequential, operations, { left: mostWork })
     if (isKept === undefined) throw new ProtocolError(tooManyOrders)
     if (!isKept) return unexplained
-    return this.#intern(this.#with(state, { process, past: this.#remembered(answered), waiting: undefined }))
+    const sessions = this.#with(state, { process, past: this.#remembered(answered), waiting: undefined })
+    return this.#intern(this.#withSeen(sessions, operations))
+  }
+
+  /** Marks the waiting writes that reads among `operations` have seen, if these reads are about to be forgotten. */
+  #withSeen(sessions: Session[], operations: readonly Recorded[]): Session[] {
+    if (this.promise !== 'readYourWrites' || !this.mayFail) return sessions
+    const sources = new Set(accessesOf(this.sequential, operations)!.map(({ source }) => source))
+    const seen = operations.filter((_, index) => sources.has(index))
+    return sessions.map((session) =>
+      seen.some(({ operation }) => operation === session.waiting) ? { ...session, isSeen: true } : session,
+    )
   }
 
   /** Contents of the state as plain values. */
   content(state: number): object {
     const { sequential } = this
     return new Map(
-      this.#states[state].map(({ process, past, waiting }) => [
+      this.#states[state].map(({ process, past, waiting, isSeen }) => [
         process,
         {
           past: past.map(({ operation, result }) => [
@@ -90,6 +103,7 @@ export class Histories {
             ...(result === undefined ? [] : [sequential.resultAt(result)]),
           ]),
           waiting: waiting === undefined ? [] : [sequential.operationAt(waiting)],
+          ...(isSeen && { isSeen }),
         },
       ]),
     )
@@ -101,7 +115,7 @@ export class Histories {
     const { sequential } = this
     const renamedOperation = (number: number) => sequential.operation(rename(sequential.operationAt(number)))
     return this.#intern(
-      this.#states[state].map(({ process, past, waiting }) => ({
+      this.#states[state].map(({ process, past, waiting, isSeen }) => ({
         process: rename(process) as string,
         past: this.#remembered(
           past.map(({ operation, result }) => ({
@@ -110,6 +124,7 @@ export class Histories {
           })),
         ),
         waiting: waiting === undefined ? waiting : renamedOperation(waiting),
+        isSeen,
       })),
     )
   }
@@ -170,9 +185,9 @@ export class Histories {
       .filter(({ past, waiting }) => past.length > 0 || waiting !== undefined)
       .sort((a, b) => (a.process < b.process ? -1 : 1))
     const key = sorted
-      .map(({ process, past, waiting }) => {
+      .map(({ process, past, waiting, isSeen }) => {
         const entries = past.map(({ operation, result }) => `${operation}=${result ?? ''}`)
-        return `${JSON.stringify(process)} ${entries.join()} ${waiting ?? ''}`
+        return `${JSON.stringify(process)} ${entries.join()} ${waiting ?? ''}${isSeen ? ' seen' : ''}`
       })
       .join('\n')
     let number = this.#numbers.get(key)

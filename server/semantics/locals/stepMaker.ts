@@ -22,6 +22,7 @@ import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { MachineError } from '../machine/machineError.js'
 import type { Observations, Traffic } from '../observers/observations.js'
+import { isFailedResponse } from '../observers/recordedHistory.js'
 import { type Arranged, type ClockFace, noTimers } from '../timers/timerLists.js'
 import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
 import type { Canonical } from '../values/canonical.js'
@@ -346,6 +347,7 @@ export class StepMaker {
     for (let i = 0; i < step.sent.length; i++) sent.push(this.#envelope(node, step.sent[i].to, step.sent[i].event))
     for (let i = 0; i < step.observed.length; i++) {
       const event = step.observed[i]
+      this.coverage.hasFailures ||= isFailedResponse(event)
       observed.push(this.values.of(event, `observation "${event.type}"`).value as EventObject)
     }
     return { sent, observed, observations: this.#observe(node, observed, sent) }

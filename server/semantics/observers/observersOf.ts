@@ -8,13 +8,18 @@ import { Monitor } from './monitor.js'
 import type { Observer } from './observer.js'
 import { RecordedHistory } from './recordedHistory.js'
 
+export interface Observed extends Protocol {
+  /** True in a search that begins again as soon as a recorded operation fails. */
+  readonly isWithoutFailures?: boolean
+}
+
 /**
  * Observers that the properties of a protocol need, in the order of declaration.
  *
  * @throws ProtocolError if an observer cannot start
  */
 export function observersOf(
-  protocol: Protocol,
+  protocol: Observed,
   values: CanonicalValues,
   coverage: Coverage,
   envelopes: Envelopes,
@@ -35,7 +40,7 @@ export function observersOf(
       case 'strictlySerializable':
       case 'readCommitted':
       case 'snapshotIsolation':
-        return [new RecordedHistory(name, property, ids, values)]
+        return [new RecordedHistory(name, property, ids, values, !protocol.isWithoutFailures)]
       case 'causally':
         return [new Causality(name, property.relation, ids, values, envelopes, protocol.network.order === 'fifo')]
       default:

@@ -21,6 +21,10 @@ export type HistoryObservation =
   /** The operation certainly did not take effect. */
   | { readonly type: 'fail'; readonly process: string }
 
+/** Does the observation say that an operation did not take effect? */
+export const isFailedResponse = (event: EventObject): boolean =>
+  event.type === 'respond' && 'failed' in event && event.failed === true
+
 /**
  * The invocation or response that an observation stands for; `undefined` if it is another kind of observation. Users
  * make them with `invoke` and `respond` of the library, or with XState's `emit` in the same form.
@@ -35,7 +39,7 @@ export function historyObservation(event: EventObject, from: NodeId): HistoryObs
     throw new ProtocolError(`${from} emits "${event.type}" with a process that is not a string.`)
   }
   if (event.type === 'respond') {
-    if ('failed' in event && event.failed === true) return { type: 'fail', process }
+    if (isFailedResponse(event)) return { type: 'fail', process }
     return { type: 'respond', process, result: (event as { result?: unknown }).result }
   }
   if (!('operation' in event)) {
@@ -64,9 +68,9 @@ export type OperationsProperty = Extract<
 type GrowingHistory = Pick<Linearizations, 'initial' | 'invoke' | 'respond' | 'fail' | 'content' | 'renamed'> &
   Partial<Pick<Agreements, 'mistake' | 'ended'>>
 
-function growingHistory(kind: OperationsProperty['kind'], sequential: Sequential): GrowingHistory {
+function growingHistory(kind: OperationsProperty['kind'], sequential: Sequential, mayFail: boolean): GrowingHistory {
   if (kind === 'linearizable' || kind === 'strictlySerializable') return new Linearizations(sequential)
-  return kind === 'eventuallyConsistent' ? new Agreements(sequential) : new Histories(kind, sequential)
+  return kind === 'eventuallyConsistent' ? new Agreements(sequential) : new Histories(kind, sequential, mayFail)
 }
 
 /** Observer that checks recorded operations against a consistency model. */
@@ -74,14 +78,18 @@ export class RecordedHistory implements Observer {
   readonly initial: number
   readonly #history: GrowingHistory
 
-  /** @param ids ids of the nodes, by node index */
+  /**
+   * @param ids ids of the nodes, by node index
+   * @param mayFail false if no operation fails
+   */
   constructor(
     readonly property: string,
     promise: OperationsProperty,
     readonly ids: readonly NodeId[],
     values: CanonicalValues,
+    mayFail: boolean,
   ) {
-    this.#history = growingHistory(promise.kind, sequentialOf(promise, values))
+    this.#history = growingHistory(promise.kind, sequentialOf(promise, values), mayFail)
     this.initial = this.#history.initial
   }
 

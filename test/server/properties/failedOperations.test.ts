@@ -10,6 +10,9 @@ import { simulate } from '../../../server/simulator/index.js'
 const kinds = [
   'linearizable',
   'sequentiallyConsistent',
+  'causallyConsistent',
+  'monotonicReads',
+  'readYourWrites',
   'readCommitted',
   'snapshotIsolation',
   'serializable',
@@ -40,9 +43,35 @@ test('nobody may see a write that fails', async () => {
     for (const value of [0, 1]) {
       const { verdict, trace } = (await check(reading(kind, value))).properties.it
       assert.equal(verdict, value === 0 ? 'holds' : 'violated', kind)
-      if (trace && kinds.indexOf(kind) > 1) assert.match(trace.text, /Aborted read/)
+      if (trace && kinds.indexOf(kind) >= kinds.indexOf('readCommitted')) assert.match(trace.text, /Aborted read/)
       const { count } = (await simulate(reading(kind, value), { duration: 10, runs: 1, threads: 1 })).properties.it
       assert.equal(count, value, kind)
     }
+  }
+})
+
+test('readYourWrites tells apart states that differ only in whether an open write was read', async () => {
+  const read = (value: number) => ({
+    actions: [invoke({ type: 'read' }, { process: 'reader' }), respond(value, { process: 'reader' })],
+  })
+  for (const failed of [false, true]) {
+    const machine = createMachine({
+      entry: invoke({ type: 'write', value: 1 }),
+      initial: 'open',
+      states: {
+        open: { on: { old: read(0), new: read(1), end: 'ended' } },
+        ended: { entry: respond(undefined, { failed }) },
+      },
+    })
+    const { verdict, statistics } = await check(
+      protocol({
+        name: 'A late failure',
+        nodes: { client: { machine } },
+        inputs: { client: ['old', 'new', 'end'].map((type) => ({ event: { type }, max: 'unbounded' as const })) },
+        properties: ({ readYourWrites }) => ({ it: readYourWrites(register(0)) }),
+      }),
+    )
+    assert.equal(verdict, failed ? 'violated' : 'holds')
+    if (!failed) assert.equal(statistics.distinct, 2, 'without a failure, reads add no states')
   }
 })
