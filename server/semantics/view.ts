@@ -1,9 +1,10 @@
 /** Global states as properties see them. */
 
-import type { AnyStateMachine, EventObject, StateValue } from 'xstate'
+import type { AnyMachineSnapshot, AnyStateMachine, EventObject, StateValue } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
 import { childViews } from './actors/childViews.js'
 import { actorsBeyondBound, type Tree, treeOf } from './actors/tree.js'
+import { everyOutcome } from './choices/everyOutcome.js'
 import { messagesView } from './environment/messagesView.js'
 import { heldIn } from './environment/midStep.js'
 import { slot } from './environment/surroundings.js'
@@ -269,9 +270,17 @@ class GlobalView {
   }
 }
 
-/** XState's `can`, for a node in a local state. A node that is down or has stopped takes no event. */
+/**
+ * XState's `can`, for a node in a local state. A node that is down or has stopped takes no event. If guards call
+ * `choose()`, one outcome that takes the event is enough.
+ */
 function canTake({ snapshot }: LocalState, event: EventObject): boolean {
   if (snapshot?.status !== 'active') return false
+  for (const { result } of everyOutcome(() => hasEffect(snapshot, event))) if (result) return true
+  return false
+}
+
+function hasEffect(snapshot: AnyMachineSnapshot, event: EventObject): boolean {
   try {
     return snapshot.can(event)
   } catch (thrown) {
