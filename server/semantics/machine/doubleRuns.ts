@@ -11,11 +11,16 @@ import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
 import { origin } from './guardFaults.js'
 import { MachineError, NondeterminismError } from './machineError.js'
+import type { AnyTransition } from './stateNode.js'
 
 export class DoubleRuns {
-  /** The first `twice` steps run twice. After that only one in 16 does, so that large models lose little time. */
+  /**
+   * The first `twice` steps run twice. After that, so that large models lose little time, only one in 16 does, and each
+   * that takes a transition for the first time.
+   */
   twice = 20_000
   #repeats = true
+  readonly #taken = new WeakSet<AnyTransition>()
 
   constructor(
     readonly values: CanonicalValues,
@@ -44,12 +49,20 @@ export class DoubleRuns {
         return this.doSame(one, other)
       }
       const step = findingConstants(() => this.#checked(this.values.forgotten ? inAnyOrder(run, doSame) : run()))
-      if (this.counts() && !isRepeated) this.compare(step, run(), where)
+      const isNew = this.#repeats && this.#noteTransitions(step)
+      if ((this.counts() || isNew) && !isRepeated) this.compare(step, run(), where)
       return step
     } catch (error) {
       if (error instanceof ProtocolError || error instanceof OrderMatters) throw error
       throw new MachineError(where(), origin(error))
     }
+  }
+
+  /** @returns whether one of the step's transitions is new. Fast paths only repeat those that have passed here. */
+  #noteTransitions({ transitions }: Step): boolean {
+    if (transitions.every((transition) => this.#taken.has(transition))) return false
+    for (const transition of transitions) this.#taken.add(transition)
+    return true
   }
 
   #checked(step: Step): Step {

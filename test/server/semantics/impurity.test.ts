@@ -148,3 +148,33 @@ suite('what a machine must not do', () => {
     assert.equal(verdict, 'holds')
   })
 })
+
+longTest('a transition that is first taken late in a search runs twice', async () => {
+  // Of two consecutive steps, at most one is in the sample that runs twice anyway.
+  for (const last of [21_000, 21_001]) {
+    const machine = createMachine({
+      context: { count: 0 },
+      initial: 'counting',
+      states: {
+        counting: {
+          on: {
+            go: [
+              {
+                guard: ({ context }) => context.count < last,
+                actions: assign({ count: ({ context }) => context.count + 1 }),
+              },
+              { target: 'done', actions: assign({ count: counterOutside }) },
+            ],
+          },
+        },
+        done: {},
+      },
+    })
+    const late = protocol({
+      name: 'Late',
+      nodes: { node: { machine } },
+      inputs: { node: [{ event: { type: 'go' }, max: 'unbounded' }] },
+    })
+    await assert.rejects(check(late, { threads: 1 }), /the same step gave two different results/)
+  }
+})
