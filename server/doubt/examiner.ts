@@ -8,6 +8,7 @@ import { plural } from '../wire/text/amounts.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { Leash } from './code/leash.js'
 import { firstViolated } from './firstViolated.js'
+import { joined } from './movedBounds.js'
 import { Mutator } from './mutants/mutator.js'
 import { allStatesIn } from './plan.js'
 import { runOf } from './runs.js'
@@ -43,6 +44,8 @@ export interface Result {
   readonly run?: readonly RunStep[]
   /** True if the violation needs more messages than `within` allows. */
   readonly needsMessages?: boolean
+  /** The changed comparisons of `within` that have admitted more states, if any. */
+  readonly bound?: string
   /** What the probes have reported. */
   readonly infected?: ReadonlySet<number>
 }
@@ -71,7 +74,8 @@ export class Examiner {
 
   async examine(task: Task): Promise<Result> {
     const leash = new Leash(now() + 1000 * (task.options.seconds ?? Number.POSITIVE_INFINITY) + graceMs)
-    const result = await this.#checked(task, leash).catch((error): Result => {
+    const widening = new Set<string>()
+    const result = await this.#checked(task, leash, widening).catch((error): Result => {
       // A RangeError means that a value has outgrown the engine's tables or the stack.
       if (!(isRefusal(error) || error instanceof RangeError || leash.limit)) throw error
       return {
@@ -85,19 +89,21 @@ export class Examiner {
     // A reduction that suits the original may be refused for the changed protocol, which is no mistake of it.
     if (result.outcome === 'throws' && typeof task.options.reductions === 'object')
       return this.examine({ ...task, options: { ...task.options, reductions: undefined } })
-    return result
+    return widening.size > 0 ? { ...result, bound: [...widening].sort().join(' or ') } : result
   }
 
   async #checked(
     { machines, variation, isAlone, isLifted, runs = [], options }: Task,
     { tick }: Leash,
+    widening: Set<string>,
   ): Promise<Result> {
     const { mutator } = this
     const varied = variation === undefined ? undefined : this.variations[variation]
+    const wider = varied?.moved && { within: joined(this.#protocol.within!, varied.moved, widening) }
     const original =
       varied && isAlone
         ? withOnlyFault(this.#protocol, varied.name)
-        : this.#protocol.with({ ...varied?.changes, name: this.#protocol.name })
+        : this.#protocol.with({ ...varied?.changes, ...wider, name: this.#protocol.name })
     const infected = new Set<number>()
     const mutant = typeof machines === 'number' ? mutator.mutants[machines] : undefined
     const protocol =

@@ -184,7 +184,7 @@ export class Inquiry {
   }
 
   #record(variation: number, result: Result): void {
-    const { name } = this.examiner.variations[variation]
+    const name = result.bound ?? this.examiner.variations[variation].name
     const { text, property, trace } = result
     const outcome = result.outcome === 'violated' ? 'breaks' : result.outcome === 'holds' ? 'holds' : 'undecided'
     this.varied.set(variation, {
@@ -205,7 +205,7 @@ export class Inquiry {
     const result = await this.#search(examine, index, states, bound)
     // Only a finite run can be tried on an original whose own search was cut.
     const isOwnFault = original.outcome === 'holds' || result.run || result.distinct === undefined
-    if (fails(result) && isOwnFault) this.fates.set(index, narrow(result, this.examiner.variations[bound].name))
+    if (fails(result) && isOwnFault) this.fates.set(index, narrow(result, result.bound ?? this.varied.get(bound)!.name))
   }
 }
 

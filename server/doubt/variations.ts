@@ -1,16 +1,15 @@
 /** Environments that allow a little more than the declared one: another kind of fault, or a bound raised by one. */
-import type { AnyNode } from 'acorn'
 import { nodesOf, type Protocol } from '../../protocols/model/index.js'
-import { childrenOf, clockOf } from '../semantics/index.js'
-import { copyOf, type Rewrite, writtenText } from './code/copy.js'
-import { type Code, CodeGraph } from './code/graph.js'
-import { descendantsOf } from './code/syntax.js'
+import { clockOf } from '../semantics/index.js'
+import { type MovedBound, movedBounds } from './movedBounds.js'
 
 export interface Variation {
   readonly kind: 'fault' | 'bound'
   readonly name: string
   /** Argument of `protocol.with`. */
   readonly changes: object
+  /** Bounds that are joined to `within` by "or". */
+  readonly moved?: readonly MovedBound[]
 }
 
 export const variationsOf = (protocol: Protocol): Variation[] => [
@@ -92,41 +91,11 @@ function largerBudgets({ inputs, timers, network, faults, membership, growing }:
   return all
 }
 
-/** Relaxes each constant that `within` compares with. A `within` that has none is dropped. */
+/** Moves each constant that `within` compares with. A `within` that has none is dropped. */
 function widerWithin({ within }: Protocol): Variation[] {
   if (!within) return []
-  const graph = new CodeGraph(within)
-  const raised = graph.codeIn(within).flatMap((code) =>
-    descendantsOf(code.node).flatMap((node): Variation[] => {
-      if (node.type !== 'BinaryExpression' || !/^[<>]=?$/.test(node.operator)) return []
-      const limit = [node.right, node.left].find((side) => typeof constantOf(side, code) === 'number')
-      if (!limit) return []
-      const isFromBelow = node.operator.startsWith('>') === (limit === node.right)
-      const isLowerBound = isFromBelow && code === graph.parts.get(within)!.code && demandsOf(code.node).includes(node)
-      const value = String(Number(constantOf(limit, code)) + (isLowerBound ? -1 : 1))
-      const wider = copyOf(within, graph, { rewrites: new Map<AnyNode, Rewrite>([[limit, () => value]]) })
-      const name = [node.left, node.right]
-        .map((side) => (side === limit ? value : writtenText(code, side)))
-        .join(` ${node.operator} `)
-      return [{ kind: 'bound', name, changes: { within: wider } }]
-    }),
+  const all = movedBounds(within).map(
+    (moved): Variation => ({ kind: 'bound', name: moved[0].name, changes: {}, moved }),
   )
-  return raised.length > 0 ? raised : [{ kind: 'bound', name: 'no `within`', changes: { within: undefined } }]
-}
-
-/** The conditions whose truth can only help to make a function true. */
-function demandsOf(node: AnyNode): AnyNode[] {
-  if ('params' in node) return demandsOf(node.body)
-  if (node.type === 'CallExpression')
-    return /^(every|some)$/.test(Object(node.callee).property?.name) ? node.arguments.flatMap(demandsOf) : []
-  return /^(LogicalExpression|BlockStatement|ReturnStatement)$/.test(node.type)
-    ? childrenOf(node).flatMap(demandsOf)
-    : [node]
-}
-
-function constantOf(node: AnyNode, code: Code): unknown {
-  if (node.type === 'Literal') return node.value
-  if (node.type === 'Identifier') return code.variables.get(node.name)
-  if (node.type !== 'MemberExpression' || node.computed || node.property.type !== 'Identifier') return undefined
-  return Object(constantOf(node.object, code))[node.property.name]
+  return all.length > 0 ? all : [{ kind: 'bound', name: 'no `within`', changes: { within: undefined } }]
 }

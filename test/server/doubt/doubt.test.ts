@@ -320,18 +320,24 @@ test('a check that ends at its witness calls no guard never false', async () => 
   assert.equal(mutants.find(({ name }) => name === withoutRoom)?.text, 'Everything still holds.')
 })
 
-test('a lower bound is lowered, and an upper one is raised however it is written', () => {
-  const tank = tankOf(machine).with({
-    within: ({
-      tank: [
-        {
-          context: { n },
-        },
-      ],
-    }) => 5 - n >= 4 && !(n > 7) && 8 >= n,
-  })
-  const bounds = new Examiner(tank).variations.filter(({ kind }) => kind === 'bound').map(({ name }) => name)
-  assert.deepEqual(bounds, ['5 - n >= 3', 'n > 8', '9 >= n', 'inputs.tank[0].max: 4'])
+test('a bound is widened however it is written', async () => {
+  const bounds: Record<string, (n: number) => boolean> = {
+    '5 - n >= 2': (n) => 5 - n >= 3,
+    '5 - n < 2': (n) => !(5 - n < 3),
+    'n > 3': (n) => !(n > 2),
+    '3 >= n': (n) => 2 >= n,
+    '-n >= -3': (n) => -n >= -2,
+  }
+  for (const [name, isInside] of Object.entries(bounds)) {
+    const tank = tankOf(machineOf({ actions: 'increment' }), 'unbounded' as never).with({
+      within: ({ tank }) => isInside(tank[0].context.n),
+    })
+    const report = await doubt(tank, { ...mutantsOnly, wider: true })
+    assert.deepEqual(
+      report.bounds.map((bound) => [bound.name, bound.outcome]),
+      [[name, 'breaks']],
+    )
+  }
 })
 
 test('an action that runs only beyond the bound is tried there', async () => {
