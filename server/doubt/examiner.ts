@@ -1,7 +1,7 @@
 /** Checks one changed protocol at a time. Tasks and results are plain data, so that any thread can take them. */
 import { type Protocol, ProtocolError, type RunStep } from '../../protocols/model/index.js'
 import { type CheckOptions, checkWith } from '../checker/index.js'
-import { ImpureError, now } from '../semantics/index.js'
+import { ImpureError, now, showsBug } from '../semantics/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckReport } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
@@ -31,7 +31,8 @@ export interface Task {
 }
 
 export interface Result {
-  readonly outcome: 'holds' | 'violated' | 'throws' | 'undecided'
+  /** `refused`: the checker cannot model the changed protocol, which may well be correct. */
+  readonly outcome: 'holds' | 'violated' | 'throws' | 'refused' | 'undecided'
   readonly text: string
   /** Number of states; `undefined` if there was no search. */
   readonly distinct?: number
@@ -78,16 +79,14 @@ export class Examiner {
     const result = await this.#checked(task, leash, widening).catch((error): Result => {
       // A RangeError means that a value has outgrown the engine's tables or the stack.
       if (!(isRefusal(error) || error instanceof RangeError || leash.limit)) throw error
-      return {
-        outcome: isRefusal(error) ? 'throws' : 'undecided',
-        text: error.message.split('\n')[0],
-        distinct: 0,
-      }
+      const [text] = error.message.split('\n')
+      if (!isRefusal(error)) return { outcome: 'undecided', text, distinct: 0 }
+      return { outcome: showsBug(error) ? 'throws' : 'refused', text, distinct: 0 }
     })
     if (leash.limit)
       return leash.limit === 'seconds' ? outOfTime : { outcome: 'undecided', text: 'Its values outgrow the memory.' }
     // A reduction that suits the original may be refused for the changed protocol, which is no mistake of it.
-    if (result.outcome === 'throws' && typeof task.options.reductions === 'object')
+    if (['throws', 'refused'].includes(result.outcome) && typeof task.options.reductions === 'object')
       return this.examine({ ...task, options: { ...task.options, reductions: undefined } })
     return widening.size > 0 ? { ...result, bound: [...widening].sort().join(' or ') } : result
   }

@@ -205,11 +205,13 @@ export class Inquiry {
     const result = await this.#search(examine, index, states, bound)
     // Only a finite run can be tried on an original whose own search was cut.
     const isOwnFault = original.outcome === 'holds' || result.run || result.distinct === undefined
-    if (fails(result) && isOwnFault) this.fates.set(index, narrow(result, result.bound ?? this.varied.get(bound)!.name))
+    if (kills(result) && isOwnFault) this.fates.set(index, narrow(result, result.bound ?? this.varied.get(bound)!.name))
   }
 }
 
-const fails = ({ outcome }: Result): boolean => outcome === 'violated' || outcome === 'throws'
+const kills = ({ outcome }: Result): boolean => outcome === 'violated' || outcome === 'throws'
+
+const fails = (result: Result): boolean => kills(result) || result.outcome === 'refused'
 
 const narrow = ({ text, property }: Result, raise: string): Fate => ({
   outcome: 'narrow',
@@ -221,7 +223,7 @@ const narrow = ({ text, property }: Result, raise: string): Fate => ({
 function fateOf(result: Result): Fate {
   const { outcome, text, property } = result
   if (result.needsMessages) return narrow(result, 'more messages than `within` allows')
-  if (fails(result)) return { outcome: 'killed', text, ...(property !== undefined && { property }) }
+  if (kills(result)) return { outcome: 'killed', text, ...(property !== undefined && { property }) }
   return { outcome: outcome === 'holds' ? 'survived' : 'undecided', text }
 }
 

@@ -11,7 +11,7 @@ import {
   type MachineContext,
   sendTo,
 } from 'xstate'
-import { refusal } from '../refusal.js'
+import { bug, refusal } from '../refusal.js'
 import { type Args, type Expression, evaluated, type KitAction, madeBy, type Needs, type Params } from './action.js'
 
 /** Name of a node: its role and a number from 1, such as `server2`. */
@@ -39,7 +39,7 @@ type Sent = EventObject | { readonly type: string; readonly [field: string]: unk
  */
 function peer(args: Args, to: NodeId) {
   const actor = args.system.get(to)
-  if (!actor) throw refusal(new Error(`There is no node "${to}" to send to.`))
+  if (!actor) throw refusal(bug(new Error(`There is no node "${to}" to send to.`)))
   return actor
 }
 
@@ -148,9 +148,11 @@ export function reply<
   const sender = ({ event }: { event: { type: string; from?: NodeId } }): NodeId => {
     if (event.from === undefined) {
       throw refusal(
-        new Error(
-          `reply() cannot answer "${event.type}", because this event has no sender: only messages have one. (Under createActor, ` +
-            'only an actor with a systemId is named as the sender of its messages.)',
+        bug(
+          new Error(
+            `reply() cannot answer "${event.type}", because this event has no sender: only messages have one. (Under createActor, ` +
+              'only an actor with a systemId is named as the sender of its messages.)',
+          ),
         ),
       )
     }
@@ -252,7 +254,7 @@ function receiversOf(args: Args, names: Receivers): readonly NodeId[] {
     if (system.get(name)) return [name]
     const members: NodeId[] = []
     while (system.get(`${name}${members.length + 1}`)) members.push(`${name}${members.length + 1}`)
-    if (members.length === 0) throw refusal(new Error(`There is no node or role "${name}" to send to.`))
+    if (members.length === 0) throw refusal(bug(new Error(`There is no node or role "${name}" to send to.`)))
     return members
   })
   return [...new Set(ids)].filter((id) => id !== own)

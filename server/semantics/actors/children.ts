@@ -5,6 +5,7 @@
 
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import type { NodeId } from '../../../protocols/model/index.js'
+import { bug } from '../../../protocols/model/refusal.js'
 import { number } from '../../wire/text/amounts.js'
 import { stateNodes } from '../coverage.js'
 import { origin } from '../machine/guardFaults.js'
@@ -135,7 +136,7 @@ export class Children {
       this.#failed.push([sender, error])
     }
     if (++this.relays > maxRelays) {
-      this.#refused ??= { error: new ImpureError(`it does not stop: its actors go on sending "${given.type}".`) }
+      this.#refused ??= { error: bug(new ImpureError(`it does not stop: its actors go on sending "${given.type}".`)) }
     }
     if (this.#refused) return undefined
     const isEnd = sender && given.type.startsWith('xstate.done.actor.')

@@ -5,6 +5,7 @@
 
 import type { AnyStateMachine, EventObject } from 'xstate'
 import { type NodeId, orderOf } from '../../../protocols/model/index.js'
+import { bug } from '../../../protocols/model/refusal.js'
 import { countMicrostep } from '../machine/olderXState.js'
 import type { AnyTransition } from '../machine/stateNode.js'
 import { afterTheEnd, cancelTimer, type Pending, setTimer, type Timer } from '../timers/timers.js'
@@ -125,7 +126,8 @@ export class NodeSystem {
       ...this.root,
       relay: (source, target, event) => this.#relay(source, target, event),
       send: (to, event) => {
-        if (!this.ids.includes(to)) throw new ImpureError(`"${event.type}" calls "${to}", but there is no such node.`)
+        if (!this.ids.includes(to))
+          throw bug(new ImpureError(`"${event.type}" calls "${to}", but there is no such node.`))
         if (to === this.root.self.id) throw new ImpureError(`"${event.type}" calls its own node. Call another one.`)
         this.#send(to, event)
       },

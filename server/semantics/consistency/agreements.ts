@@ -1,5 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { unexplained } from '../linearizability/linearizations.js'
+import { nothingOpen, unexplained } from '../linearizability/linearizations.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { finalStates, isResultIn } from './finalStates.js'
 
@@ -117,7 +117,7 @@ export class Agreements {
   #waitingOf(state: number, process: string): number {
     const operation = this.#states[state].waiting.get(process)
     if (operation !== undefined) return operation
-    throw new ProtocolError(`${process} responds, but has no open operation: emit its invocation first.`)
+    throw nothingOpen(process)
   }
 
   /**

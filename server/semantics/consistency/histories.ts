@@ -1,5 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { unexplained } from '../linearizability/linearizations.js'
+import { nothingOpen, unexplained } from '../linearizability/linearizations.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { accessesOf } from './accesses.js'
 import { judges, type Timeless } from './judges.js'
@@ -70,8 +70,7 @@ export class Histories {
   /** @param entriesOf what remains of the waiting operation */
   #ended(state: number, process: string, entriesOf: (operation: number) => Entry[]): number {
     const { past, waiting: operation } = this.#sessionOf(state, process)
-    if (operation === undefined)
-      throw new ProtocolError(`${process} responds, but has no open operation: emit its invocation first.`)
+    if (operation === undefined) throw nothingOpen(process)
     const answered = [...past, ...entriesOf(operation)]
     const operations = this.#with(state, { process, past: answered, waiting: undefined }).flatMap(operationsOf)
     const isKept = judges[this.promise](this.sequential, operations, { left: mostWork })

@@ -1,4 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { bug } from '../../../protocols/model/refusal.js'
 import type { Sequential } from './sequential.js'
 
 /** State of a history that violates its consistency model. Later operations cannot repair it. */
@@ -111,7 +112,7 @@ export class Linearizations {
     if (state === unexplained) return state
     const parts = this.#states[state]
     const at = parts.findIndex(({ waiting }) => waiting.some((other) => other.process === process))
-    if (at < 0) throw new ProtocolError(`${process} responds, but has no open operation: emit its invocation first.`)
+    if (at < 0) throw nothingOpen(process)
     const { key, waiting, possible } = parts[at]
     const place = waiting.findIndex((other) => other.process === process)
     const foreseen = possible
@@ -265,3 +266,7 @@ function contains(larger: readonly number[], smaller: readonly number[]): boolea
   for (const item of larger) if (at < smaller.length && smaller[at] === item) at++
   return at === smaller.length
 }
+
+/** The error for a response without an invocation. */
+export const nothingOpen = (process: string): ProtocolError =>
+  bug(new ProtocolError(`${process} responds, but has no open operation: emit its invocation first.`))

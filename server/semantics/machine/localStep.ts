@@ -7,6 +7,7 @@
 
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import { isSync, type NodeId, type NodeInput, type Role } from '../../../protocols/model/index.js'
+import { bug } from '../../../protocols/model/refusal.js'
 import { number } from '../../wire/text/amounts.js'
 import { clockStart } from '../../wire/text/times.js'
 import { durableCopy, noteChanged, withCopies } from '../actors/changeable.js'
@@ -444,10 +445,12 @@ export class LocalStepper {
 
   #endless(): Error {
     const last = this.#system.transitions.at(-1)
-    return new ImpureError(
-      `it does not stop: one event caused more than ${number(this.#most)} microsteps` +
-        `${last ? `, the last of them "${transitionText(last)}"` : ''}. ` +
-        'If they do end, allow more microsteps in the machine: options: { maxIterations: 1_000_000 }.',
+    return bug(
+      new ImpureError(
+        `it does not stop: one event caused more than ${number(this.#most)} microsteps` +
+          `${last ? `, the last of them "${transitionText(last)}"` : ''}. ` +
+          'If they do end, allow more microsteps in the machine: options: { maxIterations: 1_000_000 }.',
+      ),
     )
   }
 }

@@ -285,14 +285,29 @@ test('a copy that behaves differently is refused', async () => {
   await assert.rejects(doubt(tankOf(machineOf({ guard, actions: 'increment' })), mutantsOnly), /1 state instead of 3/)
 })
 
-test('a mutant that tries to write a file is killed, and the doubt goes on', async () => {
+test('a mutant that tries to write a file is undecided, and the doubt goes on', async () => {
   const file = join(tmpdir(), `doubt-${process.pid}`)
   const actions = assign(() => {
     writeFileSync(file, '')
     return {}
   })
   const all = outcomes(await doubt(tankOf(machineOf({ guard: () => false, actions })), mutantsOnly))
-  assert.deepEqual([all['tank: any state on add without its guard'], existsSync(file)], ['killed', false])
+  assert.deepEqual([all['tank: any state on add without its guard'], existsSync(file)], ['undecided', false])
+})
+
+longTest('a mutant is killed by its own bug, but not by what the checker cannot model', async () => {
+  const cases = [
+    [assign(() => ({ coupons: new Set([{}, {}]) })), 'undecided'],
+    [assign(() => ({ n: Math.random() })), 'undecided'],
+    [assign(() => ({ callback: () => 1 })), 'undecided'],
+    [assign(({ context }) => ({ n: context.missing.n })), 'killed'],
+    [send('nobody1', { type: 'add' }), 'killed'],
+    [raise({ type: 'add' }), 'killed'],
+  ] as const
+  for (const [index, [actions, outcome]] of cases.entries()) {
+    const all = outcomes(await doubt(tankOf(machineOf({ guard: () => false, actions })), mutantsOnly))
+    assert.equal(all['tank: any state on add without its guard'], outcome, `case ${index}`)
+  }
 })
 
 test('an action that `effects` or `timers` names is left out at one site, and the names stay valid', async () => {
