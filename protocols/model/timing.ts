@@ -64,8 +64,8 @@ interface Bounds {
   /**
    * Unit of time, in whole milliseconds. Default: the greatest common divisor of `delta`, of `skew`, of all delays that
    * are numbers in the machines or in `delays`, and of their errors by the drift, if these make the tick at most ten
-   * times shorter. A computed delay must be a whole number of ticks. A check goes on with finer ticks where this one
-   * could hide a violation.
+   * times shorter. If a step sets a delay that the default does not divide, a check begins again with their common
+   * divisor. It also goes on with finer ticks where this one could hide a violation.
    */
   readonly tick?: number
   /**

@@ -11,7 +11,17 @@ import {
   type RunStepKind,
 } from '../../protocols/model/index.js'
 import { withImpliedProperty } from '../properties/index.js'
-import { isNameOfHeld, Model, now, placed, pure, refuseUnknownOrder, withTick } from '../semantics/index.js'
+import {
+  type Fitted,
+  isNameOfHeld,
+  Model,
+  now,
+  placed,
+  pure,
+  refuseUnknownOrder,
+  TickTooLong,
+  withTick,
+} from '../semantics/index.js'
 import type { SystemLog } from '../wire/log.js'
 import type { CheckReport, PropertyReport, Verdict } from '../wire/report.js'
 import { explains, taken, type Written } from './claims.js'
@@ -116,7 +126,7 @@ function tickIn({ entries }: SystemLog): number | undefined {
 
 /** A run or log to follow, with its options. */
 interface Task extends Written {
-  readonly protocol: Protocol
+  readonly protocol: Fitted
   readonly contentOf: (model: Model) => LogContent
   /** Total number of entries, including those that are irrelevant to the protocol. */
   readonly written: number
@@ -152,10 +162,22 @@ async function modelFor(task: Task): Promise<Model> {
     await inSlices(runs.follow(steps.length), task.signal)
     if (runs.count === steps.length) return model
   }
-  return new Model(withImpliedProperty(task.protocol.with({ faults: { crash: { midStep: false } } })))
+  const { fittedTick } = task.protocol
+  const whole: Fitted = { ...task.protocol.with({ faults: { crash: { midStep: false } } }), fittedTick }
+  return new Model(withImpliedProperty(whole))
 }
 
+/** Like a check, begins again with a finer tick if a delay needs one. */
 async function judged(task: Task): Promise<CheckReport> {
+  try {
+    return await judgedWithTick(task)
+  } catch (error) {
+    if (!(error instanceof TickTooLong)) throw error
+    return judged({ ...task, protocol: { ...task.protocol, fittedTick: error.tick } })
+  }
+}
+
+async function judgedWithTick(task: Task): Promise<CheckReport> {
   const { protocol, expect, name, file, signal } = task
   const started = now()
   const model = await modelFor(task)

@@ -4,20 +4,21 @@
  */
 import type { Protocol } from '../../protocols/model/index.js'
 import { impliedName, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
-import type { Model, Observed } from '../semantics/index.js'
+import type { Fitted, Model, Observed } from '../semantics/index.js'
 
 /**
  * - `error`: a node stops with an error.
  * - `excess`: a node has more live children than it may.
  * - `failure`: an operation fails, so `readYourWrites` has to remember which open writes were read.
+ * - a number: a timer needs a tick of this many milliseconds, which is finer than the default.
  */
-export type Incident = 'error' | 'excess' | 'failure'
+export type Incident = 'error' | 'excess' | 'failure' | number
 
 /**
  * A protocol that says whether its search handles node errors and excess children. Without `preparedFor`, a search
  * ignores both.
  */
-interface Prepared extends Observed {
+interface Prepared extends Observed, Fitted {
   readonly preparedFor?: readonly Incident[]
   /** The protocol without the additions that handle node errors and excess children. */
   readonly unprepared?: Protocol
@@ -36,8 +37,11 @@ export function prepared(protocol: Protocol, declared: Protocol, incidents: read
   const judged = incidents.includes('error') ? withImpliedProperty(protocol, declared) : protocol
   const bounded = incidents.includes('excess') ? withBoundOnChildren(judged) : judged
   const preparedFor = united(incidents, impliedName(declared) === undefined ? ['error'] : [])
+  const ticks = incidents.filter((incident) => typeof incident === 'number')
+  const fittedTick = ticks.length > 0 ? Math.min(...ticks) : undefined
   return {
     ...bounded,
+    fittedTick,
     preparedFor,
     unprepared: protocol,
     isWithoutFailures: !incidents.includes('failure'),

@@ -101,8 +101,8 @@ export {
   vectorsOf,
 } from './stateSpace.js'
 export { Successors } from './successors.js'
-export { clockOf, firstRange } from './timers/clock.js'
-export { coarsestTick, greatestCommonDivisor, withTick } from './timers/defaultTick.js'
+export { clockOf, firstRange, TickTooLong } from './timers/clock.js'
+export { coarsestTick, type Fitted, greatestCommonDivisor, withTick } from './timers/defaultTick.js'
 export { clockTimes, driftOf } from './timers/drift.js'
 export { clockLooks, clockReads, needsClocks } from './timers/nodeClock.js'
 export { anyTime, computedRange } from './timers/randomDelays.js'

@@ -1,6 +1,7 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import { impliedName } from '../../properties/index.js'
 import { type Incident, NewIncident, prepared } from '../../search/index.js'
+import { TickTooLong } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import { only } from '../only.js'
 import { withProperties } from '../report.js'
@@ -21,8 +22,9 @@ export async function withIncidents(
     try {
       return withoutUnviolated(await check(prepared(only(declared, names), declared, incidents)), impliedName(declared))
     } catch (error) {
-      if (!(error instanceof NewIncident)) throw error
-      incidents = error.incidents
+      if (error instanceof NewIncident) incidents = error.incidents
+      else if (error instanceof TickTooLong && !incidents.includes(error.tick)) incidents = [...incidents, error.tick]
+      else throw error
     }
   }
 }

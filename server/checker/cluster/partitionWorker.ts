@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type CheckOptions, judgesSuccessors, Partition } from '../../search/index.js'
-import { Model, NotPlainError, now, OrderMatters, pure, Slices } from '../../semantics/index.js'
+import { Model, NotPlainError, now, OrderMatters, pure, Slices, TickTooLong } from '../../semantics/index.js'
 import { neverTrueConditions } from '../../traces/index.js'
 import { gapsOf } from '../actors/gaps.js'
 import { answersTo } from './answers.js'
@@ -213,13 +213,15 @@ class LevelWork {
   }
 }
 
-const faultOf = ({ message, stack, cause }: ProtocolError): Fault => ({
-  message,
-  stack: cause instanceof Error && !(cause instanceof NotPlainError) ? stack : undefined,
+const faultOf = (error: ProtocolError): Fault => ({
+  message: error.message,
+  stack: error.cause instanceof Error && !(error.cause instanceof NotPlainError) ? error.stack : undefined,
+  ...(error instanceof TickTooLong && { tick: error.tick }),
 })
 
 /** The error that a {@link Fault} stands for. */
-export function errorOf({ message, stack }: Fault): ProtocolError {
+export function errorOf({ message, stack, tick }: Fault): ProtocolError {
+  if (tick) return new TickTooLong(message, tick)
   // Only an error with a cause keeps its frames: see `placed`.
   const error = new ProtocolError(message, stack === undefined ? undefined : { cause: new Error(message) })
   if (stack !== undefined) error.stack = stack

@@ -104,6 +104,8 @@ export interface Fault {
   readonly message: string
   /** Stack of the author's function; `undefined` if none has failed. */
   readonly stack: string | undefined
+  /** A finer tick with which the check can begin again, in milliseconds. */
+  readonly tick?: number
 }
 
 /** Result of receiving the states of a level, or of expanding them. */

@@ -6,7 +6,7 @@ import {
   ProtocolError,
   type Timing,
 } from '../../../protocols/model/index.js'
-import { defaultTick, tolerance } from './defaultTick.js'
+import { defaultTick, greatestCommonDivisor, tolerance } from './defaultTick.js'
 import { driftOf, type Range, realTimes } from './drift.js'
 import { anyTime, computedRange } from './randomDelays.js'
 import { Ways } from './ways.js'
@@ -47,6 +47,16 @@ export const namedDelays = ({ delays }: Protocol): Record<string, number> =>
       typeof delay === 'number' ? delay : firstRange + index,
     ]),
   )
+
+/** A step sets a delay that the default tick does not divide. Whoever can begin again does so with `tick`. */
+export class TickTooLong extends ProtocolError {
+  constructor(
+    message: string,
+    readonly tick: number,
+  ) {
+    super(message)
+  }
+}
 
 export class Clock {
   /** Length of a tick, in milliseconds. */
@@ -105,13 +115,14 @@ export class Clock {
   }
 
   #check({ id }: NodeOfRole, timer: string, delay: number): void {
-    const fail = (fault: string) => {
-      throw new ProtocolError(`${id} sets timer "${timer}" to ${delay} ms, ${fault}`)
-    }
-    if (!(delay >= 0)) fail('which is not a delay: use 0 or more milliseconds.')
-    if (delay % this.tick !== 0) {
-      fail(`which is not a multiple of the tick of ${this.tick} ms: choose a tick that divides it.`)
-    }
+    if (delay >= 0 && delay % this.tick === 0) return
+    const setting = `${id} sets timer "${timer}" to ${delay} ms`
+    if (!(delay >= 0)) throw new ProtocolError(`${setting}, which is not a delay: use 0 or more milliseconds.`)
+    if (!Number.isInteger(delay))
+      throw new ProtocolError(`${setting}, but ticks are whole milliseconds: round the delay.`)
+    const message = `${setting}, which is not a multiple of the tick of ${this.tick} ms: choose a tick that divides it.`
+    if (this.timing.tick !== undefined) throw new ProtocolError(message)
+    throw new TickTooLong(message, greatestCommonDivisor(this.tick, delay))
   }
 }
 

@@ -10,12 +10,19 @@ export const tolerance = 1e-6
 /** Largest factor by which the default tick becomes finer for drifting clocks. A finer tick makes a check longer. */
 const maxRefinementFactor = 10
 
+/** A protocol whose default tick may have been too long for a delay that a step has set. */
+export interface Fitted extends Protocol {
+  /** Replaces the default tick, and divides it. */
+  readonly fittedTick?: number
+}
+
 /**
  * Default length of a tick: the greatest common divisor of delta, the skew and all known delays. If clocks drift, the
  * error of each delay is included, so that rounding adds little, provided that these errors are whole milliseconds and
  * make the tick at most {@link maxRefinementFactor} times finer.
  */
-export function defaultTick(protocol: Protocol, timing: Exclude<Timing, Asynchronous>): number {
+export function defaultTick(protocol: Fitted, timing: Exclude<Timing, Asynchronous>): number {
+  if (protocol.fittedTick) return coarsestTick(protocol, timing)
   const { drift = 0 } = timing
   const delays = knownDelays(protocol)
   const coarse = coarsestTick(protocol, timing) || 1
@@ -27,8 +34,8 @@ export function defaultTick(protocol: Protocol, timing: Exclude<Timing, Asynchro
 }
 
 /** Greatest common divisor of delta, the skew and all known delays; 0 if they are all 0. */
-export const coarsestTick = (protocol: Protocol, { delta, skew = 0 }: Exclude<Timing, Asynchronous>): number =>
-  [delta, skew, ...knownDelays(protocol)].reduce(greatestCommonDivisor, 0)
+export const coarsestTick = (protocol: Fitted, { delta, skew = 0 }: Exclude<Timing, Asynchronous>): number =>
+  [delta, skew, ...knownDelays(protocol)].reduce(greatestCommonDivisor, protocol.fittedTick ?? 0)
 
 /**
  * The protocol with a finer tick, under the same name. Returned unchanged if it is asynchronous, or if `tick` does not

@@ -142,7 +142,7 @@ test('a delay is computed when its timer is set', async () => {
   const patient = protocol({ name: 'patient', nodes: { clock: { machine } }, timing: synchronous({ delta: 10 }) })
   // 2, 1 and 0 ticks left, and done.
   assert.deepEqual(await sizes(patient), { distinct: 4, generated: 4, depth: 4 })
-  const coarse = patient.with({ timing: synchronous({ delta: 50 }) })
+  const coarse = patient.with({ timing: synchronous({ delta: 50, tick: 50 }) })
   await assert.rejects(check(coarse), {
     message:
       'clock1 sets timer "growing" to 20 ms, which is not a multiple of the tick of 50 ms: choose a tick that divides it.',

@@ -177,7 +177,7 @@ longTest('a cluster and a continued check agree with one machine', async () => {
     assertSame(await machines.check(failing, {}), alone)
     const stop = new AbortController()
     const cluster = { folder: 'kept' }
-    const before = ({ incidents, parcels }: { incidents: readonly string[]; parcels: readonly unknown[] }) => {
+    const before = ({ incidents, parcels }: { incidents: readonly unknown[]; parcels: readonly unknown[] }) => {
       if (incidents.length > 0 && parcels.length === 5) stop.abort()
     }
     const cut = await machines.check(failing, { cluster, signal: stop.signal }, { before })
