@@ -34,12 +34,17 @@ export abstract class MaskedStep {
     let context = before
     for (const step of codePath) {
       if ('guard' in step) step.guard(this.given(context), undefined)
-      else if ('resolve' in step.action) context = this.#act(step.action as unknown as Builtin, step.snapshot, context)
+      else context = this.#act(step.action as unknown as Builtin, step.snapshot, context)
     }
     return context
   }
 
   #act(action: Builtin, snapshot: object | undefined, context: object): object {
+    if (!Object.hasOwn(action, 'resolve')) {
+      // A plain action may end the run by throwing. The executor decides whether it is safe to call.
+      this.scope.actionExecutor({ type: '', info: this.given(context), params: undefined, exec: action } as never)
+      return context
+    }
     if (action.type === 'xstate.assign') return this.assigned(action.assignment!, context)
     const given = this.given(context)
     const seen = { ...snapshot, context: given.context }
@@ -72,10 +77,18 @@ export function passes(
   const codePath = codePathOf(model, local, event)
   if (!codePath) return false
   const { node, context } = model.localStates.all[local]
+  const along = (scope: AnyActorScope, questions: CodePath, before: object) => blindfold(scope).along(questions, before)
+  return isBlind(() => model.nodes[node].stepper.ask(along, codePath, context, event.event) !== undefined)
+}
+
+/** Reads of hidden parts are counted, because the user's code may catch the error. */
+let hiddenReads = 0
+
+/** Does `run` return true, without throwing and without reading a hidden part? */
+export function isBlind(run: () => boolean): boolean {
+  const before = hiddenReads
   try {
-    const along = (scope: AnyActorScope, questions: CodePath, before: object) =>
-      blindfold(scope).along(questions, before)
-    return model.nodes[node].stepper.ask(along, codePath, context, event.event) !== undefined
+    return run() && hiddenReads === before
   } catch {
     return false
   }
@@ -85,11 +98,11 @@ export function passes(
 export const without = <T extends object>(whole: T, parts: ReadonlySet<string>): T =>
   new Proxy(whole, {
     get(target, key) {
-      if (parts.has(String(key))) throw dependent
+      if (parts.has(String(key))) refuse()
       return Reflect.get(target, key)
     },
     has(target, key) {
-      if (parts.has(String(key))) throw dependent
+      if (parts.has(String(key))) refuse()
       return Reflect.has(target, key)
     },
     ownKeys: refuse,
@@ -99,6 +112,7 @@ export const without = <T extends object>(whole: T, parts: ReadonlySet<string>):
 export const dependent = new Error('The step depends on a part that is hidden.')
 
 export const refuse = () => {
+  hiddenReads++
   throw dependent
 }
 

@@ -4,7 +4,7 @@ import { type Model, pure, Views } from '../../../semantics/index.js'
 import { Random } from '../../random.js'
 import { watchedNode, withNodes } from '../../reductions/partialOrder/notedViews.js'
 import type { Search } from '../../search.js'
-import { type Assignment, type Hidden, MaskedStep, passes, refuse } from '../growth/blindfold.js'
+import { type Assignment, type Hidden, isBlind, MaskedStep, passes, refuse } from '../growth/blindfold.js'
 import { type LocalEvent, localEventOf } from '../growth/localEvents.js'
 
 /** Number of states whose steps are run, and largest number of these steps. */
@@ -125,15 +125,13 @@ export class Readers {
   #arePredicatesBlind(part: PartName): boolean {
     return this.#states.every(({ configuration, network }) => {
       const state = this.#hiding(this.#views.of(configuration, network), part)
-      return this.#predicates.every((predicate) => {
-        try {
+      return this.#predicates.every((predicate) =>
+        isBlind(() => {
           // A property of steps gets two states.
           predicate(state, state, {})
           return true
-        } catch {
-          return false
-        }
-      })
+        }),
+      )
     })
   }
 

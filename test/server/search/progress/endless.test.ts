@@ -159,3 +159,31 @@ test('lies are no proof of endless growth, because none is sent again while it i
   const model = of({ liar: { machine }, server: { machine } }, { faults: { byzantine: { nodes: ['liar'], messages } } })
   assert.equal((await check(model, { states: 2000 })).growing?.endless, undefined)
 })
+
+test('a value counts as read if a helper catches errors, or if a plain action reads it', async () => {
+  type Given = { context: { count: number } }
+  const isSmall = ({ context }: Given) => {
+    try {
+      return context.count < 200
+    } catch {
+      return true
+    }
+  }
+  const assertSmall = ({ context }: Given) => {
+    if (context.count >= 200) throw new Error('Too large.')
+  }
+  const throwing = setup({ types: {} as Given }).createMachine({
+    context: { count: 0 },
+    initial: 'on',
+    states: {
+      on: {
+        entry: assertSmall,
+        after: { 10: { target: 'on', reenter: true, actions: assign({ count: ({ context }) => context.count + 1 }) } },
+      },
+    },
+  })
+  for (const machine of [beating(({ context }) => context.count + 1, isSmall), throwing]) {
+    const { growing } = await check(of({ node: { machine } }), { states: 80 })
+    assert.deepEqual([growing?.of, growing?.endless], ['count of node', undefined])
+  }
+})
