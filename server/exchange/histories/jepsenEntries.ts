@@ -1,8 +1,10 @@
 /** Reads the entries of a Jepsen history line by line: maps of EDN, objects of JSON, or the columns of a text. */
-import { parseEDNString } from 'edn-data'
+import { checkLevels } from '../logs/limits.js'
 import { LogError, parsed } from '../logs/logError.js'
+import { closers, isTag, readEdn, stringEnd, tokenPattern } from './edn.js'
+import { nameIn } from './ednValues.js'
 
-/** An entry of a history, with Jepsen's field names. */
+/** An entry of a history, with Jepsen's field names. Keywords in `process`, `type` and `f` are strings. */
 export interface JepsenEntry {
   /** Line on which the entry begins, from 1. */
   readonly line: number
@@ -15,29 +17,27 @@ const logPrefix = /^.*?\bjepsen\.[\w.-]+\s*[-:]?(?=\s)/
 const clientLine = /^\s*(?:\d+\s+:|\w[\w.-]*(?:\s+:|\s*\t)(?:invoke|ok|fail|info)(?:\s|$))/
 /** The columns of history.txt: `3 :ok :cas [1 2]`. An error may follow after a tab. */
 const columns = /^\s*(\S+)\s+:?(\S+)\s+:?(\S+)\s+(\S[^\t]*)/
-const tokens = /"(?:[^"\\]|\\.)*"|;.*|\\.|#_|[{}]/g
-/** What may stand between entries: the brackets of a list of them, commas, and tags such as `#jepsen.history.Op`. */
-const filler = /^(?:[\s,[\]()]|#[a-z][\w./-]*(?![\w./-]))*$/i
-/** The parser reads an exact decimal such as `1.5M` as a float, which keeps 15 digits. */
-const stringsAndDecimals = /"(?:[^"\\]|\\.)*"|(?<=[\s,[({])[-+]?([\d.]+)(?:[eE][-+]?\d+)?M(?=[\s,\])}])/g
-const significantDigits = (decimal: string): number => decimal.replace('.', '').replace(/^0+|0+$/g, '').length
-/** Without `objectKeysAs`, all keys of a map that are no atoms would become the same text. */
-const ednOptions = {
-  mapAs: 'object',
-  objectKeysAs: 'string',
-  keywordAs: 'string',
-  listAs: 'array',
-  setAs: 'set',
-} as const
+/** The tokens that decide where an entry ends. */
+const delimiterPattern = /;[^\r\n]*|\\.|["()[\]{}]/g
+
+/** An entry, or a discarded collection, whose end has not been read. */
+interface OpenForm {
+  readonly line: number
+  readonly opener: string
+  depth: number
+  /** Its text in earlier lines. */
+  text: string
+}
 
 export class JepsenEntries {
   #line = 0
   #isText: boolean | undefined
-  #depth = 0
+  #isInString = false
+  /** Number of `#_` between entries that still wait for their value. */
+  #discards = 0
   /** Number of lists around the entries that have not ended. */
   #lists = 0
-  /** The beginning of an entry that goes on in the next line. */
-  #begun = { line: 0, text: '' }
+  #open: OpenForm | undefined
 
   /** @param file name of the history, for messages */
   constructor(readonly file: string) {}
@@ -45,15 +45,19 @@ export class JepsenEntries {
   /** The entries that end in the next line. @throws LogError if one is malformed */
   of(text: string, line: number): JepsenEntry[] {
     this.#line = line
-    if (/^\s*(;|$)/.test(text)) return []
+    if (this.#isText === undefined && /^\s*(;.*\r?)?$/.test(text)) return []
     this.#isText ??= !/^\s*([[(]\s*)?([{#;\])]|$)/.test(text)
     return this.#isText ? this.#ofColumns(text) : this.#ofMaps(text)
   }
 
   /** @throws LogError if the last entry or the list of entries is incomplete */
   end(): void {
-    if (this.#depth > 0)
-      throw new LogError(this.file, `line ${this.#begun.line}`, 'this entry has no end. Was the file cut?')
+    if (this.#open || this.#isInString || this.#discards > 0)
+      throw new LogError(
+        this.file,
+        `line ${this.#open?.line ?? this.#line}`,
+        'this entry has no end. Was the file cut?',
+      )
     if (this.#lists > 0) throw new LogError(this.file, '', 'the list of entries has no end. Was the file cut?')
   }
 
@@ -65,7 +69,7 @@ export class JepsenEntries {
     if (written === undefined)
       throw new LogError(this.file, `line ${line}`, 'expected four columns, such as 0 :ok :read 1. Was the line cut?')
     // The value of an entry that has no result may be any text.
-    const values = type === 'fail' || type === 'info' ? [null] : (this.#edn(`[${written}\n]`, line) as unknown[])
+    const values = type === 'fail' || type === 'info' ? [null] : this.#edn(written, line)
     if (values.length !== 1)
       throw new LogError(this.file, `line ${line}`, 'expected one value in the fourth column. Put a tab after it.')
     return [{ line, fields: { process, type, f, value: values[0] } }]
@@ -75,49 +79,75 @@ export class JepsenEntries {
   #ofMaps(text: string): JepsenEntry[] {
     const entries: JepsenEntry[] = []
     let from = 0
-    let end = text.length
-    for (const { 0: token, index } of text.matchAll(tokens)) {
-      if (token[0] === ';') end = index
-      else if (token === '{' && this.#depth++ === 0) {
-        this.#passFiller(text.slice(from, index))
-        this.#begun = { line: this.#line, text: '' }
-        from = index
-      } else if (token === '}' && this.#depth > 0 && --this.#depth === 0) {
-        const { line } = this.#begun
-        const entry = this.#begun.text + text.slice(from, index + 1)
-        const fields = /^\{\s*"/.test(entry) ? parsed(entry, this.file, line) : this.#edn(entry, line)
-        entries.push({ line, fields: fields as JepsenEntry['fields'] })
-        from = index + 1
+    let at = 0
+    for (;;) {
+      if (this.#isInString) at = stringEnd(text, at)
+      if (at < 0) break
+      const open = this.#open
+      const pattern = open ? delimiterPattern : tokenPattern
+      pattern.lastIndex = at
+      const token = pattern.exec(text)?.[0]
+      this.#isInString = token === '"' || token === '#"'
+      if (token === undefined) break
+      at = pattern.lastIndex
+      if (!open) {
+        from = at - token.length
+        this.#betweenEntries(token)
+      } else if (token === open.opener) open.depth++
+      else if (token === closers.get(open.opener) && --open.depth === 0) {
+        this.#open = undefined
+        entries.push(...this.#ofForm(open.text + text.slice(from, at), open.line))
       }
     }
-    if (this.#depth > 0) this.#begun.text += `${text.slice(from, end)}\n`
-    else this.#passFiller(text.slice(from, end))
+    if (this.#open) this.#open.text += `${text.slice(from)}\n`
     return entries
   }
 
-  #passFiller(text: string): void {
-    if (!filler.test(text))
+  /** Passes comments, tags such as `#jepsen.history.Op`, discarded values and the brackets of a list of entries. */
+  #betweenEntries(token: string): void {
+    if (token[0] === ';' || isTag(token)) return
+    const isDiscarded = this.#discards > 0
+    const isCloser = ')]}'.includes(token)
+    // The namespace belongs to the map after it.
+    if (isDiscarded && token.startsWith('#:')) return
+    if (token === '#_') this.#discards++
+    else if (isDiscarded ? closers.has(token) : token === '{')
+      this.#open = { line: this.#line, opener: token.slice(-1), depth: 1, text: '' }
+    else if (isDiscarded && !isCloser) this.#discards--
+    else if (token === '[' || token === '(') this.#lists++
+    else if (!isDiscarded && isCloser && token !== '}') this.#lists--
+    else
       throw new LogError(
         this.file,
         `line ${this.#line}`,
         'expected an entry such as {:process 0, :type :invoke, :f :read}.',
       )
-    for (const char of text) this.#lists += '[('.includes(char) ? 1 : '])'.includes(char) ? -1 : 0
   }
 
-  #edn(text: string, line: number): unknown {
-    for (const [decimal, digits = ''] of /\dM/.test(text) ? text.matchAll(stringsAndDecimals) : []) {
-      if (significantDigits(digits) > 15)
-        throw new LogError(this.file, `line ${line}`, `${decimal} would be rounded. Write it as a string.`)
+  #ofForm(text: string, line: number): JepsenEntry[] {
+    if (this.#discards > 0) {
+      this.#discards--
+      // A discarded value must be well-formed, too.
+      this.#edn(text, line)
+      return []
     }
+    if (/^\{\s*"/.test(text)) {
+      const fields = parsed(text, this.file, line) as JepsenEntry['fields']
+      checkLevels(fields, this.file, `line ${line}`)
+      return [{ line, fields }]
+    }
+    const fields = this.#edn(text, line)[0] as Record<string, unknown>
+    for (const name of ['process', 'type', 'f']) fields[name] = nameIn(fields[name])
+    return [{ line, fields }]
+  }
+
+  #edn(text: string, line: number): unknown[] {
     try {
-      const value = parseEDNString(text, ednOptions)
-      // The parser returns null for a form that it could not finish.
-      if (value === null) throw new Error('a value is missing or incomplete')
-      return value
+      return readEdn(text)
     } catch (error) {
-      const reason = error instanceof TypeError ? 'its brackets do not match' : (error as Error).message
-      throw new LogError(this.file, `line ${line}`, `this is not valid EDN: ${reason}.`)
+      const { message } = error as Error
+      const fault = error instanceof SyntaxError ? `this is not valid EDN: ${message}.` : message
+      throw new LogError(this.file, `line ${line}`, fault)
     }
   }
 }

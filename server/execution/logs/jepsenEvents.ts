@@ -87,13 +87,10 @@ function nameOf(process: unknown): string {
   return /^-?\d+$/.test(String(process)) ? `process ${process}` : String(process)
 }
 
-/** The value with one form for each integer, because `1N` equals `1` in Clojure. @throws Error if one was rounded */
+/** @throws Error if reading JSON has rounded an integer in the value */
 function exact(value: unknown): unknown {
-  if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value
   if (Number.isInteger(value) && !Number.isSafeInteger(value))
     throw new Error('an integer above 2^53 would be rounded. Write it as a string.')
-  if (typeof value !== 'object' || value === null || value instanceof Date) return value
-  if (Array.isArray(value)) return value.map(exact)
-  if (value instanceof Set) return new Set([...value].map(exact))
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, exact(inner)]))
+  if (typeof value === 'object' && value !== null) Object.values(value).forEach(exact)
+  return value
 }

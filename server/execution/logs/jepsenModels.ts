@@ -1,6 +1,7 @@
 /** The objects that Jepsen's tests use: their specifications, and how their entries become operations. */
 import { compareAndSet, register } from '../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../protocols/model/index.js'
+import { nameIn } from '../../exchange/histories/ednValues.js'
 import type { HistoryModel } from '../../wire/historyModels.js'
 
 /** The fields of an entry that say what was done. */
@@ -75,7 +76,8 @@ function texts(results: readonly unknown[]): SequentialSpec<unknown, { type: str
     apply(state, { type, value }) {
       if (type === 'get') return { state, result: state }
       if (type === 'put') return { state: value ?? '', result: undefined }
-      return { state: state === undefined ? state : ifRead(`${state}${value}`), result: undefined }
+      const isText = state !== undefined && typeof state !== 'object'
+      return { state: isText ? ifRead(`${state}${value}`) : undefined, result: undefined }
     },
     keyOf: ({ key }) => key,
     accessOf: ({ type }) => (type === 'get' ? 'read' : type === 'put' ? 'write' : undefined),
@@ -94,7 +96,8 @@ const kv: JepsenModel = {
 }
 
 function partsOf(value: unknown): readonly unknown[][] {
-  if (Array.isArray(value) && value.every((part) => Array.isArray(part) && part.length === 3)) return value
+  if (Array.isArray(value) && value.every((part) => Array.isArray(part) && part.length === 3))
+    return value.map(([f, key, argument]) => [nameIn(f), key, argument])
   throw new Error('the value must be a transaction, such as [[:r 1 nil] [:append 1 2]].')
 }
 

@@ -22,6 +22,7 @@ export function valueText(value: unknown): string {
   if (isTime(value)) return timeText(value)
   if (!isObject(value)) return String(value)
   if (value.$undefined === true) return 'undefined'
+  if (typeof value.$edn === 'string') return value.$edn
   if (typeof value.$bigint === 'string') return `${value.$bigint}n`
   if (Array.isArray(value.$set)) return `Set{${value.$set.map(itemText).join(', ')}}`
   if (Array.isArray(value.$map)) return `Map{${value.$map.map(mapEntry).join(', ')}}`

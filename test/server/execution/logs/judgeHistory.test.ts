@@ -95,7 +95,10 @@ test('a malformed history is refused with its line', async () => {
   await assert.rejects(judged(maps(done(0, 'write', 1, 'done'))), /line 2: unknown type "done"/)
   await assert.rejects(judged(maps(done(0, 'add', 1))), /line 1: the model has no operation "add"/)
   await assert.rejects(judged(maps(done(0, 'write', 1)).slice(0, -1)), /line 2: this entry has no end/)
-  await assert.rejects(judged(maps(done(0, 'write', 2 ** 60))), /line 1: an integer above/)
+  await assert.rejects(
+    judged(JSON.stringify({ type: 'invoke', f: 'write', value: 2 ** 60 })),
+    /line 1: an integer above/,
+  )
   await assert.rejects(judged(map([0, 'ok', 'read', 1])), /line 1: process 0 has no open operation/)
   await assert.rejects(judged('started at noon'), /found no operation/)
 })
@@ -108,7 +111,9 @@ test('no part of a history is skipped or misread in silence', async () => {
     [`${columns(call)}\n0\t:ok`, /line 2: expected four columns/],
     [`${columns(call)} 2`, /line 1: expected one value/],
     [map(call).replace(':value', ':val'), /line 1: the entry has no value/],
-    ['{:type :invoke :f :write :value 0.1000000000000000001M}', /line 1: 0.10+1M would be rounded/],
+    ['{:type :invoke :f :write :value}', /line 1: this is not valid EDN: a map has an odd number/],
+    [`{:value ${'['.repeat(501)}}`, /line 1: this value is nested more than 500/],
+    [`{"value": ${'['.repeat(501)}${']'.repeat(501)}}`, /line 1: this value is nested more than 500/],
     [maps([call, call]), /line 2: process 0 has not ended its operation of line 1/],
     [maps(done(0, 'write', 1, 'ok', 2)), /line 2: this answers write\(2\), but process 0 invoked write\(1\)/],
     [maps(done(0, 'txn', [['r', 1, null]], 'ok', [['r', 2, null]])), /line 2: this answers/, { model: 'rw-register' }],
@@ -127,6 +132,11 @@ test('keys and values are equal exactly if they are in Clojure', async () => {
   assert.equal(await copy('#uuid "a" 5', '#uuid "b" 5'), 'violated')
   assert.equal(await copy('1 5', '"1" 5'), 'violated')
   assert.equal(await copy('1 {[1] 2}', '1 {1 2}'), 'violated')
+  assert.equal(await copy(':a 5', '"a" nil'), 'holds')
+  assert.equal(await copy('1 {:a #{:b :c} :d 1}', '1 {:d 1 :a #{:c :b}}'), 'holds')
+  assert.equal(await verdictOf('register', ':f :write :value :open', ':f :read :value "open"'), 'violated')
+  assert.equal(await verdictOf('cas-register', ':f :write :value :open', ':f :cas :value [:open 1]'), 'holds')
+  assert.equal(await verdictOf('register', ':f :read :lag ##NaN :value 7'), 'violated')
   assert.equal(await copy('1N 5', '1 5N'), 'holds')
   assert.equal(await copy('" 0.1000000000000000001M " 1.5M', '" 0.1000000000000000001M " 1.50M'), 'holds')
   assert.equal(await copy('1 nil', '1 nil'), 'holds')
