@@ -11,12 +11,12 @@ export interface JepsenEntry {
   readonly fields: Readonly<Record<string, unknown>>
 }
 
-/** What Jepsen's logger writes before an entry. */
-const logPrefix = /^.*?\bjepsen\.[\w.-]+\s*[-:]?(?=\s)/
+/** What Jepsen's logger writes before an entry, perhaps with a time stamp in brackets. */
+const logPrefix = /^.*?\bjepsen\.[\w.-]+\s*[-:]?(?=\s)(?:\s*\[[^\]]*\])*/
 /** Beginnings that only a client's line has. Such a line is never skipped, because that could hide a violation. */
-const clientLine = /^\s*(?:\d+\s+:|\w[\w.-]*(?:\s+:|\s*\t)(?:invoke|ok|fail|info)(?:\s|$))/
+const clientLine = /^\s*(?:\d+\s+:|(?!:nemesis\s):?\w[\w.-]*(?:\s+:|\s*\t)(?:invoke|ok|fail|info)(?:\s|$))/
 /** The columns of history.txt: `3 :ok :cas [1 2]`. An error may follow after a tab. */
-const columns = /^\s*(\S+)\s+:?(\S+)\s+:?(\S+)\s+(\S[^\t]*)/
+const columns = /^\s*:?(\S+)\s+:?(\S+)\s+:?(\S+)\s+(\S[^\t]*)/
 /** The tokens that decide where an entry ends. */
 const delimiterPattern = /;[^\r\n]*|\\.|["()[\]{}]/g
 
@@ -47,7 +47,7 @@ export class JepsenEntries {
     this.#line = line
     if (this.#isText === undefined && /^\s*(;.*\r?)?$/.test(text)) return []
     this.#isText ??= !/^\s*([[(]\s*)?([{#;\])]|$)/.test(text)
-    return this.#isText ? this.#ofColumns(text) : this.#ofMaps(text)
+    return this.#isText ? text.split('\r').flatMap((row) => this.#ofColumns(row)) : this.#ofMaps(text)
   }
 
   /** @throws LogError if the last entry or the list of entries is incomplete */
@@ -62,7 +62,8 @@ export class JepsenEntries {
   }
 
   #ofColumns(text: string): JepsenEntry[] {
-    const entry = text.replace(logPrefix, '')
+    // The value or the error of an entry may name a namespace of Jepsen, too.
+    const entry = clientLine.test(text) ? text : text.replace(logPrefix, '')
     if (!clientLine.test(entry)) return []
     const line = this.#line
     const [, process, type, f, written] = columns.exec(entry) ?? []

@@ -6,13 +6,19 @@ import { LogError } from '../../exchange/logs/logError.js'
 import type { HistoryEvent } from '../../history/index.js'
 import { operationText } from '../../wire/text/operations.js'
 import { fileLines } from './fileLines.js'
-import type { JepsenModel } from './jepsenModels.js'
+import { isTransaction, type JepsenModel } from './jepsenModels.js'
 
 /** An event, with the line on which its entry begins. */
 export type JepsenEvent = HistoryEvent & { readonly line: number }
 
+interface JepsenHistory {
+  readonly events: readonly JepsenEvent[]
+  /** False if the file has only completions. Each then gets an invocation whose place says nothing about real time. */
+  readonly hasInvocations: boolean
+}
+
 /** @throws LogError if an entry is malformed or does not fit the model */
-export async function jepsenEvents(path: string, model: JepsenModel): Promise<JepsenEvent[]> {
+export async function jepsenEvents(path: string, model: JepsenModel): Promise<JepsenHistory> {
   const file = basename(path)
   const entries = new JepsenEntries(file)
   const clients = new Clients(model)
@@ -23,7 +29,7 @@ export async function jepsenEvents(path: string, model: JepsenModel): Promise<Je
       isEmpty = false
       if (entry.fields.process === 'nemesis') continue
       try {
-        events.push(clients.eventOf(entry))
+        events.push(...clients.eventsOf(entry))
       } catch (error) {
         throw new LogError(file, `line ${entry.line}`, (error as Error).message)
       }
@@ -32,7 +38,7 @@ export async function jepsenEvents(path: string, model: JepsenModel): Promise<Je
   entries.end()
   if (isEmpty)
     throw new LogError(file, '', 'found no operation of a client. Use a history of Jepsen as EDN, JSON or text.')
-  return events
+  return { events, hasInvocations: clients.firstUninvokedLine === undefined }
 }
 
 /** Pairs each end with its invocation. It refuses whatever would let an answer count for another operation. */
@@ -40,10 +46,34 @@ class Clients {
   /** The open invocation of each process. */
   readonly #open = new Map<string, { line: number; fields: JepsenEntry['fields']; operation: object }>()
   #index = Number.NEGATIVE_INFINITY
+  #hasInvocation = false
+  /** Line of the first transaction in a history of completions only. */
+  firstUninvokedLine: number | undefined
 
   constructor(readonly model: JepsenModel) {}
 
-  eventOf({ line, fields }: JepsenEntry): JepsenEvent {
+  eventsOf(entry: JepsenEntry): JepsenEvent[] {
+    const { line, fields } = entry
+    if (fields.type === 'invoke') {
+      if (this.firstUninvokedLine !== undefined)
+        throw new Error(
+          `the transaction of line ${this.firstUninvokedLine} has no invocation, unlike this one. Add it.`,
+        )
+      this.#hasInvocation = true
+    }
+    const mayLackInvocation = this.model.isOfTransactions && !this.#hasInvocation
+    if (this.#isRemark(fields) && !(mayLackInvocation && isTransaction(fields.value))) return []
+    if (!mayLackInvocation) return [this.#eventOf(entry)]
+    this.firstUninvokedLine ??= line
+    return [this.#eventOf({ line, fields: { ...fields, type: 'invoke' } }), this.#eventOf(entry)]
+  }
+
+  /** True for an `info` of a named process, such as a monitor, that ends no operation. */
+  #isRemark({ type, process }: JepsenEntry['fields']): boolean {
+    return type === 'info' && typeof process === 'string' && !numbered.test(process) && !this.#open.has(process)
+  }
+
+  #eventOf({ line, fields }: JepsenEntry): JepsenEvent {
     const { type, index } = fields
     if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info') {
       const fault = type === undefined ? 'the entry has no type' : `unknown type "${type}"`
@@ -79,12 +109,14 @@ class Clients {
   }
 }
 
+const numbered = /^-?\d+$/
+
 /** Entries without a process are those of one client. */
 function nameOf(process: unknown): string {
   if (process === undefined) return 'the client'
   if (typeof process !== 'number' && typeof process !== 'string')
     throw new Error('the process must be the number or the name of a client.')
-  return /^-?\d+$/.test(String(process)) ? `process ${process}` : String(process)
+  return numbered.test(String(process)) ? `process ${process}` : String(process)
 }
 
 /** @throws Error if reading JSON has rounded an integer in the value */

@@ -95,9 +95,11 @@ const kv: JepsenModel = {
   resultOf: ({ f, value }) => (f === 'get' ? (value ?? '') : undefined),
 }
 
+export const isTransaction = (value: unknown): value is unknown[][] =>
+  Array.isArray(value) && value.every((part) => Array.isArray(part) && part.length === 3)
+
 function partsOf(value: unknown): readonly unknown[][] {
-  if (Array.isArray(value) && value.every((part) => Array.isArray(part) && part.length === 3))
-    return value.map(([f, key, argument]) => [nameIn(f), key, argument])
+  if (isTransaction(value)) return value.map(([f, key, argument]) => [nameIn(f), key, argument])
   throw new Error('the value must be a transaction, such as [[:r 1 nil] [:append 1 2]].')
 }
 

@@ -59,7 +59,8 @@ export async function judgeHistory(file: string, options: HistoryOptions): Promi
   const model = modelOf(options)
   const kind = model.isOfTransactions ? (options.consistency ?? 'strictlySerializable') : 'linearizable'
   const name = basename(file)
-  const events = await jepsenEvents(file, model)
+  const { events, hasInvocations } = await jepsenEvents(file, model)
+  const level = kind === 'strictlySerializable' && !hasInvocations ? 'serializable' : kind
   const spec = model.specFor(events.map((event) => (event.type === 'ok' ? event.result : undefined)))
   const located = (one: Operation) => ({
     ...one,
@@ -68,9 +69,9 @@ export async function judgeHistory(file: string, options: HistoryOptions): Promi
   })
   let violation: Violation | undefined
   const found = violatedConsistency(kind, kind, name, () => {
-    violation = violationIn(kind, spec, operationsOf(events).map(located), failedOperationsOf(events).map(located))
+    violation = violationIn(level, spec, operationsOf(events).map(located), failedOperationsOf(events).map(located))
     return violation
-  }) ?? { kind, verdict: 'holds', text: countText(events) }
+  }) ?? { kind, ...unviolated(events, level === kind ? undefined : noRealTime) }
   const { verdict, text } = found
   const { expect: expected } = options
   const asExpected = verdict === (expected ?? 'holds')
@@ -104,11 +105,15 @@ function modelOf({ model: name, consistency, independent, expect }: Partial<Hist
   return independent ? independently(model) : model
 }
 
-/** Says how many operations were answered, because a history without answers satisfies every model. */
-function countText(events: readonly JepsenEvent[]): string {
+const noRealTime =
+  'They are serializable, but without invocations their order in real time is unknown. Set the option consistency to serializable.'
+
+/** The verdict on a history without a violation. @param undecided why it does not hold either */
+function unviolated(events: readonly JepsenEvent[], undecided?: string): { verdict: Verdict; text: string } {
   const [all, ok, failed] = ['invoke', 'ok', 'fail'].map((word) => events.filter(({ type }) => type === word).length)
   const counts = `${plural(all, 'operation')}: ${number(ok)} ok, ${number(failed)} failed, ${number(all - ok - failed)} without an answer.`
-  return ok > 0 ? counts : `${counts} No operation succeeded, so this says nothing about the system.`
+  const reason = ok > 0 ? undecided : 'No operation succeeded, so this says nothing about the system.'
+  return reason ? { verdict: 'unknown', text: `${counts} ${reason}` } : { verdict: 'holds', text: counts }
 }
 
 function evidenceOf(

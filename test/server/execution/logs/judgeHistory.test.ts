@@ -40,6 +40,9 @@ test('every format gives the same verdicts', async () => {
     (rows) => rows.map((row) => `INFO [10:00] jepsen.generator.interpreter c${columns(row)}`).join('\n'),
     (rows) => rows.map((row) => columns(row).replaceAll(':', '')).join('\n'),
     (rows) => maps(rows).replaceAll(/:process \d, /g, ''),
+    (rows) => rows.map((row) => `10:00{GMT}\tINFO\t[jepsen worker 0] jepsen.util: [ 12 ] ${columns(row)}`).join('\n'),
+    (rows) => rows.map((row) => `:c${columns(row)}\tsee jepsen.db for more`).join('\r'),
+    (rows) => `; a comment\r{:process :monitor, :type :info, :f :note}\r${maps(rows)}`,
     (rows) => Buffer.from(`\ufeff${maps(rows)}`, 'utf16le'),
   ]
   for (const format of formats) {
@@ -143,10 +146,25 @@ test('keys and values are equal exactly if they are in Clojure', async () => {
   assert.equal(await verdictOf('register', ':f :write :key 1 :value 5', ':f :read :key 2 :value 5'), 'violated')
 })
 
-test('a history without answers holds, and says that this means nothing', async () => {
-  const { verdict, text } = await judged('[{:process :nemesis, :type :info, :f :kill}]')
-  assert.equal(verdict, 'holds')
-  assert.match(text, /^0 operations.* says nothing/)
+test('a history in which nothing succeeded is unknown', async () => {
+  const failures = maps([...done(0, 'write', 1, 'info'), ...done(1, 'read', null, 'fail')])
+  for (const history of [failures, '[{:process :nemesis, :type :info, :f :kill}]']) {
+    const { verdict, text, asExpected } = await judged(history)
+    assert.deepEqual([verdict, asExpected], ['unknown', false])
+    assert.match(text, /No operation succeeded/)
+  }
+})
+
+test('transactions without invocations are judged apart from real time', async () => {
+  const model = 'rw-register'
+  for (const type of ['ok', 'info']) {
+    const readFirst = `{:type :ok :value [[:r :a 1]]} {:process :writer :type :${type} :value [[:w :a 1]]}`
+    for (const consistency of ['readCommitted', 'snapshotIsolation', 'serializable'] as const)
+      assert.equal((await judged(readFirst, { model, consistency })).verdict, 'holds')
+    assert.equal((await judged(readFirst, { model })).verdict, 'unknown')
+  }
+  assert.equal((await judged(maps([first[1], second[1]]), { model })).anomaly, 'write skew')
+  await assert.rejects(judged(maps([first[1], ...second]), { model }), /line 1 has no invocation/)
 })
 
 test('a violation is not as expected, and has a trace with the lines of its transactions', async () => {
