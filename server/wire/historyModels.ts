@@ -1,6 +1,16 @@
 /** Names by which `judgeHistory` and the command `history` are told how to judge a history. */
 
-export const historyModels = ['register', 'cas-register', 'kv', 'rw-register', 'list-append'] as const
+export const historyModels = [
+  'register',
+  'cas-register',
+  'kv',
+  'rw-register',
+  'list-append',
+  'set',
+  'counter',
+  'bank',
+  'mutex',
+] as const
 
 /** The object that the clients of a Jepsen history use. */
 export type HistoryModel = (typeof historyModels)[number]

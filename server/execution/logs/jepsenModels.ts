@@ -3,6 +3,7 @@ import { compareAndSet, register } from '../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../protocols/model/index.js'
 import { nameIn } from '../../exchange/histories/ednValues.js'
 import type { HistoryModel } from '../../wire/historyModels.js'
+import { type BankOptions, bankChecker, type Checker, counterChecker, setChecker } from './jepsenCheckers.js'
 
 /** The fields of an entry that say what was done. */
 interface Call {
@@ -11,14 +12,18 @@ interface Call {
   readonly key: unknown
 }
 
-export interface JepsenModel {
-  /** @param results all results in the history */
-  specFor(results: readonly unknown[]): SequentialSpec
+export type JepsenModel = {
   readonly isOfTransactions?: true
   /** @throws Error if the model has no such operation */
   operationOf(call: Call): object
   resultOf(ok: Call): unknown
-}
+} & (
+  | {
+      /** @param results all results in the history */
+      specFor(results: readonly unknown[]): SequentialSpec
+    }
+  | { readonly checker: Checker }
+)
 
 function pairOf(value: unknown, form: string): readonly [unknown, unknown] {
   if (Array.isArray(value) && value.length === 2) return value as [unknown, unknown]
@@ -38,11 +43,13 @@ function given(value: unknown): unknown {
 /** One object of the specification for each `key`. */
 const keyed = (spec: SequentialSpec): SequentialSpec => ({ ...spec, keyOf: (operation) => (operation as Call).key })
 
+const placeOf = (key: unknown) => (key === undefined ? {} : { key })
+
 const registerModel = (spec: SequentialSpec, names: readonly string[]): JepsenModel => ({
   specFor: () => keyed(spec),
   operationOf({ f, key, value }) {
     const type = among(f, names)
-    const place = key === undefined ? {} : { key }
+    const place = placeOf(key)
     if (type === 'write') return { type, ...place, value: given(value) }
     if (type === 'read') {
       if (key === undefined && Array.isArray(value) && value[1] === null)
@@ -112,34 +119,83 @@ const list: SequentialSpec<readonly unknown[], { type: string; value?: unknown }
   isAppend: ({ type }) => type === 'append',
 }
 
-/** @param spec of one key. Jepsen reads nil for its initial state. */
-const transactionModel = (spec: SequentialSpec, write: string, type: string): JepsenModel => ({
+/** @param spec of one key @param nil what a read of nil stands for */
+const transactionModel = (spec: SequentialSpec, write: string, type: string, nil: unknown): JepsenModel => ({
   specFor: () => keyed(spec),
   isOfTransactions: true,
   operationOf: ({ value }) =>
     partsOf(value).map(([f, key, written]) =>
       among(f, ['r', write]) === 'r' ? { type: 'read', key } : { type, key, value: written },
     ),
-  resultOf: ({ value }) => partsOf(value).map(([f, , read]) => (f === 'r' ? (read ?? spec.initial) : undefined)),
+  resultOf: ({ value }) => partsOf(value).map(([f, , read]) => (f === 'r' ? (read ?? nil) : undefined)),
 })
 
-export const jepsenModels: { readonly [name in HistoryModel]: JepsenModel } = {
-  register: registerModel(register(null), ['read', 'write']),
-  'cas-register': registerModel(compareAndSet(null), ['read', 'write', 'cas']),
-  kv,
-  'rw-register': transactionModel(register(null), 'w', 'write'),
-  'list-append': transactionModel(list, 'append', 'append'),
+/** As in Knossos, the lock has no owner: any process may release it. */
+const lock: SequentialSpec<boolean, { type: string }> = {
+  name: 'mutex',
+  initial: false,
+  apply: (isHeld, { type }) => (isHeld === (type === 'release') ? { state: !isHeld, result: true } : []),
+}
+
+const mutex: JepsenModel = {
+  specFor: () => keyed(lock),
+  operationOf: ({ f, key }) => ({ type: among(f, ['acquire', 'release']), ...placeOf(key) }),
+  resultOf: () => true,
+}
+
+function integerOf(value: unknown, what = 'the value'): number | bigint {
+  if (typeof value === 'bigint' || Number.isInteger(value)) return value as number | bigint
+  throw new TypeError(`${what} must be an integer.`)
+}
+
+function elementsOf(value: unknown = null): unknown {
+  if (value === null || Array.isArray(value) || value instanceof Set) return value
+  throw new Error('the value must be the elements, such as #{1 2} or [1 2].')
+}
+
+function balancesOf(value: unknown): unknown {
+  const balances = value ?? {}
+  if (typeof balances !== 'object' || balances instanceof Set)
+    throw new Error('the value must be the balances by account, such as {0 60, 1 40}.')
+  for (const balance of Object.values(balances)) integerOf(balance ?? 0, 'a balance')
+  return balances
+}
+
+/** @param values for each operation: validates the result of `read`, or the argument of any other */
+const checkedModel = (checker: Checker, values: Record<string, (value: unknown) => unknown>): JepsenModel => ({
+  checker,
+  operationOf({ f, key, value }) {
+    const type = among(f, Object.keys(values))
+    return { type, ...placeOf(key), ...(type !== 'read' && { value: values[type](value) }) }
+  },
+  resultOf: ({ f, value }) => (f === 'read' ? values.read(value) : undefined),
+})
+
+type ModelOptions = BankOptions & { readonly initial?: unknown }
+
+export const jepsenModels: { readonly [name in HistoryModel]: (options: ModelOptions) => JepsenModel } = {
+  register: ({ initial = null }) => registerModel(register(initial), ['read', 'write']),
+  'cas-register': ({ initial = null }) => registerModel(compareAndSet(initial), ['read', 'write', 'cas']),
+  kv: () => kv,
+  'rw-register': ({ initial = null }) => transactionModel(register(initial), 'w', 'write', null),
+  'list-append': () => transactionModel(list, 'append', 'append', []),
+  set: () => checkedModel(setChecker, { add: given, read: elementsOf }),
+  counter: ({ initial = 0 }) =>
+    checkedModel(counterChecker(BigInt(integerOf(initial, 'initial'))), { add: integerOf, read: integerOf }),
+  // What a transfer moves has no bearing on the invariant.
+  bank: (options) => checkedModel(bankChecker(options), { transfer: () => undefined, read: balancesOf }),
+  mutex: () => mutex,
 }
 
 /** Many objects of a model, whose entries have `[key value]` in place of the value, as jepsen.independent writes. */
-export function independently({ specFor, operationOf, resultOf }: JepsenModel): JepsenModel {
+export function independently(model: JepsenModel): JepsenModel {
   const unwrapped = ({ f, value: tuple }: Call): Call => {
     const [key, value] = pairOf(tuple, '[key value]')
     return { f, key, value }
   }
   return {
-    specFor,
-    operationOf: (call) => operationOf(unwrapped(call)),
-    resultOf: (ok) => resultOf(unwrapped(ok)),
+    ...model,
+    operationOf: (call) => model.operationOf(unwrapped(call)),
+    resultOf: (ok) => model.resultOf(unwrapped(ok)),
   }
 }

@@ -2,11 +2,13 @@
 import { basename } from 'node:path'
 import type { IsolationLevel } from '../../../protocols/model/index.js'
 import { violatedConsistency } from '../../conformance/index.js'
+import { canonicalText } from '../../exchange/histories/ednValues.js'
 import { failedOperationsOf, type Operation, operationsOf, type Violation, violationIn } from '../../history/index.js'
 import { type HistoryModel, historyModels, isolationLevels } from '../../wire/historyModels.js'
 import { type CheckReport, unknownVacuity, type Verdict } from '../../wire/report.js'
 import { number, plural } from '../../wire/text/amounts.js'
 import { operationText, resultText } from '../../wire/text/operations.js'
+import { callOf, type Judgement, judgeByKey } from './jepsenCheckers.js'
 import { type JepsenEvent, jepsenEvents } from './jepsenEvents.js'
 import { independently, type JepsenModel, jepsenModels } from './jepsenModels.js'
 
@@ -14,10 +16,18 @@ import { independently, type JepsenModel, jepsenModels } from './jepsenModels.js
 export interface HistoryOptions {
   /** The object that the clients use. */
   readonly model: HistoryModel
-  /** What transactions must satisfy. Default: `strictlySerializable`. Other operations must be linearizable. */
+  /** What transactions must satisfy. Default: `strictlySerializable`. */
   readonly consistency?: IsolationLevel | undefined
   /** True if each value is a tuple `[key value]`, and each key an object of its own. Default: false. */
   readonly independent?: boolean
+  /** What each register or counter starts with. A keyword is `{ $edn: ':open' }`. Default: `null`; for a counter 0. */
+  readonly initial?: unknown
+  /** For `bank`: the sum of all balances. Default: 100. */
+  readonly total?: number | undefined
+  /** For `bank`: the accounts that a read may show. Default: any. */
+  readonly accounts?: readonly unknown[] | undefined
+  /** For `bank`: true if a balance may be negative. Default: false. */
+  readonly negativeBalances?: boolean
   /** Verdict that is expected. Any other one fails the cell. Default: `holds`. */
   readonly expect?: Verdict
 }
@@ -57,28 +67,39 @@ export interface HistoryVerdict extends CheckReport {
 export async function judgeHistory(file: string, options: HistoryOptions): Promise<HistoryVerdict> {
   const started = performance.now()
   const model = modelOf(options)
-  const kind = model.isOfTransactions ? (options.consistency ?? 'strictlySerializable') : 'linearizable'
+  const consistency = model.isOfTransactions ? (options.consistency ?? 'strictlySerializable') : 'linearizable'
   const name = basename(file)
   const { events, hasInvocations } = await jepsenEvents(file, model)
-  const level = kind === 'strictlySerializable' && !hasInvocations ? 'serializable' : kind
-  const spec = model.specFor(events.map((event) => (event.type === 'ok' ? event.result : undefined)))
+  const kind = 'checker' in model ? 'always' : consistency
+  const property = 'checker' in model ? `the ${options.model} invariant` : consistency
   const located = (one: Operation) => ({
     ...one,
     called: `line ${events[one.invoked].line}`,
     ...(one.responded !== undefined && { answered: `line ${events[one.responded].line}` }),
   })
-  let violation: Violation | undefined
-  const found = violatedConsistency(kind, kind, name, () => {
-    violation = violationIn(level, spec, operationsOf(events).map(located), failedOperationsOf(events).map(located))
-    return violation
-  }) ?? { kind, ...unviolated(events, level === kind ? undefined : noRealTime) }
-  const { verdict, text } = found
+  const operations = operationsOf(events).map(located)
+  const failed = failedOperationsOf(events).map(located)
+  const judge = (): Judgement => {
+    if ('checker' in model) return judgeByKey(model.checker, operations, failed)
+    const spec = model.specFor(operations.map(({ result }) => result))
+    return consistency === 'strictlySerializable' && !hasInvocations
+      ? { violation: violationIn('serializable', spec, operations, failed), undecided: noRealTime }
+      : { violation: violationIn(consistency, spec, operations, failed) }
+  }
+  let judgement: Judgement = {}
+  const found = violatedConsistency(property, kind, name, () => {
+    judgement = judge()
+    return judgement.violation
+  }) ?? { kind, ...unviolated(events, model, judgement.undecided) }
+  const { violation } = judgement
+  const { verdict } = found
+  const text = found.text + initialHint(options, violation?.conflict ?? [], operations)
   const { expect: expected } = options
   const asExpected = verdict === (expected ?? 'holds')
   return {
     ...{ type: 'check', version: 1, protocol: name, assumptions: [`the model ${options.model}`] },
     ...{ verdict, asExpected, text, limits: [], vacuity: unknownVacuity },
-    properties: { [kind]: { ...found, asExpected, ...(expected && { expected }) } },
+    properties: { [property]: { ...found, text, asExpected, ...(expected && { expected }) } },
     statistics: {
       ...{ distinct: 0, generated: 0, depth: 0, outside: 0, missProbability: 0, localSteps: 0, configurations: 0 },
       seconds: (performance.now() - started) / 1000,
@@ -91,29 +112,64 @@ export async function judgeHistory(file: string, options: HistoryOptions): Promi
 
 const verdicts: readonly Verdict[] = ['holds', 'violated', 'unknown']
 
-function modelOf({ model: name, consistency, independent, expect }: Partial<HistoryOptions> = {}): JepsenModel {
+const transactionModels: readonly HistoryModel[] = ['rw-register', 'list-append']
+
+/** The models that take each option. */
+const modelsTaking = {
+  consistency: transactionModels,
+  independent: historyModels.filter((name) => !transactionModels.includes(name)),
+  initial: ['register', 'cas-register', 'rw-register', 'counter'],
+  total: ['bank'],
+  accounts: ['bank'],
+  negativeBalances: ['bank'],
+}
+
+function modelOf(options: Partial<HistoryOptions> = {}): JepsenModel {
+  const { model: name, consistency, independent, total, accounts, expect } = options
   if (!name || !historyModels.includes(name)) throw new TypeError(`model must be one of ${historyModels.join(', ')}.`)
   if (consistency !== undefined && !isolationLevels.includes(consistency))
     throw new TypeError(`consistency must be one of ${isolationLevels.join(', ')}.`)
   if (expect !== undefined && !verdicts.includes(expect))
     throw new TypeError(`expect must be one of ${verdicts.join(', ')}.`)
-  const model = jepsenModels[name]
-  if (model.isOfTransactions ? independent : consistency)
-    throw new TypeError(
-      `The model ${name} does not take the option ${model.isOfTransactions ? 'independent' : 'consistency'}.`,
-    )
+  if (total !== undefined && !Number.isSafeInteger(total)) throw new TypeError('total must be an integer.')
+  if (accounts !== undefined && !Array.isArray(accounts))
+    throw new TypeError('accounts must be a list, such as [0, 1, 2].')
+  for (const [option, models] of Object.entries<readonly string[]>(modelsTaking)) {
+    const isGiven = (options[option as keyof HistoryOptions] ?? false) !== false
+    if (isGiven && !models.includes(name)) throw new TypeError(`The model ${name} does not take the option ${option}.`)
+  }
+  const model = jepsenModels[name](options)
   return independent ? independently(model) : model
+}
+
+/** Points to the option `initial` if an operation is blamed alone, and none on its object had succeeded before it. */
+function initialHint(
+  { model, initial }: HistoryOptions,
+  conflict: readonly Operation[],
+  all: readonly Operation[],
+): string {
+  if (initial !== undefined || !modelsTaking.initial.includes(model) || conflict.length !== 1) return ''
+  const keyOf = (one: Operation) => canonicalText(callOf(one).key)
+  const [blamed] = conflict
+  const earlier = all.filter(({ responded }) => responded !== undefined && responded < blamed.invoked)
+  if (earlier.some((one) => keyOf(one) === keyOf(blamed))) return ''
+  return ` If the ${model} does not start with ${model === 'counter' ? 0 : 'nil'}, set the option initial (--initial).`
 }
 
 const noRealTime =
   'They are serializable, but without invocations their order in real time is unknown. Set the option consistency to serializable.'
 
 /** The verdict on a history without a violation. @param undecided why it does not hold either */
-function unviolated(events: readonly JepsenEvent[], undecided?: string): { verdict: Verdict; text: string } {
+function unviolated(
+  events: readonly JepsenEvent[],
+  model: JepsenModel,
+  undecided?: string,
+): { verdict: Verdict; text: string } {
   const [all, ok, failed] = ['invoke', 'ok', 'fail'].map((word) => events.filter(({ type }) => type === word).length)
   const counts = `${plural(all, 'operation')}: ${number(ok)} ok, ${number(failed)} failed, ${number(all - ok - failed)} without an answer.`
   const reason = ok > 0 ? undecided : 'No operation succeeded, so this says nothing about the system.'
-  return reason ? { verdict: 'unknown', text: `${counts} ${reason}` } : { verdict: 'holds', text: counts }
+  if (reason) return { verdict: 'unknown', text: `${counts} ${reason}` }
+  return { verdict: 'holds', text: 'checker' in model ? `${counts} ${model.checker.claim}` : counts }
 }
 
 function evidenceOf(

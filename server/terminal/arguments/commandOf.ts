@@ -35,9 +35,16 @@ const makers: { readonly [Name in CommandName]: (values: Values<Name>, operands:
       ...(reading !== undefined && { reading }),
     }
   },
-  history: ({ model, ...values }, [file]) => {
+  history: ({ model, accounts, 'negative-balances': negativeBalances, ...values }, [file]) => {
     if (!model) throw new Error(`Say with --model what the clients use: ${historyModels.join(', ')}.`)
-    return { type: 'history', file, model, ...values }
+    return {
+      type: 'history',
+      file,
+      model,
+      accounts: accounts?.match(/[^\s,[\]]+/g) ?? undefined,
+      negativeBalances,
+      ...values,
+    }
   },
   lint: (values, files) => ({
     ...{ type: 'lint', reporters: reporters(values), ...choice(values, files) },

@@ -2,6 +2,7 @@
  * The commands and their options. Parsing, help and suggestions read this table, and a test compares
  * docs/command-line.md with it.
  */
+import { ednOption } from '../../execution/logs/ednOption.js'
 import { historyModels, isolationLevels } from '../../wire/historyModels.js'
 import { typeErrors } from '../commands.js'
 import { reporterNames } from '../reporters/choices.js'
@@ -211,6 +212,15 @@ export const commands = {
         otherwise: 'strictlySerializable',
       },
       independent: { help: 'values are [key value] tuples; each key is an object of its own' },
+      initial: {
+        value: 'EDN',
+        read: ednOption,
+        help: 'what each register or counter starts with',
+        otherwise: 'nil or 0',
+      },
+      total: { value: 'N', read: atLeast(0), help: 'for bank: the sum of all balances', otherwise: '100' },
+      accounts: { value: 'A,B', help: 'for bank: the accounts that a read may show', otherwise: 'any' },
+      'negative-balances': { help: 'for bank: a balance may be negative' },
       json: { help: 'print the verdict as JSON' },
     },
   },

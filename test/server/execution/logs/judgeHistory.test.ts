@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { ednOption } from '../../../../server/execution/logs/ednOption.js'
 import { type HistoryOptions, judgeHistory } from '../../../../server/execution/logs/judgeHistory.js'
 import { historyText } from '../../../../server/terminal/historyText.js'
 
@@ -194,4 +195,82 @@ test('the terminal draws the cycle', async () => {
     '│  T2  h.edn:2: process 2 calls [read(2), write(1, 1)] → [null, ok] (line 4)',
     "└──┘   read-write: T2 comes before T1: T2's read(2) returned null, and so missed T1's write(2, 1).",
   ])
+})
+
+const read = (result: unknown) => done(9, 'read', null, 'ok', result)
+
+async function assertReports(options: HistoryOptions, cases: readonly [RegExp, ...Row[]][]): Promise<void> {
+  for (const [expected, ...rows] of cases) assert.match(historyText('h', await judged(maps(rows), options)), expected)
+}
+
+test('a register takes an initial value, to which a blamed first read points', async () => {
+  await assertReports({ model: 'register' }, [
+    [/violated.*--initial/, ...read(0)],
+    [/violated(?!.*--initial)/, ...done(0, 'write', 1), ...read(0)],
+  ])
+  await assertReports({ model: 'cas-register', initial: ednOption('0', '--initial') }, [
+    [/holds/, ...read(0), ...done(0, 'cas', [0, 1])],
+    [/violated(?!.*--initial)/, ...read(null)],
+  ])
+  await assertReports({ model: 'rw-register', initial: 0 }, [
+    [/holds/, ...done(0, 'txn', [['r', 1, 0]])],
+    [/violated/, ...done(0, 'txn', [['r', 1, null]])],
+  ])
+  await assert.rejects(judged('', { model: 'set', initial: 0 }), /does not take the option initial/)
+  for (const text of ['', 'open', '[1']) assert.throws(() => ednOption(text, '--initial'), /takes one EDN value/)
+})
+
+test('a mutex is acquired and released in turn', () =>
+  assertReports({ model: 'mutex' }, [
+    [/holds/, ...done(0, 'acquire', null), ...done(1, 'release', null, 'info'), ...done(2, 'acquire', null)],
+    [/violated/, ...done(0, 'acquire', null), ...done(0, 'release', null, 'fail'), ...done(2, 'acquire', null)],
+    [/violated/, ...done(0, 'release', null)],
+  ]))
+
+test('the last read of a set has what was acknowledged, and only what was attempted', async () => {
+  const adds = [...done(0, 'add', 1), ...done(1, 'add', 2, 'info'), ...done(2, 'add', 3, 'fail')]
+  await assertReports({ model: 'set' }, [
+    [/holds/, ...adds, ...read([]), ...read([1])],
+    [/holds/, ...adds, ...read([3, 2, 1])],
+    [/violated.* lacks 1 acknowledged element: 1\./, ...adds, ...read([1]), ...read([2])],
+    [/violated.* nobody added: 4\./, ...adds, ...read([1, 4])],
+    [/unknown.* No read/, ...adds],
+    [/unknown.* returned nil/, ...adds, ...read(null)],
+    [/unknown.* too early/, ...read([]), ...adds],
+  ])
+  await assertReports({ model: 'set', independent: true }, [
+    [/unknown.* Key 1: No read/, ...done(0, 'add', [1, 5]), ...done(0, 'read', [2, []])],
+    [/violated/, ...done(0, 'add', [1, 5]), ...done(0, 'read', [2, [5]])],
+  ])
+})
+
+test('a read of a counter lies between the possible sums', async () => {
+  const adds = [...done(0, 'add', 1), ...done(1, 'add', 2, 'info'), ...done(2, 'add', 4, 'fail')]
+  const during = (result: number) => read(result).toSpliced(1, 0, ...done(3, 'add', 8), ...done(3, 'add', -5))
+  await assertReports({ model: 'counter' }, [
+    [/holds/, ...adds, ...read(1), ...read(3)],
+    [/violated.* only 1 to 3/, ...adds, ...read(0)],
+    [/violated.* only 1 to 3/, ...adds, ...read(4), ...done(0, 'add', 1)],
+    [/violated.* only -5 to 8/, ...during(9)],
+    [/violated.* only 3\./, ...during(0), ...read(8)],
+  ])
+  await assertReports({ model: 'counter', initial: 5 }, [[/holds/, ...adds, ...read(6)]])
+  await assert.rejects(judged(maps(read(null)), { model: 'counter' }), /line 2: the value must be an integer/)
+})
+
+test('each read of a bank has the total, in known accounts that are not overdrawn', async () => {
+  const cases: [string, RegExp, Partial<HistoryOptions>?][] = [
+    ['{0 60, 1 40}', /holds/, { accounts: [0, 1] }],
+    ['{:a 6, "b" 4}', /holds/, { total: 10, accounts: ['a', 'b'] }],
+    ['{0 60, 1 41}', /violated.* sums to 101/],
+    ['{0 100, 1 nil}', /violated.* no balance for account 1/],
+    ['{0 101, 1 -1}', /violated.* negative balance -1/],
+    ['{0 101, 1 -1}', /holds/, { negativeBalances: true }],
+    ['{0 100, 2 0}', /violated.* unknown account 2/, { accounts: [0, 1] }],
+  ]
+  for (const [balances, expected, options] of cases) {
+    const history = `{:type :invoke :f :transfer :value {:from 0 :to 1 :amount 5}} {:type :ok}
+      {:type :invoke :f :read} {:type :ok :value ${balances}}`
+    assert.match(historyText('h', await judged(history, { model: 'bank', ...options })), expected)
+  }
 })
