@@ -123,7 +123,8 @@ class DrivenRun {
         this.#release()
       }
       const isBlackBox = isProgramOnly(visible.given.nodes[role].machine)
-      const options = { id, name: this.#names.all[node], ids, command, folder: join(place.folder, id) }
+      const { all, initSender } = this.#names
+      const options = { id, name: all[node], initSender, ids, command, folder: join(place.folder, id) }
       return new Program(options, place.keeper, {
         catchUp: () => this.timeWaits || this.#catchUp(),
         message: (to, body) => {

@@ -24,6 +24,8 @@ import { outside, snapshotAnswer, snapshotRequest, type WireMessage } from './me
 export interface MachineProgramOptions {
   /** Role whose machine runs. Default: the role of the node, or the only role. */
   readonly role: string | undefined
+  /** The name under which the driver sends `init`. Default: `driver`. */
+  readonly driverId?: string | undefined
   /** Folder for the durable keys; `undefined` if they are lost with the process. */
   readonly folder: string | undefined
   send(message: WireMessage): void
@@ -33,7 +35,7 @@ export interface MachineProgramOptions {
   fail(error: unknown): void
 }
 
-/** If `init` comes from this sender, the driver also keeps the program's timers. */
+/** Address of the driver. If it has sent `init`, it also keeps the program's timers. */
 const driver = 'driver'
 /** Maximum jitter of a timer as a fraction of its delay, if the protocol is asynchronous. */
 const maxJitter = 0.5
@@ -109,7 +111,8 @@ export class MachineProgram {
     const nodes = this.#nodesWith(role, node_id, node_ids as string[])
     const own = { id: node_id, peers: nodes[role].filter((peer) => peer !== node_id), nodes }
     const { timing } = this.protocol
-    this.#isLed = src === driver && (timing.kind === 'asynchronous' || timing.skew === undefined)
+    const isDriven = src === (this.options.driverId ?? driver)
+    this.#isLed = isDriven && (timing.kind === 'asynchronous' || timing.skew === undefined)
     const clock = this.#isLed ? undefined : () => performance.timeOrigin + now()
     const node = new RunningNode(this.protocol, role, own, clock)
     const { durable = [] } = this.protocol.nodes[role]
@@ -124,7 +127,7 @@ export class MachineProgram {
       }
     }
     const ask = (question: Body) => send({ src: node_id, dest: driver, body: question })
-    this.#alarms = src === driver ? new DriverAlarms(ask, ring) : new OwnAlarms(ring)
+    this.#alarms = isDriven ? new DriverAlarms(ask, ring) : new OwnAlarms(ring)
     const first = node.start(this.#disk?.read(), firstInput(this.protocol, node_id))
     this.#node = node
     const answer = { type: 'init_ok', ...(this.#isLed && { time: driver }) }

@@ -48,7 +48,14 @@ export async function runNode(command: NodeCommand, { signal }: CommandOptions):
     if (role !== undefined && !roles.includes(role))
       throw new Error(`"${protocol.name}" has no role "${role}"; it has ${roles.join(', ')}.`)
     const send = (message: WireMessage) => wire?.send(message)
-    const running = new MachineProgram(protocol, { role, folder: data, send, say, fail })
+    const running = new MachineProgram(protocol, {
+      role,
+      driverId: process.env.DRIVER_ID,
+      folder: data,
+      send,
+      say,
+      fail,
+    })
     program = running
     if (ports && id) {
       wire = await byPort(id, ports, protocol.network.loss === 'unbounded', { running, say })

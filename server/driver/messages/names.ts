@@ -1,6 +1,7 @@
 /** The names by which programs know the nodes of a protocol. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { isMaelstromNode } from '../../../protocols/model/roles/programOnly.js'
+import { isWorkload } from '../maelstrom.js'
 import type { Body } from '../processes/lines.js'
 
 export class Names {
@@ -9,18 +10,24 @@ export class Names {
   readonly #indices: ReadonlyMap<string, number>
   /**
    * By index of the node: its name, which is usually its id. But Maelstrom counts from 0 and a protocol from 1, so
-   * the last node of a workload may be `n0`. The others keep their ids.
+   * the last node of a workload may be `n0`. Its `control1` is one more client, because Maelstrom has no other senders.
    */
   readonly all: readonly string[]
+  /** The client from which `init` comes in a workload. */
+  readonly initSender: string | undefined
   /** For each program: the role names by which it addressed nodes. Replies carry the same name as their sender. */
   readonly #calledAs: readonly Map<number, string>[]
 
   constructor(protocol: Protocol, hasN0: boolean) {
     const nodes = nodesOf(protocol)
     this.#ids = nodes.map(({ id }) => id)
-    this.all = nodes.map(({ id, role }, node) =>
-      hasN0 && isMaelstromNode(protocol.nodes[role].machine) && nodes[node + 1]?.role !== role ? `${role}0` : id,
-    )
+    const isMaelstrom = isWorkload(protocol)
+    this.initSender = isMaelstrom ? 'c0' : undefined
+    const clients = nodes.filter(({ role }) => role === 'c').length
+    this.all = nodes.map(({ id, role }, node) => {
+      if (isMaelstrom && id === 'control1') return `c${clients + 1}`
+      return hasN0 && isMaelstromNode(protocol.nodes[role].machine) && nodes[node + 1]?.role !== role ? `${role}0` : id
+    })
     this.#indices = new Map(nodes.flatMap(({ id }, node) => [[id, node] as const, [this.all[node], node] as const]))
     this.#calledAs = nodes.map(() => new Map())
   }

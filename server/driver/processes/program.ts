@@ -15,6 +15,8 @@ export interface ProgramOptions {
   readonly id: string
   /** What the program is told that it is called. Default: `id`. */
   readonly name?: string
+  /** A second name of the driver, under which it sends `init`. */
+  readonly initSender?: string | undefined
   /** Names of all nodes that are programs. */
   readonly ids: readonly string[]
   readonly command: Command
@@ -70,6 +72,8 @@ export class Program {
   #waiting: string[] | undefined
   /** The `msg_id`s that the program has sent before `init_ok`. Their replies do not wait. */
   readonly #askedInInit = new Set<unknown>()
+  /** The name of the driver to which the program sends its timers, and from which it expects the replies. */
+  #timerSender = driver
   #openLine: () => string = () => ''
   /** Latest lines on stderr. */
   readonly #said: string[] = []
@@ -100,7 +104,7 @@ export class Program {
     // Wait for the node's previous process to exit, because it may still be using the node's files.
     await this.#ended
     if (turn !== this.#turn) return
-    const { id, name = id, ids, command, folder } = this.options
+    const { id, name = id, initSender = driver, ids, command, folder } = this.options
     mkdirSync(folder, { recursive: true })
     const isCurrent = () => turn === this.#turn
     const catchUp = () => {
@@ -114,7 +118,7 @@ export class Program {
       fail(`cannot start: ${message}. Its command is ${JSON.stringify(command)}.`)
     let child: ChildProcessWithoutNullStreams
     try {
-      child = launch(command, { DATA_FOLDER: folder })
+      child = launch(command, { DATA_FOLDER: folder, DRIVER_ID: initSender })
     } catch (error) {
       return cannotStart(error as Error)
     }
@@ -147,7 +151,8 @@ export class Program {
         resolve()
       }
       void closed.then(settle)
-      const setTimer = ({ name, after, msg_id }: Body) => {
+      const setTimer = (dest: string, { name, after, msg_id }: Body) => {
+        this.#timerSender = dest
         const [least, most = least, ...more] = Array.isArray(after) ? after : [after]
         const isTime = typeof least === 'number' && typeof most === 'number' && least >= 0 && most >= least
         if (typeof name !== 'string' || !isTime || more.length > 0)
@@ -158,11 +163,11 @@ export class Program {
         if (!isCurrent() || !counted(line)) return
         const message = messageIn(line, name)
         if (typeof message === 'string') fail(message)
-        else if (message.dest !== driver) {
+        else if (message.dest !== driver && message.dest !== initSender) {
           const { dest, body } = message
           if (this.isStarting && body.msg_id !== undefined) this.#askedInInit.add(body.msg_id)
           this.listener.message(dest, body)
-        } else if (message.body.type === 'timer') setTimer(message.body)
+        } else if (message.body.type === 'timer') setTimer(message.dest, message.body)
         else if (message.body.type === 'done') {
           // In virtual time, the output limit applies per message instead of per second.
           lines = 0
@@ -186,7 +191,7 @@ export class Program {
         fail('prints a line that never ends. A message is one line.'),
       )
       readLines(child.stderr, catchUp, say, () => {})
-      child.stdin.write(lineOf(driver, name, { type: 'init', msg_id: 1, node_id: name, node_ids: [...ids] }))
+      child.stdin.write(lineOf(initSender, name, { type: 'init', msg_id: 1, node_id: name, node_ids: [...ids] }))
     })
   }
 
@@ -257,7 +262,7 @@ export class Program {
 
   /** Tells the program that its timer has fired. @param request `msg_id` of the message that has set the timer */
   fire(request: JsonValue | undefined): void {
-    this.send(driver, { type: 'timer_ok', ...(request !== undefined && { in_reply_to: request }) })
+    this.send(this.#timerSender, { type: 'timer_ok', ...(request !== undefined && { in_reply_to: request }) })
   }
 
   /** Process id; `undefined` if the program is not running. */

@@ -60,6 +60,21 @@ test('a service answers the node in "src"', async () => {
   assert.ok(asExpected, JSON.stringify(properties))
 })
 
+test('init comes from a client, and timers answer under either name of the driver', async () => {
+  const program = timeless(
+    `
+    const driver = dest === 'n1' ? 'driver' : process.env.DRIVER_ID
+    if (body.type === 'echo') send(driver, { type: 'timer', name: src, after: 1, msg_id: [src, body] })
+    else {
+      const [client, { echo, msg_id }] = body.in_reply_to
+      send(client, { type: 'echo_ok', echo: src === driver && first === 'c0' && echo, in_reply_to: msg_id })
+    }`,
+    'let first',
+  ).map((part) => part.replace('const send', 'first ??= src; const send'))
+  const { asExpected, properties } = await driven(program)
+  assert.ok(asExpected, JSON.stringify(properties))
+})
+
 /** Echoes if `node_ids` is as expected, and the node's own id is in it. */
 const expecting = (ids: string, also = '') =>
   timeless(

@@ -13,7 +13,7 @@ const set = (element: string, elements: string) => `
   else { if (!(is('forgets') && count % 5 === 0)) list.push(body.${element}); ok() }`
 
 const counter = `
-  if (type === 'read') ok({ value: is('reads fractions') && src !== 'control1' ? sum + 0.5 : sum })
+  if (type === 'read') ok({ value: is('reads fractions') && !isFinal ? sum + 0.5 : sum })
   else if (count % 7 === 0) { if (is('adds what it refuses')) sum += body.delta; error(14) }
   else if (count % 97 === 0) { sum += body.delta; error(13) }
   else { sum += is('drops the sign') ? Math.abs(body.delta) : is('adds twice') ? 2 * body.delta : body.delta; ok() }`
@@ -79,6 +79,8 @@ const handlers: Record<Workload, string> = {
 export const nodeFor = (workload: Workload, mistake = ''): string[] =>
   timeless(
     `const { type } = body
+    if (!/^c[0-9]+$/.test(src)) throw new Error(src + ' is not a client')
+    const isFinal = body.msg_id >= 1e6
     const ok = (fields) => answer({ type: type + '_ok', ...fields })
     const error = (code) => answer({ type: 'error', code })
     if (type === 'topology') body.topology[dest] && !is('refuses the topology') ? ok() : error(12)

@@ -27,13 +27,19 @@ import { store } from '../driver/programs.js'
 function started(
   of: unknown,
   id: string,
-  { folder, driver = 'c0', ids = [id], role }: { folder?: string; driver?: string; ids?: string[]; role?: string } = {},
+  {
+    folder,
+    driverId,
+    driver = 'c0',
+    ids = [id],
+    role,
+  }: { folder?: string; driverId?: string; driver?: string; ids?: string[]; role?: string } = {},
 ) {
   const sent: WireMessage[] = []
   const said: string[] = []
   const failures: string[] = []
   const program = new MachineProgram(of as Protocol, {
-    ...{ role, folder },
+    ...{ role, folder, driverId },
     send: (message) => sent.push(message),
     say: (text) => said.push(text),
     fail: (error) => failures.push((error as Error).message),
@@ -89,6 +95,13 @@ const echo = setup({ types: { events: {} as Ping } }).createMachine({
   on: { ping: { actions: reply({ type: 'pong' }) } },
 })
 const pinging = protocol({ name: 'Pings', nodes: { impatient: { machine: impatient }, echo: { machine: echo } } })
+
+test('a driver that sends init as a client still keeps the timers', () => {
+  const { program, take } = started(pinging, 'impatient1', { driverId: 'c0' })
+  const [[client, answer], [driver, timer]] = take()
+  assert.deepEqual([client, answer.time, driver, timer.type], ['c0', 'driver', 'driver', 'timer'])
+  program.end()
+})
 
 test('timers are those of the driver if it has them, and a timer that was left behind does nothing', async () => {
   const { program, give, take } = started(pinging, 'impatient1', { driver: 'driver' })
