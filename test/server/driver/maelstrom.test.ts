@@ -21,7 +21,7 @@ const exercises: readonly [name: keyof typeof maelstrom, file: string, promise: 
   ['uniqueIds', 'unique-ids', 'no id is given twice', /^n\d gives c\d the id \d+, which n\d gave c\d before/],
   ['broadcast', 'broadcast', 'every value arrives everywhere', /^n\d does not have the value \d+ in the end. n\d had/],
   ['counter', 'counter', 'every node has the sum in the end', /^n\d has \d+ in the end. The sum is \d+/],
-  ['log', 'log', 'no entry is lost', /^n\d has \d+ at offset \d+ of k\d, where \d+ was before/],
+  ['log', 'log', 'no entry is lost', /^n\d has \d+ at offset \d+ of key \d, where \d+ was before/],
   ['transactions', 'transactions', 'transactions read only what is committed', /fail|abort/i],
 ]
 

@@ -45,7 +45,7 @@ const handlers: Record<Workload, string> = {
   listAppend: transactions,
   log: `
     if (type === 'send') {
-      const log = (data[body.key] ??= [])
+      const log = (data[Number(body.key)] ??= [])
       const offset = is('fills gaps late') ? log.length ^ 1 : is('counts from -1') ? log.length - 1 : log.length
       const refuses = count % 7 === 0
       if (!refuses || is('keeps what it refuses')) log.push([offset, body.msg])
@@ -57,10 +57,10 @@ const handlers: Record<Workload, string> = {
         const kept = all.filter(([at]) => !(is('keeps 2 entries') && at >= 2) && !(is('skips') && at === 1))
         return [key, is('reverses') ? kept.reverse() : is('invents') ? [...kept, [1e6, -1]] : kept.slice(0, 10)]
       }
-      ok({ msgs: is('polls numbers') ? { k1: 5 } : Object.fromEntries(Object.entries(body.offsets).map(shown)) })
+      ok({ msgs: is('polls numbers') ? { 1: 5 } : Object.fromEntries(Object.entries(body.offsets).map(shown)) })
     } else {
       Object.assign(old, body.offsets)
-      const offsets = { k1: is('invents a commit') ? 1e6 : 0, k2: old.k2 ?? -1, k3: (old.k3 ?? -1) + 1 }
+      const offsets = { 1: is('invents a commit') ? 1e6 : 0, 2: old[2] ?? -1, 3: (old[3] ?? -1) + 1 }
       ok(is('lists no offsets') ? {} : { offsets })
     }`,
   linKv: `

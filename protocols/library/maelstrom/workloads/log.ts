@@ -11,7 +11,8 @@ interface Known {
   readonly highest: Offsets
 }
 
-const keys = ['k1', 'k2', 'k3']
+/** Numbers in strings, as in Maelstrom. Solutions assign them to nodes by a remainder. */
+const keys = ['1', '2', '3']
 
 /** Consumers begin at 0, so they would never see an entry below it. */
 const isOffset = (offset: unknown): boolean => Number.isInteger(offset) && (offset as number) >= 0
@@ -91,13 +92,13 @@ export const log = protocolOf({
       const moved = shown.find(([offset, message]) => known.has(offset) && known.get(offset) !== message)
       if (moved) {
         const [offset, message] = moved
-        return `${node} has ${textOf(message)} at offset ${offset} of ${key}, where ${known.get(offset)} was before.`
+        return `${node} has ${textOf(message)} at offset ${offset} of key ${key}, where ${known.get(offset)} was before.`
       }
       const offsets = new Map([...known, ...shown].toReversed().map(([offset, message]) => [message, offset]))
       const sent = new Set(requests.flatMap((one) => (one.key === key ? [one.msg] : [])))
       const refused = refusedBy('msg', earlier)
       for (const [offset, message] of shown) {
-        const what = `${node} has ${textOf(message)} at offset ${offset} of ${key}`
+        const what = `${node} has ${textOf(message)} at offset ${offset} of key ${key}`
         if (!sent.has(message)) return `${what}, but nobody has sent it there.`
         if (refused.has(message)) return `${what}, but ${refused.get(message)?.node} has refused it.`
         if (offsets.get(message) !== offset) return `${what}, and also at offset ${offsets.get(message)}.`
@@ -118,12 +119,12 @@ function skipped(
   const begin = request.offsets[key]
   const offsets = entriesIn(request, answer, key).map(([offset]) => offset)
   const unsorted = offsets.find((offset, at) => offset < begin || offset <= offsets[at - 1])
-  if (unsorted !== undefined) return `${node} shows ${client} offset ${unsorted} of ${key} out of order.`
+  if (unsorted !== undefined) return `${node} shows ${client} offset ${unsorted} of key ${key} out of order.`
   // A poll may end anywhere. But the last one shows something, if there is something.
   const end = offsets.at(-1) ?? (isLast ? Number.POSITIVE_INFINITY : -1)
   const lost = [...known.keys()].find((offset) => offset >= begin && offset <= end && !offsets.includes(offset))
   if (lost === undefined) return undefined
-  return `${node} does not show ${client} offset ${lost} of ${key}, which has ${known.get(lost)}.`
+  return `${node} does not show ${client} offset ${lost} of key ${key}, which has ${known.get(lost)}.`
 }
 
 /** Does a new entry come before entries that somebody has read? */
@@ -135,7 +136,8 @@ function tooLate({ node, request, answer }: Exchange, key: string, earlier: read
     return (read.at(-1) ?? -1) > offset && !read.includes(offset)
   })
   return (
-    missing && `${node} puts ${request.msg} at offset ${offset} of ${key}, but ${missing.client} had already read on.`
+    missing &&
+    `${node} puts ${request.msg} at offset ${offset} of key ${key}, but ${missing.client} had already read on.`
   )
 }
 
@@ -148,5 +150,5 @@ function inventedCommit({ node, answer }: Exchange, requests: readonly Body[]) {
       (done) => offset !== done && offset !== done + 1,
     ),
   )
-  return wrong && `${node} says that offset ${wrong[1]} of ${wrong[0]} was committed. Nobody has committed it.`
+  return wrong && `${node} says that offset ${wrong[1]} of key ${wrong[0]} was committed. Nobody has committed it.`
 }
