@@ -113,7 +113,8 @@ export async function conforms<R extends Machines, P extends string>(
     ...('type' in log ? { name: explains, file: log.file } : { name: taken }),
     ...(signal && { signal }),
   }
-  return placing(task.protocol, callers, () => judged(task))
+  const report = await placing(task.protocol, callers, () => judged(task))
+  return 'type' in log && log.warnings ? { ...report, warnings: [...log.warnings, ...(report.warnings ?? [])] } : report
 }
 
 const defaultStates = 200_000

@@ -70,6 +70,8 @@ export interface SystemLog {
    * `undefined` if none is missing.
    */
   readonly missing?: { readonly [host: string]: number }
+  /** Sentences that say which parts of the file were left out. `undefined` if none was. */
+  readonly warnings?: readonly string[]
   /** Number of the first entry to show, counted from 1. Default: 1. */
   readonly shownFrom?: number
 }

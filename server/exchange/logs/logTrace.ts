@@ -13,7 +13,7 @@ export function logReportOf(log: SystemLog): LogReport {
   return { type: 'logReport', version: 1, file, format, entries: entries.length, trace: logTraceOf(log) }
 }
 
-function logTraceOf({ file, format, entries, missing = {}, shownFrom = 1 }: SystemLog): Trace {
+function logTraceOf({ file, format, entries, missing = {}, warnings = [], shownFrom = 1 }: SystemLog): Trace {
   const from = shownFrom - 1
   const shown = entries.slice(from, from + maxEntries)
   const hosts = [...new Set(entries.flatMap(hostsOf))]
@@ -50,7 +50,7 @@ function logTraceOf({ file, format, entries, missing = {}, shownFrom = 1 }: Syst
   return {
     purpose: 'record',
     property: file,
-    text: textOf(format, entries.length, hosts, from, shown) + missingText(missing),
+    text: [textOf(format, entries.length, hosts, from, shown) + missingText(missing), ...warnings].join(' '),
     shortest: false,
     nodes,
     initial,

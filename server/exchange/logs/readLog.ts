@@ -6,7 +6,8 @@ import { jsonEntriesIn, jsonLinesIn } from './jsonLines.js'
 import { checkBytes, checkLevels, memoryPerByteOfStates } from './limits.js'
 import { LogError, parsed } from './logError.js'
 import { isOtlp, otlpEntriesIn } from './otlpLog.js'
-import { isShiviz, shivizLogIn } from './shivizLog.js'
+import { isShiviz, type ShivizOptions } from './shivizEvents.js'
+import { shivizLogIn } from './shivizLog.js'
 
 /**
  * Reads a log. The text shows its format: JSON lines, ShiViz, ITF, or the JSON of OTLP.
@@ -14,27 +15,42 @@ import { isShiviz, shivizLogIn } from './shivizLog.js'
  * @param file name of the log, for messages
  * @throws LogError with the line, if the log is cut off or has another format
  */
-export function readLog(text: string, file: string): SystemLog {
+export function readLog(text: string, file: string, options: ShivizOptions = {}): SystemLog {
   const content = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
   if (content.trim() === '') throw new LogError(file, '', 'the file is empty.')
-  const { format, entries, missing = {} } = /^\s*[{[]/.test(content) ? ofJson(content, file) : ofText(content, file)
+  const { format, entries, missing = {}, warnings = [] } = ofText(content, file, options)
   if (entries.length === 0) throw new LogError(file, '', 'the log has no entries.')
-  return { type: 'log', version: 1, file, format, entries, ...(Object.keys(missing).length > 0 && { missing }) }
+  return {
+    type: 'log',
+    version: 1,
+    file,
+    format,
+    entries,
+    ...(Object.keys(missing).length > 0 && { missing }),
+    ...(warnings.length > 0 && { warnings }),
+  }
 }
 
 interface Found {
   readonly format: LogFormat
   readonly entries: LogEntry[]
   readonly missing?: SystemLog['missing']
+  readonly warnings?: readonly string[]
 }
 
-function ofText(text: string, file: string): Found {
-  if (isShiviz(text)) return { format: 'shiviz', ...shivizLogIn(text, file) }
+function ofText(text: string, file: string, options: ShivizOptions): Found {
+  // An event for ShiViz may begin with a bracket, too: `[12:00] started`.
+  const beginsWithObject = /^\s*(?:\[\s*)?\{/.test(text)
+  if (options.parser || options.delimiter || (!beginsWithObject && isShiviz(text)))
+    return { format: 'shiviz', ...shivizLogIn(text, file, options) }
+  if (options.execution !== undefined)
+    throw new LogError(file, '', 'the option execution needs a ShiViz log. If this is one, add the option delimiter.')
+  if (/^\s*(?:\{|\[(?![A-Z]))/.test(text)) return ofJson(text, file)
   const [first] = text.trimStart().split('\n')
   throw new LogError(
     file,
     'line 1',
-    `unknown format: the file begins with “${shortened(first, 60)}”. Use JSON lines, ShiViz, ITF or OTLP as JSON.`,
+    `unknown format: the file begins with “${shortened(first, 60)}”. Use JSON lines, ShiViz, ITF or OTLP as JSON. A ShiViz log may need the options parser and delimiter.`,
   )
 }
 

@@ -1,7 +1,5 @@
 /**
- * Reads logs for ShiViz (Beschastnikh et al.: "Debugging Distributed Systems", 2016). Each event has a vector clock. A
- * regular expression in the first line describes an event, and one in the second line separates executions. Without
- * them, ShiViz's default applies.
+ * Reads logs for ShiViz (Beschastnikh et al.: "Debugging Distributed Systems", 2016). Each event has a vector clock.
  */
 import { bisector } from 'd3-array'
 import type { LogEntry } from '../../wire/log.js'
@@ -9,28 +7,8 @@ import type { JsonValue } from '../../wire/trace/trace.js'
 import { checkEntries } from './limits.js'
 import { isObject, LogError, parsed } from './logError.js'
 import { causalOrder, latest } from './order.js'
+import { type Event, eventsIn, type ShivizOptions } from './shivizEvents.js'
 import { readWords, usesWords } from './words.js'
-
-/** Default expression of ShiViz. */
-const usual = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})'
-/** Expression for the log of a process as GoVector writes it. */
-const govector = '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'
-
-const clockLine = /^\S+ \{"[^\n]*\}\s*$/
-const saysExpression = (text: string): boolean => /^[^\n]*\(\?<\w+>/.test(text)
-const beginsWithClock = (text: string): boolean => clockLine.test(text.split('\n', 1)[0])
-
-interface Event {
-  readonly line: number
-  readonly host: string
-  readonly clock: { readonly [host: string]: number }
-  readonly text: string
-  readonly fields: { readonly [name: string]: string }
-}
-
-/** Does the text begin like a log for ShiViz? */
-export const isShiviz = (text: string): boolean =>
-  saysExpression(text) || text.split('\n', 2).some((line) => clockLine.test(line))
 
 /**
  * Entries of a log. `missing` is the number of events of each host that the clocks count, but the log does not have.
@@ -38,10 +16,11 @@ export const isShiviz = (text: string): boolean =>
 export interface ShivizLog {
   readonly entries: LogEntry[]
   readonly missing: { readonly [host: string]: number }
+  readonly warnings: readonly string[]
 }
 
-export function shivizLogIn(text: string, file: string): ShivizLog {
-  const events = eventsIn(text.replace(/[ \t]+$/gm, ''), file)
+export function shivizLogIn(text: string, file: string, options: ShivizOptions): ShivizLog {
+  const { events, warnings } = eventsIn(text.replace(/[ \t]+$/gm, ''), file, options)
   checkEntries(events.length, file)
   const byHost = eventsByHost(events, file)
   /**
@@ -78,7 +57,7 @@ export function shivizLogIn(text: string, file: string): ShivizLog {
       file,
     )
   })
-  return { entries, missing: missingIn(events, byHost) }
+  return { entries, missing: missingIn(events, byHost), warnings }
 }
 
 /** The events of each host in the order of its own clock. */
@@ -122,71 +101,3 @@ function entryOf({ line, host, text, fields }: Event, causes: readonly number[],
   }
   return { place, host, text, fields: others, causes, seen: {} }
 }
-
-function eventsIn(text: string, file: string): Event[] {
-  const lines = text.split('\n')
-  const says = saysExpression(text)
-  const expression = compiled(says ? lines[0] : beginsWithClock(text) ? govector : usual, file)
-  const delimiter = says && lines[1] ? compiled(lines[1], file) : undefined
-  const body = says ? lines.slice(2).join('\n') : text
-  if (delimiter && body.split(delimiter).filter((part) => part.trim() !== '').length > 1) {
-    throw new LogError(file, '', 'the file has several executions. Put each one into a separate file.')
-  }
-  let line = says ? 3 : 1
-  let end = 0
-  const events: Event[] = []
-  /** Throws if there is text that the expression does not match, because it would otherwise be left out silently. */
-  const checkBetween = (between: string, isEnd: boolean) => {
-    const strange = between.trim()
-    if (strange === '') return
-    const at = line + newLines(between.slice(0, between.indexOf(strange)))
-    const shown = strange.split('\n')[0].slice(0, 60)
-    if (events.length === 0 && isEnd)
-      throw new LogError(file, '', 'no event matches the regular expression in the first line.')
-    throw new LogError(
-      file,
-      `line ${at}`,
-      isEnd
-        ? `the last event is incomplete: “${shown}”. Was the file cut while the system wrote it?`
-        : `“${shown}” does not match the regular expression for events: ${expression.source}`,
-    )
-  }
-  for (const match of body.matchAll(expression)) {
-    if (match[0] === '') continue
-    const between = body.slice(end, match.index)
-    checkBetween(between, false)
-    line += newLines(between)
-    const { host, clock, event, ...fields } = match.groups ?? {}
-    events.push({ line, host, clock: clockOf(clock, file, line), text: event ?? '', fields: withoutGaps(fields) })
-    line += newLines(match[0])
-    end = match.index + match[0].length
-  }
-  checkBetween(body.slice(end), true)
-  if (events.length === 0) throw new LogError(file, '', 'the log has no events.')
-  return events
-}
-
-function compiled(text: string, file: string): RegExp {
-  try {
-    return new RegExp(text, 'gm')
-  } catch (error) {
-    throw new LogError(file, 'line 1', `this is not a valid regular expression: ${(error as Error).message}.`)
-  }
-}
-
-function clockOf(text: string | undefined, file: string, line: number): Event['clock'] {
-  if (text === undefined) throw new LogError(file, 'line 1', 'the regular expression has no group (?<clock>...).')
-  const clock = parsed(text, file, line)
-  if (!isObject(clock) || !Object.values(clock).every((count) => Number.isSafeInteger(count) && (count as number) >= 0))
-    throw new LogError(
-      file,
-      `line ${line}`,
-      `${text} is not a vector clock. Write the number of events of each host, such as {"a": 1}.`,
-    )
-  return clock as Event['clock']
-}
-
-const newLines = (text: string): number => text.split('\n').length - 1
-
-const withoutGaps = (fields: { readonly [name: string]: string | undefined }): { readonly [name: string]: string } =>
-  Object.fromEntries(Object.entries(fields).filter((field): field is [string, string] => field[1] !== undefined))

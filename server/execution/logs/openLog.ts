@@ -16,6 +16,12 @@ export interface OpenOptions {
   readonly from?: number
   /** True for a live log, which a system is still writing. Only `conforms` can read a live log. Default: false. */
   readonly follow?: boolean
+  /** For ShiViz: the regular expression for an event. Default: the file's first line, or else that of ShiViz. */
+  readonly parser?: string
+  /** For ShiViz: the regular expression between executions. Default: the line after the file's own parser. */
+  readonly delimiter?: string
+  /** For ShiViz: the execution to read, by its label or its number from 1. Default: the first, with a warning. */
+  readonly execution?: number | string
 }
 
 /**
@@ -39,7 +45,7 @@ export function openLog(
 export function openLog(file: string, options?: OpenOptions): Promise<SystemLog>
 export async function openLog(
   file: string,
-  { from = 1, follow = false }: OpenOptions = {},
+  { from = 1, follow = false, ...shiviz }: OpenOptions = {},
 ): Promise<SystemLog | GrowingLog> {
   if (!Number.isSafeInteger(from) || from < 1)
     throw new TypeError(`openLog: from must be the number of an entry, not ${from}.`)
@@ -47,7 +53,7 @@ export async function openLog(
   const { size } = await stat(file)
   const name = basename(file)
   checkBytes(size, name)
-  const log = readLog(readText(await readFile(file), name), name)
+  const log = readLog(readText(await readFile(file), name), name, shiviz)
   return from === 1 ? log : { ...log, shownFrom: from }
 }
 

@@ -31,11 +31,7 @@ test('errors of a log name the fault and its line', () => {
   assert.match(message('{\n"vars": 1\n}'), /^a\.log, line 1: this document is neither ITF/)
   const shiviz = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n'
   assert.match(message(`${shiviz}go\na {"a":1}\ngo\na {"a":1}\n`), /line 5: two events of a have the number 1/)
-  assert.match(
-    message(`${shiviz}go\na {"a":1}\n\nb c {"b":1}\ngo\na {"a":2}\n`),
-    /line 6: “b c \{"b":1\}” does not match the regular expression/,
-  )
-  assert.match(message(`${shiviz}go\na {"a":1}\nhalf an ev`), /the last event is incomplete/)
+  assert.match(message(`${shiviz}half an ev`), /no event matches/)
   assert.match(message(`(?<event\n\n`), /unknown format/)
   const circle = 'x\na {"a":1,"b":1}\nx\nb {"a":1,"b":1}\n'
   assert.match(message(`${shiviz}${circle}`), /the vector clocks contradict each other/)
@@ -126,4 +122,23 @@ test('structured logs, spans of services and traces of TLA+ are drawn: hosts, me
     p1: [{ path: 'context.pc', before: 'idle', after: 'busy' }],
     system: [{ path: 'context.x', before: 0, after: 1 }],
   })
+})
+
+test('text that is no ShiViz event is skipped, with a warning', () => {
+  const log = readLog('[12:00] go\na {"a":1}\nstray\n[12:01] stop\na {"a":2}\nhalf an ev', 'a.log')
+  assert.equal(log.entries.map(({ place }) => place).join(), 'line 1,line 4')
+  assert.match(logReportOf(log).trace.text, /Skipped .* 2 lines of a\.log, first in line 3: “stray”/)
+})
+
+test('an option chooses among the executions of a ShiViz log', () => {
+  const [parser, delimiter] = ['(?<host>\\w+) (?<clock>{.*}) (?<event>.*)', '^== (?<trace>.*)$']
+  const body = 'title\n== one\na {"a":1} x\n== two\na {\\"a\\":1} y'
+  const text = `${parser}\n${delimiter}\n${body}`
+  assert.match(String(readLog(text, 'a.log').warnings), /2 executions: 1 “one”, 2 “two”\. Only the first/)
+  for (const execution of [2, 'two']) {
+    const { entries, warnings } = readLog(text, 'a.log', { execution })
+    assert.deepEqual([entries.length, entries[0].text, entries[0].place, warnings], [1, 'y', 'line 7', undefined])
+  }
+  assert.equal(readLog(body, 'a.log', { parser, delimiter }).entries[0].place, 'line 3')
+  assert.throws(() => readLog(text, 'a.log', { execution: 3 }), /there is no execution 3/)
 })

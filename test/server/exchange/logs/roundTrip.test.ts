@@ -95,3 +95,9 @@ test('hosts keep their names, whatever stands in them', () => {
     assert.equal(again.steps.length, trace.steps.length, format)
   }
 })
+
+test('conforms warns of text that was skipped in the log', async () => {
+  const report = (await check(request)) as CheckReport
+  const log = readLog(`${textIn('shiviz', report, tracesOf(report)[0].trace)}stray`, 'a.log')
+  assert.match(String((await conforms(request, log)).warnings), /Skipped .* “stray”/)
+})
