@@ -115,6 +115,8 @@ export class ForgottenOrders {
 /** Maps each watching Proxy to its target. */
 const bare = new WeakMap<object, object>()
 
+export const isWatchedForOrder = (object: object): boolean => bare.has(object)
+
 /** Keys of an object in their stored order. This does not count as seeing the order. */
 export const keysIn = (object: object): string[] => natives.keys(bare.get(object) ?? object)
 

@@ -1,0 +1,114 @@
+/** The values of a dry run. It knows the data that the model gives to an action, and what it computes from that. */
+import { types } from 'node:util'
+import { isOpaque } from '../../../wire/text/instances.js'
+import { isPlainObject } from '../../values/identity/parts.js'
+import { isWatchedForOrder, keysIn } from '../../values/orders.js'
+import { exportOf } from '../../values/scopes.js'
+import { isCollection, isObject, propertyOf } from '../reading/objects.js'
+
+/** A value from outside the model. The application may have another one, so it never causes an error. */
+export class Unknown {
+  /**
+   * @param here its value in this process, which serves only to find helpers
+   * @param global its name, if it is a global or a member of one: `JSON.parse`
+   */
+  constructor(
+    readonly here?: unknown,
+    readonly global?: string,
+  ) {}
+}
+
+export const unknown = new Unknown()
+
+// `instanceof` would run a trap of a proxy.
+export const isUnknown = (value: unknown): value is Unknown => !types.isProxy(value) && value instanceof Unknown
+
+/** Thrown to end a dry run without a finding. */
+export const undecided = Symbol('undecided')
+
+export function giveUp(): never {
+  throw undecided
+}
+
+/** Carries an error that the real action would throw. */
+export class Thrown {
+  constructor(readonly error: unknown) {}
+}
+
+export const known = (value: unknown): unknown => (isUnknown(value) ? giveUp() : value)
+
+export const isPrimitive = (value: unknown): boolean => !isObject(value)
+
+export class Values {
+  /** Objects and functions that this run has created. It changes and calls no others. */
+  readonly #own = new Set<unknown>()
+
+  /** @param roots the context, the event and the parameters, which are data even if they hold functions */
+  constructor(readonly roots: readonly unknown[]) {}
+
+  own<T>(value: T): T {
+    if (isObject(value)) this.#own.add(value)
+    return value
+  }
+
+  /** Takes over a new tree of data, such as the result of `JSON.parse`. */
+  ownDeeply(value: unknown): unknown {
+    if (isObject(value)) for (const part of Object.values(value)) this.ownDeeply(part)
+    return this.own(value)
+  }
+
+  isOwn(value: unknown): boolean {
+    return this.#own.has(value)
+  }
+
+  /** False for a client, whose fields other skipped actions may set. */
+  isData(value: unknown): boolean {
+    if (!isObject(value) || this.isOwn(value)) return true
+    if (typeof value === 'function' || isOpaque(value)) return false
+    if (types.isProxy(value) && !isWatchedForOrder(value)) return false
+    if (isCollection(value) || value instanceof Error) return true
+    if (!isPlainObject(value)) return false
+    return this.roots.includes(value) || keysIn(value).every((key) => typeof fieldOf(value, key) !== 'function')
+  }
+
+  /** True for `{}`, which models write in place of a client. */
+  isStub(value: unknown): boolean {
+    if (!isObject(value) || this.isOwn(value) || this.roots.includes(value)) return false
+    return this.isData(value) && isPlainObject(value) && keysIn(value).length === 0
+  }
+
+  /** Reads a member of a value that is not nullish. */
+  member(owner: unknown, key: unknown): unknown {
+    if (isObject(key)) return unknown
+    if (isUnknown(owner)) return outerMember(owner, String(key))
+    if (!this.isData(owner)) return unknown
+    if (key === 'size' && types.isSet(owner)) return Reflect.get(Set.prototype, key, owner)
+    if (key === 'size' && types.isMap(owner)) return Reflect.get(Map.prototype, key, owner)
+    return fieldOf(Object(owner), String(key))
+  }
+
+  /** A copy of an array; `undefined` for any other value. Listing a set would make the step depend on its order. */
+  items(list: unknown): unknown[] | undefined {
+    if (!Array.isArray(list) || !this.isData(list)) return undefined
+    const items = Array.from({ length: list.length }, (_, at) => (at in list ? fieldOf(list, String(at)) : giveUp()))
+    return this.own(items)
+  }
+
+  /** What spreading the value into an object copies; `undefined` if that is unknown. */
+  entries(value: unknown): [string, unknown][] | undefined {
+    if (!this.isData(value) || this.isStub(value)) return undefined
+    return keysIn(Object(value)).map((key) => [key, fieldOf(Object(value), key)])
+  }
+}
+
+function fieldOf(owner: object, key: string): unknown {
+  const property = propertyOf(owner, key)
+  return property?.get ? unknown : property?.value
+}
+
+function outerMember({ here, global }: Unknown, key: string): Unknown {
+  if (global) return new Unknown(undefined, `${global}.${key}`)
+  if (!isObject(here) || types.isProxy(here)) return unknown
+  // Compiled modules export through getters.
+  return new Unknown(Object.hasOwn(here, '__esModule') ? exportOf(here as never, key) : fieldOf(here, key))
+}

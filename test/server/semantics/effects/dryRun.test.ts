@@ -1,0 +1,120 @@
+/** A skipped action's error before its first effect is found, without an effect and without a false alarm. */
+import assert from 'node:assert/strict'
+import { suite, test } from 'node:test'
+import { assertEvent, createActor, createMachine, enqueueActions, fromPromise } from 'xstate'
+import { type Any, checked, doing, type Plain } from './doing.js'
+
+declare const window: Any
+
+const effects: unknown[] = []
+const track = (value: unknown) => effects.push(value)
+const api = { save: (user: Any) => track(user.id) }
+const app: Any = {
+  user: null,
+  notify() {
+    throw new Error('Not configured.')
+  },
+  get token() {
+    return track('getter')
+  },
+}
+const fill = Object.assign.bind(Object)
+
+function required(user: unknown): unknown {
+  if (!user) throw new Error('No user.')
+  return user
+}
+
+const context = {
+  user: null,
+  items: [{ id: 1, tag: { name: 'a' } }, { id: 2 }],
+  byId: new Map([[1, { name: 'a' }]]),
+  text: '{',
+  stub: {},
+  client: { connection: null, toString: () => track('conversion') },
+}
+const machineWith = (action: Plain) => doing(action, context, { order: null })
+
+suite('a check finds the error of the real actor', () => {
+  const throwing: Record<string, Plain> = {
+    'in an argument': ({ context }) => track(`/users/${context.user.id}`),
+    'in the parameters': (_, { order }) => track({ id: order.id }),
+    'in a helper': ({ context }) => api.save(context.user),
+    'that a helper throws': ({ context }) => track(required(context.user)),
+    'in a callback': ({ context }) => track(context.items.map((item: Any) => item.tag.name)),
+    'after a search': ({ context }) => track(context.items.find(({ id }: Any) => id > 2).id),
+    'after a look-up': ({ context }) => track(context.byId.get(2).name),
+    'in a method of null': ({ context }) => context.user.close(),
+    'in a method of a missing string': ({ event }) => track(event.name.trim()),
+    'of a built-in function': ({ context }) => track(JSON.parse(context.text)),
+    'of assertEvent': ({ event }) => track(assertEvent(event as { type: string }, 'other')),
+    'in an enqueued function': enqueueActions(({ context, enqueue }: Any) => enqueue(() => track(context.user.id))),
+    'after unknown values': ({ context }) => {
+      const line = { at: Date.now(), mode: process.env.MODE ?? 'test' }
+      app.last = [line, context.user.id]
+    },
+    'in a loop and a switch': ({ context, event }) => {
+      const names: string[] = []
+      switch (event.type) {
+        case 'go':
+          for (let i = 0; i < context.items.length; i++) names.push(context.items[i].tag.name)
+      }
+      track(names)
+    },
+  }
+  for (const [name, action] of Object.entries(throwing)) {
+    test(name, async () => {
+      const actor = createActor(machineWith(action))
+      actor.subscribe({ error: () => {} })
+      actor.start().send({ type: 'go' })
+      const report = await checked(machineWith(action))
+      assert.deepEqual([report.verdict, effects], ['violated', []])
+      const text = JSON.stringify(report)
+      const error = String(actor.getSnapshot().error).replace(/\.$/, '')
+      assert.ok(text.includes(JSON.stringify(error).slice(1, -1)), error)
+      assert.match(text, /dryRun\.test\.[jt]s:\d+/)
+    })
+  }
+})
+
+suite('a check raises no alarm', () => {
+  const fine: Record<string, Plain> = {
+    'for a global of the browser': () => track(window.location.href.length),
+    'for a variable that the app sets': () => track(app.user.id),
+    'for a function that the app replaces': () => track(app.notify()),
+    'for a stub': ({ context }) => track(context.stub.config.url),
+    'for a client that is left out': ({ context }) => track(context.missing.users.get(1)),
+    'for the fields of a client': ({ context }) => track(context.client.connection.id),
+    'for getters and conversions': ({ context }) => track([app.token, `${context.client}`, context.client + 1]),
+    'behind a null check': ({ context }) => track([context.user?.name.first, context.user && context.user.id + 1]),
+    'behind an unknown condition': ({ context }) => app.user && track(context.user.id),
+    'behind an unknown optional call': ({ context }) => window.report?.(context.user.id),
+    'in an async function': async ({ context }) => track(context.user.id),
+    'in a callback for later': ({ context }) => setTimeout(() => context.user.id),
+    'if the error is caught': ({ context }) => {
+      try {
+        track(context.user.id)
+      } catch {}
+    },
+    'if unknown code fills an object': () => {
+      const found: Any = { user: null }
+      track([fill(found, { user: {} }), found.user.id])
+    },
+  }
+  for (const [name, action] of Object.entries(fine)) {
+    test(name, async () => assert.deepEqual([(await checked(machineWith(action))).verdict, effects], ['holds', []]))
+  }
+
+  test('for an output that the model does not declare', async () => {
+    const machine = createMachine({
+      context: { pings: 0 },
+      on: { go: {} },
+      invoke: {
+        src: fromPromise(async () => ({ id: 1 })),
+        onDone: { actions: ({ event }) => track(`/users/${event.output.id}`) },
+        onError: {},
+      },
+    })
+    assert.equal((await checked(machine)).verdict, 'holds')
+  })
+})
