@@ -10,6 +10,7 @@ import { Socket as DatagramSocket } from 'node:dgram'
 import { constants, WriteStream } from 'node:fs'
 import { Server, Socket } from 'node:net'
 import { Worker } from 'node:worker_threads'
+import { interceptAddons, interceptSqlite } from './addons.js'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
 
@@ -30,11 +31,15 @@ export class WorldGuard {
   readonly #hook = createHook({ init: (_id, type, _trigger, resource) => this.#made(type, resource) })
 
   /** @param refusal makes the error for an attempt, such as "Writing a file" */
-  constructor(readonly refusal: (what: string) => Error) {}
+  constructor(readonly refusal: (what: string) => Error) {
+    // This cannot wait for the first check: packages keep an addon's functions when they load it.
+    interceptAddons((what) => this.#check(what))
+  }
 
   /** Runs machine or property code. A blocked attempt makes the call throw, even if that code catches the error. */
   guarded<T>(work: () => T): T {
     if (!this.#isWatching) this.#watch()
+    interceptSqlite((what) => this.#check(what))
     try {
       const result = this.#as('machine', work)
       if (this.#refused) throw this.#refused
