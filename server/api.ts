@@ -20,7 +20,7 @@ import {
 
 export * from '../protocols/library/index.js'
 export * from '../protocols/model/index.js'
-export { type CheckOptions, check, type FrontierOptions, frontier, type UpTo } from './checker/index.js'
+export { type CheckOptions, check, type FrontierOptions, frontier, type UpTo, withoutEffects } from './checker/index.js'
 export type { GrowingLog, LoggedFact, LogNames, LogNews, LogReading } from './conformance/index.js'
 export { conforms, type LogOptions, type ReplayOptions, replay } from './conformance/index.js'
 export { type DoubtOptions, doubt } from './doubt/index.js'

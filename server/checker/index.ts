@@ -2,6 +2,7 @@
 
 export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index.js'
 export { actorsText } from './actors/actorsText.js'
+export { withoutEffects } from './actors/withoutEffects.js'
 export { assumptionsOf } from './assumptions.js'
 export { protocolCard } from './card.js'
 export { type CheckOptions, check, checkWith } from './check.js'

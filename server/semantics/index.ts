@@ -124,7 +124,7 @@ export {
   type OrderRead,
   watchNatives,
 } from './values/orders.js'
-export { ImpureError, pure, replaceIds, unguarded } from './values/purity.js'
+export { BlockedEffect, guarded, ImpureError, pure, replaceIds, unguarded } from './values/purity.js'
 export { type AnyFunction, exportOf, isModule, type Scopes, sourceOf, withScopes } from './values/scopes.js'
 export { CanonicalValues, NotPlainError } from './values/values.js'
 export { type InnerNodeView, Views } from './view.js'

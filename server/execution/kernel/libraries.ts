@@ -6,6 +6,7 @@ import * as graph from 'xstate/graph'
 import * as guards from 'xstate/guards'
 import * as library from '../../../protocols/library/index.js'
 import * as model from '../../../protocols/model/index.js'
+import { withoutEffects } from '../../checker/index.js'
 import { checkHistory } from '../../history/index.js'
 import { plot } from '../../plots/index.js'
 import type { CellFunctions } from '../cellFunctions.js'
@@ -14,7 +15,7 @@ import type { Exports } from '../modules/packages.js'
 /** @returns the modules by their specifiers */
 export function librariesWith(functions: CellFunctions): ReadonlyMap<string, Exports> {
   const libraries: { readonly [specifier: string]: Exports } = {
-    'protocol-notebook': { ...library, ...model, checkHistory, plot, ...functions },
+    'protocol-notebook': { ...library, ...model, checkHistory, plot, withoutEffects, ...functions },
     xstate,
     'xstate/actions': actions,
     'xstate/actors': actors,

@@ -12,6 +12,8 @@ export interface Proposal {
   readonly name: string
   readonly role: string
   readonly machine: string
+  /** True if `machine` calls a function of the user. */
+  readonly hasFactory: boolean
   /** True if `machine` is only the argument of `createMachine`. */
   readonly isConfig: boolean
   /** Names of the implementations that the application provides. */
@@ -29,7 +31,7 @@ export interface Proposal {
 }
 
 /** Names that the generated notebook imports or declares itself. */
-export const reservedNames = ['check', 'choose', 'protocol', 'oneOf', 'createMachine', 'model']
+export const reservedNames = ['check', 'choose', 'protocol', 'oneOf', 'withoutEffects', 'createMachine', 'model']
 
 const width = 120
 
@@ -37,9 +39,16 @@ export function notebookText(proposal: Proposal): string {
   const { file, imports, name, role, input, events, internal, bounds } = proposal
   const isChoice = input.length > 1
   const inputs = events.map((event) => `{ event: ${event}, max: 'unbounded' }`)
+  const fromLibrary = [
+    'check',
+    ...(proposal.missing.guards.length > 0 ? ['choose'] : []),
+    ...(isChoice ? ['oneOf'] : []),
+    'protocol',
+    ...(proposal.hasFactory ? ['withoutEffects'] : []),
+  ]
   const code = [
     ...(proposal.isConfig ? ["import { createMachine } from 'xstate'"] : []),
-    `import { check, ${proposal.missing.guards.length > 0 ? 'choose, ' : ''}${isChoice ? 'oneOf, ' : ''}protocol } from 'protocol-notebook'`,
+    `import { ${fromLibrary.join(', ')} } from 'protocol-notebook'`,
     ...(/\.[mc]?jsx?$/.test(file) ? ['// @ts-ignore: JavaScript has no types.'] : []),
     `import ${imports} from ${written(`./${file}`)}`,
     '',

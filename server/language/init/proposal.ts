@@ -44,6 +44,7 @@ export function proposalFor(analysis: MachineAnalysis, found: FoundMachine): Pro
   return {
     ...values,
     file,
+    hasFactory: factory !== undefined,
     isConfig: calls.config !== undefined && !calls.created,
     imports: [
       ...(exportedAs === 'default' ? [local] : []),
@@ -88,8 +89,9 @@ function machineExpression(analysis: MachineAnalysis, { declared, factory }: Fou
       })
       .join(', ')
   const signature = checker.getSignatureFromDeclaration(factory)
-  const wait = signature?.getReturnType().getSymbol()?.name === 'Promise' ? 'await ' : ''
-  if (!ts.isClassDeclaration(declared)) return `${wait}${local}(${argumentsFor(signature)})`
+  const isAsync = signature?.getReturnType().getSymbol()?.name === 'Promise'
+  const guarded = (call: string) => `${isAsync ? 'await ' : ''}withoutEffects(() => ${call})`
+  if (!ts.isClassDeclaration(declared)) return guarded(`${local}(${argumentsFor(signature)})`)
   const flags = ts.getCombinedModifierFlags(factory)
   const symbol = checker.getTypeAtLocation(declared).getSymbol()
   const [construct] = symbol ? checker.getTypeOfSymbol(symbol).getConstructSignatures() : []
@@ -97,7 +99,7 @@ function machineExpression(analysis: MachineAnalysis, { declared, factory }: Fou
   const method = factory.name?.getText()
   // TypeScript allows brackets for private and protected members.
   const member = flags & ts.ModifierFlags.NonPublicAccessibilityModifier ? `['${method}']` : `.${method}`
-  return `${wait}${owner}${member}(${argumentsFor(signature)})`
+  return guarded(`${owner}${member}(${argumentsFor(signature)})`)
 }
 
 function inputOf({ samples, clues }: MachineAnalysis, { types }: AnalysedMachine): string[] {

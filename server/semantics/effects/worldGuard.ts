@@ -49,6 +49,17 @@ export class WorldGuard {
     }
   }
 
+  /** Like {@link guarded}, for callers that have not replaced `fetch`, which could use a connection that is open. */
+  guardedWithFetch<T>(work: () => T): T {
+    const { fetch } = globalThis
+    this.#guard(globalThis, ['fetch'], connecting)
+    try {
+      return this.guarded(work)
+    } finally {
+      globalThis.fetch = fetch
+    }
+  }
+
   unguarded<T>(work: () => T): T {
     return this.#as('engine', work)
   }

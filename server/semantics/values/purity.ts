@@ -100,16 +100,22 @@ const replacements: Replacement[] = [
 replacements.push({ owner: globalThis, key: clockOfNode, value: nodeClock })
 replacements.push({ owner: globalThis, key: chooserOfNode, value: nodeChooser })
 
-const guard = new WorldGuard(
-  (what) =>
-    new ImpureError(
+export class BlockedEffect extends ImpureError {
+  constructor(readonly what: string) {
+    super(
       `${what} is not allowed in a machine or a property that is checked: move it into a plain action of its own, ` +
         'which a check records and does not run, or replace the action with the option effects of its role.',
-    ),
-)
+    )
+  }
+}
+
+const guard = new WorldGuard((what) => new BlockedEffect(what))
+
+/** Runs work that may not use files, connections or processes. Unlike in {@link pure}, time and chance are real. */
+export const guarded = <T>(work: () => T): T => guard.guardedWithFetch(work)
 
 // Expose the guard to `protocol(...)`, which runs the user's `context` function to validate the durable keys.
-Object.assign(globalThis, { [guardOfEngine]: <T>(work: () => T): T => guard.guarded(work) })
+Object.assign(globalThis, { [guardOfEngine]: guarded })
 
 /** Runs work that may use files, connections and processes, even inside {@link pure}. */
 export const unguarded = <T>(work: () => T): T => guard.unguarded(work)

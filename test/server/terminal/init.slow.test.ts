@@ -96,3 +96,18 @@ longTest('it says why it cannot write a notebook', async () => {
   assert.match((await run('init', at('none.ts'))).errors, /There is no file/)
   assert.equal(existsSync(at('other.protocol.md')), false)
 })
+
+longTest('the notebook refuses the effects of a factory and of a constructor', async () => {
+  const source = `import { writeFileSync } from 'node:fs'
+import { createMachine } from 'xstate'
+const lock = () => writeFileSync(${JSON.stringify(at('job.lock'))}, '')
+export function createJob() { lock(); return createMachine({}) }
+export class Jobs { constructor() { lock() } make() { return createMachine({}) } }`
+  for (const [file, machine] of Object.entries({ factory: 'createJob', instance: 'Jobs.make' })) {
+    writeFileSync(at(`${file}.ts`), source)
+    writeFileSync(at('job.protocol.md'), await notebookOf(`${file}.ts`, '--machine', machine))
+    const { out, errors } = await run('run', '--types', 'ignore', at('job.protocol.md'))
+    assert.match(out + errors, /Writing a file is not allowed while a machine is created/)
+    assert.equal(existsSync(at('job.lock')), false)
+  }
+})

@@ -221,6 +221,10 @@ export class Follower {
     const method = this.method({ node, frame })
     const [first] = node.arguments
     if (first && method && isIdentity(method.name, method.receiver.node)) return { node: first, frame }
+    if (first && this.packageFunction({ node, frame })?.name === 'withoutEffects') {
+      const results = this.results(this.follow({ node: first, frame }))
+      return results.length === 1 ? results[0] : undefined
+    }
     const called = this.#called(node, frame)
     if (!called) return undefined
     const [only, ...more] = returnsOf(called.of)

@@ -21,6 +21,7 @@ import { setTimeout as later } from 'node:timers'
 import { Worker } from 'node:worker_threads'
 import { assign, createMachine } from 'xstate'
 import { protocol } from '../../../../protocols/model/index.js'
+import { withoutEffects } from '../../../../server/checker/actors/withoutEffects.js'
 import { check } from '../../../../server/checker/check.js'
 import { type Any, checked, doing } from './doing.js'
 
@@ -140,5 +141,19 @@ test('an action in `runs` may write', async () => {
     { runs: ['act'] },
   )
   assert.equal(readFileSync(file, 'utf8'), 'x')
+  rmSync(file)
+})
+
+test('withoutEffects guards a factory, also after an await', async () => {
+  const write = () => writeFileSync(file, 'x')
+  assert.throws(() => withoutEffects(write), /Writing a file is not allowed while a machine is created/)
+  assert.throws(() => withoutEffects(() => fetch(`http://127.0.0.1:${port}`)), /Using the network/)
+  await assert.rejects(
+    withoutEffects(() => Promise.resolve().then(write)),
+    /while a machine is created/,
+  )
+  assertUntouched()
+  assert.equal((await withoutEffects(async () => createMachine({ id: 'job' }))).id, 'job')
+  write()
   rmSync(file)
 })
