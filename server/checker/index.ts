@@ -1,6 +1,7 @@
 /** `check` and `frontier`: verdicts and their reasons. */
 
 export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index.js'
+export { ImpureError } from '../semantics/index.js'
 export { actorsText } from './actors/actorsText.js'
 export { withoutEffects } from './actors/withoutEffects.js'
 export { assumptionsOf } from './assumptions.js'

@@ -20,6 +20,7 @@ import { xstateVersion } from '../xstateVersion.js'
 import { failedModule, reasonOf, throwIfFailed } from './failedModule.js'
 import { type Exports, loadPackage, viewOf } from './packages.js'
 import type { Sources } from './sources.js'
+import { asTopLevel, interceptStarts } from './topLevelActors.js'
 
 /** Functions with which a cell shows its values. */
 export interface Shows {
@@ -113,7 +114,11 @@ export class Modules {
     if (own && specifier === 'protocol-notebook') return own
     const { found, configs } = (await this.#sources.ask({ specifier, importer: from })) as Meaning
     const packages = this.#sources.packagesFor(dirname(from))
-    if (found.kind === 'xstate') return loadXState(specifier, found.copy, packages, own)
+    if (found.kind === 'xstate') {
+      const xstate = loadXState(specifier, found.copy, packages, own)
+      if (importer) interceptStarts(xstate)
+      return xstate
+    }
     const exports = found.kind === 'package' && (await loadPackage(specifier, packages))
     if (exports) return exports
     const meant = found.kind === 'package' ? found.otherwise : found
@@ -147,6 +152,7 @@ export class Modules {
   }
 
   #startFile(found: FoundFile, configs: readonly string[]): LoadedFile {
+    const evaluate = () => this.#evaluateFile(file)
     const file: LoadedFile = {
       ...found,
       configs: configs.map((path) => ({ path, modified: this.#sources.modified(path) })),
@@ -155,7 +161,7 @@ export class Modules {
       imports: new Set(),
       state: 'loading',
       // The evaluation starts after this object is complete, because a file may import itself.
-      ready: Promise.resolve().then(() => this.#evaluateFile(file)),
+      ready: Promise.resolve().then(() => (isPart(file) ? evaluate() : asTopLevel(file.path, evaluate))),
     }
     const ends = (state: LoadedFile['state']) => () => Object.assign(file, { state })
     file.ready.then(ends('loaded'), ends('failed'))

@@ -329,3 +329,34 @@ longTest('work that a file starts for a browser does not end the kernel', async 
   assert.deepEqual(notebook.errors, [])
   assert.match(notebook.printed, /chrome is not defined/)
 })
+
+longTest('an actor that a file starts through a function has no effect', async (context) => {
+  const starting = (code: string) => `import { toPromise } from 'xstate'\nimport { launch } from './mail'\n${code}`
+  const files = {
+    'mail.ts': `import { appendFileSync, existsSync } from 'node:fs'
+import { createActor, createMachine, fromPromise } from 'xstate'
+const log = __dirname + '/sent.log'
+const invoke = { src: fromPromise(async () => appendFileSync(log, 'sent')), onDone: 'over', onError: 'over' }
+const mail = createMachine({ initial: 'sending', states: { sending: { invoke }, over: { type: 'final' } } })
+export const launch = () => createActor(mail).start()
+export const isSent = () => existsSync(log)`,
+    'plain.ts': starting('export const mailer = launch()'),
+    'later.ts': starting('export const later = new Promise((resolve) => setTimeout(resolve)).then(launch)'),
+    'reads.ts': starting('export const { value } = launch().getSnapshot()'),
+    'waits.ts': starting('await toPromise(launch())'),
+  }
+  const code = `import { isSent } from './mail'
+import { mailer } from './plain'
+import { later } from './later'
+import { value } from './reads'
+import './waits'
+await later
+const before = isSent()
+mailer.start()
+JSON.stringify([value, before, isSent()])`
+  const { texts, errors, printed } = await run(context, files, code)
+  assert.deepEqual(errors, [])
+  assert.match(texts.join(), /\["sending",false,true\]/)
+  assert.deepEqual(printed.match(/\w+(?=\.ts starts)/g)?.sort(), ['later', 'plain', 'reads', 'waits'])
+  assert.deepEqual(printed.match(/\w+(?=\.ts reads or awaits)/g), ['reads', 'waits'])
+})
