@@ -10,7 +10,7 @@ import { isMachine } from '../actors/kinds.js'
 import { ImpureError, unguarded } from '../values/purity.js'
 import type { AnyFunction } from '../values/scopes.js'
 import { conductOf, type Info } from './conduct.js'
-import { dryRun } from './dryRun/dryRun.js'
+import { DryRuns } from './dryRun/dryRun.js'
 import { isObject } from './reading/objects.js'
 import type { Reading } from './reading/reader.js'
 import { Readings } from './readings.js'
@@ -62,6 +62,7 @@ export class EffectRules {
   readonly #read = new Map<string, Read>()
   readonly #consulted = new WeakMap<Reading, readonly Read[]>()
   readonly #readings: Readings
+  readonly #dryRuns = new DryRuns()
   /** In a simulation: analyses that allow changes of the notebook's own variables. */
   readonly #ownReadings: Readings | undefined
 
@@ -177,7 +178,7 @@ export class EffectRules {
     if (reading.fails) throw this.#unclear(name, touches, 'throw an error', '({ context }) => assert(...)')
     const shared = this.#shared(reading, changedClients, info, enqueued)
     if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
-    dryRun(action, reading, isEnqueued, info, params)
+    this.#dryRuns.run(action, reading, isEnqueued, info, params)
     this.reasons.set(name, reason)
     return new Skip(skipped(name, params))
   }

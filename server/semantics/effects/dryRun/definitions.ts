@@ -1,11 +1,12 @@
 /** The syntax, closure and location of the user's functions. */
+import type { Session } from 'node:inspector'
 // biome-ignore lint/style/noRestrictedImports: the inspector has made this URL from a path of this machine
 import { fileURLToPath } from 'node:url'
 import { types } from 'node:util'
 import { Script } from 'node:vm'
 import { type Function as FunctionNode, getLineInfo, type Node } from 'acorn'
 import { unguarded } from '../../values/purity.js'
-import { type AnyFunction, type Inside, type Scopes, sourceOf, withScopes } from '../../values/scopes.js'
+import { type AnyFunction, type Inside, Scopes, sourceOf, withScopes } from '../../values/scopes.js'
 import { cellScripts } from '../reading/cells.js'
 import { Origins } from '../reading/origins.js'
 
@@ -16,12 +17,26 @@ export interface Definition extends Inside {
 
 const inspecting = <T>(work: (scopes: Scopes) => T): T => unguarded(() => withScopes(work))
 
-export const variablesOf = (closure: AnyFunction): Inside['variables'] =>
-  inspecting((scopes) => scopes.of(closure).variables)
+/** Asks the inspector about each function only once. */
+class CachedScopes extends Scopes {
+  constructor(
+    session: Session,
+    readonly cache: WeakMap<AnyFunction, Inside>,
+  ) {
+    super(session)
+  }
+
+  override of(value: AnyFunction): Inside {
+    const inside = this.cache.get(value) ?? super.of(value)
+    this.cache.set(value, inside)
+    return inside
+  }
+}
 
 /** Caches the definitions of an action and of its helpers, because the inspector is slow. */
 export class Definitions {
   readonly #known = new WeakMap<AnyFunction, Definition | undefined>()
+  readonly #insides = new WeakMap<AnyFunction, Inside>()
 
   constructor(readonly action: AnyFunction) {}
 
@@ -34,7 +49,8 @@ export class Definitions {
   }
 
   #find(callee: AnyFunction): Definition | undefined {
-    return inspecting((scopes) => {
+    return inspecting(({ session }) => {
+      const scopes = new CachedScopes(session, this.#insides)
       const origins = new Origins(scopes)
       origins.begin(this.action)
       const origin = origins.of(callee, [])

@@ -25,6 +25,11 @@ function required(user: unknown): unknown {
   return user
 }
 
+const calling =
+  (helper: (context: Any) => unknown): Plain =>
+  ({ context }) =>
+    helper(context)
+
 const context = {
   user: null,
   items: [{ id: 1, tag: { name: 'a' } }, { id: 2 }],
@@ -49,6 +54,10 @@ suite('a check finds the error of the real actor', () => {
     'of a built-in function': ({ context }) => track(JSON.parse(context.text)),
     'of assertEvent': ({ event }) => track(assertEvent(event as { type: string }, 'other')),
     'in an enqueued function': enqueueActions(({ context, enqueue }: Any) => enqueue(() => track(context.user.id))),
+    'in the second of two closures of one source': enqueueActions(({ enqueue }: Any) => {
+      enqueue(calling(({ user }) => user && process.emitWarning(user)))
+      enqueue(calling(({ user }) => process.emitWarning(user.id)))
+    }),
     'after unknown values': ({ context }) => {
       const line = { at: Date.now(), mode: process.env.MODE ?? 'test' }
       app.last = [line, context.user.id]
