@@ -42,7 +42,7 @@ export function interceptStarts(xstate: { readonly Actor?: unknown }): void {
   }
 }
 
-/** Starts the actor only if the file needs it to finish loading: if the file reads its state, or waits. */
+/** Starts the actor only if the file needs it to finish loading: if the file reads its state, stops it, or waits. */
 function holdBack(actor: AnyActor, file: TopLevel, start: () => void): void {
   warn(file, `Held back an actor that the top-level code of ${file.path} starts. To run it, start it in a cell.`)
   const guarded = (work: () => void) => {
@@ -52,7 +52,7 @@ function holdBack(actor: AnyActor, file: TopLevel, start: () => void): void {
       if (!(error instanceof ImpureError)) throw error
     }
   }
-  const { getSnapshot, getPersistedSnapshot, send } = actor
+  const { getSnapshot, getPersistedSnapshot, send, stop } = actor
   let isStarted = false
   const startIfLoading = () => {
     if (isStarted || !file.isLoading) return
@@ -69,6 +69,12 @@ function holdBack(actor: AnyActor, file: TopLevel, start: () => void): void {
     }
   actor.getSnapshot = reading(getSnapshot)
   actor.getPersistedSnapshot = reading(getPersistedSnapshot)
+  // Stopping would discard the events that wait for the start, from which the file may compute a value.
+  actor.stop = reading(() => {
+    if (isStarted && current.getStore()) guarded(() => stop.call(actor))
+    else stop.call(actor)
+    return actor
+  })
   actor.send = (event) => (isStarted && current.getStore() ? guarded(() => send(event)) : send(event))
   setImmediate(startIfLoading)
 }

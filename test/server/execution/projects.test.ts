@@ -360,3 +360,19 @@ JSON.stringify([value, before, isSent()])`
   assert.deepEqual(printed.match(/\w+(?=\.ts starts)/g)?.sort(), ['later', 'plain', 'reads', 'waits'])
   assert.deepEqual(printed.match(/\w+(?=\.ts reads or awaits)/g), ['reads', 'waits'])
 })
+
+longTest('a file computes a value with an actor that it stops', async (context) => {
+  const door = `import { createActor, createMachine } from 'xstate'
+const door = createMachine({ initial: 'shut', states: { shut: { on: { push: 'open' } }, open: {} } })
+function visit() {
+  const seen = []
+  const actor = createActor(door)
+  actor.subscribe(({ value }) => seen.push(value))
+  actor.start().send({ type: 'push' })
+  actor.stop()
+  return [...seen, actor.getSnapshot().value].join()
+}
+export const visited = visit()`
+  const { texts } = await run(context, { 'door.ts': door }, "import { visited } from './door'\nvisited")
+  assert.match(texts.join(), /shut,open,open/)
+})
