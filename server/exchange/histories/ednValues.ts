@@ -11,13 +11,13 @@ interface Literal {
 
 export const literal = (text: string): Literal => ({ $edn: text })
 
-const isLiteral = (value: unknown): value is Literal => isObject(value) && typeof value.$edn === 'string'
+export const isLiteral = (value: unknown): value is Literal => isObject(value) && typeof value.$edn === 'string'
 
 /** The name of a keyword or symbol, as JSON would have it. Other values stay as they are. */
 export const nameIn = (value: unknown): unknown => (isLiteral(value) ? value.$edn.replace(/^[:']/, '') : value)
 
 /** One form for each integer, because `1N` equals `1` in Clojure. */
-const integer = (value: bigint): number | bigint => (Number.isSafeInteger(Number(value)) ? Number(value) : value)
+export const integer = (value: bigint): number | bigint => (Number.isSafeInteger(Number(value)) ? Number(value) : value)
 
 /** A text that equal values share, and no others. */
 export function canonicalText(value: unknown): string {

@@ -76,10 +76,11 @@ export const setChecker: Checker = {
       const list = listText(lost.map((add) => callOf(add).value))
       return blame(read, `lacks ${plural(lost.length, 'acknowledged element')}: ${list}.`, lost[0])
     }
-    const attempted = new Set([...updates, ...failedUpdates].map(elementOf))
+    const begun = [...updates, ...failedUpdates].filter((add) => add.invoked < read.responded!)
+    const attempted = new Set(begun.map(elementOf))
     const unexpected = elements.filter((element) => !attempted.has(canonicalText(element)))
     if (unexpected.length > 0)
-      return blame(read, `has ${plural(unexpected.length, 'element')} that nobody added: ${listText(unexpected)}.`)
+      return blame(read, `has ${plural(unexpected.length, 'element')} that nobody had added: ${listText(unexpected)}.`)
     if (missing.length === 0) return {}
     return {
       undecided: `The last read began too early to show ${plural(missing.length, 'add')}. End the test with a read.`,

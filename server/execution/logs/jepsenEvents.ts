@@ -100,7 +100,7 @@ class Clients {
     // An answer need not repeat what its invocation says.
     const call = { f: fields.f ?? open.fields.f, key: exact(fields.key ?? open.fields.key), value: exact(fields.value) }
     const result = this.model.resultOf(call)
-    const answered = this.model.operationOf({ ...call, value: call.value ?? exact(open.fields.value) })
+    const answered = this.model.operationOf({ ...call, value: call.value ?? exact(open.fields.value), isAnswer: true })
     if (!isDeepStrictEqual(answered, open.operation))
       throw new Error(
         `this answers ${operationText(answered)}, but ${process} invoked ${operationText(open.operation)} in line ${open.line}.`,

@@ -10,6 +10,8 @@ interface Call {
   readonly f: unknown
   readonly value: unknown
   readonly key: unknown
+  /** True in an `ok` entry, whose value may be a result. */
+  readonly isAnswer?: true
 }
 
 export type JepsenModel = {
@@ -45,6 +47,12 @@ const keyed = (spec: SequentialSpec): SequentialSpec => ({ ...spec, keyOf: (oper
 
 const placeOf = (key: unknown) => (key === undefined ? {} : { key })
 
+/** For an operation without an argument. Judging many objects as one would report a false violation. */
+function refuseTuple({ f, key, value }: Call): void {
+  if (key === undefined && Array.isArray(value) && value[1] === null)
+    throw new Error(`this ${f} names a key. Use the option independent for [key value] tuples.`)
+}
+
 const registerModel = (spec: SequentialSpec, names: readonly string[]): JepsenModel => ({
   specFor: () => keyed(spec),
   operationOf({ f, key, value }) {
@@ -52,8 +60,7 @@ const registerModel = (spec: SequentialSpec, names: readonly string[]): JepsenMo
     const place = placeOf(key)
     if (type === 'write') return { type, ...place, value: given(value) }
     if (type === 'read') {
-      if (key === undefined && Array.isArray(value) && value[1] === null)
-        throw new Error('this read names a key. Use the option independent for [key value] tuples.')
+      refuseTuple({ f, key, value })
       return { type, ...place }
     }
     const [expected, next] = pairOf(value, '[expected new]')
@@ -139,7 +146,10 @@ const lock: SequentialSpec<boolean, { type: string }> = {
 
 const mutex: JepsenModel = {
   specFor: () => keyed(lock),
-  operationOf: ({ f, key }) => ({ type: among(f, ['acquire', 'release']), ...placeOf(key) }),
+  operationOf(call) {
+    refuseTuple(call)
+    return { type: among(call.f, ['acquire', 'release']), ...placeOf(call.key) }
+  },
   resultOf: () => true,
 }
 
@@ -164,8 +174,9 @@ function balancesOf(value: unknown): unknown {
 /** @param values for each operation: validates the result of `read`, or the argument of any other */
 const checkedModel = (checker: Checker, values: Record<string, (value: unknown) => unknown>): JepsenModel => ({
   checker,
-  operationOf({ f, key, value }) {
+  operationOf({ f, key, value, isAnswer }) {
     const type = among(f, Object.keys(values))
+    if (type === 'read' && !isAnswer) refuseTuple({ f, key, value })
     return { type, ...placeOf(key), ...(type !== 'read' && { value: values[type](value) }) }
   },
   resultOf: ({ f, value }) => (f === 'read' ? values.read(value) : undefined),

@@ -8,6 +8,7 @@ import { type HistoryModel, historyModels, isolationLevels } from '../../wire/hi
 import { type CheckReport, unknownVacuity, type Verdict } from '../../wire/report.js'
 import { number, plural } from '../../wire/text/amounts.js'
 import { operationText, resultText } from '../../wire/text/operations.js'
+import { normalized } from './ednOption.js'
 import { callOf, type Judgement, judgeByKey } from './jepsenCheckers.js'
 import { type JepsenEvent, jepsenEvents } from './jepsenEvents.js'
 import { independently, type JepsenModel, jepsenModels } from './jepsenModels.js'
@@ -138,7 +139,7 @@ function modelOf(options: Partial<HistoryOptions> = {}): JepsenModel {
     const isGiven = (options[option as keyof HistoryOptions] ?? false) !== false
     if (isGiven && !models.includes(name)) throw new TypeError(`The model ${name} does not take the option ${option}.`)
   }
-  const model = jepsenModels[name](options)
+  const model = jepsenModels[name]({ ...options, initial: normalized(options.initial, 'initial') })
   return independent ? independently(model) : model
 }
 

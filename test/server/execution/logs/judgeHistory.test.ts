@@ -220,6 +220,17 @@ test('a register takes an initial value, to which a blamed first read points', a
   for (const text of ['', 'open', '[1']) assert.throws(() => ednOption(text, '--initial'), /takes one EDN value/)
 })
 
+test('an initial value equals its other spellings', async () => {
+  for (const initial of [[5n], { $edn: '(5N)' }, [{ $edn: '5' }]])
+    await assertReports({ model: 'register', initial }, [[/holds/, ...read([5])]])
+})
+
+test('the tuples of independent sets and locks are not judged as one object', async () => {
+  await assert.rejects(judged(maps(done(0, 'read', [1, null], 'ok', [1, []])), { model: 'set' }), /option independent/)
+  await assert.rejects(judged(maps(done(0, 'acquire', [1, null])), { model: 'mutex' }), /option independent/)
+  await assertReports({ model: 'set' }, [[/violated/, ...done(0, 'add', 1), ...read([1, null])]])
+})
+
 test('a mutex is acquired and released in turn', () =>
   assertReports({ model: 'mutex' }, [
     [/holds/, ...done(0, 'acquire', null), ...done(1, 'release', null, 'info'), ...done(2, 'acquire', null)],
@@ -233,7 +244,8 @@ test('the last read of a set has what was acknowledged, and only what was attemp
     [/holds/, ...adds, ...read([]), ...read([1])],
     [/holds/, ...adds, ...read([3, 2, 1])],
     [/violated.* lacks 1 acknowledged element: 1\./, ...adds, ...read([1]), ...read([2])],
-    [/violated.* nobody added: 4\./, ...adds, ...read([1, 4])],
+    [/violated.* nobody had added: 4\./, ...adds, ...read([1, 4])],
+    [/violated.* nobody had added: 1\./, ...read([1]), ...adds],
     [/unknown.* No read/, ...adds],
     [/unknown.* returned nil/, ...adds, ...read(null)],
     [/unknown.* too early/, ...read([]), ...adds],
