@@ -15,13 +15,13 @@ const totalOf = (...groups) => Math.round(sum(groups.flatMap((group) => Object.v
 const above = (group, seconds) => Object.keys(costs[group]).filter((entry) => costs[group][entry] > seconds)
 
 test('every test file and long part has a recorded cost, and nothing else has', async () => {
-  const parts = [...Object.values(setUp), ...suites.short(), ...(await suites.long()), ...(await suites.doubts())]
+  const parts = [...Object.values(setUp), ...suites.short(), ...(await suites.long())]
   const needed = parts.flatMap(({ group, entries }) => (group ? entries.map((entry) => `${entry} (${group})`) : []))
   const recorded = Object.keys(costs).flatMap((group) =>
     Object.keys(costs[group]).map((entry) => `${entry} (${group})`),
   )
   const missing = needed.filter((entry) => !recorded.includes(entry)).join(', ')
-  assert.ok(!missing, `Run "npm test -- --record NAME", or the same with test:long or test:doubts, for: ${missing}`)
+  assert.ok(!missing, `Run "npm test -- --record NAME", or the same with test:long, for: ${missing}`)
   const stale = recorded.filter((entry) => !needed.includes(entry)).join(', ')
   assert.ok(!stale, `Delete from test/times.json: ${stale}`)
 })

@@ -7,7 +7,7 @@ const usage = `Usage: npm test -- [OPTION...] [NAME...], and the same for test:q
   --no-build   use the existing build
   --jobs N     run N parts in parallel
   --record     write the costs of the parts to test/times.json (Linux only)
-  --resume     long tests: leave out the parts that have passed with the same sources
+  --resume     long tests and doubts: leave out the parts that have passed with the same sources
   --minutes N  long tests: run the parts that have waited longest, for about N minutes`
 
 const flags = {
@@ -27,7 +27,8 @@ export function parseCommandLine(args) {
     const isLong = suite === 'long' || suite === 'doubts'
     const minutes = positive(values, 'minutes')
     const jobs = positive(values, 'jobs') ?? os.availableParallelism()
-    if (!isLong && (resume || minutes)) throw new Error('--resume and --minutes are options of the long tests.')
+    if (resume && !isLong) throw new Error('--resume is an option of test:long and test:doubts.')
+    if (minutes && suite !== 'long') throw new Error('--minutes is an option of test:long.')
     if (record && process.platform !== 'linux') throw new Error('--record needs Linux.')
     return { suite, isLong, names, build: !values['no-build'], jobs, record, resume, minutes }
   } catch (error) {
@@ -46,7 +47,7 @@ export function selectParts(parts, names) {
   const matches = (part, name) =>
     part.entries.some((entry) => entry === name || [...'/:.'].some((mark) => entry.startsWith(name + mark)))
   const unknown = names.find((name) => !parts.some((part) => matches(part, name)))
-  if (unknown !== undefined) refuse(`This suite has no part "${unknown}". test/times.json lists the names.`)
+  if (unknown !== undefined) refuse(`There is no part "${unknown}". Choose from: ${parts.map((part) => part.name).join(', ')}`)
   return parts.filter((part) => names.length === 0 || names.some((name) => matches(part, name)))
 }
 

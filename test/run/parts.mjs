@@ -3,7 +3,7 @@
  *
  * @typedef {object} Part a command that can run beside others
  * @property {string} name
- * @property {'setUp' | 'quick' | 'slow' | 'windows' | 'long' | 'doubts' | undefined} group the budget that pays for it
+ * @property {'setUp' | 'quick' | 'slow' | 'windows' | 'long' | undefined} group the budget that pays for it
  * @property {string[]} entries its names in test/times.json: one for each test file
  * @property {string[]} command
  * @property {Record<string, string>} [env]
@@ -95,7 +95,7 @@ async function longParts() {
 
 async function doubtParts() {
   const { subjects } = await compiled('notebooks/gallery/doubts/subjects.js')
-  return notebookParts('doubts', 'doubts', 'test/notebooks/gallery/doubts/run.ts', Object.keys(subjects))
+  return notebookParts(undefined, 'doubts', 'test/notebooks/gallery/doubts/run.ts', Object.keys(subjects))
 }
 
 /** @type {Record<string, () => Part[] | Promise<Part[]>>} */
