@@ -10,7 +10,7 @@ import {
 } from '../../protocols/model/index.js'
 import { type Histories, keyOfHistories, record, startHistories } from './judging/histories.js'
 import { type Monitors, mayPend, observe, startMonitors } from './judging/monitors.js'
-import { keyOfLocal, type Local, type LocalStep, listening, type Node, start } from './localStep.js'
+import { keyOfLocal, type Local, type LocalStep, type Node, start } from './localStep.js'
 import { outcomes, withFirstOptions } from './outcomes.js'
 import { storageOf } from './storage.js'
 import { clockOf, namedDelays, ticksOfMessages } from './time/clock.js'
@@ -65,7 +65,7 @@ const amount = (budget: Budget | undefined) =>
 
 export const idsOf = (protocol: Protocol): readonly NodeId[] => nodesOf(protocol).map(({ id }) => id)
 
-/** Nodes of each protocol. They are kept because {@link listening} is slow. */
+/** Nodes of each protocol. They are kept because `provide` is slow. */
 const nodes = new WeakMap<Protocol, Map<string, Node>>()
 
 /** @param choice index of the input with which the node starts */
@@ -92,7 +92,7 @@ function describe(protocol: Protocol, id: NodeId, choice: number): Node {
   const role = nodesOf(protocol).find((node) => node.id === id)?.role as string
   return {
     id,
-    machine: listening(protocol.nodes[role]!.machine, namedDelays(protocol)),
+    machine: protocol.nodes[role]!.machine.provide({ delays: namedDelays(protocol) } as never),
     input: inputsOf(protocol, id)[choice],
     ids: idsOf(protocol),
     storage: storageOf(protocol, id),

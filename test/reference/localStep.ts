@@ -6,6 +6,7 @@
 import {
   type Actor,
   type AnyActorRef,
+  type AnyActorScope,
   type AnyMachineSnapshot,
   type AnyStateMachine,
   createActor,
@@ -23,7 +24,7 @@ import { filled, keptKey, keyOf } from './values.js'
 /** Facts about a node that its steps depend on. */
 export interface Node {
   readonly id: NodeId
-  /** Made by {@link listening}. */
+  /** With the protocol's delays in place of its own. */
   readonly machine: AnyStateMachine
   readonly input: unknown
   /** All nodes of the protocol. */
@@ -76,21 +77,6 @@ export interface LocalStep {
 
 /** Has the node crashed? Messages wait for such a node. */
 export const isDown = (local: Local): boolean => !local.up && !local.absent
-
-/** Called for each `sync()` of the current step. */
-let onSync: (context: Durable) => void
-
-/**
- * A machine that reports each `sync()` to {@link onSync}. The action has to be a named one.
- *
- * @param delays delays of the protocol, which replace the machine's own
- */
-export function listening(machine: AnyStateMachine, delays: Readonly<Record<string, () => number>>): AnyStateMachine {
-  const { actions } = machine.implementations
-  const syncs = Object.keys(actions).filter((name) => isSync(actions[name]))
-  const heard = ({ context }: { context: Durable }) => onSync(context)
-  return machine.provide({ delays, actions: Object.fromEntries(syncs.map((name) => [name, heard])) } as never)
-}
 
 const nothing = createMachine({})
 
@@ -204,9 +190,13 @@ function run(
 ): LocalStep {
   atNode(self)
   let synced: Durable | undefined
-  onSync = (context) => {
-    synced = durableOf(storage, context)
-  }
+  const notingSyncs = (scope: AnyActorScope): AnyActorScope => ({
+    ...scope,
+    actionExecutor: (action) => {
+      if (isSync(action.exec)) synced = durableOf(storage, action.info.context)
+      else scope.actionExecutor(action)
+    },
+  })
   /** Timers that XState has set on the clock. */
   let pending: { readonly due: () => void; timer?: Timer; scheduled?: unknown }[] = []
   const root: Actor<AnyStateMachine> = createActor(nothing, {
@@ -243,8 +233,12 @@ function run(
   system.get = ((id: string) => others.find((other) => other.id === id) ?? get(id)) as never
   const nameOf = (target: AnyActorRef) => (target === actor ? undefined : target.id)
 
-  // Otherwise XState would build the snapshot again from its persisted form.
-  const logic = Object.create(machine, { restoreSnapshot: { value: undefined } })
+  const logic = Object.create(machine, {
+    // Otherwise XState would build the snapshot again from its persisted form.
+    restoreSnapshot: { value: undefined },
+    getInitialSnapshot: { value: (scope, input) => machine.getInitialSnapshot(notingSyncs(scope), input) },
+    transition: { value: (snapshot, event, scope) => machine.transition(snapshot, event, notingSyncs(scope)) },
+  })
   const actor = createActor(logic, {
     parent: root,
     id: self,
