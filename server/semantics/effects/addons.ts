@@ -1,6 +1,5 @@
 /** Native addons reach the world without Node's functions, so each call into one is intercepted. */
 import { createRequire } from 'node:module'
-import { basename } from 'node:path'
 import { types } from 'node:util'
 import { type AnyFunction, sourceOf } from '../values/scopes.js'
 import { builtinName, knownGlobals } from './reading/builtins.js'
@@ -42,7 +41,7 @@ export function interceptSqlite(check: (what: string) => void): void {
 
 /** The name of an addon's package, or else of its file. */
 const nameOf = (path: string): string =>
-  /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path.replaceAll('\\', '/'))?.[1] ?? basename(path)
+  /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path.replaceAll('\\', '/'))?.[1] ?? path.replace(/.*[\\/]/, '')
 
 class Addon {
   readonly #intercepted = new WeakMap<object, object>()
