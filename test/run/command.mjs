@@ -1,5 +1,11 @@
 import { spawn } from 'node:child_process'
+import path from 'node:path'
 import { repository } from '../../scripts/locations.mjs'
+
+const preloaded = JSON.stringify(path.join(import.meta.dirname, 'optimiseLater.cjs'))
+
+/** Environment variables that save CPU time in short-lived processes. */
+export const optimisingLater = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --require ${preloaded}` }
 
 /**
  * Runs a command of the tests in the repository.

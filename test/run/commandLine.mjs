@@ -26,7 +26,8 @@ export function parseCommandLine(args) {
     const { suite, record, resume } = values
     const isLong = suite === 'long' || suite === 'doubts'
     const minutes = positive(values, 'minutes')
-    const jobs = positive(values, 'jobs') ?? os.availableParallelism()
+    // Short parts often wait for processes to start, so one more job keeps the cores busy.
+    const jobs = positive(values, 'jobs') ?? os.availableParallelism() + (isLong ? 0 : 1)
     if (resume && !isLong) throw new Error('--resume is an option of test:long and test:doubts.')
     if (minutes && suite !== 'long') throw new Error('--minutes is an option of test:long.')
     if (record && process.platform !== 'linux') throw new Error('--record needs Linux.')
@@ -47,7 +48,8 @@ export function selectParts(parts, names) {
   const matches = (part, name) =>
     part.entries.some((entry) => entry === name || [...'/:.'].some((mark) => entry.startsWith(name + mark)))
   const unknown = names.find((name) => !parts.some((part) => matches(part, name)))
-  if (unknown !== undefined) refuse(`There is no part "${unknown}". Choose from: ${parts.map((part) => part.name).join(', ')}`)
+  if (unknown !== undefined)
+    refuse(`There is no part "${unknown}". Choose from: ${parts.map((part) => part.name).join(', ')}`)
   return parts.filter((part) => names.length === 0 || names.some((name) => matches(part, name)))
 }
 

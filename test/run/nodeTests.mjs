@@ -4,7 +4,7 @@ import path from 'node:path'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { compiledFile, writeBatch } from './batches.mjs'
-import { tell } from './command.mjs'
+import { optimisingLater, tell } from './command.mjs'
 
 const timeoutMs = 20 * 60_000
 const sources = process.argv.slice(2)
@@ -16,8 +16,7 @@ os.setPriority(Math.max(os.getPriority(), os.constants.priority.PRIORITY_BELOW_N
 // Extra certificates triple the start of each of several hundred processes. Only installations need them.
 if (!sources[0].startsWith('test/package/')) {
   delete process.env.NODE_EXTRA_CA_CERTS
-  const preloaded = path.join(import.meta.dirname, 'optimiseLater.cjs')
-  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(preloaded)}`
+  Object.assign(process.env, optimisingLater)
 }
 
 const file = isBatch ? writeBatch(sources) : compiledFile(sources[0])

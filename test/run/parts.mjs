@@ -14,8 +14,9 @@ import path from 'node:path'
 import { globSync } from 'glob'
 import { repository } from '../../scripts/locations.mjs'
 import { vsixFile } from '../../scripts/vsix.mjs'
+import { optimisingLater } from './command.mjs'
 
-const step = (name, ...command) => ({ name, group: 'setUp', entries: [name], command })
+const step = (name, ...command) => ({ name, group: 'setUp', entries: [name], command, env: optimisingLater })
 const tool = ['node', 'scripts/tools/run.mjs']
 
 export const setUp = {

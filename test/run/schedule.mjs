@@ -3,7 +3,7 @@ import { runCommand } from './command.mjs'
 import { startCpuMeter } from './cpuTime.mjs'
 
 /**
- * Parts with a window mostly wait, so they run one after the other, beside `jobs` other parts.
+ * Parts with a window run one after the other, in the first job.
  * @param {import('./parts.mjs').Part[]} parts in the order in which they start
  */
 export async function runParts(parts, jobs, run) {
@@ -12,7 +12,8 @@ export async function runParts(parts, jobs, run) {
   }
   const windows = parts.filter((part) => part.hasWindow)
   const others = parts.filter((part) => !part.hasWindow)
-  await Promise.all([drain(windows), ...Array.from({ length: jobs }, () => drain(others))])
+  const firstJob = drain(windows).then(() => drain(others))
+  await Promise.all([firstJob, ...Array.from({ length: jobs - 1 }, () => drain(others))])
 }
 
 /** Prints the part's output in one piece when it has ended. */
