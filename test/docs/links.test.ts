@@ -1,11 +1,12 @@
 /** Links between the documents have a target, in the repository and in both packages that users install. */
+
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, posix } from 'node:path'
-import { test } from 'node:test'
+import { longTest, test } from '../effort.js'
 import { toolFile } from '../tools.js'
 import { anchorsOf, documents, linksOf, manual, root } from './pages.js'
 
@@ -28,28 +29,31 @@ for (const page of documents) {
   })
 }
 
-test('the packages hold all files that the README and the manual link to, and the extension its Korean texts', async (context) => {
-  const linked = manual.flatMap((page) => linksOf(page).flatMap((link) => targetOf(page, link)?.file ?? []))
-  const texts = ['package.nls.json', 'package.nls.ko.json', 'l10n/bundle.l10n.ko.json']
-  const needed = [...new Set([...manual, ...linked])].sort()
-  // Empty files are enough, because only names decide what a package holds.
-  const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
-  context.after(() => rmSync(folder, { recursive: true }))
-  for (const file of [...needed, ...texts]) {
-    mkdirSync(dirname(join(folder, file)), { recursive: true })
-    writeFileSync(join(folder, file), '')
-  }
-  for (const file of ['package.json', '.npmignore', '.vscodeignore', ...texts])
-    copyFileSync(join(root, file), join(folder, file))
-  const missing = (wanted: readonly string[], files: readonly string[]) =>
-    wanted.filter((file) => !files.includes(file))
-  const vsce = createRequire(import.meta.url)(toolFile('packaging', '@vscode/vsce'))
-  const inExtension = await vsce.listFiles({ cwd: folder, packageManager: vsce.PackageManager.None })
-  const slashed = inExtension.map((file) => file.replaceAll('\\', '/'))
-  assert.deepEqual(missing([...needed, ...texts], slashed), [])
-  const pack = ['pack', '--dry-run', '--json', '--ignore-scripts']
-  const packed = execFileSync('npm', pack, { cwd: folder, encoding: 'utf8', shell: process.platform === 'win32' })
-  const [{ files }]: { files: { path: string }[] }[] = JSON.parse(packed)
-  const inPackage = files.map(({ path }) => path)
-  assert.deepEqual(missing(needed, inPackage), [])
-})
+longTest(
+  'the packages hold all files that the README and the manual link to, and the extension its Korean texts',
+  async (context) => {
+    const linked = manual.flatMap((page) => linksOf(page).flatMap((link) => targetOf(page, link)?.file ?? []))
+    const texts = ['package.nls.json', 'package.nls.ko.json', 'l10n/bundle.l10n.ko.json']
+    const needed = [...new Set([...manual, ...linked])].sort()
+    // Empty files are enough, because only names decide what a package holds.
+    const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
+    context.after(() => rmSync(folder, { recursive: true }))
+    for (const file of [...needed, ...texts]) {
+      mkdirSync(dirname(join(folder, file)), { recursive: true })
+      writeFileSync(join(folder, file), '')
+    }
+    for (const file of ['package.json', '.npmignore', '.vscodeignore', ...texts])
+      copyFileSync(join(root, file), join(folder, file))
+    const missing = (wanted: readonly string[], files: readonly string[]) =>
+      wanted.filter((file) => !files.includes(file))
+    const vsce = createRequire(import.meta.url)(toolFile('packaging', '@vscode/vsce'))
+    const inExtension = await vsce.listFiles({ cwd: folder, packageManager: vsce.PackageManager.None })
+    const slashed = inExtension.map((file) => file.replaceAll('\\', '/'))
+    assert.deepEqual(missing([...needed, ...texts], slashed), [])
+    const pack = ['pack', '--dry-run', '--json', '--ignore-scripts']
+    const packed = execFileSync('npm', pack, { cwd: folder, encoding: 'utf8', shell: process.platform === 'win32' })
+    const [{ files }]: { files: { path: string }[] }[] = JSON.parse(packed)
+    const inPackage = files.map(({ path }) => path)
+    assert.deepEqual(missing(needed, inPackage), [])
+  },
+)

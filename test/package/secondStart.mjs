@@ -26,7 +26,10 @@ const calm = scenario(lamp, { name: 'calm', duration: 100 })
 await check(lamp)`
 fs.writeFileSync(file(notebook), `\`\`\`ts protocol\n${cell}\n\`\`\`\n`)
 fs.writeFileSync(file('run.jsonl'), '{"seen":"lamp1"}\n')
-fs.writeFileSync(file('history.edn'), '{:process 0, :type :invoke, :f :read}\n')
+fs.writeFileSync(
+  file('history.edn'),
+  '{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value nil}\n',
+)
 fs.mkdirSync(file('node_modules/names'), { recursive: true })
 fs.writeFileSync(file('node_modules/names/index.js'), "exports.name = 'Lamp'")
 fs.writeFileSync(file('node_modules/names/index.d.ts'), 'export const name: string')

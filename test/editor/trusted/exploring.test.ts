@@ -19,7 +19,7 @@ const lamp = protocol({
 })`
 
 describe('what leads to traces beside checks', () => {
-  it('explores a protocol in a cell of its own, and runs that again where it is there', async () => {
+  it('explores a protocol in a cell of its own, and runs that again where it is there @long', async () => {
     const document = await showCells('explored', lamp)
     const before = document.cellCount
     for (let time = 0; time < 2; time++) {

@@ -14,7 +14,7 @@ const shows = (cell: () => NotebookCell, text: string) =>
 const ageOf = ({ outputs }: NotebookCell): unknown => outputs[0]?.metadata?.age?.state
 
 describe('results', () => {
-  it('stay below their cells when the file is changed and renamed, until they are cleared', async () => {
+  it('stay below their cells when the file is changed and renamed, until they are cleared @long', async () => {
     const document = await openCells('kept', 'const six = 6', 'six * 7', '5 * 5')
     await runCell(document, 1)
     await runCell(document, 2)

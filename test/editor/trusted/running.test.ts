@@ -44,7 +44,7 @@ describe('running cells', () => {
     assert.ok(pixels.readUInt32BE(16) > 1000 && pixels.readUInt32BE(20) > 300)
   })
 
-  it('opens a log in a cell, and holds it against the protocol', async () => {
+  it('opens a log in a cell, and holds it against the protocol @long', async () => {
     const document = await showCells('logged', lamp)
     const shows = (index: number, mime: string) =>
       (index < document.cellCount && shownTypes(document.cellAt(index)).includes(mime)) || undefined
@@ -57,7 +57,7 @@ describe('running cells', () => {
     assert.match(shownText(document.cellAt(2)), /Line 2 of pressed\.jsonl is the first entry that the model does not/)
   })
 
-  it('keeps a trace as a cell that replays it, and says where it diverges after an edit', async () => {
+  it('keeps a trace as a cell that replays it, and says where it diverges after an edit @long', async () => {
     const checks = `await check(lamp, { expect: { 'stays off': 'violated' } })`
     const document = await showCells('regression', lamp, checks)
     await runCell(document, 1)

@@ -1,4 +1,5 @@
 /** Machines that share a simulation give the result of one machine, whatever happens to them. */
+
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -6,7 +7,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { SimulationReport } from '../../../server/wire/simulation/simulation.js'
 import { cli } from '../../bundles.js'
-import { effort, isLong, longTest, scaledTest, test } from '../../effort.js'
+import { longTest, scaledTest, test } from '../../effort.js'
 import { Recording } from '../execution/recording.js'
 import { RedisServer, until } from './redis.js'
 import { service, sharedSimulation, simulation, using, Workers } from './workers.js'
@@ -20,10 +21,27 @@ function reportOf(notebook: Recording): SimulationReport {
   return report
 }
 
-scaledTest('the result is that of one machine, although workers are killed and the queue restarts', async (context) => {
+test('a simulation with a worker has the result of one machine', async (context) => {
+  const redis = await RedisServer.started(context)
+  using(context, { PROTOCOL_NOTEBOOK_REDIS: redis.address })
+  await new Workers(context, redis.address).start()
+  const notebook = new Recording(context)
+  notebook.write('timeout.ts', 'export const timeout = 60')
+  const reports: SimulationReport[] = []
+  for (const cell of [simulation('runs: 100, threads: 1'), sharedSimulation(100, join(notebook.folder, 'joined'))]) {
+    notebook.edit([service, cell])
+    await notebook.run()
+    reports.push(reportOf(notebook))
+  }
+  const [alone, together] = reports
+  assert.ok(together.statistics.threads > 1)
+  assert.deepEqual(resultOf(together), resultOf(alone))
+})
+
+longTest('the result is that of one machine, although workers are killed and the queue restarts', async (context) => {
   const redis = await RedisServer.started(context)
   using(context, { PROTOCOL_NOTEBOOK_REDIS: redis.address, PROTOCOL_NOTEBOOK_KEY: 'secret' })
-  const runs = effort(400, 3000)
+  const runs = 3000
   const workers = new Workers(context, redis.address)
   const first = await workers.start()
   const notebook = new Recording(context)
@@ -49,11 +67,9 @@ scaledTest('the result is that of one machine, although workers are killed and t
   await reached(0.27 * runs)
   await redis.kill()
   await redis.start()
-  if (isLong) {
-    await reached(0.43 * runs)
-    await workers.start()
-    second.kill('SIGKILL')
-  }
+  await reached(0.43 * runs)
+  await workers.start()
+  second.kill('SIGKILL')
   await done
   const together = reportOf(notebook)
   assert.ok(together.statistics.threads > 1)

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import type { TestContext } from 'node:test'
 import { cli } from '../../bundles.js'
-import { effort } from '../../effort.js'
+import { isLong } from '../../effort.js'
 
 /** Sets environment variables, which kernels and workers inherit. */
 export function using(context: TestContext, variables: Record<string, string>): void {
@@ -40,7 +40,7 @@ const service = protocol({
 
 export const simulation = (options: string, beforeRequest = '') => `await simulate(service, {
   ${options},
-  duration: 200,${effort(' shrink: 2000, shortest: 0,', '')}
+  duration: 200,${isLong ? '' : ' shrink: 2000, shortest: 0,'}
   network: { latency: exponential(20), loss: 0.05 },
   workload: workload.closed({ to: 'client', think: exponential(100), event: () => { ${beforeRequest}; return { type: 'ask' } } }),
   expect: { 'somebody is idle': 'violated' },

@@ -335,7 +335,7 @@ test('a check that ends at its witness calls no guard never false', async () => 
   assert.equal(mutants.find(({ name }) => name === withoutRoom)?.text, 'Everything still holds.')
 })
 
-test('a bound is widened however it is written', async () => {
+longTest('a bound is widened however it is written', async () => {
   const bounds: Record<string, (n: number) => boolean> = {
     '5 - n >= 2': (n) => 5 - n >= 3,
     '5 - n < 2': (n) => !(5 - n < 3),

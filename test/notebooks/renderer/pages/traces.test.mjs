@@ -24,9 +24,9 @@ describe('traces', () => {
   if (isLong) {
     it('have clocks, filters and comparisons', drawAbilities)
     it('draw only the visible rows if they are large', drawLarge)
+    it('can be used with the Tab key alone', walkByTab)
   } else {
     it('exchange the selected step with their host', talkWithHost)
-    it('can be used with the Tab key alone', walkByTab)
     it('keep texts and columns in their boxes', fitTexts)
   }
 })

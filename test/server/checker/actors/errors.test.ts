@@ -1,4 +1,5 @@
 /** An error that nobody handles is a violation, whether or not the protocol declares a property about it. */
+
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -56,7 +57,7 @@ test('a throw violates the implied property, with the node, the error, its line 
   assert.deepEqual([trace?.steps.length, trace?.shortest], [3, true])
 })
 
-test('each search finds it', async () => {
+longTest('each search finds it', async () => {
   const all: CheckOptions[] = [
     { order: 'depth-first' },
     { order: 'hunt', states: 200, seconds: 5, threads: 1 },

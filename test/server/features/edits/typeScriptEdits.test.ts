@@ -162,7 +162,7 @@ test('refactorings extract a constant or a function, and let the author name it'
   assert.ok(!found.some(({ title }) => /Move to/.test(title)), 'nothing is moved to other files')
 })
 
-test('organising imports changes one cell, and keeps the imports that other cells use', async () => {
+longTest('organising imports changes one cell, and keeps the imports that other cells use', async () => {
   const marked = await open(
     "import { setup, createActor, assign⟦⟧ } from 'xstate'\nimport { send } from 'protocol-notebook'\nsetup\n",
     'assign',

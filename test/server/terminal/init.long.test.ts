@@ -3,9 +3,8 @@ import assert from 'node:assert/strict'
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after } from 'node:test'
+import { after, test } from 'node:test'
 import { blocksOf, root } from '../../docs/pages.js'
-import { effort, longTest, scaledTest } from '../../effort.js'
 import { run } from './program.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'init-'))
@@ -25,7 +24,7 @@ function assertHas(text: string, ...parts: string[]): void {
   for (const part of parts) assert.ok(text.includes(part), `${part} is missing in:\n${text}`)
 }
 
-scaledTest('the types of a machine give its input, its inputs and the outcomes of its actors', async () => {
+test('the types of a machine give its input, its inputs and the outcomes of its actors', async () => {
   const text = await notebookOf('shop.ts')
   assertHas(
     text,
@@ -38,11 +37,11 @@ scaledTest('the types of a machine give its input, its inputs and the outcomes o
     'context.items.length <= 3',
   )
   assert.doesNotMatch(text, /event: \{ type: '(ignored|review|packed|offline)'|parent:/)
-  const { code, out, errors } = await run('run', '--types', effort('ignore', 'fail'), at('shop.protocol.md'))
+  const { code, out, errors } = await run('run', '--types', 'fail', at('shop.protocol.md'))
   assert.equal(code, 0, out + errors)
 })
 
-longTest('without types, the code of a machine gives them', async () => {
+test('without types, the code of a machine gives them', async () => {
   assertHas(
     await notebookOf('login.js'),
     "input: () => ({ realm: 'realm' })",
@@ -57,13 +56,13 @@ longTest('without types, the code of a machine gives them', async () => {
   assert.match(out, /holds +no unhandled error[\s\S]*violated +no deadlock[\s\S]*broken/)
 })
 
-longTest('the manual shows what init writes', async () => {
+test('the manual shows what init writes', async () => {
   cpSync(join(root, 'docs/examples/order.ts'), at('order.ts'))
   const [cell] = blocksOf('docs/your-machines.md').filter(({ info }) => info === 'ts protocol')
   assertHas(await notebookOf('order.ts'), cell.text.replace('./examples/', './'))
 })
 
-longTest('it takes the machine that uses the others, runs nothing, and overwrites nothing', async () => {
+test('it takes the machine that uses the others, runs nothing, and overwrites nothing', async () => {
   const source = `import { writeFileSync } from 'node:fs'
 import { createMachine } from 'xstate'
 writeFileSync(${JSON.stringify(at('ran'))}, '')
@@ -80,7 +79,7 @@ const door = createMachine({ invoke: { src: bell }, on: { knock: {} } })`
   assert.equal(existsSync(at('ran')), false)
 })
 
-longTest('it says why it cannot write a notebook', async () => {
+test('it says why it cannot write a notebook', async () => {
   const refusal = async (text: string, ...options: string[]) => {
     writeFileSync(at('other.ts'), text)
     const { code, errors } = await run('init', at('other.ts'), ...options)
@@ -97,7 +96,7 @@ longTest('it says why it cannot write a notebook', async () => {
   assert.equal(existsSync(at('other.protocol.md')), false)
 })
 
-longTest('the notebook refuses the effects of a factory and of a constructor', async () => {
+test('the notebook refuses the effects of a factory and of a constructor', async () => {
   const source = `import { writeFileSync } from 'node:fs'
 import { createMachine } from 'xstate'
 const lock = () => writeFileSync(${JSON.stringify(at('job.lock'))}, '')

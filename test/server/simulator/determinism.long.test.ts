@@ -1,5 +1,7 @@
 /** The same seed gives the same run: in any process, with or without metrics, and with any contents of the caches. */
+
 import assert from 'node:assert/strict'
+import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import {
   allMetrics,
@@ -14,7 +16,6 @@ import {
   workload,
 } from '../../../protocols/model/index.js'
 import { simulate } from '../../../server/simulator/simulate.js'
-import { longTest, test } from '../../effort.js'
 import { raftOf } from '../../models/raft.js'
 
 const raft = raftOf(5)
@@ -57,13 +58,13 @@ test('pinned hashes: the same on every machine and version of Node', async () =>
   )
 })
 
-longTest('a run does not depend on the runs before it, nor on what is measured', async () => {
+test('a run does not depend on the runs before it, nor on what is measured', async () => {
   const third = (await first).runs[2].hash
   assert.deepEqual(await hashes(rough, 3, 1), [third])
   assert.deepEqual(await hashes({ ...rough, metrics: false }, 3, 1), [third])
 })
 
-longTest('a node goes on as it was when what is remembered is forgotten', async () => {
+test('a node goes on as it was when what is remembered is forgotten', async () => {
   const machine = setup({ types: { context: {} as { ticks: number } } }).createMachine({
     context: { ticks: 0 },
     initial: 'on',
@@ -80,7 +81,7 @@ longTest('a node goes on as it was when what is remembered is forgotten', async 
   assert.deepEqual(run.unavailable, [{ from: 9000, to: 10_000 }])
 })
 
-longTest('a recorded timeline gives the same run again', async () => {
+test('a recorded timeline gives the same run again', async () => {
   const { chaos, ...calm } = rough
   const { reordering } = chaos
   const { run } = await first
@@ -94,7 +95,7 @@ longTest('a recorded timeline gives the same run again', async () => {
   assert.equal(again.run.hash, run.hash)
 })
 
-longTest('each metric can be had alone, and none of them changes what happens', async () => {
+test('each metric can be had alone, and none of them changes what happens', async () => {
   const options = { ...rough, duration: seconds(60), seed: 3 }
   const whole = (await simulate(raft, options)).run
   const telling: readonly (readonly [Metric, RegExp])[] = [

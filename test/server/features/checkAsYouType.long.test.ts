@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { after, before } from 'node:test'
+import { after, before, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import type { Diagnostic } from 'vscode-languageserver-protocol'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { cellStarted, runCells } from '../../../server/wire/editor/messages.js'
-import { longTest, test } from '../../effort.js'
 import { type EditedNotebook, Editor } from './editor.js'
 
 let editor: Editor
@@ -102,11 +101,9 @@ test('a violation appears on its property, each step linked to its transition, a
   await notebook.close()
 })
 
-longTest(
-  'the line that throws is marked in an imported file, and the steps lead to the transitions of an invoke',
-  async () => {
-    const file = join(editor.folder, 'payment.ts')
-    const source = `import { assign, createMachine, fromPromise } from 'xstate'
+test('the line that throws is marked in an imported file, and the steps lead to the transitions of an invoke', async () => {
+  const file = join(editor.folder, 'payment.ts')
+  const source = `import { assign, createMachine, fromPromise } from 'xstate'
 const save = fromPromise(async () => {})
 export const payment = createMachine({
   initial: 'saving',
@@ -118,24 +115,23 @@ export const payment = createMachine({
     }) } } },
   },
 })`
-    writeFileSync(file, source)
-    const cell = `import { protocol } from 'protocol-notebook'
+  writeFileSync(file, source)
+  const cell = `import { protocol } from 'protocol-notebook'
 import { payment } from './payment.js'
 const paying = protocol({ name: 'paying', nodes: { shop: { machine: payment } } })`
-    const notebook = await editor.open('thrown.protocol.md', [cell])
-    await notebook.type(0, `${cell}\n`)
-    const [violation] = await shown(editor, notebook, 0, some)
-    assert.match(String(violation?.message), /^"no unhandled error" is violated: .*no refund \(.*payment\.ts, line 9\)/)
-    assert.equal(at(source, violation!.relatedInformation![0].location), "'failed'")
-    const inFile = () => editor.latest(pathToFileURL(file).href)
-    while (inFile().length === 0) await new Promise((resolve) => setTimeout(resolve, 50))
-    assert.equal(at(source, inFile()[0]).trim(), "new Error('no refund')")
-    await notebook.close()
-    while (inFile().length > 0) await new Promise((resolve) => setTimeout(resolve, 50))
-  },
-)
+  const notebook = await editor.open('thrown.protocol.md', [cell])
+  await notebook.type(0, `${cell}\n`)
+  const [violation] = await shown(editor, notebook, 0, some)
+  assert.match(String(violation?.message), /^"no unhandled error" is violated: .*no refund \(.*payment\.ts, line 9\)/)
+  assert.equal(at(source, violation!.relatedInformation![0].location), "'failed'")
+  const inFile = () => editor.latest(pathToFileURL(file).href)
+  while (inFile().length === 0) await new Promise((resolve) => setTimeout(resolve, 50))
+  assert.equal(at(source, inFile()[0]).trim(), "new Error('no refund')")
+  await notebook.close()
+  while (inFile().length > 0) await new Promise((resolve) => setTimeout(resolve, 50))
+})
 
-longTest('a violation is reported only if the check does not expect it', async () => {
+test('a violation is reported only if the check does not expect it', async () => {
   const check =
     "import { check } from 'protocol-notebook'\nawait check(request, { expect: { 'executed once': 'violated' } })"
   const notebook = await editor.open('expected.protocol.md', [machines, lax, check])
@@ -165,7 +161,7 @@ test('nothing but computing is evaluated, and the kernel of the notebook is left
   await notebook.close()
 })
 
-longTest('an endless cell is given up; the next edit is checked', async () => {
+test('an endless cell is given up; the next edit is checked', async () => {
   const notebook = await editor.open('endless.protocol.md', [machines, lax])
   await notebook.type(1, `${strict}\nwhile (true) {}`)
   await notebook.diagnostics(1, 2)
@@ -174,7 +170,7 @@ longTest('an endless cell is given up; the next edit is checked', async () => {
   await notebook.close()
 })
 
-longTest('off by a setting, and never in a workspace that is not trusted', async () => {
+test('off by a setting, and never in a workspace that is not trusted', async () => {
   const off = { protocolNotebook: { checkAsYouType: { enabled: false } } }
   for (const other of [await Editor.start({ trusted: true }, undefined, off), await Editor.start({ trusted: false })]) {
     const notebook = await other.open('off.protocol.md', [machines, lax])

@@ -1,9 +1,10 @@
 /** The protocols of released notebooks, and the functions that make them, can be imported from the same files. */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
+import { test } from 'node:test'
 import { cellsOfFile } from '../../server/execution/compile/importedNotebook.js'
 import { declaringCells } from '../../server/language/types/importedNotebooks.js'
-import { longTest, test } from '../effort.js'
 import { fileOf, gallery } from '../notebooks/gallery/notebooks.js'
 import { Recording } from '../server/execution/recording.js'
 
@@ -26,7 +27,7 @@ test('the notebooks of the gallery export the protocols that they have released'
   assert.deepEqual(lost, [], "Keep the name, or re-export it: export { name } from './other.protocol.md'")
 })
 
-longTest('a kernel imports the protocols that have moved from their former notebooks', async (context) => {
+test('a kernel imports the protocols that have moved from their former notebooks', async (context) => {
   const cells = released.flatMap(([notebook, ...names]) =>
     cellsOfFile(fileOf(notebook))
       .flatMap(({ reexports }) => reexports)
