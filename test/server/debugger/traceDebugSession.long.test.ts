@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { after, before } from 'node:test'
+import { after, before, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { restartKernel } from '../../../server/wire/editor/messages.js'
-import { longTest, test } from '../../effort.js'
 import { type EditedNotebook, Editor } from '../features/editor.js'
 import { Client } from './client.js'
 
@@ -327,7 +326,7 @@ test('a loop begins again', async () => {
   assert.equal((await session.go('next')).description, 'Step 2 of 3', 'after step 1, where the loop begins')
 })
 
-longTest('a trace can be debugged after its kernel has ended, but expressions have no values', async () => {
+test('a trace can be debugged after its kernel has ended, but expressions have no values', async () => {
   const session = await start()
   await session.go('continue')
   await editor.connection.sendRequest(restartKernel.method, { notebook: notebook.uri })
@@ -335,22 +334,19 @@ longTest('a trace can be debugged after its kernel has ended, but expressions ha
   assert.match((await session.go('stepBack')).stack[0], /^2\./)
 })
 
-longTest(
-  'when its cell has run in a kernel that was started anew, a trace and its branches are known again',
-  async () => {
-    const session = await start()
-    const before = await session.value('server')
-    const { possible } = await session.ask('possible')
-    await session.go('choose', possible[0])
-    await editor.connection.sendRequest(restartKernel.method, { notebook: notebook.uri })
-    // meanwhile another session opens its trace in the new kernel first
-    const other = await start()
-    assert.equal((await session.ask('possible')).step, 1)
-    await session.go('goTo', { run: 0, step: 0 })
-    assert.equal(await session.value('server'), before)
-    assert.equal(await other.value('server'), before)
-  },
-)
+test('when its cell has run in a kernel that was started anew, a trace and its branches are known again', async () => {
+  const session = await start()
+  const before = await session.value('server')
+  const { possible } = await session.ask('possible')
+  await session.go('choose', possible[0])
+  await editor.connection.sendRequest(restartKernel.method, { notebook: notebook.uri })
+  // meanwhile another session opens its trace in the new kernel first
+  const other = await start()
+  assert.equal((await session.ask('possible')).step, 1)
+  await session.go('goTo', { run: 0, step: 0 })
+  assert.equal(await session.value('server'), before)
+  assert.equal(await other.value('server'), before)
+})
 
 test('a trace that begins in the middle of a run keeps the step numbers, and explains why it has no values', async () => {
   const part = { before: 4000, of: 4003 }

@@ -2,16 +2,17 @@
  * The order in which Sets, Maps and objects are filled: a search keeps it if a result depends on it, and ignores it
  * otherwise.
  */
+
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { test } from 'node:test'
 import { assign, emit, setup } from 'xstate'
 import { type Protocol, protocol, send } from '../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../server/checker/check.js'
 import { Walk } from '../../../server/explorer/walk.js'
 import type { CheckReport } from '../../../server/wire/report.js'
-import { longTest, test } from '../../effort.js'
 
 type Guest = 'ann' | 'bob' | 'cat'
 const guests: readonly Guest[] = ['ann', 'bob', 'cat']
@@ -214,24 +215,21 @@ function twoCountersWith<T>(line: Line<T>) {
   })
 }
 
-longTest(
-  'what hangs on an order is judged as with lists: messages, properties, observations, mappings, bounds, storage',
-  async () => {
-    const run = async (line: Line<unknown>) => {
-      const report = await check(twoCountersWith(line) as Protocol, { complete: true })
-      const { distinct, generated, depth, outside } = report.statistics
-      const lengths = Object.values(report.properties).map(({ trace }) => trace?.steps.length)
-      return { verdicts: verdicts(report), lengths, distinct, generated, depth, outside }
-    }
-    const wanted = await run(inList as Line<unknown>)
-    assert.equal(wanted.verdicts['nobody pushes in'], 'holds')
-    for (const line of [inSet, inSpreadSet, inMap, inObject, inPairs, inCopies]) {
-      assert.deepEqual(await run(line as Line<unknown>), wanted)
-    }
-  },
-)
+test('what hangs on an order is judged as with lists: messages, properties, observations, mappings, bounds, storage', async () => {
+  const run = async (line: Line<unknown>) => {
+    const report = await check(twoCountersWith(line) as Protocol, { complete: true })
+    const { distinct, generated, depth, outside } = report.statistics
+    const lengths = Object.values(report.properties).map(({ trace }) => trace?.steps.length)
+    return { verdicts: verdicts(report), lengths, distinct, generated, depth, outside }
+  }
+  const wanted = await run(inList as Line<unknown>)
+  assert.equal(wanted.verdicts['nobody pushes in'], 'holds')
+  for (const line of [inSet, inSpreadSet, inMap, inObject, inPairs, inCopies]) {
+    assert.deepEqual(await run(line as Line<unknown>), wanted)
+  }
+})
 
-longTest('a search that was interrupted goes on as it was, orders kept or forgotten', async () => {
+test('a search that was interrupted goes on as it was, orders kept or forgotten', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-orders-'))
   try {
     for (const wanted of [counterWith(inSet, 3, 3), electionWith(mereVotes['an object'], 6)] as Protocol[]) {
@@ -321,7 +319,7 @@ for (const [name, votes] of Object.entries(mereVotes)) {
   })
 }
 
-longTest('nine votes are copied and counted without trying their orders', async () => {
+test('nine votes are copied and counted without trying their orders', async () => {
   for (const votes of [mereVotes['an object'], mereVotes['a spread Set']]) {
     const report = await check(electionWith(votes as Votes<unknown>, 9) as Protocol, { states: 600 })
     assert.deepEqual([report.statistics.distinct, report.verdict], [2 ** 9, 'holds'])
