@@ -36,6 +36,7 @@ export { type AxisOptions, type CurvesOptions, type PlotOptions, plot, type Trad
 export type { RecordedRun, Simulation, SweepOptions } from './simulator/index.js'
 /** Documents that the command line prints with `--json`. */
 export type { ProblemsDocument, RunDocument } from './terminal/result.js'
+export type { ImpossibleFault } from './wire/assumptions.js'
 export type { DoubtReport, MutantReport, VariationReport } from './wire/doubt/doubt.js'
 export type { Estimate } from './wire/estimate.js'
 export type { EnabledAction, Exploration, Moment, PropertyValue } from './wire/exploring/exploring.js'
@@ -46,7 +47,6 @@ export type {
   CheckProgress,
   CheckReport,
   CheckStatistics,
-  ImpossibleFault,
   LimitReport,
   PropertyReport,
   VacuityReport,

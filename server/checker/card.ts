@@ -1,8 +1,10 @@
 /** Output of a cell that declares a protocol. */
+
 import type { AnyStateMachine } from 'xstate'
 import { choicesOf, idsByRole, type Protocol } from '../../protocols/model/index.js'
 import { firstOutcome, LocalStepper, prepareMachine, pure } from '../semantics/index.js'
 import { outlineOf } from '../traces/index.js'
+import { assuming } from '../wire/assumptions.js'
 import type { ProtocolCard } from '../wire/output.js'
 import { toJson } from '../wire/text/json.js'
 import { assumptionsOf } from './assumptions.js'
@@ -14,7 +16,7 @@ export function protocolCard(protocol: Protocol): ProtocolCard {
     type: 'protocol',
     version: 1,
     name: protocol.name,
-    assumptions: assumptionsOf(protocol),
+    ...assuming(assumptionsOf(protocol)),
     roles: Object.entries(protocol.nodes).map(([role, { machine, durable = [], input }]) => {
       const nodes = byRole[role]
       const own = { id: nodes[0], peers: nodes.slice(1), nodes: byRole }

@@ -29,8 +29,8 @@ import {
   refuseUnknownOrder,
 } from '../semantics/index.js'
 import { placeOf } from '../traces/index.js'
+import { type Assumption, withAssumptions } from '../wire/assumptions.js'
 import type { CheckReport, LimitReport } from '../wire/report.js'
-import { listed } from '../wire/text/amounts.js'
 import { withErrorsBeyondGoals } from './actors/beyondGoals.js'
 import { withIncidents } from './actors/withIncidents.js'
 import { AnyMessages } from './anyMessages/anyMessages.js'
@@ -52,24 +52,15 @@ import { withoutBound } from './withoutBound.js'
 
 export type { CheckOptions }
 
-function ordersMatterNote(read: OrderRead | undefined): string {
-  const details = [placeOf(read?.stack)?.text, read?.areTooMany && 'too many orders to try'].filter(Boolean).join(': ')
-  return `states also differ in the order of Sets, Maps and the keys of objects, because a machine or a property reads this order${details && ` (${details})`}`
-}
-
-const datesMatterNote =
-  'states also differ in the time since the start, because a machine or a property does not only add, subtract and compare times'
+const ordersKept = (read: OrderRead | undefined): Assumption => ({
+  kind: 'ordersKept',
+  place: placeOf(read?.stack)?.text,
+  tooMany: read?.areTooMany,
+})
 
 /** Assumption of a check that merges states which differ only in absolute time or in the size of growing numbers. */
-function relativeNote({ growing }: Protocol, horizon: number | undefined): string {
-  const tried = '(tried with many others, not with all of them)'
-  if (!growing) {
-    return `the date makes no difference${horizon === undefined ? '' : `, nor does the age of times older than ${horizon} ms`} ${tried}`
-  }
-  const { keys, apart } = growing
-  const bound = apart === undefined ? '' : `, but no two of them are more than ${apart} apart`
-  return `the size of ${listed(keys)} makes no difference ${tried}${bound}`
-}
+const probed = ({ growing }: Protocol, horizon: number | undefined): Assumption =>
+  growing ? { kind: 'probedGrowth', keys: growing.keys, apart: growing.apart } : { kind: 'probedDate', horizon }
 
 /**
  * Checks a protocol.
@@ -261,7 +252,7 @@ async function searched(
           orderRead,
         })
       const report = await checkOnCluster(cluster, protocol, options, forgotten, started, premises, warnings)
-      return forgotten ? report : { ...report, assumptions: [...report.assumptions, ordersMatterNote(orderRead)] }
+      return forgotten ? report : withAssumptions(report, [ordersKept(orderRead)])
     } catch (error) {
       if (error instanceof CopiesMatter) continue
       if (error instanceof DatesMatter) {
@@ -311,12 +302,11 @@ async function searchedWith(
       if (hasTicks && search.done) premises.checkpoint ??= checkpoint
       else await checkpoint?.remove()
     }
-    const notes = [
-      ...(forgotten ? [] : [ordersMatterNote(orderRead)]),
-      ...(datesMatter ? [datesMatterNote] : []),
-      ...(search.isRelative ? [relativeNote(protocol, search.model.clock?.timing.horizon)] : []),
-    ]
-    return notes.length === 0 ? report : { ...report, assumptions: [...report.assumptions, ...notes] }
+    return withAssumptions(report, [
+      ...(forgotten ? [] : [ordersKept(orderRead)]),
+      ...(datesMatter ? [{ kind: 'datesKept' } as const] : []),
+      ...(search.isRelative ? [probed(protocol, search.model.clock?.timing.horizon)] : []),
+    ])
   } finally {
     for (const warning of driver.close()) warnings.add(warning)
   }

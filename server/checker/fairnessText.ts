@@ -1,21 +1,21 @@
 import type { Fairness, FairnessLevel, Protocol } from '../../protocols/model/index.js'
 import { propertiesOf } from '../properties/index.js'
 import { defaultFairness, type FairKind } from '../search/index.js'
+import { type Assumption, assumptionText } from '../wire/assumptions.js'
 import { listed } from '../wire/text/amounts.js'
 
 /**
- * Fairness assumptions of verdicts on paths, one phrase each. Empty if no property is about paths.
+ * Fairness assumptions of verdicts on paths. Empty if no property is about paths.
  *
  * @param fairness default: that of the protocol
  */
-export function fairnessText(protocol: Protocol, fairness = protocol.fairness): string[] {
+export function fairnessAssumptions(protocol: Protocol, fairness = protocol.fairness): Assumption[] {
   if (!propertiesOf(protocol).some(([, { demand }]) => demand)) return []
-  const { weak, strong, none } = kindsByLevel(protocol, fairness)
+  const byLevel = kindsByLevel(protocol, fairness)
+  const levels = (['weak', 'strong', 'none'] as const).filter((level) => byLevel[level].length > 0)
   return [
-    ...(weak.length ? [`weakly fair: ${weak.join(', ')}`] : []),
-    ...(strong.length ? [`strongly fair: ${strong.join(', ')}`] : []),
-    ...(none.length ? [`need not happen: ${none.join(', ')}`] : []),
-    ...rejectionsText(protocol, fairness),
+    ...levels.map((level): Assumption => ({ kind: 'fairness', level, actions: byLevel[level] })),
+    ...ofRejections(protocol, fairness),
   ]
 }
 
@@ -30,11 +30,11 @@ export function fairRunsText(protocol: Protocol, fairness: Fairness): string {
     ...(weak.length ? [`${listed(weak)} that stay possible`] : []),
   ]
   const served = fair.length > 0 ? [`${fair.join(', and ')}${fair.length > 1 ? ',' : ''} are not put off for ever`] : []
-  return [...served, ...rejectionsText(protocol, fairness)].join(', and ')
+  return [...served, ...ofRejections(protocol, fairness).map(assumptionText)].join(', and ')
 }
 
-const rejectionsText = ({ capacity }: Protocol, { rejections }: Fairness): string[] =>
-  capacity && rejections === 'finite' ? ['full queues do not reject messages for ever'] : []
+const ofRejections = ({ capacity }: Protocol, { rejections }: Fairness): Assumption[] =>
+  capacity && rejections === 'finite' ? [{ kind: 'finiteRejections' }] : []
 
 /** Kinds of actions that the protocol has, by their fairness: `deliveries`, `inputs of press`, `other inputs`. */
 function kindsByLevel(

@@ -2,7 +2,7 @@
 
 export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index.js'
 export { ImpureError } from '../semantics/index.js'
-export { actorsText } from './actors/actorsText.js'
+export { actorAssumptions } from './actors/assumptions.js'
 export { withoutEffects } from './actors/withoutEffects.js'
 export { assumptionsOf } from './assumptions.js'
 export { protocolCard } from './card.js'

@@ -1,12 +1,14 @@
 /** Verdict on a liveness property, with its sentence. */
+
 import { fairnessFor, propertyOf } from '../properties/index.js'
 import { isRejection, type Liveness, type Search } from '../search/index.js'
 import { lassoTraceOf } from '../traces/index.js'
+import { assumptionText } from '../wire/assumptions.js'
 import type { PathDemand } from '../wire/propertyKinds.js'
 import type { PropertyReport } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
 import { boundsOf } from './actors/bounds.js'
-import { fairnessText, fairRunsText } from './fairnessText.js'
+import { fairnessAssumptions, fairRunsText } from './fairnessText.js'
 import { allVisited, roundingText, stoppedAt } from './sentences.js'
 
 /**
@@ -22,7 +24,9 @@ export function pathVerdict(
   const fairness = fairnessFor(protocol, property)
   const fairRuns = fairRunsText(protocol, fairness)
   const own = 'options' in property && property.options?.fairness
-  const assumed = own ? ` Assumed for this property: ${fairnessText(protocol, fairness).join('; ')}.` : ''
+  const assumed = own
+    ? ` Assumed for this property: ${fairnessAssumptions(protocol, fairness).map(assumptionText).join('; ')}.`
+    : ''
   const violation = violations.find(({ property }) => property === name)
   if (violation) {
     const stem = violation.stem.length - 1

@@ -14,8 +14,9 @@ import {
   secondsOf,
   unprepared,
 } from '../search/index.js'
-import { pure, skippedText } from '../semantics/index.js'
+import { pure, substitutionsOf } from '../semantics/index.js'
 import { isMinimal, machinesOf, neverTrueConditions, traceOf } from '../traces/index.js'
+import { assuming, assumptionText } from '../wire/assumptions.js'
 import type { Growing } from '../wire/estimate.js'
 import { coveredText } from '../wire/hunt.js'
 import {
@@ -32,7 +33,7 @@ import { gapsOf } from './actors/gaps.js'
 import { timerWarnings } from './actors/timerWarnings.js'
 import { actorWarnings } from './actors/warnings.js'
 import { withNextSteps } from './advice/nextSteps.js'
-import { assumptionsOf, timersText } from './assumptions.js'
+import { assumptionsOf, timerAssumptions } from './assumptions.js'
 import { exercisedBy } from './exercised.js'
 import { impossibleFaults } from './faults/declared.js'
 import { reasonsFrom } from './faults/searched.js'
@@ -110,10 +111,10 @@ export function reportOf(
     type: 'check',
     version: 1,
     protocol: protocol.name,
-    assumptions: [
+    ...assuming([
       ...assumptionsOf(assumed, search.stepFacts.sendsSeveral, impossible, model.nodes),
-      ...skippedText(model.nodes),
-    ],
+      ...substitutionsOf(model.nodes),
+    ]),
     ...(impossible.length > 0 && { impossibleFaults: impossible }),
     ...(warnings.length > 0 && { warnings }),
     verdict: overall(verdicts, complete),
@@ -229,7 +230,7 @@ function judge(
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
   const { outside } = search.result.counts
   if (isGoal) {
-    const timers = listed(timersText(search.model.protocol))
+    const timers = listed(timerAssumptions(search.model.protocol).map(assumptionText))
     const none = `${noneSatisfies(search)}${timers && `, as long as ${timers}`}`
     if (outside === 0) return { verdict: 'violated', text: `${none}.` }
     return {

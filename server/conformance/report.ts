@@ -1,8 +1,10 @@
 /** The report of `replay` and `conforms`: a check of one run. */
+
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { assumptionsOf, overall } from '../checker/index.js'
 import type { StateSpace } from '../properties/index.js'
-import { now, skippedText } from '../semantics/index.js'
+import { now, substitutionsOf } from '../semantics/index.js'
+import { assuming } from '../wire/assumptions.js'
 import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../wire/report.js'
 import { answersFit, type Written } from './claims.js'
 
@@ -31,7 +33,7 @@ export function reportOf(run: JudgedRun): CheckReport {
     type: 'check',
     version: 1,
     protocol: protocol.name,
-    assumptions: [...assumptionsOf(protocol), ...skippedText(states.model.nodes)],
+    ...assuming([...assumptionsOf(protocol), ...substitutionsOf(states.model.nodes)]),
     verdict: overall(verdicts, true),
     asExpected: Object.values(properties).every(({ asExpected }) => asExpected),
     properties,

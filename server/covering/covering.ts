@@ -1,9 +1,11 @@
 /** Finds a few short traces that together take every transition of the machines of some roles. */
+
 import type { Protocol } from '../../protocols/model/index.js'
 import { propertiesOf, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
 import { Progress } from '../search/index.js'
-import { Model, now, pause, pure, Slices, skippedText, slice, transitionId } from '../semantics/index.js'
+import { Model, now, pause, pure, Slices, slice, substitutionsOf, transitionId } from '../semantics/index.js'
 import { lanesOf, Replay, traceOf as traceOfFinding } from '../traces/index.js'
+import type { Assumption } from '../wire/assumptions.js'
 import type { CheckProgress } from '../wire/report.js'
 import type { Trace, TransitionId } from '../wire/trace/trace.js'
 import { type CoveringRun, coveringRuns, isTaken } from './coveringRuns.js'
@@ -53,9 +55,9 @@ export class Covering {
     return this.#model.bytes
   }
 
-  /** Assumptions about the actions that were not run. */
-  get skipped(): string[] {
-    return skippedText(this.#model.nodes)
+  /** What the steps have replaced or skipped. */
+  get substitutions(): Assumption[] {
+    return substitutionsOf(this.#model.nodes)
   }
 
   /** Transitions of the machines that a trace takes. */

@@ -39,6 +39,7 @@ export function reportOf(
     version: 1,
     protocol: checked.protocol,
     assumptions: checked.assumptions,
+    assumed: checked.assumed,
     properties: options.only,
     mutants: worstFirst(mutants),
     faults: variations('fault'),

@@ -1,6 +1,7 @@
 import type { Protocol } from '../../protocols/model/index.js'
 import { assumptionsOf, overall } from '../checker/index.js'
 import type { Covering, Found, Goal } from '../covering/index.js'
+import { assuming } from '../wire/assumptions.js'
 import {
   type CheckReport,
   type CheckStatistics,
@@ -69,7 +70,7 @@ export function coverReport(
     type: 'check',
     version: 1,
     protocol: protocol.name,
-    assumptions: [...assumptionsOf(protocol), ...covering.skipped],
+    ...assuming([...assumptionsOf(protocol), ...covering.substitutions]),
     verdict: overall(verdicts, true),
     asExpected: verdicts.every((verdict) => verdict === 'holds'),
     properties: Object.fromEntries(properties),

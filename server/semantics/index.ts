@@ -44,7 +44,7 @@ export { creators, mutators } from './effects/reading/builtins.js'
 export { cellModules, cellScripts } from './effects/reading/cells.js'
 export { childrenOf, declaredIn, namesOf, syntaxOf, textOf, variablesIn } from './effects/reading/syntax.js'
 export { isSkipped } from './effects/skipped.js'
-export { skippedText, skippedWarnings } from './effects/skippedText.js'
+export { skippedWarnings } from './effects/skippedWarnings.js'
 export { inputsOf } from './environment/inputs.js'
 export { messagesView } from './environment/messagesView.js'
 export { continuesStep, heldIn, isNameOfHeld, midStepOf, withMidStep } from './environment/midStep.js'
@@ -100,6 +100,7 @@ export {
   vectorsAfter,
   vectorsOf,
 } from './stateSpace.js'
+export { substitutionsOf } from './substitutions.js'
 export { Successors } from './successors.js'
 export { clockOf, firstRange, TickTooLong } from './timers/clock.js'
 export { coarsestTick, type Fitted, greatestCommonDivisor, withTick } from './timers/defaultTick.js'

@@ -1,6 +1,8 @@
 /** Describes the world of a simulation in words: nodes, network, load and faults. */
+
 import type { Arrivals, Chaos, Distribution, Entry, NodeOptions, Workload } from '../../protocols/model/index.js'
-import { actorsText } from '../checker/index.js'
+import { actorAssumptions } from '../checker/index.js'
+import { assumptionText } from '../wire/assumptions.js'
 import { listed, number, percent, plural, rounded } from '../wire/text/amounts.js'
 import type { Setting } from './setting.js'
 
@@ -25,7 +27,7 @@ export function worldOf(setting: Setting): string[] {
       return parts.length > 0 ? [`${name}: ${parts.join(', ')}`] : []
     }),
     ...delayTexts(delays),
-    ...actorsText(protocol),
+    ...actorAssumptions(protocol).map(assumptionText),
     ...(workload === undefined ? [] : [workload].flat().map((each) => workloadText(each as Workload))),
     ...setting.entries.map(entryText),
     ...(setting.recorded.length ? [`a recorded timeline of ${plural(setting.recorded.length, 'fault')}`] : []),

@@ -1,4 +1,5 @@
 /** The report of `frontier(...)`: the smallest fault budgets that break each property. Plain JSON. */
+import type { Assumption } from './assumptions.js'
 import type { StateOutline } from './outline.js'
 import type { LimitReport, PropertyKind, Verdict } from './report.js'
 import type { Trace } from './trace/trace.js'
@@ -70,6 +71,8 @@ export interface FrontierReport<P extends string = string> {
   readonly upTo: Budgets
   /** Other assumptions of the model, one phrase each. */
   readonly assumptions: readonly string[]
+  /** The same assumptions as records, in the same order. Stored reports of earlier releases lack them. */
+  readonly assumed?: readonly Assumption[]
   readonly asExpected: boolean
   readonly properties: { readonly [K in P]: FrontierProperty }
   readonly statistics: {

@@ -1,5 +1,6 @@
 /** The outputs of cells. Every rich output also has a plain text, for viewers without our renderer. */
 
+import type { Assumption } from './assumptions.js'
 import type { DoubtReport } from './doubt/doubt.js'
 import type { Exploration } from './exploring/exploring.js'
 import type { FrontierReport } from './frontier.js'
@@ -55,6 +56,8 @@ export interface ProtocolCard {
   readonly version: 1
   readonly name: string
   readonly assumptions: readonly string[]
+  /** The same assumptions as records, in the same order. Stored reports of earlier releases lack them. */
+  readonly assumed?: readonly Assumption[]
   readonly roles: readonly {
     readonly role: string
     readonly nodes: readonly string[]

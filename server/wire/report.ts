@@ -3,6 +3,7 @@
  * The state space itself never leaves the kernel.
  */
 
+import type { Assumption, ImpossibleFault } from './assumptions.js'
 import type { Estimate, Growing } from './estimate.js'
 import type { HuntReport } from './hunt.js'
 import type { LargeParts } from './largeParts.js'
@@ -228,28 +229,6 @@ export interface CheckStatistics {
   readonly hunt?: HuntReport
 }
 
-/** A fault that the protocol declares, but that can never happen. So no verdict says that the protocol survives it. */
-export interface ImpossibleFault {
-  /** Name of the option that declares the fault. */
-  readonly fault:
-    | 'loss'
-    | 'duplication'
-    | 'crash'
-    | 'midStep'
-    | 'partition'
-    | 'storage'
-    | 'torn'
-    | 'byzantine'
-    | 'clockSkew'
-    | 'join'
-    | 'leave'
-    | 'capacity'
-  /** Shape of a partition. Its other shapes may be possible. */
-  readonly shape?: string
-  /** A phrase such as "no message is ever in flight". */
-  readonly reason: string
-}
-
 /** The result of `check(...)`. `P` are the names of the properties. */
 export interface CheckReport<P extends string = string> {
   readonly type: 'check'
@@ -258,6 +237,8 @@ export interface CheckReport<P extends string = string> {
   readonly protocol: string
   /** Assumptions of the model, one phrase each: "unordered network", "loss unbounded", "at most 1 crash", ... */
   readonly assumptions: readonly string[]
+  /** The same assumptions as records, in the same order. Stored reports of earlier releases lack them. */
+  readonly assumed?: readonly Assumption[]
   /**
    * Declared faults that can never happen; `assumptions` names them, too. Some show only in a complete search.
    * `undefined` if there are none.

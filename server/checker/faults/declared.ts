@@ -7,7 +7,7 @@ import {
   type Protocol,
 } from '../../../protocols/model/index.js'
 import { mayHit, Topology } from '../../semantics/index.js'
-import type { ImpossibleFault } from '../../wire/report.js'
+import type { ImpossibleFault } from '../../wire/assumptions.js'
 
 type Fault = ImpossibleFault['fault']
 

@@ -4,10 +4,10 @@ import { type Machines, type Protocol, ProtocolError } from '../../../protocols/
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
 import { withImpliedProperty } from '../../properties/index.js'
 import { now } from '../../semantics/index.js'
+import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Budgets, FrontierReport } from '../../wire/frontier.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
-import type { CheckReport, ImpossibleFault, LimitReport, PropertyReport } from '../../wire/report.js'
-import { wholeSteps } from '../assumptions.js'
+import type { CheckReport, LimitReport, PropertyReport } from '../../wire/report.js'
 import { checkWith } from '../check.js'
 import { withWarnings } from '../report.js'
 import { Box, type Point } from './box.js'
@@ -136,7 +136,7 @@ class Exploration {
     this.#checks++
     this.#distinct += report.statistics.distinct
     this.#isBounded ||= report.statistics.bounds !== undefined
-    this.#several ||= report.assumptions.includes(wholeSteps)
+    this.#several ||= report.assumed!.some(({ kind }) => kind === 'wholeSteps')
     return report
   }
 

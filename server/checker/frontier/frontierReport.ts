@@ -1,7 +1,10 @@
 /** Makes the report of a frontier from the results at the points of a box. Undecided points are reported as unknown. */
 
+import { isDeepStrictEqual } from 'node:util'
 import { isImplied } from '../../properties/index.js'
 import { machinesOf } from '../../traces/index.js'
+import type { ImpossibleFault } from '../../wire/assumptions.js'
+import { type Assumption, assuming } from '../../wire/assumptions.js'
 import {
   type Budgets,
   budgetEntries,
@@ -10,9 +13,9 @@ import {
   type FrontierReport,
 } from '../../wire/frontier.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
-import type { ImpossibleFault, LimitReport, Verdict } from '../../wire/report.js'
+import type { LimitReport, Verdict } from '../../wire/report.js'
 import { plural } from '../../wire/text/amounts.js'
-import { assumptionsOf, wholeSteps } from '../assumptions.js'
+import { assumptionsOf } from '../assumptions.js'
 import type { Box, Point } from './box.js'
 import { isBelow, type Known } from './known.js'
 import type { FrontierOptions } from './options.js'
@@ -44,11 +47,11 @@ export function frontierReport(
     version: 1,
     protocol: protocol.name,
     upTo,
-    assumptions: [
-      ...sharedPhrases(box, impossible),
-      ...(several ? [wholeSteps] : []),
-      ...(isBounded ? ['only states within the `max` of spawned actors'] : []),
-    ],
+    ...assuming([
+      ...sharedAssumptions(box, impossible),
+      ...(several ? [{ kind: 'wholeSteps' } as const] : []),
+      ...(isBounded ? [{ kind: 'childBound' } as const] : []),
+    ]),
     asExpected: Object.values(properties).every((property) => property.asExpected),
     properties,
     statistics: { budgets: points.length, checks, distinct, seconds },
@@ -58,12 +61,12 @@ export function frontierReport(
 }
 
 /** Assumptions shared by the smallest and the largest budgets. The rest describe a budget that the frontier varies. */
-function sharedPhrases(box: Box, impossible: readonly ImpossibleFault[]): string[] {
+function sharedAssumptions(box: Box, impossible: readonly ImpossibleFault[]): Assumption[] {
   const { points, protocol } = box
   const [own, ...ends] = [protocol, box.at(points[0]), box.at(points[points.length - 1])].map((each) =>
     assumptionsOf(each, false, impossible),
   )
-  return own.filter((phrase) => ends.every((phrases) => phrases.includes(phrase)))
+  return own.filter((one) => ends.every((others) => others.some((other) => isDeepStrictEqual(one, other))))
 }
 
 function judged(

@@ -9,9 +9,11 @@
  *   the grain, and further while the machines get into new states, or while the search is small. Clocks show whole
  *   milliseconds, so a tick of 1 ms hides nothing from them.
  */
+
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckOptions } from '../../search/index.js'
 import { withLooseTies, withTick } from '../../semantics/index.js'
+import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../../wire/report.js'
 import { withVerdicts } from '../report.js'
 import { type Decide, LaterSearches } from './laterSearches.js'
@@ -84,10 +86,9 @@ export class TickRefinement {
         limits = cut?.limits ?? []
       }
     }
-    const notes = [...this.#decisive].map((finer) => `also searched in ticks of ${finer} ms`)
+    const notes = [...this.#decisive].map((finer): Assumption => ({ kind: 'finerTick', tick: finer }))
     return {
-      ...withVerdicts(report, this.#verdicts),
-      assumptions: [...report.assumptions, ...notes],
+      ...withAssumptions(withVerdicts(report, this.#verdicts), notes),
       statistics: { ...report.statistics, seconds: this.#searches.seconds },
       limits: [...report.limits, ...limits],
     }

@@ -2,9 +2,11 @@
  * The firing intervals of drifting timers are rounded outward to whole ticks. Rounding never loses a run, but it can
  * add one. So a run that disappears with a finer tick is spurious.
  */
+
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckOptions } from '../../search/index.js'
 import { clockOf, withTick } from '../../semantics/index.js'
+import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport, PropertyReport } from '../../wire/report.js'
 import { withVerdicts } from '../report.js'
 import { type Decide, LaterSearches } from './laterSearches.js'
@@ -26,7 +28,7 @@ export async function withLessRounding(
   if (timing.tick !== undefined) return report
   const searches = new LaterSearches(options, decide, report, first)
   const verdicts: Record<string, Pick<PropertyReport, 'verdict' | 'text' | 'trace'>> = {}
-  const notes = new Set<string>()
+  const notes: Assumption[] = []
   let open = withRuns(report)
   for (const finer of finerTicks(tick)) {
     if (open.length === 0) break
@@ -36,13 +38,12 @@ export async function withLessRounding(
     for (const name of exhaustive(found)) {
       const { verdict, text } = found.properties[name]
       verdicts[name] = { verdict, text: `${text} ${roundedAwayText(finer)}`, trace: undefined }
-      notes.add(`also searched in ticks of ${finer} ms`)
+      notes.push({ kind: 'finerTick', tick: finer })
     }
     open = premises.isRounded ? withRuns(found) : []
   }
   return {
-    ...(notes.size > 0 ? withVerdicts(report, verdicts) : report),
-    assumptions: [...new Set([...report.assumptions, ...notes])],
+    ...(notes.length > 0 ? withAssumptions(withVerdicts(report, verdicts), notes) : report),
     statistics: { ...report.statistics, seconds: searches.seconds },
   }
 }

@@ -52,8 +52,6 @@ const applied = new WeakMap<AnyStateMachine, EffectRules>()
 export const rulesOf = (machine: AnyStateMachine): EffectRules => applied.get(machine)!
 
 export class EffectRules {
-  /** Names of the actions that were skipped so far. */
-  readonly skipped = new Set<string>()
   /** The side effect of each skipped action that the role's options do not mention, by the action's name. */
   readonly reasons = new Map<string, string>()
   readonly isProgram: boolean

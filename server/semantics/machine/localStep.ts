@@ -21,6 +21,7 @@ import { NodeSystem, type Sending } from '../actors/system.js'
 import { treeOf } from '../actors/tree.js'
 import { transitionText } from '../coverage.js'
 import { type EffectRules, rulesOf } from '../effects/effectRules.js'
+import { Substitutions } from '../substitutions.js'
 import { clockTurned, showClock } from '../timers/nodeClock.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
 import { nextRun } from '../values/identity/lasting.js'
@@ -90,6 +91,7 @@ const [running, stopped] = [phases.indexOf('running'), phases.indexOf('stopped')
 /** Runs the steps of one node. It is not re-entrant, because no step runs inside another one. */
 export class LocalStepper {
   readonly names: Names
+  readonly substitutions = new Substitutions()
   readonly #scope: AnyActorScope
   readonly #self: Self
   readonly #system: NodeSystem
@@ -140,7 +142,7 @@ export class LocalStepper {
     const own = logics ?? new Logics({}, undefined, (child) => child)
     this.#self = self
     this.names = new Names(own.prefixes, () => this.#held)
-    this.#sources = role && new Sources(role, this.names, ids.indexOf(node.id), ids.length)
+    this.#sources = role && new Sources(role, this.names, ids.indexOf(node.id), ids.length, this.substitutions)
     const root = {
       self,
       machine,
@@ -422,14 +424,14 @@ export class LocalStepper {
   #execute(action: Action): void {
     const { context } = action.info
     if (isSync(action.exec)) this.#synced = this.inPlace?.isOn ? faithfulCopyOf(context) : context
-    runAction(action, this.#rules, this.#system.observed)
+    runAction(action, this.#rules, this.#system.observed, this.substitutions)
   }
 
   #executeIn({ logic }: Child, action: Action): void {
     const { type, params, exec } = action
     if (type === 'xstate.raise' || type === 'xstate.sendTo') checkDelay(logic.runs as AnyStateMachine, params as never)
     if (isSync(exec)) throw new ImpureError("sync() writes the context of the node's own machine: call it there.")
-    runAction(action, this.#rules, this.#system.observed)
+    runAction(action, this.#rules, this.#system.observed, this.substitutions)
   }
 
   get #most(): number {

@@ -3,6 +3,7 @@
 import type { EventObject } from 'xstate'
 import { type EffectRules, Skip } from '../effects/effectRules.js'
 import { skippedName } from '../effects/skipped.js'
+import type { Substitutions } from '../substitutions.js'
 import { ImpureError } from '../values/purity.js'
 
 /** An action as XState passes it to `actionExecutor`. */
@@ -17,7 +18,12 @@ export interface Action {
  * Runs or skips an action, as `rules` decide.
  * @param observed the step's observations, to which a skipped action is added
  */
-export function runAction({ exec, info, params, type }: Action, rules: EffectRules, observed: EventObject[]): void {
+export function runAction(
+  { exec, info, params, type }: Action,
+  rules: EffectRules,
+  observed: EventObject[],
+  substitutions: Substitutions,
+): void {
   // XState ignores entries that are not actions, such as a nested list.
   if (type === undefined) return
   const result = exec && type.startsWith('xstate.') ? exec(info, params) : rules.run(exec, type, info, params)
@@ -25,7 +31,7 @@ export function runAction({ exec, info, params, type }: Action, rules: EffectRul
   if (result instanceof Skip) {
     // The machine of a property produces no observations.
     if (rules.role !== undefined) observed.push(result.observation)
-    rules.skipped.add(skippedName(result.observation))
+    substitutions.note({ kind: 'skippedActions', names: [skippedName(result.observation)] })
   } else if (result instanceof Promise) {
     result.catch(() => {}) // The promise is refused below, so its own error does not matter.
     throw new ImpureError(

@@ -3,6 +3,7 @@
 import type { Role } from '../../../protocols/model/index.js'
 import { choose } from '../../../protocols/model/index.js'
 import { mixPair } from '../interning/hash.js'
+import type { Substitutions } from '../substitutions.js'
 
 /** A node's generator of unique names: see actors/names.ts. */
 interface Names {
@@ -24,11 +25,13 @@ export class Sources {
     readonly names: Names,
     readonly node: number,
     nodes: number,
+    readonly substitutions: Substitutions,
   ) {
     this.#prefix = nodes === 1 ? 'id' : `n${node + 1}id`
   }
 
   id(): string {
+    this.substitutions.note({ kind: 'ids' })
     return this.names.next(this.#prefix)
   }
 

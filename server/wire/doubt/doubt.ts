@@ -1,6 +1,6 @@
 /** The report of `doubt`: what a check that holds may hide. Plain JSON. */
+import type { Assumption, ImpossibleFault } from '../assumptions.js'
 import type { StateOutline } from '../outline.js'
-import type { ImpossibleFault } from '../report.js'
 import type { SourcePosition } from '../sourcePosition.js'
 import type { Trace, TransitionId } from '../trace/trace.js'
 
@@ -50,6 +50,8 @@ export interface DoubtReport {
   /** Name of the protocol. */
   readonly protocol: string
   readonly assumptions: readonly string[]
+  /** The same assumptions as records, in the same order. Stored reports of earlier releases lack them. */
+  readonly assumed?: readonly Assumption[]
   /** The properties that hold, and were doubted. */
   readonly properties: readonly string[]
   readonly mutants: readonly MutantReport[]

@@ -1,13 +1,16 @@
 /** The short assumptions and the warnings are made from the checker's own phrases, so they must keep knowing them. */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { briefAssumptions, warningsOf } from '../../../../notebooks/renderer/report/smallPrint.js'
 import { type Protocol, protocol, synchronous } from '../../../../protocols/model/index.js'
-import { assumptionsOf } from '../../../../server/checker/index.js'
+import { assumptionsOf as recordsOf } from '../../../../server/checker/index.js'
 import { finerTickText } from '../../../../server/checker/ticks/sentences.js'
+import { assumptionText } from '../../../../server/wire/assumptions.js'
 import { sampleReports } from '../samples/samples.js'
 
+const assumptionsOf = (...given: Parameters<typeof recordsOf>) => recordsOf(...given).map(assumptionText)
 const machine = createMachine({ initial: 'idle', states: { idle: { after: { 100: 'done' } }, done: {} } })
 const plain = protocol({ name: 'Timers', nodes: { server: { machine, count: 3 } } }) as unknown as Protocol
 const { holds } = sampleReports()

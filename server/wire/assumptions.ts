@@ -1,0 +1,345 @@
+/** What a verdict assumes, as records, and the one table that words them. Plain JSON. */
+import { listed, percent, plural, pluralOf } from './text/amounts.js'
+
+/** A fault that the protocol declares, but that can never happen. So no verdict says that the protocol survives it. */
+export interface ImpossibleFault {
+  /** Name of the option that declares the fault. */
+  readonly fault:
+    | 'loss'
+    | 'duplication'
+    | 'crash'
+    | 'midStep'
+    | 'partition'
+    | 'storage'
+    | 'torn'
+    | 'byzantine'
+    | 'clockSkew'
+    | 'join'
+    | 'leave'
+    | 'capacity'
+  /** Shape of a partition. Its other shapes may be possible. */
+  readonly shape?: string
+  /** A phrase such as "no message is ever in flight". */
+  readonly reason: string
+}
+
+/**
+ * One assumption of a verdict: a part of the declared model, or something that the check replaced, skipped or sampled.
+ * Later releases may add kinds. `nodes` are the roles and nodes that a fault may hit; without it, all.
+ */
+export type Assumption =
+  // The declared model.
+  | { kind: 'nodes'; counts: Record<string, number> }
+  | { kind: 'initialInputs'; role: string; count: number }
+  | { kind: 'initially' }
+  | { kind: 'order'; fifo: boolean }
+  | { kind: 'links'; links: readonly { from?: string; to?: string; both?: boolean }[] }
+  | { kind: 'unhandledKept' }
+  | { kind: 'asynchronous' }
+  | {
+      kind: 'timing'
+      partial: boolean
+      delta: number
+      tick: number
+      drift: number
+      faultyClocks?: { nodes: readonly string[]; drift: number }
+      skew?: number
+      horizon?: number
+    }
+  | { kind: 'inputs'; role: string; type: string; events: string[]; max: number | 'unbounded'; conditional: boolean }
+  | { kind: 'timerBudget'; name: string; max: number; stopsTime: boolean }
+  | { kind: 'fairness'; level: 'weak' | 'strong' | 'none'; actions: string[] }
+  | { kind: 'finiteRejections' }
+  | { kind: 'within' }
+  // Faults.
+  | { kind: 'noFault'; fault: 'loss' | 'duplicate' | 'crash' | 'partition' }
+  | { kind: 'messageFault'; fault: 'loss' | 'duplicate'; max: number | 'unbounded' }
+  | { kind: 'crash'; max: number; nodes?: readonly string[]; restart: boolean }
+  | { kind: 'midStep' }
+  | { kind: 'wholeSteps' }
+  | { kind: 'durable'; role: string; keys: readonly string[] }
+  | { kind: 'explicitSync'; nodes?: readonly string[]; torn: boolean }
+  | { kind: 'partition'; max: number; nodes?: readonly string[]; shapes: string[] }
+  | { kind: 'byzantine'; nodes: readonly string[]; types: string[]; max?: number }
+  | { kind: 'absent'; nodes: readonly string[] }
+  | { kind: 'membership'; change: 'join' | 'leave'; max: number; nodes?: readonly string[] }
+  | { kind: 'newStorage' }
+  | ({ kind: 'impossibleFault' } & ImpossibleFault)
+  // What the check replaced or skipped.
+  | { kind: 'ids'; role: string }
+  | { kind: 'random'; role: string; values: 'distinct' | readonly number[] }
+  | { kind: 'fixedDate'; role: string; now: number }
+  | { kind: 'skippedActions'; role: string; names: string[] }
+  | { kind: 'actorBodies'; role: string; names: string[]; behaviour: ActorBehaviour }
+  | { kind: 'outsideParent'; role: string }
+  | { kind: 'undeclaredDelay'; role: string; name: string }
+  | { kind: 'childBound' }
+  // How it searched.
+  | { kind: 'probedDate'; horizon?: number }
+  | { kind: 'probedGrowth'; keys: readonly string[]; apart?: number }
+  | { kind: 'finerTick'; tick: number }
+  | { kind: 'ordersKept'; place?: string; tooMany?: boolean }
+  | { kind: 'datesKept' }
+
+/** What stands in for the body of an actor. `timed`: its `takes` applies. */
+export type ActorBehaviour = { timed: boolean } & (
+  | { as: 'call'; callee?: string }
+  | { as: 'promise'; resolves: ActorOutcome; rejects: ActorOutcome; hangs: boolean }
+  | { as: 'source'; sends: boolean; max?: number; listens: boolean; completes: boolean; fails: boolean }
+)
+
+export type ActorOutcome = 'never' | 'declared' | 'default'
+
+export type AssumptionOf<Kind extends Assumption['kind']> = Extract<Assumption, { kind: Kind }>
+
+interface Wording<Of> {
+  text(assumption: Of): string
+  /** The phrase in a one-line summary, if it is not `text`. `false` leaves out what restricts no run. */
+  brief?(assumption: Of): string | false
+}
+
+/** In the order of a summary: the most surprising first, because the end of the line may be cut. */
+const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Kind>> } = {
+  nodes: {
+    text: ({ counts }) => rolesText(counts),
+    brief: ({ counts }) => {
+      const all = Object.values(counts)
+      return all.length > 2 ? `${all.reduce((sum, count) => sum + count)} nodes` : rolesText(counts)
+    },
+  },
+  childBound: { text: () => 'only states within the `max` of spawned actors' },
+  actorBodies: {
+    text: ({ role, names, behaviour }) =>
+      `${names.length > 1 ? 'each of ' : ''}${quoted(names)} (${role}) ${behaviourText(behaviour)}${paceText(behaviour)}`,
+    brief: ({ names }) => (names.length > 1 ? 'bodies of actors not run' : `body of ${quoted(names)} not run`),
+  },
+  skippedActions: {
+    text: ({ role, names }) =>
+      names.length > 1
+        ? `the actions ${quoted(names)} of ${role} are recorded and not run`
+        : `the action ${quoted(names)} of ${role} is recorded and not run`,
+    brief: ({ names }) => `${names.length > 1 ? 'actions' : quoted(names)} not run`,
+  },
+  undeclaredDelay: {
+    text: ({ role, name }) => `the delay "${name}" of ${role} is not declared, so it is 0 ms`,
+    brief: ({ name }) => `undeclared delay "${name}"`,
+  },
+  ids: {
+    text: ({ role }) => `crypto.randomUUID() in ${role} returns one fixed sequence of ids, so only one order is tried`,
+    brief: () => 'ids in one order',
+  },
+  random: {
+    text: ({ role, values }) =>
+      `Math.random() in ${role} returns ${values === 'distinct' ? 'one fixed sequence of distinct numbers' : values.join(' or ')}`,
+    brief: () => 'fixed random numbers',
+  },
+  fixedDate: { text: ({ role, now }) => `Date.now() in ${role} always returns ${now}`, brief: () => 'fixed date' },
+  within: { text: () => 'only states within the declared bound', brief: () => 'bounded states' },
+  initially: { text: () => 'only initial states that `initially` allows', brief: () => 'restricted initial states' },
+  links: { text: linksText, brief: () => 'restricted links' },
+  messageFault: {
+    text: ({ fault, max }) =>
+      max === 'unbounded' ? `any number of ${pluralOf(fault)}` : `at most ${plural(max, fault)}`,
+    brief: ({ fault, max }) => (max === 'unbounded' ? `any ${pluralOf(fault)}` : `≤ ${plural(max, fault)}`),
+  },
+  crash: { text: (crash) => `at most ${crashesText(crash)}`, brief: (crash) => `≤ ${crashesText(crash)}` },
+  partition: { text: (cut) => `at most ${partitionsText(cut)}`, brief: (cut) => `≤ ${partitionsText(cut)}` },
+  byzantine: {
+    text: ({ nodes, types, max }) =>
+      `byzantine: ${nodes.join(', ')} may send ${types.join(', ')} to anyone${max === undefined ? '' : `, at most ${plural(max, 'time')} in all`}`,
+  },
+  noFault: { text: ({ fault }) => `no ${pluralOf(fault)}` },
+  fairness: {
+    text: ({ level, actions }) => `${level === 'none' ? 'need not happen' : `${level}ly fair`}: ${actions.join(', ')}`,
+    brief: ({ level }) => level !== 'none' && `${level} fairness`,
+  },
+  finerTick: { text: ({ tick }) => `also searched in ticks of ${tick} ms`, brief: ({ tick }) => `ticks of ${tick} ms` },
+  inputs: { text: inputsText },
+  order: {
+    text: ({ fifo }) => (fifo ? 'messages between two nodes stay in order' : 'messages may overtake each other'),
+    brief: ({ fifo }) => fifo && 'FIFO',
+  },
+  timing: {
+    text: (timing) =>
+      `${timing.partial ? untilStable : 'synchronous:'} messages within ${timing.delta} ms${timing.drift ? '' : ', clocks exact'}${clocksText(timing)} (in ticks of ${timing.tick} ms)`,
+    brief: (timing) =>
+      `${timing.partial ? `${untilStable} messages within` : 'delays ≤'} ${timing.delta} ms${clocksText(timing)}`,
+  },
+  probedDate: {
+    text: ({ horizon }) =>
+      `the date makes no difference${horizon === undefined ? '' : `, nor does the age of times older than ${horizon} ms`} ${probed}`,
+    brief: () => 'dates only probed',
+  },
+  probedGrowth: {
+    text: ({ keys, apart }) =>
+      `the size of ${listed(keys)} makes no difference ${probed}${apart === undefined ? '' : `, but no two of them are more than ${apart} apart`}`,
+  },
+  initialInputs: { text: ({ role, count }) => `each ${role} starts with any of ${count} inputs` },
+  midStep: { text: () => 'a crash may come in the middle of a step, before any of its messages' },
+  wholeSteps: {
+    text: () => 'a crash comes between steps: a step sends all its messages or none',
+    brief: () => 'crashes only between steps',
+  },
+  durable: {
+    text: ({ role, keys }) => `${quoted(keys)} of each ${role} ${keys.length === 1 ? 'survives' : 'survive'} a crash`,
+  },
+  absent: { text: ({ nodes }) => `${listed(nodes)} ${nodes.length === 1 ? 'is' : 'are'} absent at first` },
+  membership: {
+    text: ({ change, max, nodes }) =>
+      max === 0 ? `no node ${change}s by itself` : `nodes${targets(nodes)} ${change} at most ${timesText(max)}`,
+  },
+  newStorage: { text: () => 'a node that joins again has lost its durable keys' },
+  explicitSync: {
+    text: ({ nodes, torn }) =>
+      `after a crash, durable keys${targets(nodes)} have the values of the last sync or of a later write${torn ? ', and perhaps a part of the next write' : ''}`,
+  },
+  timerBudget: {
+    text: ({ name, max, stopsTime }) => {
+      const fires = max === 0 ? 'never fires' : `fires at most ${timesText(max)} in all`
+      return `timer ${name} ${fires}${stopsTime ? ` (time stops when it is due${max > 0 ? ' again' : ''})` : ''}`
+    },
+  },
+  unhandledKept: { text: () => 'a message waits until its receiver handles it' },
+  outsideParent: { text: ({ role }) => `the parent of ${role} is outside the protocol and never answers` },
+  finiteRejections: { text: () => 'full queues do not reject messages for ever' },
+  asynchronous: {
+    text: () => 'asynchronous: a timer may fire and a message may arrive at any moment',
+    brief: () => 'asynchronous',
+  },
+  impossibleFault: {
+    text: ({ fault, shape, reason }) =>
+      `${faultNames[fault]}${shape ? ` (${shape})` : ''} is declared but can never happen (${reason})`,
+    brief: () => false,
+  },
+  ordersKept: {
+    text: ({ place, tooMany }) => {
+      const details = [place, tooMany && 'too many orders to try'].filter(Boolean).join(': ')
+      return `states also differ in the order of Sets, Maps and the keys of objects, because a machine or a property reads this order${details && ` (${details})`}`
+    },
+    brief: () => false,
+  },
+  datesKept: {
+    text: () =>
+      'states also differ in the time since the start, because a machine or a property does not only add, subtract and compare times',
+    brief: () => false,
+  },
+}
+
+const wordingOf = ({ kind }: Assumption): Wording<Assumption> => wordings[kind]
+
+export const assumptionText = (assumption: Assumption): string => wordingOf(assumption).text(assumption)
+
+/** The two fields in which a report has its assumptions. */
+interface Assuming {
+  readonly assumptions: readonly string[]
+  readonly assumed?: readonly Assumption[]
+}
+
+/** The fields of a report for these records, without repetitions. Nothing else writes `assumptions`. */
+export function assuming(records: readonly Assumption[]): Required<Assuming> {
+  // The round trip also drops keys that are `undefined`, so a report equals its stored copy.
+  const distinct = new Set(records.map((record) => JSON.stringify(record)))
+  const assumed = [...distinct].map((json): Assumption => JSON.parse(json))
+  return { assumptions: assumed.map(assumptionText), assumed }
+}
+
+/** The report with more assumptions. */
+export const withAssumptions = <Report extends Assuming>(report: Report, more: readonly Assumption[]): Report => ({
+  ...report,
+  ...assuming([...(report.assumed ?? []), ...more]),
+})
+
+const probed = '(tried with many others, not with all of them)'
+const untilStable = 'asynchronous until the network stabilises, then'
+
+const quoted = (names: readonly string[]): string => listed(names.map((name) => `"${name}"`))
+const targets = (nodes: readonly string[] | undefined): string => (nodes ? ` of ${nodes.join(', ')}` : '')
+const timesText = (count: number): string => (count === 1 ? 'once' : `${count} times`)
+
+const rolesText = (counts: Record<string, number>): string =>
+  Object.entries(counts)
+    .map(([role, count]) => plural(count, role))
+    .join(', ')
+
+const crashesText = ({ max, nodes, restart }: AssumptionOf<'crash'>): string =>
+  `${plural(max, 'crash')}${targets(nodes)}${restart ? '' : ', without restart'}`
+
+const partitionsText = ({ max, nodes, shapes }: AssumptionOf<'partition'>): string =>
+  `${plural(max, 'partition')}${targets(nodes)} (${shapes.join(', ')})`
+
+const faultNames: Record<ImpossibleFault['fault'], string> = {
+  loss: 'loss',
+  duplication: 'duplication',
+  crash: 'a crash',
+  midStep: 'a crash in the middle of a step',
+  partition: 'a partition',
+  storage: 'a lost write to storage',
+  torn: 'a torn write',
+  byzantine: 'a byzantine message',
+  clockSkew: 'clock skew',
+  join: 'a join',
+  leave: 'a leave',
+  capacity: 'a full queue',
+}
+
+const maxListedLinks = 8
+
+function linksText({ links }: AssumptionOf<'links'>): string {
+  const all = links.map(({ from = 'any node', to = 'any node', both }) => `${from} ${both ? '↔' : '→'} ${to}`)
+  const unlisted = all.length - maxListedLinks
+  const shown = listed(unlisted > 0 ? [...all.slice(0, maxListedLinks), `${unlisted} more`] : all)
+  return shown ? `messages pass only over the links ${shown}` : 'no links, so no message arrives'
+}
+
+/** How clocks drift, and how far those that machines read may be apart. Each clause begins with a comma. */
+function clocksText({ drift, faultyClocks, skew, horizon }: AssumptionOf<'timing'>): string {
+  const driftText = (share: number) => `up to ${percent(share, 6)} fast or slow`
+  const clauses = [
+    drift > 0 && `clocks ${driftText(drift)}`,
+    faultyClocks && `clocks${targets(faultyClocks.nodes)} ${driftText(faultyClocks.drift)}`,
+    skew !== undefined && (skew === 0 ? 'all showing the same time' : `at most ${skew} ms apart`),
+    skew !== undefined && horizon !== undefined && `ages over ${horizon} ms treated as equal`,
+  ]
+  return clauses.map((clause) => (clause ? `, ${clause}` : '')).join('')
+}
+
+/** Inputs of one type are listed by their payloads up to these sizes, and counted above them. */
+const maxListedInputs = 3
+const maxInputListChars = 60
+
+/** `inputs add(job 1) and add(job 2) to queue: once each` */
+function inputsText({ role, type, events, max, conditional }: AssumptionOf<'inputs'>): string {
+  const often = max === 'unbounded' ? 'any number' : `${max === 1 ? '' : 'up to '}${timesText(max)}`
+  const condition = conditional ? ', while a condition is true' : ''
+  if (events.length === 1) return `input ${type} to ${role}: ${often}${condition}`
+  const each = `${often}${max === 'unbounded' ? '' : ' each'}${condition}`
+  return events.length <= maxListedInputs && listed(events).length <= maxInputListChars
+    ? `inputs ${listed(events)} to ${role}: ${each}`
+    : `input ${type} to ${role}: ${each} (${events.length} payloads)`
+}
+
+function behaviourText(behaviour: ActorBehaviour): string {
+  if (behaviour.as === 'call') return `waits for the answer of ${behaviour.callee ?? 'the node that it calls'}`
+  if (behaviour.as === 'promise') {
+    const { resolves, rejects, hangs } = behaviour
+    const outcomes = [
+      resolves !== 'never' && `resolves ${resolves === 'declared' ? 'as declared' : 'with undefined'}`,
+      rejects !== 'never' && `rejects ${rejects === 'declared' ? 'as declared' : 'with an Error'}`,
+    ].filter(Boolean)
+    return outcomes.length === 0
+      ? 'never settles'
+      : `${outcomes.join(' or ')} ${hangs ? 'or hangs' : 'and never hangs'}`
+  }
+  const { sends, max, listens, completes, fails } = behaviour
+  const sent = [
+    sends && `sends ${max === undefined ? 'only the declared events' : `at most ${plural(max, 'declared event')}`}`,
+    listens && 'passes on messages while it lives',
+  ].filter(Boolean)
+  const ends = [completes && 'complete', fails && 'fail'].filter(Boolean)
+  return `${sent.join(' and ') || 'sends nothing'}${ends.length > 0 ? ` and may ${ends.join(' or ')}` : ''}`
+}
+
+function paceText(behaviour: ActorBehaviour): string {
+  if (!behaviour.timed) return ''
+  return behaviour.as === 'source' ? ', with an event each time that `takes` is over' : ', in the time of `takes`'
+}
