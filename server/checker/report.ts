@@ -7,8 +7,10 @@ import {
   endlessSeconds,
   estimateOf,
   type Finding,
+  isNetworkCut,
   type Liveness,
   mayPend,
+  networkLimits,
   type Search,
   type ShownRun,
   secondsOf,
@@ -86,7 +88,7 @@ export function reportOf(
     }
   }
   // If a limit keeps states out, the sizes of the levels say nothing about the whole state space.
-  const isUncut = search.shortest && !counts.cutByDepth && !counts.cutByInFlight
+  const isUncut = search.shortest && !counts.cutByDepth && !isNetworkCut(counts)
   const estimate =
     isUncut && limits.length > 0 && !search.done && !ended.growing
       ? estimateOf([0, ...levelEnds], counts.distinct, seconds > 0 ? counts.distinct / seconds : 0)
@@ -282,15 +284,15 @@ function withBound(limit: LimitReport, growing: Growing | undefined): LimitRepor
 
 function limitsMet(search: Search, options: CheckOptions, ended: Ended | undefined, isDiskFull = false): LimitReport[] {
   const met: LimitReport[] = []
-  const { cutByDepth, cutByInFlight } = search.result.counts
-  const { depth, states, inFlight, memory = defaultMemory } = options
+  const { counts } = search.result
+  const { depth, states, memory = defaultMemory } = options
   const seconds = secondsOf(search, options)
-  if (cutByDepth) {
-    met.push({ limit: 'depth', value: depth, cut: cutByDepth, advice: `Raise \`depth\` above ${depth}.` })
+  if (counts.cutByDepth) {
+    met.push({ limit: 'depth', value: depth, cut: counts.cutByDepth, advice: `Raise \`depth\` above ${depth}.` })
   }
-  if (cutByInFlight) {
-    const advice = `Raise \`inFlight\` above ${inFlight}, or bound the model with \`within\`.`
-    met.push({ limit: 'inFlight', value: inFlight, cut: cutByInFlight, advice })
+  for (const { name, counter } of networkLimits) {
+    const advice = `Raise \`${name}\` above ${options[name]}, or bound the model with \`within\`.`
+    if (counts[counter]) met.push({ limit: name, value: options[name], cut: counts[counter], advice })
   }
   if (search.cutByStates) {
     const advice = `Raise \`states\` above ${states}, or bound the model with \`within\`.`

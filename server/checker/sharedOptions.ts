@@ -4,23 +4,10 @@
  */
 import type { Protocol, SimulationOptions } from '../../protocols/model/index.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
-import { type CheckOptions, checkFields } from '../search/index.js'
+import { type CheckOptions, checkFields, optionNamesFor } from '../search/index.js'
 import { listed } from '../wire/text/amounts.js'
 
-const onlyOfCheck: readonly string[] = [
-  'checkpoint',
-  'complete',
-  'depth',
-  'inFlight',
-  'memory',
-  'milestones',
-  'only',
-  'order',
-  'reductions',
-  'seconds',
-  'states',
-  'storage',
-] satisfies (keyof CheckOptions)[]
+const onlyOfCheck: readonly string[] = optionNamesFor('checkOnly')
 
 const onlyOfSimulation: readonly string[] = [
   'available',

@@ -1,5 +1,5 @@
 import type { CodedAction, Step, SuccessorSink, VectorPair } from '../semantics/index.js'
-import { exceedsInFlight } from './limits.js'
+import { exceededLimit, limitsNetwork } from './limits.js'
 import type { Expander } from './parts.js'
 import type { Search } from './search.js'
 import type { TableStore } from './storage/tableStore.js'
@@ -27,7 +27,7 @@ export class DirectExpander implements Expander, SuccessorSink {
   begin(): void {
     const { reducers, model, limits } = this.search
     this.#isReduced = reducers.length > 0
-    this.#isFiltered = this.#isReduced || model.protocol.within !== undefined || limits.inFlight !== undefined
+    this.#isFiltered = this.#isReduced || model.protocol.within !== undefined || limitsNetwork(limits)
     this.#mostStates = limits.states ?? this.#mostStates
   }
 
@@ -105,9 +105,9 @@ export class DirectExpander implements Expander, SuccessorSink {
       judge.insideWith(configuration, state.configuration, state.network) ??
       (store.hasSelected() || judge.inside(configuration, state.configuration, state.network))
     if (!isInside) search.outside++
-    else if (exceedsInFlight(search, state.network)) search.cutByInFlight++
-    else return true
-    return false
+    const exceeded = isInside && exceededLimit(search, state.network)
+    if (exceeded) search.cuts[exceeded.counter]++
+    return isInside && !exceeded
   }
 
   #judge(state: VectorPair, configuration: number): void {

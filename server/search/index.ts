@@ -33,6 +33,7 @@ export {
   type Path,
   stepsOf,
 } from './leastPaths/leastPaths.js'
+export { isNetworkCut, type Limits, limitsNetwork, networkLimits } from './limits.js'
 export { Level } from './liveness/fairGraph.js'
 export { defaultFairness, type FairKind, FairLabels } from './liveness/fairLabels.js'
 export { forbiddenBy, isOneValue } from './liveness/forbidden.js'
@@ -51,12 +52,12 @@ export {
   type EndedEarly,
   endlessSeconds,
   explorationFields,
-  isUnlimited,
   mostPartitions,
   type Reductions,
   secondsLeft,
   secondsOf,
 } from './options.js'
+export { isUnlimited, optionNamesFor, optionsFor } from './optionTable.js'
 export type { Counts, ShownRun } from './parts.js'
 export { mayPend, planOf, type SearchOptions } from './plan.js'
 export { estimateOf } from './progress/estimate.js'

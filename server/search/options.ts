@@ -5,7 +5,6 @@ import {
   call,
   type Fields,
   flag,
-  limit,
   listOf,
   nameOf,
   needed,
@@ -22,8 +21,7 @@ import { now } from '../semantics/index.js'
 import type { Growing } from '../wire/estimate.js'
 import type { LargeParts } from '../wire/largeParts.js'
 import type { CheckProgress, Verdict } from '../wire/report.js'
-import type { Limits, SearchOrder } from './limits.js'
-import type { Search } from './search.js'
+import { type Limits, limitFields, type SearchOrder } from './limits.js'
 
 /** Reductions of a check; see {@link CheckOptions}. */
 export interface Reductions {
@@ -193,9 +191,7 @@ const cluster = object<ClusterOptions>({
 /** Validators of the options that `check` and `frontier` share. */
 export const explorationFields = (protocol: Protocol) =>
   ({
-    depth: limit,
-    states: limit,
-    inFlight: limit,
+    ...limitFields,
     seconds: atLeast0('a number of seconds'),
     memory: atLeast0('a number of bytes'),
     threads: whole(1),
@@ -252,12 +248,6 @@ export interface EndedEarly {
 
 /** Seconds after which a search without limits ends if some value seems to grow without bound. */
 export const endlessSeconds = 120
-
-/** Is the search unlimited, both by its options and by `within`? */
-export const isUnlimited = ({ model }: Search, options: CheckOptions): boolean =>
-  [options.seconds, options.states, options.depth, options.inFlight, model.protocol.within].every(
-    (limit) => limit === undefined,
-  )
 
 /**
  * Time after which a search ends, in seconds; `undefined` if it has none. Walks need one, because they never finish.

@@ -5,6 +5,7 @@ import type { Finding, ReplayableStates } from '../properties/index.js'
 import type { CodedAction, States, SuccessorSink, VectorPair, Vectors } from '../semantics/index.js'
 import type { HuntReport } from '../wire/hunt.js'
 import type { ReductionReport } from '../wire/report.js'
+import type { NetworkCuts } from './limits.js'
 import type { RecordFiles } from './storage/recordFiles.js'
 import type { StateTest } from './vectorPairs.js'
 
@@ -141,13 +142,12 @@ export interface Schedule {
   advance(): void
 }
 
-export interface Counts {
+export interface Counts extends Readonly<NetworkCuts> {
   readonly distinct: number
   readonly generated: number
   readonly depth: number
   readonly outside: number
   readonly cutByDepth: number
-  readonly cutByInFlight: number
   readonly configurations: number
   readonly localSteps: number
 }

@@ -21,10 +21,6 @@ export interface Plan {
   readonly relative: boolean
   /** See {@link SearchOptions.messageSets}. Such a search has its own store, expander and schedule. */
   readonly messageSets?: SetTask
-  /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */
-  readonly untilViolation?: boolean
-  /** The reductions that the author has named, also if this search goes without them. Advice has to fit them. */
-  readonly askedFor?: Reductions
 }
 
 /** Options of one search of a check. */

@@ -3,7 +3,7 @@ import { type Finding, JudgedStates, propertyOf } from '../properties/index.js'
 import type { CodedAction, States, StateVectors, Successors, VectorPair, Vectors, Views } from '../semantics/index.js'
 import type { ReductionReport, StorageReport } from '../wire/report.js'
 import { runOf, runThroughOrbits } from './contentRuns/runs.js'
-import type { Limits } from './limits.js'
+import { type Limits, noCuts } from './limits.js'
 import type { Counts, Expander, Reduction, Schedule, ShownRun, StateStore } from './parts.js'
 import { type StepFacts, stepFactsOf } from './stepFacts.js'
 import { fingerprintBits, missProbability } from './storage/fingerprints.js'
@@ -50,8 +50,7 @@ export class Search<
   outside = 0
   /** Number of states at the depth limit that have successors. */
   cutByDepth = 0
-  /** Number of successors with too many messages in flight. */
-  cutByInFlight = 0
+  readonly cuts = { ...noCuts }
   /** Did the state limit stop the search? */
   cutByStates = false
   stopped = false
@@ -176,9 +175,9 @@ export class Search<
   }
 
   countsNow(): Counts {
-    const { states, generated, schedule, outside, cutByDepth, cutByInFlight, configurations, model } = this
+    const { states, generated, schedule, outside, cutByDepth, cuts, configurations, model } = this
     return {
-      ...{ distinct: states.size, generated, depth: schedule.depth, outside, cutByDepth, cutByInFlight },
+      ...{ distinct: states.size, generated, depth: schedule.depth, outside, cutByDepth, ...cuts },
       ...{ configurations: configurations.size, localSteps: model.localStates.computed },
     }
   }

@@ -6,7 +6,14 @@
 
 import { type Action, ProtocolError } from '../../protocols/model/index.js'
 import { judgedHistory, propertyOf, type ReplayableStates, type TraceObservation } from '../properties/index.js'
-import { ContentOrder, type FairViolation, type Finding, type Search, type ShownRun } from '../search/index.js'
+import {
+  ContentOrder,
+  type FairViolation,
+  type Finding,
+  isNetworkCut,
+  type Search,
+  type ShownRun,
+} from '../search/index.js'
 import {
   ActionKind,
   actionOf,
@@ -75,7 +82,7 @@ export function traceOf(
       property: finding.property,
       text: `${judged?.text ?? text}${clocksText(search.model, replay.states)}`,
       // If the limit on messages in flight cut off some runs, one of them may be shorter than this trace.
-      shortest: search.shortest && !searched.result.counts.cutByInFlight,
+      shortest: search.shortest && !isNetworkCut(searched.result.counts),
       ...(minimal && { least: { faults: minimal.faults, nodes: minimal.nodes } }),
       ...lanesOf(search.model.protocol),
       initial,

@@ -2,7 +2,7 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
 import { propertiesOf, StatePredicate } from '../../properties/index.js'
-import { type CheckOptions, mayPend } from '../../search/index.js'
+import { type CheckOptions, limitsNetwork, mayPend } from '../../search/index.js'
 import { Model, Successors, Views } from '../../semantics/index.js'
 
 /** More messages must never forbid a step. Limits on depth and messages ask about real runs, which sets do not show. */
@@ -12,7 +12,7 @@ export const suitsSets = ({ network, timing, capacity, growing }: Protocol, opti
   !capacity &&
   !growing &&
   options.depth === undefined &&
-  options.inFlight === undefined
+  !limitsNetwork(options)
 
 export interface Scope {
   /** The properties that a finite run decides, whatever is still in flight. */

@@ -27,6 +27,7 @@ import {
   mostPartitions,
   NewIncident,
   OtherDerivations,
+  optionsFor,
   runThrough,
   type ShownRun,
 } from '../../search/index.js'
@@ -149,8 +150,8 @@ class ClusterCheck {
     readonly options: CheckOptions,
     readonly started: number,
   ) {
-    const { depth, inFlight, complete = false } = options
-    const search = pure(() => directSearch(model, { depth, inFlight, complete }))
+    const { complete = false } = options
+    const search = pure(() => directSearch(model, optionsFor('cluster', options)))
     this.#search = search
     this.#dictionary = new Dictionary(search)
     this.#localSteps = [model.localStates.computed]

@@ -1,14 +1,12 @@
 /** What must be the same on all machines of a check, and in a check that goes on from its checkpoint. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { type CheckOptions, decidingParts, digestOf, portableDigestOf } from '../../search/index.js'
+import { type CheckOptions, decidingParts, digestOf, optionsFor, portableDigestOf } from '../../search/index.js'
 import { ForgottenOrders } from '../../semantics/index.js'
 import type { Orders } from './tasks.js'
 
-const partsOf = (protocol: Protocol, { depth, inFlight, complete = false }: CheckOptions): unknown[] => [
+const partsOf = (protocol: Protocol, { complete = false, ...options }: CheckOptions): unknown[] => [
   ...decidingParts(protocol),
-  depth,
-  inFlight,
-  complete,
+  ...Object.values(optionsFor('cluster', { ...options, complete })),
 ]
 
 /** Digest by which the machines of a check, which all run one build, compare their protocols. */

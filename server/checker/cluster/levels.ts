@@ -138,7 +138,7 @@ export class Levels {
       return sum
     }
     const counts = {
-      ...{ distinct, depth: levelEnds.length, localSteps },
+      ...{ ...initial, distinct, depth: levelEnds.length, localSteps },
       generated: initial.generated + expanded('generated'),
       outside: initial.outside + expanded('outside'),
       cutByDepth: expanded('cutByDepth'),

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { type CheckOptions, judgesSuccessors, Partition } from '../../search/index.js'
+import { type CheckOptions, judgesSuccessors, optionsFor, Partition } from '../../search/index.js'
 import { Model, NotPlainError, now, OrderMatters, pure, Slices, TickTooLong } from '../../semantics/index.js'
 import { neverTrueConditions } from '../../traces/index.js'
 import { gapsOf } from '../actors/gaps.js'
@@ -112,9 +112,8 @@ export class PartitionWorker {
   }
 
   #begin({ orders, partition, partitions }: Task): Partition {
-    const { depth, inFlight, complete = false } = this.options
     const model = new Model(this.protocol, undefined, forgottenOf(this.protocol, orders))
-    return new Partition(model, { depth, inFlight, complete }, partition, partitions)
+    return new Partition(model, optionsFor('cluster', this.options), partition, partitions)
   }
 }
 

@@ -4,7 +4,7 @@ import type { Machines, Protocol } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../../protocols/model/simulation/validation.js'
 import { timerNames } from '../../../protocols/model/validation/environmentValidation.js'
 import { byName, type Fields, listOf, object, whole } from '../../../protocols/model/validation/shape.js'
-import { type CheckOptions, explorationFields, type Reductions } from '../../search/index.js'
+import { type CheckOptions, explorationFields, type Limits, type Reductions } from '../../search/index.js'
 import type { Budgets } from '../../wire/frontier.js'
 
 /** Validation of budgets. */
@@ -36,10 +36,8 @@ export interface UpTo<R extends Machines = Machines> extends Omit<Budgets, 'inpu
 
 /** Options of a frontier: the budgets to try, the limits of each check, and the expected result. */
 export interface FrontierOptions<R extends Machines = Machines, P extends string = string>
-  extends Pick<
-    CheckOptions<P>,
-    'depth' | 'states' | 'inFlight' | 'memory' | 'threads' | 'only' | 'signal' | 'progress'
-  > {
+  extends Limits,
+    Pick<CheckOptions<P>, 'memory' | 'threads' | 'only' | 'signal' | 'progress'> {
   /**
    * Largest budgets to try. Each budget is tried from 0 up to its number; all others stay as the protocol declares
    * them. Default: 2 for each fault that the protocol declares.

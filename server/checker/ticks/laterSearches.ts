@@ -1,6 +1,6 @@
 /** The searches that follow the first one of a check. They share its time, and run on this machine without a checkpoint. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { type CheckOptions, secondsLeft } from '../../search/index.js'
+import { type CheckOptions, optionsFor, secondsLeft } from '../../search/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import { only } from '../only.js'
 import type { Premises } from './premises.js'
@@ -43,9 +43,9 @@ export class LaterSearches {
     premises: Premises,
     most = this.#mostStates,
   ): Promise<CheckReport | ProtocolError> {
-    const { signal, memory, threads, progress, inFlight, reductions } = this.options
+    const { reductions } = this.options
     const states = Math.min(most, this.#mostStates)
-    const options = { signal, memory, threads, progress, inFlight, states, ...this.#secondsLeft() }
+    const options = { ...optionsFor('finerTick', this.options), states, ...this.#secondsLeft() }
     try {
       const kept = reductions === 'verify' ? undefined : reductions
       const report = await this.decide(only(protocol, names), { ...options, reductions: kept }, premises)

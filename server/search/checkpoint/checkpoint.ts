@@ -12,6 +12,7 @@ import { OtherSteps } from '../core/journal.js'
 import { DirectExpander } from '../directExpander.js'
 import { assertPreparedFor, type Incident, incidentsOf } from '../incidents.js'
 import type { CheckOptions } from '../options.js'
+import { optionsFor } from '../optionTable.js'
 import { SavesTooLittle } from '../reductions/refusal.js'
 import { DatesMatter } from '../relative/invariance.js'
 import type { Search } from '../search.js'
@@ -174,11 +175,7 @@ export class Checkpoint {
 }
 
 /** The protocol's name and the options that shape the search. One check continues another only if both have the same. */
-function subjectOf(
-  { model, schedule, store, reductions }: Search,
-  { depth, states, inFlight, complete, only }: CheckOptions,
-): string {
-  const limits = { depth, states, inFlight, complete, only }
+function subjectOf({ model, schedule, store, reductions }: Search, options: CheckOptions): string {
   const method = { order: schedule.kind, isIndexed: store.isIndexed, symmetry: reductions?.symmetry?.roles }
-  return JSON.stringify({ name: model.protocol.identity, ...limits, ...method })
+  return JSON.stringify({ name: model.protocol.identity, ...optionsFor('checkpoint', options), ...method })
 }

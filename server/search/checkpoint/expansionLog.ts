@@ -3,6 +3,7 @@ import { mixPair, now, PairMemo, type Step, type SuccessorSink, type VectorPair 
 import { unlessFailing } from '../contentRuns/endings.js'
 import { OtherSteps } from '../core/journal.js'
 import type { DirectExpander } from '../directExpander.js'
+import { networkLimits } from '../limits.js'
 import { Spool } from '../storage/spool.js'
 import { pairIn } from '../vectorPairs.js'
 import { OtherCheck, type Resumable, type SavedSearch } from './fileFormat.js'
@@ -145,11 +146,12 @@ export class ExpansionLog implements Resumable, SuccessorSink {
 
   /** A number that grows whenever an expansion does more than look up what is cached, or leaves out a successor. */
   #novelty(): number {
-    const { model, outside, cutByInFlight } = this.expander.search
+    const { model, outside, cuts } = this.expander.search
+    const cut = networkLimits.reduce((sum, { counter }) => sum + cuts[counter], 0)
     const { localStates, mailboxes, queues } = model
     const flags = Number(queues?.hasOverflowed ?? 0) + Number(localStates.table.timerLists.ties.found)
     const values = localStates.all.length + mailboxes.size
-    return PairMemo.additions + localStates.computed + this.#steps.size + values + flags + outside + cutByInFlight
+    return PairMemo.additions + localStates.computed + this.#steps.size + values + flags + outside + cut
   }
 
   #mix(words: ArrayLike<number>): void {

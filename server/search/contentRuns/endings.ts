@@ -12,7 +12,7 @@ import { RoleViews } from '../core/roleViews.js'
 import { ContentOrder } from '../leastPaths/contentOrder.js'
 import { faultsOf } from '../leastPaths/leastPaths.js'
 import type { Limits } from '../limits.js'
-import { exceedsInFlight } from '../limits.js'
+import { exceededLimit } from '../limits.js'
 import { type StepTest, type Successor, stepsFrom } from '../vectorPairs.js'
 import { PropertyTest } from './propertyTest.js'
 
@@ -77,7 +77,7 @@ export class Endings {
   }
 
   #isWithin({ configuration, locals, network }: StateVectors): boolean {
-    return !exceedsInFlight(this, network) && (this.#bound?.inside(configuration, locals, network) ?? true)
+    return !exceededLimit(this, network) && (this.#bound?.inside(configuration, locals, network) ?? true)
   }
 }
 

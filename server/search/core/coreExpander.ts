@@ -1,5 +1,5 @@
 import { now, slice } from '../../semantics/index.js'
-import { exceedsInFlight } from '../limits.js'
+import { exceededLimit } from '../limits.js'
 import type { Expander, RecordedEdges } from '../parts.js'
 import type { Search } from '../search.js'
 import type { CoreJudging } from './coreJudging.js'
@@ -116,7 +116,7 @@ export class CoreExpander implements Expander {
     this.#counted[thread] = counts
     this.search.generated += generated
     this.search.outside += outside
-    this.search.cutByInFlight += cutByInFlight
+    this.search.cuts.cutByInFlight += cutByInFlight
   }
 
   #advanceAlone(to: number): void {
@@ -276,7 +276,7 @@ export class CoreExpander implements Expander {
       search.successors.expand({
         successor: (kind, a, b) => {
           const configuration = search.configurations.intern(locals)
-          if (search.judge.inside(configuration, locals, network) && !exceedsInFlight(search, network))
+          if (search.judge.inside(configuration, locals, network) && !exceededLimit(search, network))
             search.judgeStepTo(state, { kind, a, b }, { configuration, locals, network })
           return !search.stopped
         },

@@ -4,6 +4,7 @@ import { now } from '../../semantics/index.js'
 import type { Growing } from '../../wire/estimate.js'
 import type { LargeParts } from '../../wire/largeParts.js'
 import type { CheckProgress } from '../../wire/report.js'
+import { isNetworkCut } from '../limits.js'
 import type { Search } from '../search.js'
 import { estimateOf } from './estimate.js'
 import { Growth } from './growth/growth.js'
@@ -60,8 +61,8 @@ export class Progress {
 
   /** As {@link growing}, for a search that a limit has ended. */
   growingAtEnd(search: Search): Growing | undefined {
-    const { done, isConsistent, cutByDepth, cutByInFlight } = search
-    if (done && !cutByDepth && !cutByInFlight) return undefined
+    const { done, isConsistent, cutByDepth, cuts } = search
+    if (done && !cutByDepth && !isNetworkCut(cuts)) return undefined
     const growing = done ? undefined : this.growing(search)
     if (!isConsistent) return growing
     const found = growing?.endless ? growing : (endlessGrowthIn(search) ?? growing)
@@ -70,8 +71,8 @@ export class Progress {
 
   /** Parts of the protocol that multiply the states of a search that has ended; `undefined` if it was short. */
   largeParts(search: Search, growing: Growing | undefined): LargeParts | undefined {
-    const { states, done, cutByDepth, cutByInFlight, result } = search
-    const isCut = !done || cutByDepth > 0 || cutByInFlight > 0
+    const { states, done, cutByDepth, cuts, result } = search
+    const isCut = !done || cutByDepth > 0 || isNetworkCut(cuts)
     if (result.endedInLevel || states.size <= (isCut ? large.cut : large.complete)) return undefined
     return this.#measured(search, growing, now() - this.#startedAt < thoroughAfterMs)
   }

@@ -1,6 +1,7 @@
 import type { CodedAction, SuccessorSink, VectorPair } from '../../../semantics/index.js'
 import type { ReductionReport } from '../../../wire/report.js'
 import type { DirectExpander } from '../../directExpander.js'
+import { limitsNetwork } from '../../limits.js'
 import type { Reduction } from '../../parts.js'
 import { copyInto, copyOf, type StateTest } from '../../vectorPairs.js'
 import { LikeActions } from './likeActions.js'
@@ -35,7 +36,7 @@ export class DirectSymmetry implements Reduction {
     this.report = { symmetry: symmetry.report }
     this.#plain = new PlainOrbits(model, symmetry.nodes, symmetry.renaming)
     this.#actions = new LikeActions(model, symmetry.nodes, symmetry.renaming)
-    this.#skipsLikeActions = !judge.judgesSteps && model.protocol.within === undefined && limits.inFlight === undefined
+    this.#skipsLikeActions = !judge.judgesSteps && model.protocol.within === undefined && !limitsNetwork(limits)
     this.#before = copyOf(successors)
   }
 

@@ -50,14 +50,14 @@ function outcome(create: SearchKind, protocol: Protocol, limits: Limits, complet
   } catch (error) {
     return { fault: String(error) }
   }
-  const { generated, outside, cutByDepth, cutByInFlight, cutByStates, done, findings } = search
+  const { generated, outside, cutByDepth, cuts, cutByStates, done, findings } = search
   const { depth } = search.schedule
   const states = Array.from({ length: search.states.size }, (_, state) => {
     const number = search.states.find(search.states.configuration(state), search.states.network(state))
     return [number, search.states.predecessor(state), described(search, state)]
   })
   return {
-    ...{ generated, outside, cutByDepth, cutByInFlight, cutByStates, depth, done },
+    ...{ generated, outside, cutByDepth, cuts, cutByStates, depth, done },
     findings: findings.map(({ last, ...finding }) => ({ ...finding, last: last && actionOf(search, last) })),
     states,
   }

@@ -31,7 +31,7 @@ function made<S extends Search>(create: SearchKind<S>, protocol: Protocol, limit
 
 /** Parts of a result that must not depend on the number of threads, in a fixed order. */
 function outcome(search: Search) {
-  const { generated, outside, cutByDepth, cutByInFlight, findings } = search
+  const { generated, outside, cutByDepth, cuts, findings } = search
   const { depth } = search.schedule
   const level = (state: number): number => {
     const before = search.states.predecessor(state)
@@ -42,7 +42,7 @@ function outcome(search: Search) {
     return `${level(state)} ${described(search, state)}`
   })
   const decided = findings.map(({ property, state, last }) => `${property} ${level(state)} ${last !== undefined}`)
-  const counts = { generated, outside, cutByDepth, cutByInFlight, depth }
+  const counts = { generated, outside, cutByDepth, cuts, depth }
   return { decided: decided.sort(), counts, states: states.sort() }
 }
 

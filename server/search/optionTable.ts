@@ -1,0 +1,54 @@
+/** The one table of what each option of a check is used for. Code that needs a list of options takes it from here. */
+import type { SearchOptions } from './plan.js'
+import type { Search } from './search.js'
+
+/** Later searches of a check that inherit only some of its options. See `checker/attempts`. */
+export type Heir = 'finerTick' | 'lessRounding' | 'withoutBound' | 'messageSets' | 'beyondGoals' | 'symmetryGain'
+
+/**
+ * - an {@link Heir}: that search inherits the option.
+ * - `checkpoint`: a check continues a checkpoint only if the option is the same.
+ * - `cluster`: all machines of a cluster search with it. One more such option changes the digest of stored checks.
+ * - `limit`: it can end a search of infinitely many states.
+ * - `checkOnly`: `simulate` ignores it with a warning.
+ */
+type Use = Heir | 'checkpoint' | 'cluster' | 'limit' | 'checkOnly'
+
+const ticks = ['finerTick', 'lessRounding'] as const
+
+/** Stored identities list the options in the order of these rows. */
+const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
+  depth: ['checkOnly', 'limit', 'checkpoint', 'cluster', 'beyondGoals'],
+  states: ['checkOnly', 'limit', 'checkpoint', 'messageSets'],
+  inFlight: ['checkOnly', 'limit', 'checkpoint', 'cluster', 'beyondGoals', ...ticks],
+  complete: ['checkOnly', 'checkpoint', 'cluster'],
+  only: ['checkOnly', 'checkpoint'],
+  seconds: ['checkOnly', 'limit', 'beyondGoals', 'withoutBound', ...ticks],
+  memory: ['checkOnly', 'beyondGoals', 'withoutBound', ...ticks],
+  reductions: ['checkOnly', ...ticks],
+  storage: ['checkOnly'],
+  order: ['checkOnly'],
+  milestones: ['checkOnly'],
+  checkpoint: ['checkOnly'],
+  threads: ['withoutBound', ...ticks],
+  signal: ['beyondGoals', 'messageSets', 'withoutBound', ...ticks],
+  progress: ['messageSets', 'withoutBound', ...ticks],
+  expect: ['messageSets'],
+  seed: [],
+  cluster: [],
+  untilViolation: ['messageSets', 'lessRounding'],
+  askedFor: ['lessRounding'],
+  isDirect: [],
+  messageSets: [],
+}
+
+export const optionNamesFor = (use: Use): (keyof SearchOptions)[] =>
+  (Object.keys(uses) as (keyof SearchOptions)[]).filter((name) => uses[name].includes(use))
+
+/** The options that have a use. Those that are not set are `undefined`. */
+export const optionsFor = (use: Use, options: SearchOptions): SearchOptions =>
+  Object.fromEntries(optionNamesFor(use).map((name) => [name, options[name]]))
+
+/** Is the search unlimited, both by its options and by `within`? */
+export const isUnlimited = ({ model }: Search, options: SearchOptions): boolean =>
+  !model.protocol.within && optionNamesFor('limit').every((name) => options[name] === undefined)
