@@ -17,13 +17,15 @@ function targetOf(page: string, link: string): { file: string; anchor: string } 
   return { file: path ? posix.join(posix.dirname(page), path) : page, anchor }
 }
 
+const anchors = new Map(documents.map((page) => [page, anchorsOf(page)]))
+
 for (const page of documents) {
   test(`${page}: every link leads to a file or a heading`, () => {
     const dead = [...new Set(linksOf(page))].filter((link) => {
       const target = targetOf(page, link)
       if (!target) return false
       const { file, anchor } = target
-      return !existsSync(join(root, file)) || (anchor && !anchorsOf(file).has(anchor))
+      return !existsSync(join(root, file)) || (anchor && !(anchors.get(file) ?? anchorsOf(file)).has(anchor))
     })
     assert.deepEqual(dead, [])
   })

@@ -11,7 +11,14 @@ import { findOnPath, repository } from '../../scripts/locations.mjs'
 /** Folder of a package of its own, so that only the tests that need Mermaid install it. */
 export const mermaidFolder = path.join(repository, 'test', 'mermaid')
 
-const browserNames = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
+/** The headless shell comes first, because it needs the least CPU time. */
+const browserNames = [
+  'chromium-headless-shell',
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+  'google-chrome-stable',
+]
 const macBrowsers = ['Chromium', 'Google Chrome'].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`)
 
 /** Path of Chromium: the environment variable CHROMIUM, or a browser on the PATH; `undefined` if there is none. */
@@ -35,8 +42,8 @@ export function installBrowser() {
       'No Chromium was found. Install it (Debian: sudo apt-get install chromium), or set CHROMIUM to its file.',
     )
   }
-  installDebianPackage('chromium')
-  if (!findBrowser()) throw new Error('apt-get installed chromium, but no chromium is on the PATH.')
+  installDebianPackage('chromium-headless-shell')
+  if (!findBrowser()) throw new Error('apt-get installed Chromium, but it is not on the PATH.')
 }
 
 /** Installs the Redis server between the machines of a cluster. @returns its file */

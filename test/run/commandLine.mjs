@@ -43,14 +43,16 @@ function positive(values, flag) {
   return Number(values[flag])
 }
 
-/** @returns all parts if there is no name. The name of a file selects the part that it runs in. */
+/** @returns all parts if there is no name */
 export function selectParts(parts, names) {
-  const matches = (part, name) =>
-    part.entries.some((entry) => entry === name || [...'/:.'].some((mark) => entry.startsWith(name + mark)))
-  const unknown = names.find((name) => !parts.some((part) => matches(part, name)))
-  if (unknown !== undefined)
-    refuse(`There is no part "${unknown}". Choose from: ${parts.map((part) => part.name).join(', ')}`)
-  return parts.filter((part) => names.length === 0 || names.some((name) => matches(part, name)))
+  if (names.length === 0) return parts
+  const matches = (entry, name) => entry === name || [...'/:.'].some((mark) => entry.startsWith(name + mark))
+  const unknown = names.find((name) => !parts.some(({ entries }) => entries.some((entry) => matches(entry, name))))
+  if (unknown !== undefined) refuse(`There is no part "${unknown}". The names are in test/times.json.`)
+  return parts.flatMap((part) => {
+    const entries = part.entries.filter((entry) => names.some((name) => matches(entry, name)))
+    return entries.length === 0 ? [] : [part.narrow?.(entries) ?? part]
+  })
 }
 
 function refuse(message) {

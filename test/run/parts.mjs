@@ -8,6 +8,7 @@
  * @property {string[]} command
  * @property {Record<string, string>} [env]
  * @property {boolean} [hasWindow]
+ * @property {(entries: string[]) => Part} [narrow] the same part with fewer files, if they can run without the others
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -20,7 +21,8 @@ const step = (name, ...command) => ({ name, group: 'setUp', entries: [name], com
 const tool = ['node', 'scripts/tools/run.mjs']
 
 export const setUp = {
-  compile: step('compile', ...tool, 'tsc', '-b'),
+  // Each further checker would compute XState's types again, on cores that the other steps need.
+  compile: step('compile', ...tool, 'tsc', '-b', '--checkers', '1'),
   package: step('vsix', 'npm', 'run', '--silent', 'package'),
   programs: step('programs', 'node', 'test/host/setUp.mjs'),
   bundle: { ...step('bundle', 'npm', 'run', '--silent', 'build'), group: undefined },
@@ -62,8 +64,15 @@ function partsOf(group, files, partOf) {
   })
 }
 
-/** Loading the engines takes longer than most quick files, so those of a folder such as `server/search` share a process. */
-const quickParts = () => partsOf('quick', files.filter(isQuickFile), (file) => folderOf(file).split('/', 2).join('/'))
+/** Loading and warming up the engines takes longer than most quick files, so those of these folders share a process. */
+const sharingFolders =
+  /^(server\/(checker|execution|features|language|search|semantics|terminal)|server|notebooks)(?=\/)/
+
+function quickParts(quick = files.filter(isQuickFile)) {
+  const narrow = (entries) => quickParts(quick.filter((file) => entries.includes(nameOf(file))))[0]
+  const parts = partsOf('quick', quick, (file) => sharingFolders.exec(nameOf(file))?.[0] ?? 'others')
+  return parts.map((part) => ({ ...part, narrow }))
+}
 
 function shortParts() {
   const costly = files.filter((file) => !isQuickFile(file) && !isLongFile(file))

@@ -60,7 +60,7 @@ test('every complete check names the guards that are never false at a transition
   assert.equal((await check(tankOf(machine), { depth: 2 })).vacuity.neverFalse, undefined)
 })
 
-test('`expect` notices a new survivor, and a name that is out of date', async () => {
+longTest('`expect` notices a new survivor, and a name that is out of date', async () => {
   const withNames = (expect: string[]) => doubt(tankOf(machine), { ...mutantsOnly, expect })
   const first = await withNames([])
   const names = first.mutants.slice(0, 3).map(({ name }) => name)

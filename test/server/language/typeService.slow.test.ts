@@ -77,7 +77,7 @@ for (const [what, fixture] of fixtures) {
   })
 }
 
-test('moved cells are checked in their new places', async () => {
+longTest('moved cells are checked in their new places', async () => {
   const notebook = new Notebook()
   notebook.set([
     ['use', 'const m = n'],
@@ -91,7 +91,7 @@ test('moved cells are checked in their new places', async () => {
   assert.deepEqual(await notebook.messages('use'), [])
 })
 
-test('split and joined cells keep their meaning', async () => {
+longTest('split and joined cells keep their meaning', async () => {
   const notebook = new Notebook()
   notebook.set([['a', 'const n = 1\nconst s: string = n']])
   const whole = await notebook.messages('a')

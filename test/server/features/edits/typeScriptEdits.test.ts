@@ -145,7 +145,7 @@ longTest(
   },
 )
 
-test('refactorings extract a constant or a function, and let the author name it', async () => {
+longTest('refactorings extract a constant or a function, and let the author name it', async () => {
   const marked = await open('const peers = [1, 2]', 'const size = ⟦a⟧peers.length + 1⟦b⟧\nconst half = size / 2')
   const found = await actions(marked, ['refactor'], 'a', 'b')
   assert.deepEqual(await done(marked, found, /Extract to constant in (enclosing|module) scope/), [

@@ -15,7 +15,7 @@ import { RecordFiles } from '../../../../server/search/storage/recordFiles.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { frontierText } from '../../../../server/text/frontier.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
-import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
+import { effort, longTest, scaledTest, trials } from '../../../effort.js'
 import { counters, ranks } from '../../../models/counters.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
@@ -128,7 +128,7 @@ longTest('each step is judged, also if a bounded search has forgotten the config
   assert.equal(await searchedCompactly(protocol, { threads: 2, from: 0 }, ({ findings }) => findings.length), 1)
 })
 
-test('short keys stay exact when memory is full, so that a property holds', async (context) => {
+longTest('short keys stay exact when memory is full, so that a property holds', async (context) => {
   const folder = useTemporaryFolder(context)
   const report = await check(twoPhaseCommit(7), { memory, threads: 2 })
   assert.deepEqual(counts(report), seven)

@@ -96,18 +96,21 @@ longTest(
   },
 )
 
-test('storage: exact ends when memory is full, and so does a search that is kept in a checkpoint', async (context) => {
-  const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
-  context.after(() => rmSync(folder, { recursive: true }))
-  for (const options of [{ storage: 'exact' as const }, { checkpoint: join(folder, 'kept') }]) {
-    const { limits, statistics } = await check(twoPhaseCommit(7), { ...options, memory: 2 ** 20, threads: 1 })
-    assert.deepEqual(
-      limits.map(({ limit }) => limit),
-      ['memory'],
-    )
-    assert.equal(statistics.storage, undefined)
-  }
-})
+longTest(
+  'storage: exact ends when memory is full, and so does a search that is kept in a checkpoint',
+  async (context) => {
+    const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
+    context.after(() => rmSync(folder, { recursive: true }))
+    for (const options of [{ storage: 'exact' as const }, { checkpoint: join(folder, 'kept') }]) {
+      const { limits, statistics } = await check(twoPhaseCommit(7), { ...options, memory: 2 ** 20, threads: 1 })
+      assert.deepEqual(
+        limits.map(({ limit }) => limit),
+        ['memory'],
+      )
+      assert.equal(statistics.storage, undefined)
+    }
+  },
+)
 
 test('fingerprints are refused together with what needs states', async () => {
   const refused = [{ order: 'hunt' }, { order: 'random' }, { order: 'priority' }] as const

@@ -104,7 +104,7 @@ const stamping = protocol({
   }),
 })
 
-test('every difference within the skew is tried, and the trace tells which one matters', async () => {
+longTest('every difference within the skew is tried, and the trace tells which one matters', async () => {
   const agreeing = await check(stamping.with({ timing: synchronous({ delta: 20, skew: 0, horizon: 30 }) }))
   assert.equal(agreeing.properties['nobody hears from the future'].verdict, 'holds')
   const apart = await check(stamping.with({ timing: synchronous({ delta: 20, skew: 10, horizon: 30 }) }))

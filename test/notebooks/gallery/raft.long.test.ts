@@ -1,9 +1,9 @@
 /** The Raft server of the gallery, tested by notebooks beside this file. Each of their checks says what it expects. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
+import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { cli } from '../../bundles.js'
-import { longTest, test } from '../../effort.js'
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
 
@@ -14,10 +14,9 @@ function assertAsExpected(name: string, checks: number): void {
   assert.match(stdout, new RegExp(`: ${checks} checks, as expected`))
 }
 
-longTest('seven classic mistakes are found, each in a model in which the right server holds', () =>
-  assertAsExpected('raftMistakes', 14),
-)
+test('seven classic mistakes are found, each in a model in which the right server holds', () =>
+  assertAsExpected('raftMistakes', 14))
 
-longTest('the checks of the gallery find all seven mistakes, and two more', () => assertAsExpected('raftCoverage', 9))
+test('the checks of the gallery find all seven mistakes, and two more', () => assertAsExpected('raftCoverage', 9))
 
 test('the election timer restarts exactly when figure 2 of the paper says', () => assertAsExpected('raftTimer', 20))

@@ -39,7 +39,7 @@ longTest('a ring is reduced by partial order, and keeps the shortest runs that w
   assert.match(reduced.statistics.reductions!.refused!.join(), /^The reduction `symmetry` is refused: member1 and/)
 })
 
-test('equal nodes are reduced by symmetry if partial order leaves too many states', async () => {
+longTest('equal nodes are reduced by symmetry if partial order leaves too many states', async () => {
   const { statistics, verdict } = await check(twoPhaseCommit(7), { reductions: 'auto' })
   assert.equal(verdict, 'holds')
   assert.equal(statistics.distinct, 920)
