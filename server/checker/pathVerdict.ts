@@ -1,7 +1,8 @@
 /** Verdict on a liveness property, with its sentence. */
 
 import { fairnessFor, propertyOf } from '../properties/index.js'
-import { isRejection, type Liveness, type Search } from '../search/index.js'
+import type { Liveness, Search } from '../search/index.js'
+import { isRejection } from '../semantics/index.js'
 import { lassoTraceOf } from '../traces/index.js'
 import { assumptionText } from '../wire/assumptions.js'
 import type { PathDemand } from '../wire/propertyKinds.js'

@@ -2,10 +2,19 @@
  * Finds the sequences of steps that match a log entry in a given state, and the hidden (unlogged) steps enabled there.
  */
 import type { StateValue } from 'xstate'
-import type { RunStep, RunStepKind } from '../../protocols/model/index.js'
+import type { RunStep } from '../../protocols/model/index.js'
 import type { StateSpace } from '../properties/index.js'
-import { ActionKind, actionOf, actorOf, type CodedAction, type Model, type Step } from '../semantics/index.js'
-import { fitsAction, fitsChoices, fitsMessage, fitsState, kindOf, nodeOf } from './fits.js'
+import {
+  ActionKind,
+  actionOf,
+  actorOf,
+  type CodedAction,
+  isDelivery,
+  type Model,
+  type Step,
+} from '../semantics/index.js'
+import { nodeOf } from '../wire/text/steps.js'
+import { fitsAction, fitsChoices, fitsMessage, fitsState, kindOf } from './fits.js'
 import type { HiddenSteps } from './log/hiddenSteps.js'
 
 /** One step of a path. `end` is the id of the resulting state. */
@@ -71,7 +80,7 @@ export class EntryPaths {
     this.states.load(state)
     const before = successors.inFlight()
     this.expand(state, undefined, (action, was) => {
-      if (!anytime.has(actionOf(this.model, action, was).type as RunStepKind)) return
+      if (!anytime.has(actionOf(this.model, action, was).type)) return
       const after = successors.inFlight()
       if (after > before && after > this.#mostSent) {
         this.leftOut = true
@@ -138,9 +147,9 @@ export class EntryPaths {
   /** @param before hidden steps that lead to the state */
   #taken(state: number, entry: RunStep, found: Map<number, Path>, before: Path, sender?: number): void {
     const node = this.#nodeWith(entry)
-    const isDelivery = 'deliver' in entry || 'duplicate' in entry
+    const arrives = 'deliver' in entry || 'duplicate' in entry
     const expand = (receive: Receive) =>
-      isDelivery && node !== undefined ? this.#deliver(state, entry, node, receive) : this.expand(state, node, receive)
+      arrives && node !== undefined ? this.#deliver(state, entry, node, receive) : this.expand(state, node, receive)
     expand((action, was, acting, step) => {
       if (sender !== undefined && !this.#isDeliveryFrom(sender, action)) return
       if (!this.#fits(entry, action, was) || !fitsChoices(entry, step) || !this.#fitsNode(entry, acting)) return
@@ -176,7 +185,7 @@ export class EntryPaths {
   }
 
   #isDeliveryFrom = (sender: number, { kind, a }: CodedAction): boolean =>
-    (kind === ActionKind.deliver || kind === ActionKind.duplicate) && this.model.envelopes.all[a].from === sender
+    isDelivery(kind) && this.model.envelopes.all[a].from === sender
 
   #mayDeliver(entry: RunStep): boolean {
     const kind = kindOf(entry)

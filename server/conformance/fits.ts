@@ -9,23 +9,21 @@ import {
   type SeenAfterwards,
 } from '../../protocols/model/index.js'
 import { chosenIn, type Step } from '../semantics/index.js'
+import { kindsWithNode } from '../wire/actionKinds.js'
 import { instanceOf, opaqueName, shownInstance } from '../wire/text/instances.js'
 import { fromJson, toJson } from '../wire/text/json.js'
+import { nodeOf } from '../wire/text/steps.js'
 import { valueText } from '../wire/text/values.js'
 
 /** Kind of a step; `undefined` if the step names only a node. */
 export const kindOf = (step: RunStep): RunStepKind | undefined => runStepKinds.find((kind) => kind in step)
 
-/** Id of the node that a step is about; `undefined` if the step is about the network or time. */
-export function nodeOf(step: RunStep): string | undefined {
-  if ('deliver' in step || 'duplicate' in step) return step.to
-  if ('at' in step) return step.at
-  if ('crash' in step) return step.crash
-  if ('restart' in step) return step.restart
-  if ('join' in step) return step.join
-  if ('leave' in step) return step.leave
-  return 'seen' in step ? step.seen : undefined
-}
+/** Keys of a step whose value is a node. */
+export const nodeKeys = ['to', 'from', 'at', ...kindsWithNode, 'seen']
+
+/** The message that a step delivers, duplicates or loses; `undefined` for other steps. */
+export const messageOf = (step: RunStep): EventPattern | undefined =>
+  'deliver' in step ? step.deliver : 'duplicate' in step ? step.duplicate : 'lose' in step ? step.lose : undefined
 
 /**
  * Is an action the one that a step describes?
@@ -35,33 +33,22 @@ export function fitsAction(step: RunStep, action: Action, ignoresCopies: boolean
   // A `seen` step describes a state, so no action fits it.
   if ('seen' in step) return false
   const kind = kindOf(step)
+  if ('node' in action && nodeOf(step) !== action.node) return false
   switch (action.type) {
     case 'deliver':
-    case 'duplicate': {
-      if (kind === undefined) return nodeOf(step) === action.node
-      const asked = 'deliver' in step ? step.deliver : 'duplicate' in step ? step.duplicate : undefined
-      if (asked === undefined || !('to' in step) || !fitsEvent(asked, action.message)) return false
-      if (kind !== action.type && !ignoresCopies) return false
-      return step.to === action.node && (!('from' in step) || step.from === undefined || step.from === action.from)
-    }
+    case 'duplicate':
+      if (kind !== undefined && kind !== action.type && (!ignoresCopies || kind === 'lose')) return false
+      return fitsMessage(step, action.from, action.message)
     case 'lose':
-      if (!('lose' in step) || !fitsEvent(step.lose, action.message)) return false
-      return step.to === action.to && (step.from === undefined || step.from === action.from)
+      return 'lose' in step && step.to === action.to && fitsMessage(step, action.from, action.message)
     case 'timer':
-      return kind === undefined ? nodeOf(step) === action.node : isTimer(step, action.node, action.timer)
+      return kind === undefined || ('timer' in step && step.timer === action.timer)
     case 'input':
-      if (kind === undefined) return nodeOf(step) === action.node
-      return 'input' in step && step.at === action.node && fitsEvent(step.input, action.event)
-    case 'crash':
-    case 'restart':
-    case 'join':
-    case 'leave':
-      return kind === action.type && nodeOf(step) === action.node
+      return kind === undefined || ('input' in step && fitsEvent(step.input, action.event))
     case 'partition':
       return 'partition' in step && sameLinks(step.partition, action.blocked)
     case 'byzantine':
-      if (!('byzantine' in step) || !fitsEvent(step.byzantine, action.message)) return false
-      return step.at === action.node && step.to === action.to
+      return 'byzantine' in step && step.to === action.to && fitsEvent(step.byzantine, action.message)
     default:
       return kind === action.type
   }
@@ -76,14 +63,10 @@ export const fitsChoices = ({ chosen }: RunStep, taken: Step | undefined): boole
 
 /** True if a written step of the receiving node may refer to this message. */
 export function fitsMessage(step: RunStep, from: string, message: { readonly type: string }): boolean {
-  const asked =
-    'deliver' in step ? step.deliver : 'duplicate' in step ? step.duplicate : 'lose' in step ? step.lose : undefined
+  const asked = messageOf(step)
   if (asked === undefined) return kindOf(step) === undefined
   return fitsEvent(asked, message) && (!('from' in step) || step.from === undefined || step.from === from)
 }
-
-const isTimer = (step: RunStep, node: string, timer: string): boolean =>
-  'timer' in step && step.at === node && step.timer === timer
 
 /** Is a node in the state that a step describes? @param state `undefined` while the node is down */
 export function fitsState(

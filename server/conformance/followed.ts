@@ -6,9 +6,10 @@
 import { ProtocolError, type RunStep } from '../../protocols/model/index.js'
 import { StateSpace } from '../properties/index.js'
 import type { CodedAction, Model } from '../semantics/index.js'
+import { kindsWithNode, namesAbout } from '../wire/actionKinds.js'
 import { capital } from '../wire/text/amounts.js'
 import { EntryPaths, type PathStep } from './entryPaths.js'
-import { kindOf } from './fits.js'
+import { kindOf, nodeKeys } from './fits.js'
 import type { HiddenSteps } from './log/hiddenSteps.js'
 import type { LoggedStep } from './log/logSteps.js'
 import { Surplus, type Unneeded } from './log/surplus.js'
@@ -240,9 +241,6 @@ export class Followed {
   }
 }
 
-/** Keys of an entry whose value is a node. */
-const naming = ['to', 'from', 'at', 'crash', 'restart', 'join', 'leave', 'seen']
-
 /** @throws ProtocolError for the first entry that is invalid by itself, such as one that names an unknown node */
 export function refuseFaults(entries: readonly LoggedStep[], model: Model, file: string | undefined): void {
   for (const { step, place } of entries) {
@@ -255,20 +253,20 @@ export function refuseFaults(entries: readonly LoggedStep[], model: Model, file:
 /** Why an entry is invalid regardless of the run, such as an unknown node; `undefined` if it is valid. */
 export function faultOf(entry: RunStep, model: Model): string | undefined {
   const ids = model.nodes.map(({ id }) => id)
-  const named = Object.entries(entry).filter(([key]) => naming.includes(key))
+  const named = Object.entries(entry).filter(([key]) => nodeKeys.includes(key))
   for (const [key, value] of named) {
     if (value !== undefined && !ids.includes(value)) {
       return `${key}: "${value}" is not a node of "${model.protocol.name}"; there are ${ids.join(', ')}.`
     }
   }
   if (kindOf(entry) === undefined && !('at' in entry) && !('seen' in entry)) {
-    return 'it does not say what happened: write deliver, lose, timer, input, crash, restart, join, leave, seen, or at.'
+    return `it does not say what happened: write deliver, lose, timer, input, ${kindsWithNode.join(', ')}, seen, or at.`
   }
   const has = (key: string) => named.some(([given, value]) => given === key && value !== undefined)
-  if (['deliver', 'duplicate', 'lose', 'byzantine'].some((kind) => kind in entry) && !has('to')) {
+  if (namesAbout('message', 'lie').some((kind) => kind in entry) && !has('to')) {
     return 'it does not name the receiver of the message: add to.'
   }
-  if (['timer', 'input', 'byzantine'].some((kind) => kind in entry) && !has('at')) {
+  if (namesAbout('timer', 'input', 'lie').some((kind) => kind in entry) && !has('at')) {
     const remedy = has('to') && !('byzantine' in entry) ? 'write at in place of to' : 'add at'
     return `it does not name the node at which it happens: ${remedy}.`
   }

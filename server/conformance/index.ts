@@ -1,6 +1,6 @@
 /** `replay` and `conforms`: is a written run, or the log of a system, a run of the protocol? */
 
-export { fitsAction, fitsChoices, fitsState, nodeOf } from './fits.js'
+export { fitsAction, fitsChoices, fitsState } from './fits.js'
 export { Followed, faultOf, type TakenStep } from './followed.js'
 export type { GrowingLog, LogNews } from './growing/growingLog.js'
 export { hiddenStepsOf } from './log/hiddenSteps.js'

@@ -5,6 +5,7 @@ import {
   ActionKind,
   type CodedAction,
   indexIn,
+  isDelivery,
   Model,
   outcomeOf,
   pickerOf,
@@ -62,7 +63,7 @@ export class Guards {
     guard: string,
     model: Model,
     local: number,
-    { kind, a, b }: CodedAction,
+    action: CodedAction,
     own: Step,
   ): Pick<Step, 'next' | 'sent'> | undefined {
     const name = `${role} ${guard}`
@@ -73,7 +74,7 @@ export class Guards {
     const before = localStates.adopted(model.localStates, local)
     this.#open = name
     try {
-      const found = localStates.runs.once(stepOf)
+      const found = localStates.runs.once(() => twinStep(model, local, action, before, other))
       // Force the guard again: the run up to the step's first choice may have used up the override.
       this.#open = name
       const step = found && localStates.runs.once(() => outcomeOf(found, pickerOf(picksOf(own))))
@@ -92,17 +93,24 @@ export class Guards {
     } finally {
       this.#open = undefined
     }
-
-    function stepOf(): Step | undefined {
-      if (kind === ActionKind.deliver || kind === ActionKind.duplicate) {
-        const { from, to, sent } = model.envelopes.all[a]
-        return localStates.onMessage(before, envelopes.intern(from, to, sent))
-      }
-      if (kind === ActionKind.input) return localStates.onEvent(before, model.inputs[indexIn(b)].event)
-      if (kind !== ActionKind.timer) return undefined
-      const { id } = model.localStates.all[local].timers[indexIn(b)]
-      const timer = localStates.all[before].timers.findIndex((each) => each.id === id)
-      return timer < 0 ? undefined : localStates.onTimer(before, timer)
-    }
   }
+}
+
+/**
+ * The step that another local state takes on the event of an action; `undefined` if it takes none.
+ *
+ * @param local local state in which the action happens
+ * @param other model to which `twin` belongs
+ */
+export function twinStep(model: Model, local: number, { kind, a, b }: CodedAction, twin: number, other = model) {
+  const { localStates, envelopes } = other
+  if (isDelivery(kind)) {
+    const { from, to, sent } = model.envelopes.all[a]
+    return localStates.onMessage(twin, other === model ? a : envelopes.intern(from, to, sent))
+  }
+  if (kind === ActionKind.input) return localStates.onEvent(twin, model.inputs[indexIn(b)].event)
+  if (kind !== ActionKind.timer) return undefined
+  const { id } = model.localStates.all[local].timers[indexIn(b)]
+  const timer = localStates.all[twin].timers.findIndex((each) => each.id === id)
+  return timer < 0 ? undefined : localStates.onTimer(twin, timer)
 }

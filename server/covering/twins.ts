@@ -9,7 +9,7 @@ import {
   actorOf,
   type CodedAction,
   findStep,
-  indexIn,
+  kindsWith,
   outcomeOf,
   pickerOf,
   picksOf,
@@ -17,21 +17,18 @@ import {
 } from '../semantics/index.js'
 import type { CoveringSearch, Occurrence } from './coveringSearch.js'
 import type { Goal } from './goals.js'
-import type { Guards } from './guards.js'
+import { type Guards, twinStep } from './guards.js'
 
 /** Largest number of steps that are tried for one goal. */
 const mostSteps = 100_000
 
-/** Kinds of actions explored after node and twin diverge. A trace needs no further faults from there on. */
-const plain: ReadonlySet<number> = new Set([
-  ActionKind.deliver,
-  ActionKind.timer,
-  ActionKind.input,
-  ActionKind.restart,
-  ActionKind.heal,
-  // Losses are often needed to stay within a bound on messages in flight.
-  ActionKind.lose,
-])
+/**
+ * Kinds of actions explored after node and twin diverge. A trace needs no further faults from there on, but losses are
+ * often needed to stay within a bound on messages in flight.
+ */
+const isPlain = kindsWith(
+  ({ number, subject, budget }) => number === ActionKind.lose || (!budget && subject !== 'time'),
+)
 
 /** A state in which node and twin differ, but no message has shown it yet. */
 interface Place {
@@ -86,18 +83,8 @@ export class Twins {
 
   /** The twin's step for the node's action, with the same choices. `undefined` if the twin does nothing. */
   step(twin: number, local: number, action: CodedAction, own: Step): Step | undefined {
-    const step = this.#step(twin, local, action)
+    const step = twinStep(this.search.model, local, action, twin)
     return step && outcomeOf(step, pickerOf(picksOf(own)))
-  }
-
-  #step(twin: number, local: number, { kind, a, b }: CodedAction): Step | undefined {
-    const { localStates, inputs } = this.search.model
-    if (kind === ActionKind.deliver || kind === ActionKind.duplicate) return localStates.onMessage(twin, a)
-    if (kind === ActionKind.input) return localStates.onEvent(twin, inputs[indexIn(b)].event)
-    if (kind !== ActionKind.timer) return undefined
-    const { id } = localStates.all[local].timers[indexIn(b)]
-    const timer = localStates.all[twin].timers.findIndex((each) => each.id === id)
-    return timer < 0 ? undefined : localStates.onTimer(twin, timer)
   }
 
   /**
@@ -151,7 +138,7 @@ export class Twins {
     let told: CodedStep | undefined
     successors.expand({
       successor: (kind, a, b, step) => {
-        if (!plain.has(kind)) return true
+        if (!isPlain(kind)) return true
         this.#tried++
         const action = { kind, a, b }
         const isOwn = step !== undefined && actorOf(model, kind, a) === node

@@ -1,13 +1,14 @@
 /** Handles the requests of the Debug Adapter Protocol that set breakpoints. */
 
 import type { DebugProtocol } from '@vscode/debugprotocol'
+import { actionTraits } from '../wire/actionKinds.js'
 import type { BreakpointPlace } from '../wire/editor/breakpointPlaces.js'
 import { truthText } from '../wire/exploring/propertyText.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { l10n } from '../wire/text/l10n.js'
 import { codeText } from '../wire/text/values.js'
 import { happeningText } from '../wire/trace/happening.js'
-import type { JsonValue, TraceAction } from '../wire/trace/trace.js'
+import type { JsonValue } from '../wire/trace/trace.js'
 import {
   type Breakpoint,
   counted,
@@ -210,8 +211,6 @@ async function changesOf(expression: string, run: Run, evaluate: Evaluate): Prom
     step > 0 && texts[step] !== texts[step - 1] ? `${expression}: ${texts[step - 1]} → ${texts[step]}` : undefined
 }
 
-const faults: ReadonlySet<TraceAction['type']> = new Set(['crash', 'lose', 'duplicate', 'partition', 'byzantine'])
-
 function filtered(filter: string): Match | undefined {
   switch (filter) {
     case 'violation':
@@ -227,7 +226,7 @@ function filtered(filter: string): Match | undefined {
     case 'faults':
       return (run, step) => {
         const taken = run.step(step)
-        return taken && faults.has(taken.action.type) ? happeningText(run.trace, taken) : undefined
+        return taken && actionTraits(taken.action.type).isFault ? happeningText(run.trace, taken) : undefined
       }
     case 'ignored':
       return (run, step) => {

@@ -6,6 +6,7 @@ import { propertyValueText, truthText } from '../wire/exploring/propertyText.js'
 import { childText } from '../wire/text/children.js'
 import { l10n } from '../wire/text/l10n.js'
 import { codeText, eventText, nodeText, stateText } from '../wire/text/values.js'
+import { messagesOf } from '../wire/trace/actions.js'
 import type { ExplainedExpression } from '../wire/trace/explanation.js'
 import { happeningText } from '../wire/trace/happening.js'
 import { emittedIn, skippedIn } from '../wire/trace/skippedActions.js'
@@ -202,9 +203,7 @@ const listed = (name: string, items: readonly ShownValue[]): Variable => ({
 })
 
 function messageVariable(run: Run, id: string, sent: number): Variable {
-  const { from, to, event } = [...run.trace.initial.sent, ...run.trace.steps.flatMap((step) => step.sent)].find(
-    (message) => message.id === id,
-  )!
+  const { from, to, event } = messagesOf(run.trace).get(id)!
   const members: ShownMember[] = [
     { name: l10n.t('from'), text: from },
     { name: l10n.t('to'), text: to },

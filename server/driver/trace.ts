@@ -18,14 +18,16 @@ import {
   transitionText,
 } from '../semantics/index.js'
 import type { Happening, Run } from '../simulator/index.js'
-import { lanesOf } from '../traces/index.js'
+import { lanesOf, type ShownAction, shownAction, shownInput, shownPartition, shownTimer } from '../traces/index.js'
+import type { NameAbout } from '../wire/actionKinds.js'
 import { shortened } from '../wire/text/amounts.js'
 import { toJson } from '../wire/text/json.js'
 import { chosenText, stepText } from '../wire/text/steps.js'
 import { clockStart } from '../wire/text/times.js'
-import { eventText, stateText } from '../wire/text/values.js'
+import { eventText } from '../wire/text/values.js'
+import { nodeAction } from '../wire/trace/actions.js'
 import { nodeChanges } from '../wire/trace/changes/nodeChanges.js'
-import type { NodeState, Trace, TraceAction, TraceMessage, TraceStep } from '../wire/trace/trace.js'
+import type { NodeState, Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
 import { followsModel } from './options.js'
 import type { Visible } from './visible.js'
 
@@ -175,6 +177,8 @@ class Drawing {
     const id = (node: number) => this.#model.nodes[node].id
     const at = (node: number) => this.#locals[node]
     const taken = (step: Step) => outcomeOf(step, pickerOf(event.picks))
+    const ofNode = ({ type, node }: Happening & { type: NameAbout<'node'> }, step: Pick<Step, 'next'>) =>
+      this.#moved(event, shownAction(nodeAction(type, id(node))), node, step)
     switch (event.type) {
       case 'deliver':
       case 'duplicate': {
@@ -187,11 +191,11 @@ class Drawing {
           handled: !step.isIgnored,
         }
         const text = stepText({ [type]: message, from: id(from), to: id(to) }, { isIgnored: step.isIgnored })
-        return this.#moved(event, action, text, to, step)
+        return this.#moved(event, { action, text }, to, step)
       }
       case 'lose': {
         const text = stepText({ lose: event.message, from: id(event.from), to: id(event.to) })
-        return this.#still(event, { type: 'lose', message: this.#taken(event, false) }, text)
+        return this.#still(event, { action: { type: 'lose', message: this.#taken(event, false) }, text })
       }
       case 'lie': {
         const { node, to, message } = event
@@ -203,59 +207,33 @@ class Drawing {
           return undefined
         }
         const text = `${id(node)} sends ${eventText(message)} to ${id(to)}`
-        return this.#still(event, { type: 'event', node: id(node) }, text, [sent])
+        return this.#still(event, { action: { type: 'event', node: id(node) }, text }, [sent])
       }
       case 'timer': {
         if (this.#isProgram(event.node)) return this.#programTimer(event)
-        const { timers, chart } = localStates.all[at(event.node)]
-        const index = timers.findIndex(({ name }) => name === event.timer)
-        const outcome = timers[index].outcome && ({ isOutcome: true } as const)
-        const { held, event: message, to } = timers[index]
-        const text =
-          held !== undefined
-            ? `${id(event.node)} sends ${eventText(message)} to ${to}`
-            : stepText({ timer: event.timer, at: id(event.node) }, { state: stateText(chart?.value), ...outcome })
-        const action = { type: 'timer', node: id(event.node), timer: event.timer, ...outcome } as const
-        return this.#moved(event, action, text, event.node, taken(localStates.onTimer(at(event.node), index)))
+        const local = at(event.node)
+        const index = localStates.all[local].timers.findIndex(({ name }) => name === event.timer)
+        const step = taken(localStates.onTimer(local, index))
+        return this.#moved(event, shownTimer(this.#model, local, index), event.node, step)
       }
       case 'input': {
         const step = localStates.onEvent(at(event.node), event.event)
-        const action = { type: 'input', node: id(event.node), event: toJson(event.event) } as const
-        return this.#moved(
-          event,
-          action,
-          stepText({ input: event.event, at: id(event.node) }),
-          event.node,
-          step && taken(step),
-        )
+        return this.#moved(event, shownInput(id(event.node), event.event), event.node, step && taken(step))
       }
-      case 'crash': {
-        const { node } = event
-        const next = localStates.crashes(at(node))[event.survives]
-        return this.#moved(event, { type: 'crash', node: id(node) }, stepText({ crash: id(node) }), node, { next })
-      }
-      case 'leave': {
-        const { node } = event
-        const action = { type: 'crash', node: id(node), leaves: true } as const
-        return this.#moved(event, action, stepText({ leave: id(node) }), node, { next: localStates.left(at(node)) })
-      }
+      case 'crash':
+        return ofNode(event, { next: localStates.crashes(at(event.node))[event.survives] })
+      case 'leave':
+        return ofNode(event, { next: localStates.left(at(event.node)) })
       case 'restart':
-      case 'join': {
-        const { node, type } = event
-        const joins = type === 'join'
-        const action = { type: 'restart', node: id(node), ...(joins && { joins }) } as const
-        return this.#moved(event, action, stepText({ [type]: id(node) }), node, taken(localStates.restart(at(node))))
-      }
-      case 'partition': {
-        const blocked = event.blocked.map(([from, to]) => [id(from), id(to)] as const)
-        if (blocked.length === 0) return this.#still(event, { type: 'heal' }, stepText({ heal: true }))
-        return this.#still(event, { type: 'partition', blocked }, stepText({ partition: blocked }))
-      }
+      case 'join':
+        return ofNode(event, taken(localStates.restart(at(event.node))))
+      case 'partition':
+        return this.#still(event, shownPartition(this.#model, event.blocked))
       case 'world': {
         const said = event.text.replace(`${id(event.node)}: `, '')
         const label = shortened(said, maxLabel)
         const last = this.#last
-        const step = this.#still(event, { type: 'event', node: id(event.node), label }, event.text)
+        const step = this.#still(event, { action: { type: 'event', node: id(event.node), label }, text: event.text })
         this.#last = last
         return step
       }
@@ -265,8 +243,7 @@ class Drawing {
   /** A step of a node. */
   #moved(
     event: Happening,
-    action: TraceAction,
-    text: string,
+    { action, text }: ShownAction,
     node: number,
     step: Step | { readonly next: number } | undefined,
   ): TraceStep {
@@ -299,14 +276,13 @@ class Drawing {
   #programTimer(event: Happening & { type: 'timer' }): TraceStep {
     const { id } = this.#model.nodes[event.node]
     const sent: TraceMessage[] = []
-    const action = { type: 'timer', node: id, timer: event.timer } as const
-    const step = this.#still(event, action, stepText({ timer: event.timer, at: id }), sent)
+    const step = this.#still(event, shownAction({ type: 'timer', node: id, timer: event.timer }), sent)
     this.#last = { at: event.at, node: event.node, from: undefined, sent }
     return step
   }
 
   /** A step that changes no node. */
-  #still(event: Happening, action: TraceAction, text: string, sent: readonly TraceMessage[] = []): TraceStep {
+  #still(event: Happening, { action, text }: ShownAction, sent: readonly TraceMessage[] = []): TraceStep {
     this.#steps++
     this.#last = undefined
     return { time: event.at / 1000, action, text, nodes: {}, changes: {}, sent, observed: [], transitions: [] }

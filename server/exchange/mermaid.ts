@@ -1,5 +1,6 @@
 /** Traces as Mermaid sequence diagrams, which Markdown viewers and wikis draw. */
 import { withSigns } from '../wire/text/printable.js'
+import { messagesOf } from '../wire/trace/actions.js'
 import type { Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
 import { writtenNames } from './writtenNames.js'
 
@@ -13,11 +14,7 @@ const written = (name: string): string => (plain.test(name) ? name : `node_${nam
 export function mermaidOf(trace: Trace): string {
   const ids = trace.nodes.map(({ id }) => id)
   const names = writtenNames(ids, written)
-  const messages = new Map<string, TraceMessage>()
-  const add = (sent: readonly TraceMessage[]) => {
-    for (const message of sent) messages.set(message.id, message)
-  }
-  add(trace.initial.sent)
+  const messages = messagesOf(trace)
   const lines = [...names].map(
     ([id, name]) => `participant ${name}${name === id ? '' : ` as ${caption(id).trimStart()}`}`,
   )
@@ -25,7 +22,6 @@ export function mermaidOf(trace: Trace): string {
   trace.steps.forEach((step, index) => {
     if (trace.loop === index) lines.push('loop for ever')
     lines.push(lineOf(step, index + 1, { messages, names, everyone }))
-    add(step.sent)
   })
   const repeats = trace.loop !== undefined && trace.loop < trace.steps.length
   if (repeats) lines.push('end')
@@ -49,7 +45,7 @@ interface DiagramContext {
 
 function lineOf({ action, text }: TraceStep, number: number, { messages, names, everyone }: DiagramContext) {
   const note = (place: string) => `${place}:${caption(`${number}. ${text}`)}`
-  if (action.type === 'deliver' || action.type === 'duplicate' || action.type === 'lose') {
+  if ('message' in action) {
     const message = messages.get(action.message)
     if (!message) return note(everyone)
     const label = caption(`${number}. ${labelOf(message)}`)

@@ -1,5 +1,7 @@
 /** A trace as a cell that replays it, so that a counterexample becomes a test. */
-import type { JsonValue, Trace, TraceAction, TraceMessage, TraceStep } from '../wire/trace/trace.js'
+
+import { messagesOf, writtenStep } from '../wire/trace/actions.js'
+import type { JsonValue, Trace, TraceStep } from '../wire/trace/trace.js'
 
 /**
  * Text of a cell that replays the trace.
@@ -28,18 +30,7 @@ export function regressionCell(trace: Trace, name: string, protocol: string, imp
 }
 
 /** Source text of a trace's steps for `replay`, one per line. */
-function stepTexts(trace: Trace): string[] {
-  const messages = new Map<string, TraceMessage>()
-  const add = (sent: readonly TraceMessage[]) => {
-    for (const message of sent) messages.set(message.id, message)
-  }
-  add(trace.initial.sent)
-  return trace.steps.map((step) => {
-    const text = stepText(step, messages)
-    add(step.sent)
-    return `    ${text},`
-  })
-}
+const stepTexts = (trace: Trace): string[] => trace.steps.map((step) => `    ${stepSource(trace, step)},`)
 
 /**
  * Text of a cell in which a reader explores the protocol from a step of the trace on.
@@ -52,41 +43,9 @@ export function exploringCell(trace: Trace, steps: number, protocol: string): st
   return [`await explore(${protocol}, {`, '  from: [', ...taken, '  ],', '})'].join('\n')
 }
 
-/** Source text of one step for `replay`. */
-export function stepText({ action, sent, chosen }: TraceStep, messages: ReadonlyMap<string, TraceMessage>): string {
-  const text = actionText(action, messages, sent)
-  return chosen ? `${text.slice(0, -' }'.length)}, chosen: ${literal(chosen)} }` : text
-}
-
-function actionText(
-  action: TraceAction,
-  messages: ReadonlyMap<string, TraceMessage>,
-  sent: readonly TraceMessage[],
-): string {
-  switch (action.type) {
-    case 'deliver':
-    case 'duplicate':
-    case 'lose': {
-      const message = messages.get(action.message)
-      if (!message) throw new Error(`The trace has a message ${action.message} that no step sent.`)
-      return `{ ${action.type}: ${literal(message.event)}, from: ${literal(message.from)}, to: ${literal(message.to)} }`
-    }
-    case 'timer':
-      return `{ timer: ${literal(action.timer)}, at: ${literal(action.node)} }`
-    case 'input':
-      return `{ input: ${literal(action.event)}, at: ${literal(action.node)} }`
-    case 'crash':
-      return `{ ${action.leaves ? 'leave' : 'crash'}: ${literal(action.node)} }`
-    case 'restart':
-      return `{ ${action.joins ? 'join' : 'restart'}: ${literal(action.node)} }`
-    case 'partition':
-      return `{ partition: ${literal(action.blocked)} }`
-    case 'byzantine':
-      return `{ byzantine: ${literal(sent[0]?.event ?? '')}, at: ${literal(action.node)}, to: ${literal(action.to)} }`
-    default:
-      return `{ ${action.type}: true }`
-  }
-}
+/** Source text of one step for `replay`. @param step step of the trace, or one that may follow it */
+export const stepSource = (trace: Trace, step: TraceStep): string =>
+  literal({ ...writtenStep(step, messagesOf(trace)), ...(step.chosen && { chosen: step.chosen }) })
 
 /** A plain value as an expression. */
 export function literal(value: JsonValue): string {

@@ -1,6 +1,6 @@
 /** Inspects a run: the values of expressions and properties in its states, and the actions that were possible there. */
 import { type Action, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { pure, slot, Views } from '../semantics/index.js'
+import { faultBudgets, pure, slot, Views } from '../semantics/index.js'
 import { partsAlong, type Replayed } from '../traces/index.js'
 import type {
   Budgeted,
@@ -132,11 +132,7 @@ export class Inspection {
     const { model, states } = this.#replayed
     const { surroundings, inputs, nodes } = model
     const named: readonly (readonly [string, number])[] = [
-      ['crashes', slot.crash],
-      ['losses', slot.loss],
-      ['duplicates', slot.duplication],
-      ['partitions', slot.partitions],
-      ['byzantine messages', slot.byzantine],
+      ...faultBudgets.filter(({ option }) => option[0] !== 'membership').map((each) => [each.of, each.slot] as const),
       ...inputs.map(
         ({ role, declared }, index) => [`${eventText(declared.event)} to ${role}`, slot.inputs + index] as const,
       ),

@@ -1,9 +1,10 @@
 /** Finds the possible action that a written step, or a step of a trace, means. */
 import type { StateValue } from 'xstate'
 import type { RunStep } from '../../protocols/model/index.js'
-import { fitsAction, fitsChoices, fitsState, nodeOf } from '../conformance/index.js'
+import { fitsAction, fitsChoices, fitsState } from '../conformance/index.js'
 import { CanonicalValues, type Model } from '../semantics/index.js'
 import { fromJson } from '../wire/text/json.js'
+import { nodeOf } from '../wire/text/steps.js'
 import type { TraceStep } from '../wire/trace/trace.js'
 import type { Enabled } from './enabled.js'
 

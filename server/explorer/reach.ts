@@ -2,9 +2,9 @@
 
 import { StatePredicate } from '../properties/index.js'
 import {
-  ActionKind,
   actionOf,
   type CodedAction,
+  isFault,
   type Model,
   Slices,
   StateTable,
@@ -157,15 +157,3 @@ export class Reach {
     return path
   }
 }
-
-/** Is an action of this kind a fault? */
-export const isFault = (kind: number): boolean => faults.has(kind)
-
-const faults: ReadonlySet<number> = new Set([
-  ActionKind.duplicate,
-  ActionKind.lose,
-  ActionKind.crash,
-  ActionKind.leave,
-  ActionKind.partition,
-  ActionKind.byzantine,
-])

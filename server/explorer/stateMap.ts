@@ -4,11 +4,11 @@
  */
 
 import type { StateSpace } from '../properties/index.js'
-import { type StateVectors, vectorsOf } from '../semantics/index.js'
+import { isFault, type StateVectors, vectorsOf } from '../semantics/index.js'
+import { actionKinds } from '../wire/actionKinds.js'
 import type { MapEdge, MapState, StateMap } from '../wire/exploring/exploring.js'
 import { toJson } from '../wire/text/json.js'
 import { type Enabled, enabledIn } from './enabled.js'
-import { isFault } from './reach.js'
 
 export interface MapLimits {
   /** Maximum number of distinct states. */
@@ -77,19 +77,11 @@ function textOf({ action }: Enabled): string {
       return `${action.node}: ${action.timer}`
     case 'input':
       return `${action.node}: ${action.event.type}`
-    case 'crash':
-      return `${action.node} crashes`
-    case 'restart':
-      return `${action.node} restarts`
-    case 'join':
-      return `${action.node} joins`
-    case 'leave':
-      return `${action.node} leaves`
     case 'byzantine':
       return `${action.node} lies to ${action.to}`
     case 'tick':
       return `${action.milliseconds} ms`
     default:
-      return action.type
+      return 'node' in action ? `${action.node} ${actionKinds[action.type].words.verb}` : action.type
   }
 }

@@ -4,6 +4,7 @@ import { faultOf, type TakenStep, traceOf, writtenStepText } from '../conformanc
 import { declaredNames, StateSpace, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
 import {
   type CodedAction,
+  isFault,
   isSameAction,
   Model,
   pure,
@@ -29,7 +30,7 @@ import { type Goal, type GoalDescription, goalOf } from './goal.js'
 import { initialStatesOf, startOf } from './initialStates.js'
 import { describes, keyOfStep } from './meantAction.js'
 import { type Moved, PropertyValues, type ValueWithReason } from './propertyValues.js'
-import { isFault, Reach } from './reach.js'
+import { Reach } from './reach.js'
 import { mapOf } from './stateMap.js'
 
 /** Limits of a search for a state. */

@@ -11,6 +11,7 @@ import {
   continuesStep,
   evaluate,
   indexIn,
+  isAboutMessage,
   type Model,
   mixPair,
   outcomeIn,
@@ -313,7 +314,7 @@ const placeOf = (configuration: number, action: number): number =>
  * so every outcome of a choice but the first is judged afresh.
  */
 export function codeOf(model: Model, { kind, a, b }: CodedAction): number {
-  const operand = kind <= ActionKind.lose ? a : indexIn(b) * model.nodes.length + a
+  const operand = isAboutMessage(kind) ? a : indexIn(b) * model.nodes.length + a
   // A message rejected by a full queue may change its receiver, unlike a lost one, so it gets its own code.
   const isTurnedAway = kind === ActionKind.lose && b < 0
   return outcomeIn(b) * 2 ** 32 + operand * 32 + (isTurnedAway ? 31 : kind)

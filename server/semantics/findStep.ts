@@ -1,6 +1,6 @@
 /** Finds the successor to which a given action leads. */
 
-import { ActionKind, actorOf } from './actionKind.js'
+import { ActionKind, actorOf } from './actions.js'
 import type { Step } from './locals/steps.js'
 import type { Model } from './model.js'
 import type { CodedAction } from './stateSpace.js'

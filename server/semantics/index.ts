@@ -1,7 +1,19 @@
 /** Meaning of protocols: which steps are possible, and where they lead. Checks, simulations, walks and logs use it. */
 
-export { ActionKind, actorOf } from './actionKind.js'
-export { actionOf, blockedLinks } from './actions.js'
+export {
+  ActionKind,
+  actionOf,
+  actorOf,
+  blockedLinks,
+  isAboutMessage,
+  isAboutNode,
+  isDelivery,
+  isFault,
+  isRejection,
+  kindsWith,
+  type LocalEvent,
+  localEventOf,
+} from './actions.js'
 export { missingActors } from './actors/kinds.js'
 export { type Logic, Logics, type Origin } from './actors/logics.js'
 export { treeOf } from './actors/tree.js'
@@ -49,7 +61,7 @@ export { inputsOf } from './environment/inputs.js'
 export { messagesView } from './environment/messagesView.js'
 export { continuesStep, heldIn, isNameOfHeld, midStepOf, withMidStep } from './environment/midStep.js'
 export { emptyMailbox, nowhere } from './environment/network.js'
-export { slot } from './environment/surroundings.js'
+export { faultBudgets, slot } from './environment/surroundings.js'
 export { mayHit, Topology } from './environment/topology.js'
 export { findStep } from './findStep.js'
 export { areEqual, grown, imul, mix, mixPair } from './interning/hash.js'

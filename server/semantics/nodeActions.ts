@@ -4,7 +4,7 @@
  */
 
 import { truthOf } from '../../protocols/model/results.js'
-import { ActionKind } from './actionKind.js'
+import { ActionKind } from './actions.js'
 import { withOutcome } from './choices/operands.js'
 import { type Move, Moves } from './environment/moves.js'
 import { emptyMailbox } from './environment/network.js'

@@ -7,7 +7,7 @@
  * successor costs table look-ups and no allocation.
  */
 
-import { ActionKind } from './actionKind.js'
+import { ActionKind } from './actions.js'
 import { slot } from './environment/surroundings.js'
 import { copyVector } from './interning/hash.js'
 import { componentBit, differences } from './interning/tupleTree.js'

@@ -2,7 +2,9 @@
  * A trace as a picture of characters: time goes down, each node has a lane, and messages are arrows at their delivery.
  */
 
+import { actionKinds } from '../wire/actionKinds.js'
 import { changesText, eventText, isStateless, nodeText } from '../wire/text/values.js'
+import { actionName, messagesOf } from '../wire/trace/actions.js'
 import { loopTexts } from '../wire/trace/loopTexts.js'
 import { numbersText, type ShownStep } from '../wire/trace/mergedTicks.js'
 import type { Trace, TraceAction, TraceMessage, TraceStep } from '../wire/trace/trace.js'
@@ -69,10 +71,6 @@ function detailsOf({ action, changes }: TraceStep, stateless: ReadonlySet<string
   return Object.fromEntries([...input, ...texts].filter(([id, text]) => text && stateless.has(id)))
 }
 
-function messagesOf({ initial, steps }: Trace): Map<string, TraceMessage> {
-  return new Map([...initial.sent, ...steps.flatMap(({ sent }) => sent)].map((message) => [message.id, message]))
-}
-
 /** How an action is drawn: in its node's lane, across all lanes, or from lane to lane. */
 type Shape =
   | { readonly type: 'mark'; readonly node: string; readonly label: string }
@@ -97,10 +95,6 @@ function shapeOf(action: TraceAction, messages: ReadonlyMap<string, TraceMessage
       return mark(action.node, `${action.isOutcome ? '▷' : '◷'} ${action.timer}`)
     case 'input':
       return mark(action.node, `▷ ${(action.event as { type?: string }).type ?? 'input'}`)
-    case 'crash':
-      return mark(action.node, action.leaves ? '✖ leaves' : '✖ crash')
-    case 'restart':
-      return mark(action.node, action.joins ? '↻ joins' : '↻ restart')
     case 'partition':
       return { type: 'across', label: `partition: ${action.blocked.map(([from, to]) => `${from} ⇥ ${to}`).join(', ')}` }
     case 'heal':
@@ -113,6 +107,8 @@ function shapeOf(action: TraceAction, messages: ReadonlyMap<string, TraceMessage
       return mark(action.node, `☠ to ${action.to}`)
     case 'event':
       return mark(action.node, action.label ? `• ${action.label}` : '•')
+    default:
+      return mark(action.node, actionKinds[actionName(action)].words.mark)
   }
 }
 

@@ -9,6 +9,7 @@ import {
   type CodedAction,
   findStep,
   indexIn,
+  isAboutMessage,
   type Model,
   type StateVectors,
   type VectorPair,
@@ -59,7 +60,7 @@ export function datedStep(
 function subjectOf(model: Model, state: VectorPair, { kind, a, b }: CodedAction): string {
   const { relative, envelopes, localStates, values } = model
   const normal = (event: object) => values.of(relative!.parts.numbers.moved(event, relative!.toNormal(state))).name
-  if (kind <= ActionKind.lose) {
+  if (isAboutMessage(kind)) {
     const { to, event, left, arrived } = envelopes.all[a]
     return `${to} ${left} ${arrived} ${b < 0} ${normal(event)}`
   }

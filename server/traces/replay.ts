@@ -19,13 +19,14 @@ import {
   actionOf,
   actorOf,
   areEqual,
-  blockedLinks,
   type CodedAction,
   chosenAtStart,
   chosenIn,
   type Failure,
   findStep,
   indexIn,
+  isAboutMessage,
+  isAboutNode,
   loadedVectors,
   type Model,
   nodeStateOf,
@@ -40,10 +41,11 @@ import {
 } from '../semantics/index.js'
 import { toJson } from '../wire/text/json.js'
 import { chosenText, copyStays, stepText } from '../wire/text/steps.js'
-import { eventText, stateText, valueText } from '../wire/text/values.js'
+import { eventText, valueText } from '../wire/text/values.js'
+import { nodeAction } from '../wire/trace/actions.js'
 import { changesBetween } from '../wire/trace/changes/changes.js'
 import { nodeChanges } from '../wire/trace/changes/nodeChanges.js'
-import type { Trace, TraceAction, TraceStep, WatcherState } from '../wire/trace/trace.js'
+import type { Trace, TraceStep, WatcherState } from '../wire/trace/trace.js'
 import { clockChange, clocksIn, clocksText } from './clocksText.js'
 import { datedStep } from './datedStep.js'
 import { coneOf } from './explain/cone.js'
@@ -55,6 +57,7 @@ import { lanesOf } from './lanes.js'
 import { MessagesInFlight } from './messagesInFlight.js'
 import { Pictures } from './pictures.js'
 import { withReason } from './reason/reason.js'
+import { type ShownAction, shownAction, shownInput, shownTimer } from './shownActions.js'
 import { startText } from './startText.js'
 
 /**
@@ -275,7 +278,7 @@ export class Replay implements Replayed {
     const { kind, a } = found[0].action
     // Several deliveries may lead to the same state. Choose by content, because message numbers vary with thread
     // timing.
-    if (kind <= ActionKind.lose) {
+    if (isAboutMessage(kind)) {
       const node = actorOf(model, kind, a)
       const mailbox = successors.network[node]
       const sink = {
@@ -313,7 +316,7 @@ export class Replay implements Replayed {
     }
     if (step) repeat(model, was, coded, step)
     if (coded.kind === ActionKind.tick) this.#passTick(before, coded.a)
-    const action = this.#action(coded, step, was)
+    const { action, text } = this.#show(coded, step, was, became)
     this.#steps++
     this.states.push(vectorsAfter)
     this.coded.push(coded)
@@ -324,7 +327,7 @@ export class Replay implements Replayed {
     const chosen = step?.choices && chosenIn(step)
     return {
       action,
-      text: `${this.#text(action, coded, was, became)}${chosenText(chosen)}`,
+      text: `${text}${chosenText(chosen)}`,
       ...(chosen && { chosen }),
       nodes: Object.fromEntries(changed.map((node) => [model.nodes[node].id, nodeStateOf(all[became[node]])])),
       changes: Object.fromEntries(
@@ -379,80 +382,59 @@ export class Replay implements Replayed {
     return { role, value: toJson(shown.value), context: toJson(shown.context) }
   }
 
-  #action(coded: CodedAction, step: Step | undefined, was: Int32Array): ModelAction {
-    const model = this.model
-    const { kind, a, b } = coded
-    if (kind <= ActionKind.lose) {
-      const envelope = model.envelopes.all[a]
-      // In a network that is a set, a delivered message stays in the network, as it does with a duplicate.
-      const stays =
-        kind === ActionKind.duplicate || (kind === ActionKind.deliver && model.mailboxes.discipline === 'set')
-      const message = this.messages.take(a, indexIn(b), stays)
-      const node = model.nodes[envelope.to].id
-      if (kind === ActionKind.lose) return { type: 'lose', message, ...(b < 0 && { node }) }
-      return { type: stays ? 'duplicate' : 'deliver', message, node, handled: step !== undefined && !step.isIgnored }
-    }
-    if (kind === ActionKind.partition) return { type: 'partition', blocked: blockedLinks(model, a) }
+  /** Describes an action, and takes its message out of those in flight. */
+  #show(coded: CodedAction, step: Step | undefined, was: Int32Array, became: Int32Array): ShownAction {
+    const { model } = this
+    const { a, b } = coded
     const action = actionOf(model, coded, was[a])
-    if (action.type === 'timer' && model.localStates.all[was[a]].timers[indexIn(b)].outcome)
-      return { ...action, isOutcome: true }
-    if (action.type === 'input') return { type: 'input', node: action.node, event: toJson(action.event) }
-    if (action.type === 'byzantine') return { type: 'byzantine', node: action.node, to: action.to }
-    if (action.type === 'leave') return { type: 'crash', node: action.node, leaves: true }
-    if (action.type === 'join') return { type: 'restart', node: action.node, joins: true }
-    return action as ModelAction
-  }
-
-  #text(action: ModelAction, coded: CodedAction, was: Int32Array, became: Int32Array): string {
-    const model = this.model
-    const id = (node: number) => model.nodes[node].id
     switch (action.type) {
       case 'deliver':
-      case 'duplicate':
+      case 'duplicate': {
+        // In a network that is a set, a delivered message stays in the network, as it does with a duplicate.
+        const type = model.mailboxes.discipline === 'set' ? 'duplicate' : action.type
+        const message = this.messages.take(a, indexIn(b), type === 'duplicate')
+        const handled = step !== undefined && !step.isIgnored
+        const text = this.#arrivalText(a, handled, was, became) + (type === 'duplicate' ? copyStays() : '')
+        return { action: { type, message, node: action.node, handled }, text }
+      }
       case 'lose': {
-        const { from, to, sent } = model.envelopes.all[coded.a]
-        const message = eventText(sent)
-        const link = { from: id(from), to: id(to) }
-        if (action.type === 'lose') {
-          if ('node' in action) return `${id(to)} turns ${message} from ${id(from)} away, because its queue is full`
-          return stepText({ lose: sent, ...link })
-        }
-        const [before, after] = [was, became].map((locals) => model.localStates.all[locals[to]])
-        const again = action.type === 'duplicate' ? copyStays() : ''
-        if (before.isAbsent && !after.up) return `${message} from ${id(from)} arrives, but ${id(to)} is absent${again}`
-        if (!before.up && after.up)
-          return `${id(to)} ${before.isAbsent ? 'joins' : 'starts again'}: ${id(from)} boots it${again}`
-        if (!before.isAbsent && after.isAbsent) return `${id(to)} leaves: ${id(from)} retires it${again}`
-        return stepText({ [action.type]: sent, ...link }, { isIgnored: !action.handled })
+        const { type, from, to, turnedAway } = action
+        const message = this.messages.take(a, indexIn(b), false)
+        if (!turnedAway) return { action: { type, message }, text: stepText({ lose: action.message, from, to }) }
+        const text = `${to} turns ${eventText(action.message)} from ${from} away, because its queue is full`
+        return { action: { type, message, node: to }, text }
       }
-      case 'timer': {
-        const { held, event, to } = model.localStates.all[was[coded.a]].timers[indexIn(coded.b)]
-        if (held !== undefined) return `${action.node} sends ${eventText(event)} to ${to}`
-        const state = stateText(model.localStates.all[was[coded.a]].chart?.value)
-        return stepText({ timer: action.timer, at: action.node }, { state, isOutcome: action.isOutcome })
-      }
+      case 'timer':
+        return shownTimer(model, was[a], indexIn(b))
       case 'input':
-        return stepText({ input: model.inputs[indexIn(coded.b)].event, at: action.node })
-      case 'crash':
-        if (action.leaves) return stepText({ leave: action.node })
-        return `${stepText({ crash: action.node })}${this.#lost(was[coded.a], became[coded.a])}`
-      case 'restart':
-        return stepText(action.joins ? { join: action.node } : { restart: action.node })
-      case 'partition':
-        return stepText({ partition: action.blocked })
-      case 'heal':
-        return stepText({ heal: true })
+        return shownInput(action.node, action.event)
+      case 'byzantine': {
+        const { type, node, to, message } = action
+        return { action: { type, node, to }, text: stepText({ byzantine: message, at: node, to }) }
+      }
       case 'tick':
-        return stepText({ tick: true }, action)
+        return shownAction(action, action)
       case 'stabilise':
-        return `${stepText({ stabilise: true })}: from now on messages and timers respect their time bounds`
-      case 'byzantine':
-        return stepText({
-          byzantine: model.envelopes.all[model.lies[coded.b].envelope].sent,
-          at: action.node,
-          to: action.to,
-        })
+        return {
+          action,
+          text: `${shownAction(action).text}: from now on messages and timers respect their time bounds`,
+        }
+      default: {
+        const shown = shownAction('node' in action ? nodeAction(action.type, action.node) : action)
+        return action.type === 'crash' ? { ...shown, text: shown.text + this.#lost(was[a], became[a]) } : shown
+      }
     }
+  }
+
+  #arrivalText(envelope: number, handled: boolean, was: Int32Array, became: Int32Array): string {
+    const { envelopes, nodes, localStates } = this.model
+    const { from: sender, to: receiver, sent } = envelopes.all[envelope]
+    const [from, to] = [nodes[sender].id, nodes[receiver].id]
+    const [before, after] = [was, became].map((locals) => localStates.all[locals[receiver]])
+    if (before.isAbsent && !after.up) return `${eventText(sent)} from ${from} arrives, but ${to} is absent`
+    if (!before.up && after.up) return `${to} ${before.isAbsent ? 'joins' : 'starts again'}: ${from} boots it`
+    if (!before.isAbsent && after.isAbsent) return `${to} leaves: ${from} retires it`
+    return stepText({ deliver: sent, from, to }, { isIgnored: !handled })
   }
 
   /** Text about durable keys that a crash rolled back, because they were not synced. */
@@ -464,9 +446,6 @@ export class Replay implements Replayed {
     return lost.length ? `; unsynced writes are lost: ${fallback.join(', ')}` : ''
   }
 }
-
-/** The actions that a model can take: all but `event`, which occurs only in the logs of real systems. */
-type ModelAction = Exclude<TraceAction, { type: 'event' }>
 
 const placeJson = ({ value, context }: WatcherState) => ({ value, context })
 
@@ -481,6 +460,6 @@ function repeat(model: Model, was: Int32Array, { kind, a, b }: CodedAction, step
   }
   if (kind === ActionKind.timer) localStates.repeat(was[a], { timer: indexIn(b) }, step)
   else if (kind === ActionKind.input) localStates.repeat(was[a], { input: indexIn(b) }, step)
-  else if (kind === ActionKind.restart || kind === ActionKind.join) localStates.repeat(was[a], 'restart', step)
+  else if (isAboutNode(kind)) localStates.repeat(was[a], 'restart', step)
   else localStates.repeat(was[envelopes.all[a].to], { envelope: a }, step)
 }

@@ -1,5 +1,5 @@
 /** `follow_protocol_run`: can these steps happen, and what can happen after them? */
-import { stepText } from '../../exchange/regression.js'
+import { stepSource } from '../../exchange/regression.js'
 import { machineIndexOf } from '../../terminal/machineIndexOf.js'
 import { shortText } from '../../text/trace.js'
 import type { EnabledAction, Exploration } from '../../wire/exploring/exploring.js'
@@ -30,12 +30,11 @@ export async function followRun(input: ToolInputs['follow_protocol_run'], call: 
 }
 
 function describe({ trace, moments, at, enabled, properties, why, fault }: Exploration): object {
-  const messages = new Map([trace.initial, ...trace.steps].flatMap(({ sent }) => sent.map((each) => [each.id, each])))
   const violated = properties
     .filter((_, index) => moments[at].values[index] === 'violated')
     .map(({ name }) => ({ property: name, why: why[name] }))
   const next = enabled.map(({ step, violates }: EnabledAction) => ({
-    step: stepText(step, messages),
+    step: stepSource(trace, step),
     leadsTo: [step.text, ...nodeChangesTexts(step.changes, shortText)].join('; '),
     ...(violates.length > 0 && { violates }),
   }))

@@ -4,8 +4,8 @@
  */
 import type { RunStep } from '../../../protocols/model/index.js'
 import type { Model } from '../../semantics/index.js'
+import { nodeOf } from '../../wire/text/steps.js'
 import type { EntryPaths, PathStep } from '../entryPaths.js'
-import { nodeOf } from '../fits.js'
 import type { Unneeded } from '../log/surplus.js'
 
 /** A mailbox with more than `crowd` messages is trimmed to `left` messages. */

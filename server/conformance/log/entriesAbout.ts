@@ -4,7 +4,7 @@
  */
 import type { RunStep } from '../../../protocols/model/index.js'
 import type { Model } from '../../semantics/index.js'
-import { fitsMessage, kindOf } from '../fits.js'
+import { fitsMessage, kindOf, messageOf } from '../fits.js'
 
 /** Entries that describe a message by the same parts: its type, perhaps its sender, and some of its fields. */
 interface Shape {
@@ -42,8 +42,7 @@ export class EntriesAbout {
   }
 
   #add(step: RunStep, index: number): void {
-    const pattern =
-      'deliver' in step ? step.deliver : 'duplicate' in step ? step.duplicate : 'lose' in step ? step.lose : undefined
+    const pattern = messageOf(step)
     const isBare = kindOf(step) === undefined && 'at' in step
     if (pattern === undefined && !isBare) return
     const receiver = 'to' in step ? step.to : 'at' in step ? step.at : undefined

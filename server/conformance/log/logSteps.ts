@@ -7,8 +7,10 @@ import type { AnyStateMachine, StateValue } from 'xstate'
 import { type EventPattern, ProtocolError, type RunStep, runStepKinds } from '../../../protocols/model/index.js'
 import type { HistoryEvent } from '../../history/index.js'
 import type { Model } from '../../semantics/index.js'
+import { kindsWithEvent } from '../../wire/actionKinds.js'
 import type { LogEntry, OperationEvent, SystemLog } from '../../wire/log.js'
 import { fromJson } from '../../wire/text/json.js'
+import { nodeKeys } from '../fits.js'
 import type { LoggedEvent } from '../operations/loggedOperations.js'
 import type { LoggedFact, LogNames, LogReading } from './logReading.js'
 
@@ -157,31 +159,11 @@ class Translation {
   step(step: RunStep, place: string): RunStep {
     const node = (theirs: unknown) => this.#node(theirs, place)
     const translated = Object.entries(step).map(([word, value]) => {
-      switch (word) {
-        case 'at':
-        case 'to':
-        case 'from':
-        case 'crash':
-        case 'restart':
-        case 'join':
-        case 'leave':
-        case 'seen':
-          return [word, value === undefined ? undefined : node(value)]
-        case 'partition':
-          return [word, (value as readonly (readonly [string, string])[]).map((link) => link.map(node))]
-        case 'deliver':
-        case 'duplicate':
-        case 'lose':
-        case 'input':
-        case 'byzantine':
-          return [word, this.#event(value as EventPattern)]
-        case 'timer':
-          return [word, this.#timers.ours(value as string) ?? value]
-        case 'state':
-          return [word, this.#state(value as StateValue)]
-        default:
-          return [word, value]
-      }
+      if (nodeKeys.includes(word)) return [word, value === undefined ? undefined : node(value)]
+      if (kindsWithEvent.some((kind) => kind === word)) return [word, this.#event(value as EventPattern)]
+      if (word === 'partition') return [word, (value as readonly (readonly string[])[]).map((link) => link.map(node))]
+      if (word === 'timer') return [word, this.#timers.ours(value as string) ?? value]
+      return [word, word === 'state' ? this.#state(value as StateValue) : value]
     })
     return Object.fromEntries(translated) as RunStep
   }

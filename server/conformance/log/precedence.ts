@@ -5,7 +5,8 @@
  */
 import type { RunStep } from '../../../protocols/model/index.js'
 import type { Model } from '../../semantics/index.js'
-import { nodeOf } from '../fits.js'
+import { kindsWithNode } from '../../wire/actionKinds.js'
+import { nodeOf } from '../../wire/text/steps.js'
 import type { LoggedStep } from './logSteps.js'
 
 /** A totally ordered sequence of entries, such as those of one host. */
@@ -70,4 +71,4 @@ export class Precedence {
 
 /** True if an entry may refer to a message, and so could match any of several messages. */
 export const isAboutMessage = (step: RunStep): boolean =>
-  !['seen', 'timer', 'input', 'crash', 'restart', 'join', 'leave'].some((word) => word in step)
+  !['seen', 'timer', 'input', ...kindsWithNode].some((word) => word in step)

@@ -7,6 +7,7 @@ import { isNameOfHeld, pure } from '../../semantics/index.js'
 import type { Run } from '../../simulator/index.js'
 import { moment } from '../../wire/text/amounts.js'
 import { eventText } from '../../wire/text/values.js'
+import { messagesOf } from '../../wire/trace/actions.js'
 import type { Trace, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
 import type { Visible } from '../visible.js'
 import type { Pace } from './pace.js'
@@ -68,8 +69,7 @@ export class Following implements Pace {
   ) {
     const { initial, steps } = trace
     this.#steps = new Steps(visible)
-    const sent = [...initial.sent, ...steps.flatMap((step) => step.sent)]
-    this.#messages = new Map(sent.map((message) => [message.id, message]))
+    this.#messages = messagesOf(trace)
     const delivered = steps.flatMap(({ action }) =>
       action.type === 'deliver' || action.type === 'duplicate' ? [action.message] : [],
     )

@@ -4,6 +4,7 @@ import { nodesOf } from '../../../protocols/model/index.js'
 import { isNameOfHeld, nodeStateOf } from '../../semantics/index.js'
 import { Directed, type MessageInFlight, type Run } from '../../simulator/index.js'
 import { fromJson } from '../../wire/text/json.js'
+import { actionName } from '../../wire/trace/actions.js'
 import type { JsonValue, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
 import { wordOf, wordsOf } from '../messages/bodies.js'
 import type { Visible } from '../visible.js'
@@ -95,7 +96,7 @@ export class Steps {
         return true
       }
       case 'restart':
-        run.inflict({ fault: action.joins ? 'join' : 'restart', node: action.node })
+        run.inflict({ fault: actionName(action), node: action.node })
         return true
       case 'partition':
         run.inflict({ fault: 'cut', id: cut, links: action.blocked })

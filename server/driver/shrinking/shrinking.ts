@@ -6,6 +6,7 @@ import { mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
 import { minimised, PacedRuns, type Run } from '../../simulator/index.js'
 import type { Cause } from '../../wire/simulation/campaign.js'
+import { messagesOf } from '../../wire/trace/actions.js'
 import type { Trace, TraceStep } from '../../wire/trace/trace.js'
 import { drivenRun, type Place } from '../drivenRun.js'
 import { Repeating } from '../pace/repeating.js'
@@ -20,12 +21,9 @@ const defaultRuns = 60
 /** The first attempt replays only this many steps from the end of the run. */
 const firstAttemptSteps = 16
 
-/** Kinds of steps that are replayed. The others are not needed: an undelivered message simply stays in flight. */
-const repeated: ReadonlySet<TraceStep['action']['type']> = new Set([
-  ...(['deliver', 'duplicate', 'timer', 'input', 'crash', 'restart', 'byzantine'] as const),
-])
-
-const isRepeated = ({ action }: TraceStep): boolean => repeated.has(action.type)
+/** Only steps of nodes are replayed. The others are not needed: an undelivered message simply stays in flight. */
+const isRepeated = ({ action }: TraceStep): boolean =>
+  'node' in action && action.type !== 'lose' && action.type !== 'event'
 
 export class Shrinker {
   /** Properties whose first violation has been shrunk. */
@@ -95,10 +93,8 @@ class Attempts {
     readonly visible: Visible,
     readonly again: (repeating: Repeating) => Promise<Trace | undefined>,
   ) {
-    const { initial, steps } = smallest
-    const sent = [...initial.sent, ...steps.flatMap((step) => step.sent)]
-    this.#messages = new Map(sent.map((message) => [message.id, message]))
-    this.#steps = steps.filter(isRepeated)
+    this.#messages = messagesOf(smallest)
+    this.#steps = smallest.steps.filter(isRepeated)
   }
 
   async all(isStopped: () => boolean): Promise<void> {

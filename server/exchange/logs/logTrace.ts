@@ -1,7 +1,9 @@
 /** Converts a log to a trace for the viewer. The trace has only what the log says about hosts, messages and states. */
 
+import { kindsWithNode } from '../../wire/actionKinds.js'
 import { type LogEntry, type LogReport, logFormatNames, type SeenNode, type SystemLog } from '../../wire/log.js'
 import { plural } from '../../wire/text/amounts.js'
+import { nodeAction } from '../../wire/trace/actions.js'
 import { changesBetween } from '../../wire/trace/changes/changes.js'
 import type { JsonValue, NodeState, Trace, TraceAction, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
 
@@ -173,8 +175,7 @@ function actionOf(
   { step = {}, host, causes, text, fields }: LogEntry,
   { messages, sent, hosts, entries }: StepContext,
 ): TraceAction {
-  const { deliver, duplicate, lose, timer, input, crash, restart, join, leave } = step
-  const { partition, byzantine, from, to, at } = step
+  const { deliver, duplicate, lose, timer, input, partition, byzantine, from, to, at } = step
   const event = deliver ?? duplicate ?? lose
   if (event !== undefined && isText(from) && isText(to)) {
     const message = messages.sent(from, to, event, causes[0])
@@ -188,10 +189,7 @@ function actionOf(
   if (isText(timer) && isText(at)) return { type: 'timer', timer, node: at }
   if (input !== undefined && isText(at))
     return { type: 'input', event: typeof input === 'string' ? { type: input } : input, node: at }
-  if (isText(crash)) return { type: 'crash', node: crash }
-  if (isText(restart)) return { type: 'restart', node: restart }
-  if (isText(leave)) return { type: 'crash', node: leave, leaves: true }
-  if (isText(join)) return { type: 'restart', node: join, joins: true }
+  for (const kind of kindsWithNode) if (isText(step[kind])) return nodeAction(kind, step[kind])
   if (Array.isArray(partition)) return { type: 'partition', blocked: partition as unknown as [string, string][] }
   if (step.heal === true) return { type: 'heal' }
   if (step.stabilise === true) return { type: 'stabilise' }

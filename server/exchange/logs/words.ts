@@ -1,8 +1,9 @@
 /** Recognises, validates and reads log entries in the step format of `replay` and `conforms`. */
 
 import { nearest } from '../../../protocols/model/validation/nearest.js'
+import { kindsWithEvent, kindsWithNode } from '../../wire/actionKinds.js'
 import type { LogEntry, SeenNode } from '../../wire/log.js'
-import { chosenText, stepText } from '../../wire/text/steps.js'
+import { chosenText, nodeOf, stepText } from '../../wire/text/steps.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
 import { isObject } from './logError.js'
 import { millisecondsOf } from './times.js'
@@ -11,17 +12,8 @@ type Words = { readonly [word: string]: JsonValue }
 
 /** The keys that name a kind of step, each with a validator for its value. */
 const happenings: { readonly [word: string]: (value: unknown) => boolean } = {
-  deliver: isEvent,
-  duplicate: isEvent,
-  lose: isEvent,
-  input: isEvent,
-  byzantine: isEvent,
-  timer: (value) => typeof value === 'string',
-  crash: (value) => typeof value === 'string',
-  restart: (value) => typeof value === 'string',
-  join: (value) => typeof value === 'string',
-  leave: (value) => typeof value === 'string',
-  seen: (value) => typeof value === 'string',
+  ...Object.fromEntries(kindsWithEvent.map((kind) => [kind, isEvent])),
+  ...Object.fromEntries(['timer', ...kindsWithNode, 'seen'].map((word) => [word, isName])),
   partition: (value) =>
     Array.isArray(value) && value.every((link) => Array.isArray(link) && link.length === 2 && link.every(isName)),
   heal: (value) => value === true,
@@ -109,7 +101,7 @@ export function readWords(entry: Words): Pick<LogEntry, 'step' | 'host' | 'text'
   const isOurs = ([field]: [string, JsonValue]) => known.has(field) || meantBy(field, entry) !== undefined
   const step = Object.fromEntries(Object.entries(rest).filter(isOurs))
   const fields = Object.fromEntries(Object.entries(rest).filter((each) => !isOurs(each)))
-  const host = hostOf(step)
+  const host = nodeOf(step) ?? ''
   const { state, context } = step
   const seen: SeenNode = {
     ...(state !== undefined && { state }),
@@ -127,10 +119,4 @@ export function readWords(entry: Words): Pick<LogEntry, 'step' | 'host' | 'text'
     seen: host && Object.keys(seen).length > 0 ? { [host]: seen } : {},
     fields: milliseconds === undefined ? fields : { ...fields, milliseconds },
   }
-}
-
-function hostOf({ deliver, duplicate, at, to, crash, restart, join, leave, seen }: Words): string {
-  const found =
-    deliver !== undefined || duplicate !== undefined ? to : (at ?? crash ?? restart ?? join ?? leave ?? seen)
-  return typeof found === 'string' ? found : ''
 }

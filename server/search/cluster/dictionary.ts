@@ -14,9 +14,9 @@
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import {
-  ActionKind,
   type CodedAction,
   emptyMailbox,
+  isAboutMessage,
   type Model,
   mixPair,
   outcomeIn,
@@ -136,7 +136,7 @@ export class Dictionary {
 
   /** @param action action of a state whose components have entries */
   sharedAction({ kind, a, b }: CodedAction): SharedAction {
-    if (kind > ActionKind.lose) return [kind, a, 0, b]
+    if (!isAboutMessage(kind)) return [kind, a, 0, b]
     // A message's position in its mailbox is the same on every machine only for FIFO, so it is otherwise dropped.
     return [
       kind,
@@ -161,7 +161,7 @@ export class Dictionary {
 
   /** @throws ProtocolError if none of the outcomes has the action */
   outcomeBy([kind, operand, time, b]: SharedAction, outcomes: readonly Outcome[]): Outcome {
-    const isMessage = kind <= ActionKind.lose
+    const isMessage = isAboutMessage(kind)
     const a = isMessage ? this.#envelope(operand, time) : operand
     const isAnywhere = isMessage && this.model.mailboxes.discipline !== 'fifo'
     const found = outcomes.find(
@@ -234,7 +234,7 @@ export class Dictionary {
     const outcomes = news > 0 || takesAll ? this.outcomesOf(state) : []
     for (let left = news; left > 0; left--) {
       const [kind, operand, time, b, part, hash] = Array.from({ length: 6 }, () => reader.read())
-      const shared = kind <= ActionKind.lose ? entryAt(place, operand) : operand
+      const shared = isAboutMessage(kind) ? entryAt(place, operand) : operand
       const meaning = this.outcomeBy([kind, shared, time, b], outcomes).parts[part]
       const component = this.componentOfPart(part)
       if (meaning === undefined || this.hashOf(component, meaning) !== hash) throw this.#otherSteps()

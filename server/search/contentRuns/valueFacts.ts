@@ -1,6 +1,6 @@
 /** Tells the core what the values of components mean, and gives it hashes of their contents. */
 
-import { type Model, slot, statesText } from '../../semantics/index.js'
+import { faultBudgets, type Model, slot, statesText } from '../../semantics/index.js'
 import type { Components } from '../core/components.js'
 import type { Orbits } from '../core/coreJudging.js'
 import { Numbers } from '../core/numbers.js'
@@ -9,15 +9,7 @@ import { ValueHashes } from './valueHashes.js'
 
 /** Number of values between two yields. */
 const stride = 256
-const budgetsOfFaults: readonly number[] = [
-  slot.crash,
-  slot.loss,
-  slot.duplication,
-  slot.partitions,
-  slot.byzantine,
-  slot.join,
-  slot.leave,
-]
+const budgetsOfFaults: readonly number[] = faultBudgets.map((budget) => budget.slot)
 
 export class ValueFacts {
   /** For each component, four words for each value; see core/assembly/order/catalogue.ts. */

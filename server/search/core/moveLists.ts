@@ -1,5 +1,6 @@
 import {
   ActionKind,
+  isAboutMessage,
   type Model,
   outcomeIn,
   type Step,
@@ -15,14 +16,7 @@ import { Numbers } from './numbers.js'
 
 /** Parts of the list of a node's own moves, in the order of actions: timers, inputs, and the rest. */
 const ownParts = 3
-const ownPart: Readonly<Record<number, number>> = {
-  [ActionKind.timer]: 0,
-  [ActionKind.input]: 1,
-  [ActionKind.crash]: 2,
-  [ActionKind.restart]: 2,
-  [ActionKind.join]: 2,
-  [ActionKind.leave]: 2,
-}
+const ownPart = (kind: number): number => (kind === ActionKind.timer ? 0 : kind === ActionKind.input ? 1 : 2)
 /** A memo's key packs `surroundings * nodesOfKey + node` into one word; as in assembly/tables/moveLists.ts. */
 const nodesOfKey = 512
 /**
@@ -270,8 +264,8 @@ export class MoveLists {
   #ofNode(node: number): number[][] {
     const lists = Array.from({ length: ownParts }, (): number[] => [])
     this.successors.expandOwn(node, {
-      ...this.#sinkInto((kind) => lists[ownPart[kind]], node),
-      conditional: (input) => lists[ownPart[ActionKind.input]].push(ActionKind.input | isGate, node, input, 0, 0, 0),
+      ...this.#sinkInto((kind) => lists[ownPart(kind)], node),
+      conditional: (input) => lists[ownPart(ActionKind.input)].push(ActionKind.input | isGate, node, input, 0, 0, 0),
     })
     this.#receive()
     return lists
@@ -398,7 +392,7 @@ export class MoveLists {
     return {
       successor: (kind, a, b, step) => {
         const local = node < successors.network.length ? this.#numberOf(node, successors.configuration[node]) : 0
-        const ofMessage = kind <= ActionKind.lose
+        const ofMessage = isAboutMessage(kind)
         const list = into(kind)
         list.push(this.#word(kind, step), ofMessage ? 0 : a, ofMessage ? withOutcome(0, outcomeIn(b)) : b, local)
         list.push(this.#surroundings(), step?.observations ?? 0)

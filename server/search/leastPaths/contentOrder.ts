@@ -1,4 +1,4 @@
-import { ActionKind, type CodedAction, type Model } from '../../semantics/index.js'
+import { type CodedAction, isAboutMessage, type Model } from '../../semantics/index.js'
 
 /**
  * Order of the actions of a state that does not depend on the course of the search. `Successors` has a fixed order,
@@ -28,7 +28,7 @@ export class ContentOrder {
   /** Do both actions concern messages for the same node? */
   #areAlike(one: CodedAction, other: CodedAction): boolean {
     const { all } = this.model.envelopes
-    return one.kind <= ActionKind.lose && other.kind <= ActionKind.lose && all[one.a].to === all[other.a].to
+    return isAboutMessage(one.kind) && isAboutMessage(other.kind) && all[one.a].to === all[other.a].to
   }
 
   #compare(one: CodedAction, other: CodedAction): number {

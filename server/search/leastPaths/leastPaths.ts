@@ -3,7 +3,7 @@
  * fewest nodes.
  */
 
-import { ActionKind, actorOf, type CodedAction, type Model } from '../../semantics/index.js'
+import { ActionKind, actorOf, type CodedAction, isRejection, kindsWith, type Model } from '../../semantics/index.js'
 
 /** A step out of a state of the search. */
 export interface CodedStep {
@@ -25,29 +25,15 @@ export interface Label {
   paths: Path[]
 }
 
-/** Kinds of actions that count as faults of a path. */
-const faults: ReadonlySet<number> = new Set([
-  ActionKind.lose,
-  ActionKind.duplicate,
-  ActionKind.crash,
-  ActionKind.restart,
-  ActionKind.join,
-  ActionKind.leave,
-  ActionKind.partition,
-  ActionKind.byzantine,
-])
+const isAvoided = kindsWith((traits) => traits.isAvoided)
 
-/** Kinds of actions in which no node acts. */
-const withoutActor: ReadonlySet<number> = new Set([ActionKind.lose, ActionKind.partition, ActionKind.heal])
-
-/** Number of faults of an action: 1 if its kind is a fault, otherwise 0. */
-export const faultsOf = (kind: number): number => (faults.has(kind) ? 1 : 0)
+/** What an action adds to the faults of a path: 1 or 0. Restarts and joins count, too. */
+export const faultsOf = (kind: number): number => (isAvoided(kind) ? 1 : 0)
 
 /** Returns the path with one more step. */
 export function longerBy(model: Model, path: Path, step: CodedStep): Path {
-  const { kind, a, b } = step.action
-  const isTurnedAway = kind === ActionKind.lose && b < 0
-  const node = withoutActor.has(kind) && !isTurnedAway ? -1 : actorOf(model, kind, a)
+  const { kind, a } = step.action
+  const node = kind === ActionKind.lose && !isRejection(step.action) ? -1 : actorOf(model, kind, a)
   return { acted: node < 0 ? path.acted : path.acted | (1 << node), step, before: path }
 }
 

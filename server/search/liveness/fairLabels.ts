@@ -1,6 +1,7 @@
 import type { EventObject } from 'xstate'
 import type { Fairness, FairnessLevel } from '../../../protocols/model/index.js'
-import { ActionKind, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
+import { ActionKind, isAboutMessage, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
+import { actionNames, actionTraits } from '../../wire/actionKinds.js'
 import { type Labels, Level } from './fairGraph.js'
 
 /** Kinds of actions that have a level of fairness. */
@@ -103,7 +104,7 @@ export class FairLabels implements Labels {
   /** Labels that an action owes and settles in any state. Those of timers and losses depend on the state, and are left out. */
   ofAction(kind: number, a: number, b: number, unshift?: Unshift): readonly number[] {
     if (kind === ActionKind.deliver) return this.ofMessage(a, unshift)
-    return kind <= ActionKind.lose || kind === ActionKind.timer ? none : this.ofOther(kind, a, b)
+    return isAboutMessage(kind) || kind === ActionKind.timer ? none : this.ofOther(kind, a, b)
   }
 
   /** Labels of an action that is not about one message or timer. */
@@ -113,25 +114,16 @@ export class FairLabels implements Labels {
   }
 
   #other(kind: number, a: number, b: number): readonly number[] {
-    switch (kind) {
-      case ActionKind.timer:
-        return this.#labels(`sending ${a}`, 'weak')
-      case ActionKind.input: {
-        const { type } = this.model.inputs[b].event
-        return this.#labels(`input ${a} ${type}`, this.#level('inputs', type))
-      }
-      case ActionKind.restart:
-        return this.#labels(`restart ${a}`, this.#level('restarts'))
-      case ActionKind.heal:
-        return this.#labels('heal', this.#level('heals'))
-      case ActionKind.stabilise:
-        return this.#labels('stabilise', 'weak')
-      case ActionKind.tick:
-        // With weak fairness, time could stand still for ever in a loop with a state in which no tick is possible.
-        return this.#labels('tick', 'strong')
-      default:
-        return none
+    if (kind === ActionKind.timer) return this.#labels(`sending ${a}`, 'weak')
+    if (kind === ActionKind.input) {
+      const { type } = this.model.inputs[b].event
+      return this.#labels(`input ${a} ${type}`, this.#level('inputs', type))
     }
+    const name = actionNames[kind]
+    const { subject, fairness } = actionTraits(name)
+    if (!fairness) return none
+    const level = fairness === 'weak' || fairness === 'strong' ? fairness : this.#level(fairness)
+    return this.#labels(subject === 'node' ? `${name} ${a}` : name, level)
   }
 
   /**

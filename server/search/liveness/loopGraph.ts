@@ -1,8 +1,5 @@
-import { ActionKind, type CodedAction } from '../../semantics/index.js'
+import { isRejection } from '../../semantics/index.js'
 import { StateGraph } from './stateGraph.js'
-
-/** Does a full queue reject a message? */
-export const isRejection = ({ kind, b }: CodedAction): boolean => kind === ActionKind.lose && b < 0
 
 /** The graph in which loops are sought under `rejections: 'finite'`: a rejection leads nowhere, so no loop has one. */
 export class LoopGraph extends StateGraph {

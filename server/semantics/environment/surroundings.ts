@@ -2,7 +2,8 @@
  * Surroundings: the part of a global state that belongs to no node. It holds the remaining budgets of faults, inputs
  * and timers, and the partition in force.
  */
-import type { Budget, Protocol } from '../../../protocols/model/index.js'
+import type { Protocol } from '../../../protocols/model/index.js'
+import { actionKinds } from '../../wire/actionKinds.js'
 import { PairMemo } from '../interning/pairMemo.js'
 
 /**
@@ -22,13 +23,27 @@ export const slot = {
   inputs: 9,
 } as const
 
+/** The budgets of faults, joins and leaves in the order of their slots, each with the option that sets it. */
+export const faultBudgets = Object.values(actionKinds)
+  .filter((traits) => 'budget' in traits)
+  .map(({ option, budget }) => ({ option, of: budget.of, slot: slot[budget.slot] }))
+  .sort((one, other) => one.slot - other.slot)
+
 /** Value of an unbounded budget. This value never changes, so it never makes two states different. */
 const unbounded = -1
 /** A larger budget does not fit into a component. No search could spend it, so it counts as unbounded. */
 const largestBudget = 2 ** 31 - 1
 
-const amount = (budget: Budget | undefined): number =>
-  budget === undefined ? 0 : budget === 'unbounded' ? unbounded : budget.max
+/** Size of the budget that an option sets. Only Byzantine nodes may lack a `max`. */
+function amountOf(protocol: Protocol, [group, name]: (typeof faultBudgets)[number]['option']): number {
+  const budget =
+    group === 'network'
+      ? protocol.network[name]
+      : group === 'faults'
+        ? protocol.faults[name]
+        : protocol.membership?.[name]
+  return budget === undefined ? 0 : budget === 'unbounded' ? unbounded : (budget.max ?? unbounded)
+}
 
 /** Distinct surroundings, each with an id. */
 export class Surroundings {
@@ -40,19 +55,10 @@ export class Surroundings {
 
   /** @param others budgets of the inputs, then of the timers */
   constructor(protocol: Protocol, others: readonly (number | 'unbounded')[]) {
-    const { network, faults, timing, membership } = protocol
-    const budgets = [
-      faults.crash?.max ?? 0,
-      amount(network.loss),
-      amount(network.duplication),
-      faults.partition?.max ?? 0,
-      0,
-      timing.kind === 'partially synchronous' ? 1 : 0,
-      faults.byzantine ? (faults.byzantine.max ?? unbounded) : 0,
-      membership?.join?.max ?? 0,
-      membership?.leave?.max ?? 0,
-      ...others.map((max) => (max === 'unbounded' ? unbounded : max)),
-    ]
+    const budgets = new Array<number>(slot.inputs).fill(0)
+    for (const each of faultBudgets) budgets[each.slot] = amountOf(protocol, each.option)
+    budgets[slot.stabilise] = protocol.timing.kind === 'partially synchronous' ? 1 : 0
+    budgets.push(...others.map((max) => (max === 'unbounded' ? unbounded : max)))
     this.initial = this.#intern(Int32Array.from(budgets, (max) => (max > largestBudget ? unbounded : max)))
   }
 

@@ -6,6 +6,7 @@ import {
   ActionKind,
   type AnyStateNode,
   imul,
+  isAboutNode,
   mix,
   type Node,
   NumberSet,
@@ -241,17 +242,9 @@ function placeOf(memory: StepCache, local: number): string {
 
 function eventOf(memory: StepCache, before: number, kind: number, a: number, b: number): string {
   const { model } = memory
-  switch (kind) {
-    case ActionKind.timer:
-      return `timer ${model.localStates.all[before].timers[b].name}`
-    case ActionKind.input:
-      return memory.inputs[b].type
-    case ActionKind.restart:
-    case ActionKind.join:
-      return 'restart'
-    default:
-      return model.envelopes.all[a].sent.type
-  }
+  if (kind === ActionKind.timer) return `timer ${model.localStates.all[before].timers[b].name}`
+  if (kind === ActionKind.input) return memory.inputs[b].type
+  return isAboutNode(kind) ? 'restart' : model.envelopes.all[a].sent.type
 }
 
 /** Incremental string hash. */

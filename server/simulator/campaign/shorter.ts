@@ -5,6 +5,7 @@ import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { check } from '../../checker/index.js'
 import { propertyOf } from '../../properties/index.js'
 import { hasTooManyOutcomes, ImpureError } from '../../semantics/index.js'
+import { actionTraits } from '../../wire/actionKinds.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { ShorterRun } from '../../wire/simulation/campaign.js'
 import { listed, plural } from '../../wire/text/amounts.js'
@@ -98,7 +99,7 @@ export function enough(trace: Trace, isTimed: boolean): ShorterRun {
 
 /** Number of steps without those in which only time passes. */
 const lengthOf = ({ steps }: Trace): number =>
-  steps.filter(({ action }) => action.type !== 'tick' && action.type !== 'stabilise').length
+  steps.filter(({ action }) => actionTraits(action.type).subject !== 'time').length
 
 /** The protocol with one property, and with the faults and inputs of a run as its limits. */
 function boundedBy(protocol: Protocol, property: string, actions: readonly Happening[]): Protocol {

@@ -3,6 +3,8 @@
  * contents of messages and the order of independent steps are not part of it.
  */
 import { directlyBefore } from '../../traces/index.js'
+import { actionTraits } from '../../wire/actionKinds.js'
+import { messagesOf } from '../../wire/trace/actions.js'
 import type { Trace, TraceStep } from '../../wire/trace/trace.js'
 import { hashOfText } from '../run/memory.js'
 
@@ -12,14 +14,13 @@ import { hashOfText } from '../run/memory.js'
  */
 export function skeletonOf(trace: Trace, inOrder: boolean): string {
   const roles = new Map(trace.nodes.map(({ id, role }) => [id, role]))
-  const types = typesOf(trace)
   const before = directlyBefore(trace, inOrder)
   /** For each step: digest of its label and of everything that happened before it. */
   const pasts: string[] = []
   const inside: string[] = []
   trace.steps.forEach((step, index) => {
     const past = before[index].map((earlier) => pasts[earlier]).sort()
-    pasts.push(digest([labelOf(step, roles, types), ...past].join('\n')))
+    pasts.push(digest([labelOf(step, roles, trace), ...past].join('\n')))
     if (step.inCone !== false) inside.push(pasts[index])
   })
   return digest(inside.sort().join('\n'))
@@ -28,40 +29,32 @@ export function skeletonOf(trace: Trace, inOrder: boolean): string {
 /** Digest of the kinds of steps in a trace, regardless of their order. */
 export function eventsOf(trace: Trace): string {
   const roles = new Map(trace.nodes.map(({ id, role }) => [id, role]))
-  const types = typesOf(trace)
   return digest(
     trace.steps
-      .map((step) => labelOf(step, roles, types))
+      .map((step) => labelOf(step, roles, trace))
       .sort()
       .join('\n'),
   )
 }
 
-const faults: ReadonlySet<TraceStep['action']['type']> = new Set(['crash', 'restart', 'lose', 'partition', 'event'])
-
 /** The kinds of faults in a trace, each once. */
 export function faultsOf({ steps, nodes }: Trace): string {
   const roles = new Map(nodes.map(({ id, role }) => [id, role]))
   const all = steps.flatMap(({ action }) =>
-    faults.has(action.type) ? [`${action.type} ${'node' in action ? roles.get(action.node) : ''}`] : [],
+    actionTraits(action.type).isDisruption || action.type === 'event'
+      ? [`${action.type} ${'node' in action ? roles.get(action.node) : ''}`]
+      : [],
   )
   return [...new Set(all)].sort().join()
 }
 
-const typesOf = ({ initial, steps }: Trace): Map<string, string> =>
-  new Map([...initial.sent, ...steps.flatMap(({ sent }) => sent)].map(({ id, type }) => [id, type]))
-
-function labelOf(
-  { action, sent, transitions }: TraceStep,
-  roles: ReadonlyMap<string, string>,
-  types: ReadonlyMap<string, string>,
-): string {
+function labelOf({ action, sent, transitions }: TraceStep, roles: ReadonlyMap<string, string>, trace: Trace): string {
   const role = 'node' in action ? roles.get(action.node) : ''
   switch (action.type) {
     case 'deliver':
     case 'duplicate':
     case 'lose':
-      return `${action.type} ${types.get(action.message)} ${role} ${transitions.join('; ')}`
+      return `${action.type} ${messagesOf(trace).get(action.message)?.type} ${role} ${transitions.join('; ')}`
     case 'timer':
       return `timer ${action.timer} ${role} ${transitions.join('; ')}`
     case 'input':

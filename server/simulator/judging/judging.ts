@@ -1,7 +1,7 @@
 /** Judges a run: each state and step as in the checker, and the conditions of the options. */
 
 import { isImplied, type KnownProperty, propertiesOf, propertyOf } from '../../properties/index.js'
-import { ActionKind, actionOf, type Failure } from '../../semantics/index.js'
+import { ActionKind, actionOf, type Failure, isAboutMessage, kindsWith } from '../../semantics/index.js'
 import { failureIn } from '../../traces/index.js'
 import type { Span } from '../../wire/simulation/spans.js'
 import { toMillis } from '../run/time.js'
@@ -74,9 +74,9 @@ export class Judging {
       const before = this.#configuration
       const configuration = this.hasMoved ? memory.configurations.intern(state) : before
       this.#configuration = configuration
-      if (judge.judgesSteps && (kind <= ActionKind.restart || kind >= ActionKind.join)) {
+      if (judge.judgesSteps && isJudgedStep(kind)) {
         // Distinct actions have distinct codes; the operands stay far below 2^40.
-        const action = (kind <= ActionKind.lose ? a : b * memory.model.nodes.length + a) * 32 + kind
+        const action = (isAboutMessage(kind) ? a : b * memory.model.nodes.length + a) * 32 + kind
         // A step with choices must not be cached, so add 2^32: `Judge` does not cache codes that large.
         const code = chooses ? action + 2 ** 32 : action
         if (!judge.knowsStep(before, code)) this.#step(before, code, { kind, a, b })
@@ -181,3 +181,6 @@ function textOf({ decidedBy, judges, decisive }: KnownProperty): string {
   if (decidedBy !== 'step') return `It became ${decisive}.`
   return judges ? 'A step violated it.' : 'The abstract machine does not allow one of the steps.'
 }
+
+/** Kinds of actions that `step` properties see in a simulation. */
+const isJudgedStep = kindsWith(({ subject }) => ['message', 'timer', 'input', 'node'].includes(subject))

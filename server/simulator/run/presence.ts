@@ -51,13 +51,13 @@ export class Presence {
   }
 
   restart(node: number): void {
-    this.#start(node, ActionKind.restart, 'restart')
+    this.#start(node, 'restart')
     this.run.traffic.release(node)
   }
 
   /** An absent node joins. */
   join(node: number): void {
-    this.#start(node, ActionKind.join, 'join')
+    this.#start(node, 'join')
     this.changed(node)
   }
 
@@ -89,7 +89,8 @@ export class Presence {
     run.traffic.release(node)
   }
 
-  #start(node: number, kind: number, type: 'restart' | 'join'): void {
+  #start(node: number, type: 'restart' | 'join'): void {
+    const kind = ActionKind[type]
     const { run } = this
     run.meter?.present(node, true)
     const step = run.choices.drawn(node, run.memory.model.localStates.restart(run.state[node]))

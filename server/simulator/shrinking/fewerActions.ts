@@ -2,6 +2,8 @@
  * Finds fewer actions that lead to the same violation, in the checker's semantics: without time, so that a timer may
  * fire and a message may arrive at any moment. The result may be impossible in the simulated world.
  */
+
+import { kindsWithNode } from '../../wire/actionKinds.js'
 import type { Happening } from '../record/eventLog.js'
 import type { Effort } from './effort.js'
 import { minimised } from './minimised.js'
@@ -22,7 +24,7 @@ export function* withFewerActions(schedule: Schedule, all: Taken, effort: Effort
   const nodes = schedule.model.nodes.map((_, node) => node)
   const has = (node: number) => best.actions.some((action) => nodeOf(action) === node)
   const without: ((action: Happening) => boolean)[] = [
-    ...(['lose', 'crash', 'restart', 'join', 'leave', 'duplicate', 'input', 'lie'] as const).map(
+    ...['lose', ...kindsWithNode, 'duplicate', 'input', 'lie'].map(
       (type) => (action: Happening) => action.type === type,
     ),
     ...nodes.filter(has).map((node) => (action: Happening) => nodeOf(action) === node),

@@ -6,8 +6,8 @@ import type { Deadline } from '../../../protocols/model/index.js'
 import { type TakenStep, traceSteps } from '../../conformance/index.js'
 import { StateSpace } from '../../properties/index.js'
 import { findStep, type Model, vectorsOf } from '../../semantics/index.js'
-import { withDeadlineReason } from '../../traces/index.js'
-import { stepText } from '../../wire/text/steps.js'
+import { shownPartition, withDeadlineReason } from '../../traces/index.js'
+import { actionTraits } from '../../wire/actionKinds.js'
 import type { Trace, TraceStep } from '../../wire/trace/trace.js'
 import type { Happening } from '../record/eventLog.js'
 import { toMillis } from '../run/time.js'
@@ -102,20 +102,18 @@ function withWorld(trace: Trace, actions: readonly Happening[], shown: readonly 
  * Puts a fault into the causal cone, because in virtual time a fault also matters through the events that it prevents.
  */
 const faulty = (step: TraceStep): TraceStep =>
-  step.inCone === false && ['crash', 'restart', 'lose'].includes(step.action.type) ? { ...step, inCone: true } : step
+  step.inCone === false && actionTraits(step.action.type).isDisruption ? { ...step, inCone: true } : step
 
 function worldStep(
   action: Happening & { readonly type: 'partition' | 'world' },
-  { nodes }: Model,
+  model: Model,
   before: string,
 ): TraceStep | undefined {
   const nothing = { nodes: {}, changes: {}, sent: [], observed: [], transitions: [], inCone: true }
   const time = toMillis(action.at)
   if (action.type === 'world') {
-    return { time, action: { type: 'event', node: nodes[action.node].id }, text: action.text, ...nothing }
+    return { time, action: { type: 'event', node: model.nodes[action.node].id }, text: action.text, ...nothing }
   }
-  const blocked = action.blocked.map(([from, to]) => [nodes[from].id, nodes[to].id] as const)
   if (JSON.stringify(action.blocked) === (before || '[]')) return undefined
-  if (blocked.length === 0) return { time, action: { type: 'heal' }, text: stepText({ heal: true }), ...nothing }
-  return { time, action: { type: 'partition', blocked }, text: stepText({ partition: blocked }), ...nothing }
+  return { time, ...shownPartition(model, action.blocked), ...nothing }
 }

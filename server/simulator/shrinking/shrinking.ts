@@ -6,6 +6,7 @@
 import { propertyOf } from '../../properties/index.js'
 import { chosenAtStart, needsClocks, picksOf } from '../../semantics/index.js'
 import { startText } from '../../traces/index.js'
+import { actionTraits } from '../../wire/actionKinds.js'
 import type { RunSummary } from '../../wire/simulation/simulation.js'
 import { plural } from '../../wire/text/amounts.js'
 import type { Trace } from '../../wire/trace/trace.js'
@@ -80,7 +81,7 @@ function* smallTrace(
 
   const small = yield* withFewerFaults(first, run.seed, property, effort)
   // In virtual time the minimised actions may be possible only after the faults, so try adding the faults back.
-  const faults = small.actions.filter(({ type }) => ['crash', 'restart', 'join', 'leave', 'lose'].includes(type))
+  const faults = small.actions.filter(({ type }) => actionTraits(type).isDisruption && type !== 'partition')
   if (untimed && faults.length > 0) {
     const both = [...new Set([...untimed.taken.actions, ...faults])].sort((a, b) => a.at - b.at)
     const after = yield* inTime(first, both, property)

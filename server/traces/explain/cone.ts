@@ -6,6 +6,7 @@
  */
 import { type KnownProperty, propertyOf } from '../../properties/index.js'
 import { Views } from '../../semantics/index.js'
+import { actionTraits } from '../../wire/actionKinds.js'
 import type { Trace, TraceCone, TraceStep } from '../../wire/trace/trace.js'
 import { actingNode, directlyBefore } from './happensBefore.js'
 import { neededSteps } from './ownRun.js'
@@ -173,4 +174,4 @@ class Closure {
 }
 
 const concerns = (step: TraceStep, node: string): boolean =>
-  actingNode(step) === node || step.action.type === 'tick' || step.action.type === 'stabilise'
+  actingNode(step) === node || actionTraits(step.action.type).subject === 'time'

@@ -4,6 +4,8 @@
  * those in front of it. A partition starts after the last one has healed. A byzantine node sends a message again only
  * after the first copy has left the network. The passing of time is in order with all steps.
  */
+
+import { actionTraits } from '../../wire/actionKinds.js'
 import type { JsonValue, Trace, TraceMessage } from '../../wire/trace/trace.js'
 
 /** The parts of a trace from which the order is computed. */
@@ -25,35 +27,19 @@ export function directlyBefore({ initial, steps }: Ordered, inOrder: boolean): r
       last.set(lane, step)
     }
     after(barrier)
-    switch (action.type) {
-      case 'deliver':
-      case 'duplicate':
-      case 'lose': {
-        const { message, sentIn } = messages.get(action.message)!
-        after(sentIn)
-        if ('node' in action) follow(`node ${action.node}`)
-        if (inOrder) follow(`link ${message.from} ${message.to}`)
-        last.set(contentOf(message), step)
-        break
-      }
-      case 'timer':
-      case 'input':
-      case 'crash':
-      case 'restart':
-        follow(`node ${action.node}`)
-        break
-      case 'byzantine':
-        follow(`node ${action.node}`)
-        for (const message of sent) after(last.get(contentOf(message)))
-        break
-      case 'partition':
-      case 'heal':
-        follow('partitions')
-        break
-      case 'tick':
-      case 'stabilise':
-        for (let other = Math.max(barrier, 0); other < step; other++) after(other)
-        barrier = step
+    const { subject } = actionTraits(action.type)
+    const taken = 'message' in action ? messages.get(action.message) : undefined
+    after(taken?.sentIn)
+    if (subject && 'node' in action) follow(`node ${action.node}`)
+    if (taken) {
+      if (inOrder) follow(`link ${taken.message.from} ${taken.message.to}`)
+      last.set(contentOf(taken.message), step)
+    }
+    if (subject === 'lie') for (const message of sent) after(last.get(contentOf(message)))
+    if (subject === 'network') follow('partitions')
+    if (subject === 'time') {
+      for (let other = Math.max(barrier, 0); other < step; other++) after(other)
+      barrier = step
     }
     for (const message of sent) messages.set(message.id, { message, sentIn: step })
     return [...before]

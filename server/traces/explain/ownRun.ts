@@ -5,7 +5,7 @@
  */
 import { fairnessFor, type KnownProperty, propertyOf, StateValue } from '../../properties/index.js'
 import { FairLabels, forbiddenBy, isOneValue, Level, Obligations } from '../../search/index.js'
-import { ActionKind, areEqual, type CodedAction, outcomeIn, Successors, Views } from '../../semantics/index.js'
+import { areEqual, type CodedAction, isAboutMessage, outcomeIn, Successors, Views } from '../../semantics/index.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import type { Replayed } from './replayed.js'
 
@@ -184,7 +184,7 @@ class OwnRun {
 const isLike = ({ kind, a, b }: CodedAction, other: CodedAction): boolean =>
   kind === other.kind &&
   a === other.a &&
-  (kind <= ActionKind.lose ? b < 0 === other.b < 0 && outcomeIn(b) === outcomeIn(other.b) : b === other.b)
+  (isAboutMessage(kind) ? b < 0 === other.b < 0 && outcomeIn(b) === outcomeIn(other.b) : b === other.b)
 
 const any = () => true
 

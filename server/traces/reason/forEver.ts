@@ -1,5 +1,6 @@
 /** Reason of a violated liveness property: what never comes true, and what repeats for ever. */
 import type { KnownProperty } from '../../properties/index.js'
+import { actionKinds, actionTraits, kindsWithNode, type NameAbout } from '../../wire/actionKinds.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { clausesOf } from './clauses.js'
 import type { Predicate } from './deciding.js'
@@ -105,15 +106,14 @@ export function repeatedText({ trace, replayed }: Story, loop: number): string {
     )
     return all.length > 0 ? [`${few(all)} ${all.length > 1 ? 'are' : 'is'} ${what}`] : []
   }
-  const nodes = (one: string, many: string, type: string) => {
+  const nodes = (type: NameAbout<'node'>) => {
     const ids = names(actions.flatMap((each) => (each.type === type && 'node' in each ? each.node : [])))
-    return ids.length > 0 ? [`${few(ids)} ${ids.length > 1 ? many : one}`] : []
+    return ids.length > 0 ? [`${few(ids)} ${ids.length > 1 ? type : actionKinds[type].words.verb}`] : []
   }
   const timers = steps.flatMap(({ action }) => (action.type === 'timer' && !action.isOutcome ? action : []))
   const inputs = actions.flatMap((each) => (each.type === 'input' ? each : []))
   const parts = [
-    ...nodes('crashes', 'crash', 'crash'),
-    ...nodes('leaves', 'leave', 'leave'),
+    ...kindsWithNode.filter((kind) => actionTraits(kind).isFault).flatMap(nodes),
     ...(actions.some(({ type }) => type === 'partition') ? ['the network splits'] : []),
     ...timersText(timers),
     ...names(steps.flatMap(({ action }) => (action.type === 'timer' && action.isOutcome ? code(action.timer) : []))),

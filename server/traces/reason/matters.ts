@@ -4,9 +4,8 @@
  * varying it changes the transitions, the messages, or a key that already matters. This finds a condition wherever it
  * is written: in a guard, in `enqueueActions`, or in a helper.
  */
-import type { EventObject } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
-import { ActionKind, actorOf, type CodedAction, firstOutcome, indexIn, Model } from '../../semantics/index.js'
+import { actorOf, firstOutcome, localEventOf, Model } from '../../semantics/index.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import { type Fact, keyOf } from './facts.js'
 import type { Story } from './story.js'
@@ -48,7 +47,7 @@ function addDeciding({ trace, replayed }: Story, matters: ReadonlyMap<string, Se
   const valuesOf = valuesIn(model, states.slice(-mostSteps * 2))
   let trials = 0
   for (const step of cone.slice(-mostSteps).reverse()) {
-    const event = eventOf(model, coded[step], states[step].locals)
+    const event = localEventOf(model, coded[step], states[step].locals)?.event
     if (!event) continue
     const node = actorOf(model, coded[step].kind, coded[step].a)
     const local = states[step].locals[node]
@@ -83,14 +82,6 @@ function addDeciding({ trace, replayed }: Story, matters: ReadonlyMap<string, Se
       if (others.slice(0, mostValues).some(turns)) keys.add(key)
     }
   }
-}
-
-/** Event that a machine takes in a step; `undefined` if the step is a fault, or passes time. */
-function eventOf(model: Model, { kind, a, b }: CodedAction, locals: Int32Array): EventObject | undefined {
-  if (kind === ActionKind.deliver || kind === ActionKind.duplicate) return model.envelopes.all[a].event
-  if (kind === ActionKind.input) return model.inputs[indexIn(b)].event
-  const timer = kind === ActionKind.timer ? model.localStates.all[locals[a]].timers[indexIn(b)] : undefined
-  return timer?.to === undefined ? timer?.event : undefined
 }
 
 /**

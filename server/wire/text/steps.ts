@@ -1,31 +1,18 @@
 /** Sentences about the steps of runs, the same in checks, simulations, logs and driven programs. */
 
+import { type ActionName, actionKinds, kindsWithNode } from '../actionKinds.js'
 import { tickText } from '../trace/mergedTicks.js'
 import { l10n } from './l10n.js'
 import { eventText, valueText } from './values.js'
 
 /** A step in the notation of `replay`; see `RunStep` in the library. Messages and inputs are events or their types. */
-export interface StepWords {
-  readonly deliver?: unknown
-  readonly duplicate?: unknown
-  readonly lose?: unknown
-  readonly timer?: unknown
-  readonly input?: unknown
-  readonly crash?: unknown
-  readonly restart?: unknown
-  readonly join?: unknown
-  readonly leave?: unknown
-  /** Cut links, each with its sender and its receiver. */
-  readonly partition?: unknown
-  readonly heal?: unknown
-  readonly tick?: unknown
-  readonly stabilise?: unknown
-  readonly byzantine?: unknown
-  readonly seen?: unknown
-  readonly from?: unknown
-  readonly to?: unknown
-  /** Node of a timer, an input or a byzantine message. */
-  readonly at?: unknown
+type StepWords = { readonly [Word in ActionName | 'seen' | 'from' | 'to' | 'at']?: unknown }
+
+/** The node that a step is about; `undefined` if the step is about the network or time. */
+export function nodeOf(step: StepWords): string | undefined {
+  const arrives = step.deliver !== undefined || step.duplicate !== undefined
+  const node = arrives ? step.to : (step.at ?? step[kindsWithNode.find((kind) => kind in step) ?? 'seen'])
+  return typeof node === 'string' ? node : undefined
 }
 
 /** Details of a step that {@link StepWords} cannot express. */
@@ -42,9 +29,7 @@ export interface StepDetails {
 
 /** Describes a step in one sentence, without a full stop: `server2 receives vote(term 1) from server1`. */
 export function stepText(step: StepWords, { isIgnored, isOutcome, state, milliseconds }: StepDetails = {}): string {
-  const { deliver, duplicate, lose, timer, input, crash, restart, join, leave, partition, byzantine, seen, to, at } =
-    step
-  const { from } = step
+  const { deliver, duplicate, lose, timer, input, partition, byzantine, seen, from, to, at } = step
   if (deliver !== undefined) return receivedText(to, deliver, from, isIgnored)
   if (duplicate !== undefined) return receivedText(to, duplicate, from, isIgnored) + copyStays()
   if (lose !== undefined) {
@@ -57,10 +42,8 @@ export function stepText(step: StepWords, { isIgnored, isOutcome, state, millise
     return l10n.t("{0}'s timer {1} fires in {2}", String(at), String(timer), state)
   }
   if (input !== undefined) return l10n.t('{0} is given {1}', String(at), eventText(input))
-  if (crash !== undefined) return l10n.t('{0} crashes', String(crash))
-  if (restart !== undefined) return l10n.t('{0} starts again', String(restart))
-  if (join !== undefined) return l10n.t('{0} joins', String(join))
-  if (leave !== undefined) return l10n.t('{0} leaves', String(leave))
+  const ofNode = kindsWithNode.find((kind) => step[kind] !== undefined)
+  if (ofNode) return actionKinds[ofNode].words.sentence(String(step[ofNode]))
   if (Array.isArray(partition))
     return l10n.t('The network is cut: {0}', partition.map((link) => link.join(' ↛ ')).join(', '))
   if (step.heal !== undefined) return l10n.t('The network heals')

@@ -1,6 +1,7 @@
 /** Marks on the lanes of nodes: deliveries, timers, inputs, crashes, restarts, and changes of state. */
 
-import { l10n } from '../../../../server/wire/text/l10n.js'
+import { actionKinds, type NameAbout } from '../../../../server/wire/actionKinds.js'
+import { actionName } from '../../../../server/wire/trace/actions.js'
 import type { NodeId, Trace, TraceAction } from '../../../../server/wire/trace/trace.js'
 import { fittingState, type Measure } from '../../textWidth.js'
 import type { ColourOf } from '../reading/colours.js'
@@ -10,7 +11,14 @@ import { actsOn } from '../reading/states.js'
 import { around, type Box } from './box.js'
 import { gutter, type Lanes, type Stretch } from './lanes.js'
 
-export type MarkKind = 'state' | 'delivery' | 'ignored' | 'timer' | 'input' | 'crash' | 'restart' | 'byzantine'
+export type MarkKind =
+  | 'state'
+  | 'delivery'
+  | 'ignored'
+  | 'timer'
+  | 'input'
+  | 'byzantine'
+  | (TraceAction['type'] & NameAbout<'node'>)
 
 export interface Mark {
   /** Number of the step. */
@@ -66,7 +74,7 @@ export function marksOf(
       const room = (isAlone ? Math.min(2, lanes.lanes.length) : 1) * lanes.spacing - 4 - icon - 12
       const name =
         action?.type === 'crash' && kind === 'crash'
-          ? l10n.t(action.leaves ? 'leaves' : 'crash')
+          ? actionKinds[actionName(action)].words.label()
           : stretch && names.get(stretch)
       // Omit the label "up" of a machine without states: the lane already shows that.
       const state = name && name !== 'up' && fittingState(name, Math.min(room, 200), measure)
@@ -98,13 +106,8 @@ function kindOf(action: TraceAction): MarkKind {
     // An actor's outcome, such as a settled promise, comes from outside the model, so draw it as an input.
     case 'timer':
       return action.isOutcome ? 'input' : 'timer'
-    case 'input':
-    case 'crash':
-    case 'restart':
-    case 'byzantine':
-      return action.type
     default:
-      return 'state'
+      return 'node' in action && action.type !== 'lose' ? action.type : 'state'
   }
 }
 

@@ -1,4 +1,6 @@
 /** What the diagram says beside a node: why it acted, and those of its changes that matter for the verdict. */
+
+import { actionTraits } from '../../../../server/wire/actionKinds.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
 import {
   changesText,
@@ -7,6 +9,7 @@ import {
   valueText,
   watcherChangesText,
 } from '../../../../server/wire/text/values.js'
+import { actionName } from '../../../../server/wire/trace/actions.js'
 import type {
   Change,
   Clocks,
@@ -75,12 +78,10 @@ function causeOf(action: TraceAction): string {
       return l10n.t(/^\d+$/.test(action.timer) ? 'timeout after {0} ms' : 'timer {0}', action.timer)
     case 'input':
       return eventText(action.event)
-    case 'restart':
-      return l10n.t(action.joins ? 'joins' : 'restarts')
     case 'byzantine':
       return l10n.t('byzantine')
     default:
-      return ''
+      return actionTraits(actionName(action)).words?.label() ?? ''
   }
 }
 

@@ -1,6 +1,8 @@
 /** Maps the steps of a trace to source locations. */
 import ts from 'typescript'
+import { actionTraits } from '../../../wire/actionKinds.js'
 import type { PlaceKind } from '../../../wire/editor/places.js'
+import { actionName } from '../../../wire/trace/actions.js'
 import type { JsonValue, NodeId, Trace } from '../../../wire/trace/trace.js'
 import type { Machine, StateNode } from '../machine.js'
 import type { DeclaredProtocol, DeclaredRole } from '../reading/declaredProtocol.js'
@@ -33,33 +35,18 @@ export function placesOfStep(
 
 /** Fault or setting that allows a step outside the nodes. */
 function surroundingsOf({ faults, settings }: DeclaredProtocol, trace: Trace, index: number): SteppedAt[] {
-  const fault = (name: string, key?: string): SteppedAt[] =>
-    faults
+  const { action } = trace.steps[index]
+  const { option } = actionTraits(actionName(action))
+  // A duplicate is shown at the transition that handles it.
+  if (!option || 'handled' in action) return []
+  const [group, name, key] = option
+  if (group === 'faults') {
+    return faults
       .filter((each) => each.name.name === name)
       .map((each) => ({ kind: 'fault', place: (key && keyIn(each.value, key)) || each.name }))
-  const setting = (name: string, key?: string): SteppedAt[] => {
-    const place = settings.get(name)
-    return place ? [{ kind: 'setting', place: (key && keyIn(place, key)) || place }] : []
   }
-  const { action } = trace.steps[index]
-  switch (action.type) {
-    case 'crash':
-      return action.leaves ? setting('membership', 'leave') : fault('crash')
-    case 'restart':
-      return action.joins ? setting('membership', 'join') : fault('crash', 'restart')
-    case 'partition':
-    case 'heal':
-      return fault('partition')
-    case 'byzantine':
-      return fault('byzantine')
-    case 'lose':
-      return setting('network', 'loss')
-    case 'tick':
-    case 'stabilise':
-      return setting('timing')
-    default:
-      return []
-  }
+  const place = settings.get(group)
+  return place ? [{ kind: 'setting', place: (name && keyIn(place, name)) || place }] : []
 }
 
 /** Source locations of a step in the machine of the acting node. */

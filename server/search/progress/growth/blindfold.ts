@@ -1,6 +1,6 @@
 import type { AnyActorScope, EventObject } from 'xstate'
-import type { CodePath, Model } from '../../../semantics/index.js'
-import { codePathOf, type LocalEvent } from './localEvents.js'
+import type { CodePath, LocalEvent, Model } from '../../../semantics/index.js'
+import { codePathOf } from './localEvents.js'
 
 export type AuthorFunction = (given: object, params: undefined) => unknown
 /** Argument of `assign`: a function for several keys, or an object with a value or a function for each. */

@@ -1,8 +1,7 @@
 /** Tests whether a step of a machine is the same for all larger values of some keys of its context. */
-import type { Model } from '../../../semantics/index.js'
+import type { LocalEvent, Model } from '../../../semantics/index.js'
 import { type Assignment, type AuthorFunction, dependent, MaskedStep, passes } from './blindfold.js'
 import { alwaysGrows } from './growingSource.js'
-import type { LocalEvent } from './localEvents.js'
 
 /**
  * Does the step do the same whatever the size of some keys is, apart from making them larger?

@@ -1,51 +1,15 @@
-/** The event with which a node takes a step, and the functions of the author that the step runs. */
+/** The functions of the author that a node's step runs. */
 
-import type { AnyStateMachine, EventObject } from 'xstate'
+import type { AnyStateMachine } from 'xstate'
 import {
-  ActionKind,
-  type CodedAction,
   type CodePath,
   CodePathRecorder,
-  indexIn,
+  type LocalEvent,
   type Model,
   type VectorPair,
 } from '../../../semantics/index.js'
 import type { Search } from '../../search.js'
 import { pairOf, pathTo } from '../../vectorPairs.js'
-
-/** The event of a local step, and its name for people. */
-export interface LocalEvent {
-  readonly node: number
-  readonly event: EventObject
-  /** Type of the message or input, or name of the timer. */
-  readonly name: string
-}
-
-/**
- * Event with which an action reaches a machine.
- *
- * @param locals local states before the action
- * @returns `undefined` if no machine takes part, or if it does not only get an event
- */
-export function localEventOf(model: Model, { kind, a, b }: CodedAction, locals: Int32Array): LocalEvent | undefined {
-  switch (kind) {
-    case ActionKind.deliver:
-    case ActionKind.duplicate: {
-      const { to, event } = model.envelopes.all[a]
-      return b < 0 ? undefined : { node: to, event, name: event.type }
-    }
-    case ActionKind.timer: {
-      const { event, name, to } = model.localStates.all[locals[a]].timers[indexIn(b)]
-      return to === undefined ? { node: a, event, name } : undefined
-    }
-    case ActionKind.input: {
-      const { event } = model.inputs[indexIn(b)]
-      return { node: a, event, name: event.type }
-    }
-    default:
-      return undefined
-  }
-}
 
 const known = new WeakMap<AnyStateMachine, CodePathRecorder>()
 

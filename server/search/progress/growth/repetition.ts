@@ -3,12 +3,12 @@
  * longer lists, or more messages. If no function reads these values, except to make them larger, the steps can be
  * repeated for ever (Karp, Miller, "Parallel program schemata", 1969).
  */
-import { ActionKind, type Model, pure, type VectorPair } from '../../../semantics/index.js'
+import { ActionKind, localEventOf, type Model, pure, type VectorPair } from '../../../semantics/index.js'
 import type { Growing } from '../../../wire/estimate.js'
 import type { Search } from '../../search.js'
 import { actionBetween, envelopesIn } from '../../vectorPairs.js'
 import { isIndependent } from './independence.js'
-import { localEventOf, statesUpTo } from './localEvents.js'
+import { statesUpTo } from './localEvents.js'
 
 /** Number of states at the end of each path that are compared with earlier states on it. */
 const mostCompared = 20

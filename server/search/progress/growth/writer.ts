@@ -1,9 +1,9 @@
 /** Finds the author's function that writes a key of the context. */
 
-import { pure } from '../../../semantics/index.js'
+import { localEventOf, pure } from '../../../semantics/index.js'
 import type { Search } from '../../search.js'
 import { actionBetween } from '../../vectorPairs.js'
-import { codePathOf, localEventOf, statesUpTo } from './localEvents.js'
+import { codePathOf, statesUpTo } from './localEvents.js'
 
 type AuthorFunction = (given: object) => unknown
 

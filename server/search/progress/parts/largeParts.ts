@@ -1,4 +1,4 @@
-import { type Model, slot } from '../../../semantics/index.js'
+import { faultBudgets, type Model, slot } from '../../../semantics/index.js'
 import type { Growing } from '../../../wire/estimate.js'
 import type { LargePart, LargeParts, Size } from '../../../wire/largeParts.js'
 import type { Search } from '../../search.js'
@@ -141,16 +141,6 @@ function mostInFlight({ mailboxes, envelopes }: Model): Map<string, number> {
   return most
 }
 
-const faults = {
-  crash: slot.crash,
-  loss: slot.loss,
-  duplication: slot.duplication,
-  partition: slot.partitions,
-  byzantine: slot.byzantine,
-  join: slot.join,
-  leave: slot.leave,
-} as const
-
 /** Budgets, with the factor that a budget smaller by one would save. */
 function budgetsIn(sample: StateSample): LargePart[] {
   const { model } = sample
@@ -163,7 +153,7 @@ function budgetsIn(sample: StateSample): LargePart[] {
     return [{ ...part, values, ...sample.ofThose(isLeft) }]
   }
   return [
-    ...Object.entries(faults).flatMap(([name, component]) => measured({ kind: 'fault', name }, component)),
+    ...faultBudgets.flatMap((budget) => measured({ kind: 'fault', name: budget.option[1] }, budget.slot)),
     ...model.inputs.flatMap(({ role, event }, index) =>
       measured({ kind: 'input', name: event.type, role }, slot.inputs + index),
     ),

@@ -1,11 +1,10 @@
 import type { AnyStateMachine } from 'xstate'
 import { propertiesOf } from '../../../properties/index.js'
-import { type Model, pure, Views } from '../../../semantics/index.js'
+import { type LocalEvent, localEventOf, type Model, pure, Views } from '../../../semantics/index.js'
 import { Random } from '../../random.js'
 import { watchedNode, withNodes } from '../../reductions/partialOrder/notedViews.js'
 import type { Search } from '../../search.js'
 import { type Assignment, type Hidden, isBlind, MaskedStep, passes, refuse } from '../growth/blindfold.js'
-import { type LocalEvent, localEventOf } from '../growth/localEvents.js'
 
 /** Number of states whose steps are run, and largest number of these steps. */
 const mostStates = 100

@@ -17,7 +17,14 @@
  * run is still possible after the invisible action, and decides the property, too. That action leads to a state that is
  * expanded later, and since the number of states is finite, this case cannot repeat for ever.
  */
-import { ActionKind, indexIn, type Model, type SuccessorSink, type Successors } from '../../../semantics/index.js'
+import {
+  ActionKind,
+  indexIn,
+  isAboutMessage,
+  type Model,
+  type SuccessorSink,
+  type Successors,
+} from '../../../semantics/index.js'
 import { SavesTooLittle } from '../refusal.js'
 import type { PersistentSet, PersistentSets } from './persistentSets.js'
 import type { Change } from './propertyReads.js'
@@ -188,7 +195,7 @@ export class AmpleSets {
       const mailbox = network[node]
       const isWanted = (kind: number, a: number, b: number) =>
         wanted.some((action) => {
-          if (kind > ActionKind.lose) {
+          if (!isAboutMessage(kind)) {
             const of =
               kind === ActionKind.timer ? localStates.all[local].timers[b].number : kind === ActionKind.input ? b : 0
             return action.kind === kind && action.of === of

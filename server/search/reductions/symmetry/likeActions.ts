@@ -4,7 +4,7 @@
  * enough. In the same way, of the messages to a node that differ only in the ids of such nodes, the message with the
  * first of them is enough.
  */
-import { ActionKind, actorOf, type Model } from '../../../semantics/index.js'
+import { ActionKind, actorOf, isAboutMessage, type Model } from '../../../semantics/index.js'
 import type { Renaming } from './renaming.js'
 import type { SymmetricNodes } from './symmetricNodes.js'
 
@@ -64,7 +64,7 @@ export class LikeActions {
    * @param a see `SuccessorSink`
    */
   isRepeated(kind: number, a: number): boolean {
-    if (kind > ActionKind.lose) return false
+    if (!isAboutMessage(kind)) return false
     const { to } = this.model.envelopes.all[a]
     let only = -1
     const support = this.renaming.envelopeSupport(a)

@@ -1,29 +1,19 @@
-import { ActionKind, type Model, mix, type Step } from '../../../semantics/index.js'
+import { ActionKind, kindsWith, type Model, mix, type Step } from '../../../semantics/index.js'
 import type { Random } from '../../random.js'
 import type { Candidate } from '../choice.js'
 
 /** *Causes*: timeouts, inputs and faults, which happen spontaneously. All other actions follow from them. */
-const causes = new Set<number>([
-  ActionKind.timer,
-  ActionKind.input,
-  ActionKind.duplicate,
-  ActionKind.lose,
-  ActionKind.crash,
-  ActionKind.partition,
-  ActionKind.byzantine,
-  ActionKind.join,
-  ActionKind.leave,
-])
+const isOfCause = kindsWith((traits) => traits.isCause)
 
-/** Is an action one of the {@link causes}? Timers of a timed model are not: leaving them out would stop time. */
+/** Is an action a cause? Timers of a timed model are not: leaving them out would stop time. */
 export const isCause = ({ clock }: Model, { kind }: Candidate): boolean =>
-  causes.has(kind) && !(kind === ActionKind.timer && clock)
+  isOfCause(kind) && !(kind === ActionKind.timer && clock)
 
 /** Does an action count against a budget of timeouts? Not a timer that only sends the next message of a step. */
 export const isTimeout = ({ clock }: Model, kind: number, step: Step | undefined): boolean =>
   kind === ActionKind.timer && !clock && step!.transitions.length > 0
 
-/** Range of the limit on the number of {@link causes} in one run. */
+/** Range of the limit on the number of causes in one run. */
 const causesOf = { least: 2, most: 8 }
 
 /**

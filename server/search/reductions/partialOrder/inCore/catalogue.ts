@@ -1,6 +1,6 @@
 /** Writes ample sets into the core's memory, and asks the core about states; see core/assembly/order. */
 
-import { ActionKind, type Model } from '../../../../semantics/index.js'
+import { ActionKind, isAboutNode, type Model } from '../../../../semantics/index.js'
 import { ContentIndex, word } from '../../../contentRuns/contentIndex.js'
 import { hashOf } from '../../../contentRuns/valueHashes.js'
 import type { Orbits } from '../../../core/coreJudging.js'
@@ -143,7 +143,7 @@ export class Catalogue extends ContentIndex {
     return set.actions.flatMap(({ node, action }) => {
       const { kind, of } = action
       const leading = node !== leader?.node || action !== leader.action ? any : leader.isLoss ? ActionKind.lose : kind
-      if (kind !== ActionKind.timer) return [node, kind, kind >= ActionKind.crash ? any : of, any, leading]
+      if (kind !== ActionKind.timer) return [node, kind, isAboutNode(kind) ? any : of, any, leading]
       return set.locals[node].flatMap((local) => {
         const index = this.model.localStates.all[local].timers.findIndex(({ number }) => number === of)
         return [node, kind, index, local, leading]

@@ -1,0 +1,60 @@
+/** Reads the actions of traces, and converts them to the notation of `replay`. */
+import type { NameAbout } from '../actionKinds.js'
+import type { JsonValue, NodeId, Trace, TraceAction, TraceMessage, TraceStep } from './trace.js'
+
+type Messages = ReadonlyMap<string, TraceMessage>
+
+/** Name of an action's kind. A trace stores a leave as a crash, and a join as a restart. */
+export function actionName<A extends TraceAction>(action: A): A['type'] | 'leave' | 'join' {
+  if ('leaves' in action && action.leaves) return 'leave'
+  return 'joins' in action && action.joins ? 'join' : action.type
+}
+
+/** The action in which something happens to a node as a whole; the inverse of {@link actionName}. */
+export function nodeAction(name: NameAbout<'node'>, node: NodeId): TraceAction {
+  if (name === 'leave') return { type: 'crash', node, leaves: true }
+  return name === 'join' ? { type: 'restart', node, joins: true } : { type: name, node }
+}
+
+const known = new WeakMap<Trace, Messages>()
+
+/** Messages of a trace by their ids. */
+export function messagesOf(trace: Trace): Messages {
+  const found =
+    known.get(trace) ??
+    new Map([trace.initial, ...trace.steps].flatMap(({ sent }) => sent.map((each) => [each.id, each])))
+  known.set(trace, found)
+  return found
+}
+
+/**
+ * The action of a step as a `RunStep` of the library, with its values as JSON.
+ *
+ * @param messages needed if the step takes a message from the network
+ * @param write returns what is written for an event. Default: all of it
+ */
+export function writtenStep(
+  { action, sent }: Pick<TraceStep, 'action' | 'sent'>,
+  messages?: Messages,
+  write = (event: JsonValue) => event,
+): { readonly [word: string]: JsonValue } {
+  if ('message' in action) {
+    const message = messages?.get(action.message)
+    if (!message) throw new Error(`The trace has a message ${action.message} that no step sent.`)
+    return { [action.type]: write(message.event), from: message.from, to: message.to }
+  }
+  switch (action.type) {
+    case 'timer':
+      return { timer: action.timer, at: action.node }
+    case 'input':
+      return { input: write(action.event), at: action.node }
+    case 'partition':
+      return { partition: action.blocked }
+    case 'byzantine':
+      return { byzantine: write(sent[0]?.event ?? ''), at: action.node, to: action.to }
+    case 'event':
+      return { at: action.node }
+    default:
+      return { [actionName(action)]: 'node' in action ? action.node : true }
+  }
+}
