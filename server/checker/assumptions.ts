@@ -1,7 +1,10 @@
-/** Assumptions of the declared model: the network, the timing, the faults and their budgets. */
-import { type Budget, choicesOf, idsByRole, type Protocol } from '../../protocols/model/index.js'
-import { budgetedTimers, clockOf, type Model, undeclaredDelays } from '../semantics/index.js'
+/** Collects the assumptions of a verdict: those of the declared model, and those that a search adds. */
+
+import { type Budget, choicesOf, idsByRole, nodesOf, type Protocol } from '../../protocols/model/index.js'
+import type { Search } from '../search/index.js'
+import { budgetedTimers, clockOf, type Model, substitutionsOf, undeclaredDelays } from '../semantics/index.js'
 import type { Assumption, AssumptionOf, ImpossibleFault } from '../wire/assumptions.js'
+import { clockStart } from '../wire/text/times.js'
 import { eventText } from '../wire/text/values.js'
 import { actorAssumptions } from './actors/assumptions.js'
 import { fairnessAssumptions } from './fairnessText.js'
@@ -32,6 +35,7 @@ export function assumptionsOf(
     yield ofTiming(protocol, can)
     yield* ofCrashes(protocol, can, several)
     yield ofPartitions(protocol, impossible)
+    yield* ofHeldMessages(protocol, impossible)
     yield* ofMembership(protocol, can)
     yield* ofOtherFaults(protocol, can)
     for (const fault of impossible) yield { kind: 'impossibleFault', ...fault }
@@ -44,6 +48,18 @@ export function assumptionsOf(
     yield* fairnessAssumptions(protocol)
   }
   return [...all()]
+}
+
+/** What a search has replaced, skipped or sampled. Its traces must have been made, because their steps count. */
+export function* searchAssumptions({ model, result, stepFacts, isRelative }: Search): Iterable<Assumption> {
+  // Leave out an unfinished level: which of its steps were computed depends on threads and workers.
+  const isAtDepthLimit = result.counts.cutByDepth > 0 && !result.endedInLevel
+  const { localSteps } = isAtDepthLimit ? stepFacts : result.counts
+  yield* substitutionsOf(model.nodes, isAtDepthLimit || result.endedInLevel ? localSteps : undefined)
+  const { twice } = model.localStates.runs
+  if (localSteps > twice) yield { kind: 'sampledReruns', after: twice }
+  if (model.clock?.timing.skew !== undefined && !isRelative) yield { kind: 'startDate', start: clockStart }
+  if (model.clock?.ways.isRounded || stepFacts.rounding) yield { kind: 'roundedTimes' }
 }
 
 /** Budgets of timers. In a timed model a budget also hides all that other timers would do later. */
@@ -62,10 +78,6 @@ function* ofNodes(protocol: Protocol): Iterable<Assumption> {
     if (count > 1) yield { kind: 'initialInputs', role, count }
   }
   if (protocol.initially) yield { kind: 'initially' }
-  for (const [role, { now, random }] of roles) {
-    if (now !== undefined) yield { kind: 'fixedDate', role, now }
-    if (random !== undefined) yield { kind: 'random', role, values: random }
-  }
 }
 
 function ofMessageFault(fault: 'loss' | 'duplicate', budget: Budget | undefined): Assumption {
@@ -103,6 +115,17 @@ function ofPartitions({ faults: { partition } }: Protocol, impossible: readonly 
   return partition?.max && shapes.length > 0
     ? { kind: 'partition', max: partition.max, nodes: partition.nodes, shapes }
     : { kind: 'noFault', fault: 'partition' }
+}
+
+/** Neither a crash nor a partition loses a message by itself, although both may in a real network. */
+function* ofHeldMessages(protocol: Protocol, impossible: readonly ImpossibleFault[]): Iterable<Assumption> {
+  if (nodesOf(protocol).length < 2) return
+  const { crash } = protocol.faults
+  const mayBeLost = protocol.network.loss === 'unbounded'
+  if (crash?.max && crash.restart !== false && !impossible.some(({ fault }) => fault === 'crash')) {
+    yield { kind: 'heldMessages', until: 'restart', mayBeLost }
+  }
+  if (ofPartitions(protocol, impossible).kind === 'partition') yield { kind: 'heldMessages', until: 'heal', mayBeLost }
 }
 
 function* ofMembership({ membership }: Protocol, can: Can): Iterable<Assumption> {

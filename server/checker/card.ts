@@ -4,7 +4,7 @@ import type { AnyStateMachine } from 'xstate'
 import { choicesOf, idsByRole, type Protocol } from '../../protocols/model/index.js'
 import { firstOutcome, LocalStepper, prepareMachine, pure } from '../semantics/index.js'
 import { outlineOf } from '../traces/index.js'
-import { assuming } from '../wire/assumptions.js'
+import { type Assumption, assuming } from '../wire/assumptions.js'
 import type { ProtocolCard } from '../wire/output.js'
 import { toJson } from '../wire/text/json.js'
 import { assumptionsOf } from './assumptions.js'
@@ -16,7 +16,7 @@ export function protocolCard(protocol: Protocol): ProtocolCard {
     type: 'protocol',
     version: 1,
     name: protocol.name,
-    ...assuming(assumptionsOf(protocol)),
+    ...assuming([...assumptionsOf(protocol), ...declaredSources(protocol)]),
     roles: Object.entries(protocol.nodes).map(([role, { machine, durable = [], input }]) => {
       const nodes = byRole[role]
       const own = { id: nodes[0], peers: nodes.slice(1), nodes: byRole }
@@ -26,5 +26,13 @@ export function protocolCard(protocol: Protocol): ProtocolCard {
       return { role, nodes, durable, machine: outlineOf(machine as AnyStateMachine), context: toJson(context) }
     }),
     properties: Object.entries(protocol.properties).map(([name, { kind }]) => ({ name, kind })),
+  }
+}
+
+/** A check lists `now` and `random` only if a step uses them. A card takes no steps. */
+function* declaredSources({ nodes }: Protocol): Iterable<Assumption> {
+  for (const [role, { now, random }] of Object.entries(nodes)) {
+    if (now !== undefined) yield { kind: 'fixedDate', role, now }
+    if (random !== undefined) yield { kind: 'random', role, values: random }
   }
 }

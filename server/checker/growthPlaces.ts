@@ -5,9 +5,10 @@ import type { Growing } from '../wire/estimate.js'
 import type { LargeParts } from '../wire/largeParts.js'
 
 export function growingWithPlace(search: Search, growing: Growing | undefined): Growing | undefined {
+  if (!growing?.site?.path) return growing
   // A path such as `log.entries` leads to a part of the key `log`.
-  const [, key, role] = /^([^.[]+).* of (.*)$/s.exec(growing?.of ?? '') ?? []
-  return growing && role ? { ...growing, ...placeIn(search, role, key) } : growing
+  const [key] = growing.site.path.split(/[.[]/)
+  return { ...growing, ...placeIn(search, growing.site.role, key) }
 }
 
 export function largeWithPlaces(search: Search, large: LargeParts | undefined): LargeParts | undefined {

@@ -16,7 +16,7 @@ import {
   secondsOf,
   unprepared,
 } from '../search/index.js'
-import { pure, substitutionsOf } from '../semantics/index.js'
+import { pure } from '../semantics/index.js'
 import { isMinimal, machinesOf, neverTrueConditions, traceOf } from '../traces/index.js'
 import { assuming, assumptionText } from '../wire/assumptions.js'
 import type { Growing } from '../wire/estimate.js'
@@ -35,7 +35,7 @@ import { gapsOf } from './actors/gaps.js'
 import { timerWarnings } from './actors/timerWarnings.js'
 import { actorWarnings } from './actors/warnings.js'
 import { withNextSteps } from './advice/nextSteps.js'
-import { assumptionsOf, timerAssumptions } from './assumptions.js'
+import { assumptionsOf, searchAssumptions, timerAssumptions } from './assumptions.js'
 import { exercisedBy } from './exercised.js'
 import { impossibleFaults } from './faults/declared.js'
 import { reasonsFrom } from './faults/searched.js'
@@ -115,7 +115,7 @@ export function reportOf(
     protocol: protocol.name,
     ...assuming([
       ...assumptionsOf(assumed, search.stepFacts.sendsSeveral, impossible, model.nodes),
-      ...substitutionsOf(model.nodes),
+      ...searchAssumptions(search),
     ]),
     ...(impossible.length > 0 && { impossibleFaults: impossible }),
     ...(warnings.length > 0 && { warnings }),

@@ -87,7 +87,7 @@ function endlessIn(
   if (!growing?.endless || !document || asExpected) return undefined
   const { line, column } = growing.at!
   const text = document.getText({ start: { line, character: 0 }, end: { line: line + 1, character: 0 } })
-  const [key = ''] = growing.of.split(/\W/)
+  const [key = ''] = (growing.site?.path || growing.of).split(/\W/)
   // `column` is in the function that writes the key, so search backwards for the key's name.
   const start = text.lastIndexOf(key, column)
   const from = start < 0 ? column : start

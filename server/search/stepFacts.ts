@@ -2,6 +2,7 @@ import { type Model, mayHit } from '../semantics/index.js'
 
 /** Facts about the steps of nodes that a search has taken, which its report mentions. */
 export interface StepFacts {
+  readonly localSteps: number
   /** Has a node that may crash sent several messages in one step? */
   readonly sendsSeveral: boolean
   /** Largest rounding of a timer; `undefined` if all moments are whole ticks. */
@@ -10,6 +11,7 @@ export interface StepFacts {
 
 /** Facts about all steps that a model has computed. */
 export const stepFactsOf = (model: Model): StepFacts => ({
+  localSteps: model.localStates.computed,
   sendsSeveral: sendsSeveral(model),
   rounding: model.clock?.rounded,
 })

@@ -7,28 +7,42 @@ type WithoutRole<Each> = Each extends { role: string } ? Omit<Each, 'role'> : ne
 type Substitution = WithoutRole<Assumption>
 
 export class Substitutions {
-  readonly #byKind = new Map<Substitution['kind'], Substitution>()
+  /** Returns the number of local steps that the node's model has computed so far. */
+  countSteps = (): number => 0
+  /** By kind and names. `after`: the number of steps that were computed before its first use. */
+  readonly #uses = new Map<string, { readonly used: Substitution; readonly after: number }>()
+  #isShown = false
 
-  /** Keeps one record of each kind, with the `names` of all. */
   note(used: Substitution): void {
-    const known = this.#byKind.get(used.kind)
-    if (!known) this.#byKind.set(used.kind, used)
-    else if ('names' in known && 'names' in used && used.names.some((name) => !known.names.includes(name))) {
-      this.#byKind.set(used.kind, { ...known, names: [...new Set([...known.names, ...used.names])].sort() })
+    const key = 'names' in used ? `${used.kind} ${used.names}` : used.kind
+    if (this.#isShown) this.#uses.set(key, { used, after: -1 })
+    else if (!this.#uses.has(key)) this.#uses.set(key, { used, after: this.countSteps() })
+  }
+
+  /** Runs a step of a trace. What it uses is reported, however late the search came to it. */
+  runShown<T>(step: () => T): T {
+    this.#isShown = true
+    try {
+      return step()
+    } finally {
+      this.#isShown = false
     }
   }
 
-  /** Sorted, so that the order of the search does not show. */
-  get all(): Substitution[] {
-    return [...this.#byKind.values()].sort((one, other) => (one.kind < other.kind ? -1 : 1))
+  usedIn(steps: number): Substitution[] {
+    return [...this.#uses.values()].filter(({ after }) => after < steps).map(({ used }) => used)
   }
 }
 
 type Nodes = readonly { readonly role: string; readonly stepper: { readonly substitutions: Substitutions } }[]
 
-/** The substitutions that the steps of these nodes have used so far, by role. */
-export function substitutionsOf(nodes: Nodes): Assumption[] {
-  const byRole = new Map(nodes.map(({ role }) => [role, new Substitutions()]))
-  for (const { role, stepper } of nodes) for (const used of stepper.substitutions.all) byRole.get(role)!.note(used)
-  return [...byRole].flatMap(([role, { all }]) => all.map((used) => ({ ...used, role })))
+/**
+ * The substitutions that these nodes have used, with repetitions. Sorted, so that the order of the search does not show.
+ *
+ * @param steps only so many of the first local steps count, besides those of traces
+ */
+export function substitutionsOf(nodes: Nodes, steps = Number.POSITIVE_INFINITY): Assumption[] {
+  return nodes
+    .flatMap(({ role, stepper }) => stepper.substitutions.usedIn(steps).map((used) => ({ ...used, role })))
+    .sort((one, other) => Number(one.kind > other.kind) - Number(one.kind < other.kind))
 }

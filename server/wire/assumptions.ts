@@ -1,5 +1,5 @@
 /** What a verdict assumes, as records, and the one table that words them. Plain JSON. */
-import { listed, percent, plural, pluralOf } from './text/amounts.js'
+import { listed, number, percent, plural, pluralOf } from './text/amounts.js'
 
 /** A fault that the protocol declares, but that can never happen. So no verdict says that the protocol survives it. */
 export interface ImpossibleFault {
@@ -55,6 +55,7 @@ export type Assumption =
   | { kind: 'noFault'; fault: 'loss' | 'duplicate' | 'crash' | 'partition' }
   | { kind: 'messageFault'; fault: 'loss' | 'duplicate'; max: number | 'unbounded' }
   | { kind: 'crash'; max: number; nodes?: readonly string[]; restart: boolean }
+  | { kind: 'heldMessages'; until: 'restart' | 'heal'; mayBeLost: boolean }
   | { kind: 'midStep' }
   | { kind: 'wholeSteps' }
   | { kind: 'durable'; role: string; keys: readonly string[] }
@@ -69,17 +70,24 @@ export type Assumption =
   | { kind: 'ids'; role: string }
   | { kind: 'random'; role: string; values: 'distinct' | readonly number[] }
   | { kind: 'fixedDate'; role: string; now: number }
+  | { kind: 'startDate'; start: number }
   | { kind: 'skippedActions'; role: string; names: string[] }
   | { kind: 'actorBodies'; role: string; names: string[]; behaviour: ActorBehaviour }
   | { kind: 'outsideParent'; role: string }
   | { kind: 'undeclaredDelay'; role: string; name: string }
   | { kind: 'childBound' }
   // How it searched.
+  | { kind: 'sampledReruns'; after: number }
+  | { kind: 'partialErrorSearch'; states: number }
+  | { kind: 'roundedTimes' }
+  | { kind: 'probedTick'; tick: number }
   | { kind: 'probedDate'; horizon?: number }
   | { kind: 'probedGrowth'; keys: readonly string[]; apart?: number }
   | { kind: 'finerTick'; tick: number }
   | { kind: 'ordersKept'; place?: string; tooMany?: boolean }
   | { kind: 'datesKept' }
+  // The setting of a run that no check has found, such as a simulated world.
+  | { kind: 'setting'; text: string }
 
 /** What stands in for the body of an actor. `timed`: its `takes` applies. */
 export type ActorBehaviour = { timed: boolean } & (
@@ -95,7 +103,9 @@ export type AssumptionOf<Kind extends Assumption['kind']> = Extract<Assumption, 
 interface Wording<Of> {
   text(assumption: Of): string
   /** The phrase in a one-line summary, if it is not `text`. `false` leaves out what restricts no run. */
-  brief?(assumption: Of): string | false
+  brief?(assumption: Of, all: readonly Assumption[]): string | false
+  /** True if only a search finds out that it applies. A report that rests on several searches needs those of all. */
+  readonly isFound?: true
 }
 
 /** In the order of a summary: the most surprising first, because the end of the line may be cut. */
@@ -109,15 +119,17 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   },
   childBound: { text: () => 'only states within the `max` of spawned actors' },
   actorBodies: {
+    isFound: true,
     text: ({ role, names, behaviour }) =>
-      `${names.length > 1 ? 'each of ' : ''}${quoted(names)} (${role}) ${behaviourText(behaviour)}${paceText(behaviour)}`,
+      `${names.length > 1 ? 'each of ' : ''}${quoted(names)} (${role}) ${behaviourText(behaviour)}${paceText(behaviour)} (its body is not run)`,
     brief: ({ names }) => (names.length > 1 ? 'bodies of actors not run' : `body of ${quoted(names)} not run`),
   },
   skippedActions: {
+    isFound: true,
     text: ({ role, names }) =>
       names.length > 1
-        ? `the actions ${quoted(names)} of ${role} are recorded and not run`
-        : `the action ${quoted(names)} of ${role} is recorded and not run`,
+        ? `the actions ${quoted(names)} of ${role} are recorded and not run (errors after their first effect are not seen)`
+        : `the action ${quoted(names)} of ${role} is recorded and not run (errors after its first effect are not seen)`,
     brief: ({ names }) => `${names.length > 1 ? 'actions' : quoted(names)} not run`,
   },
   undeclaredDelay: {
@@ -125,15 +137,38 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     brief: ({ name }) => `undeclared delay "${name}"`,
   },
   ids: {
+    isFound: true,
     text: ({ role }) => `crypto.randomUUID() in ${role} returns one fixed sequence of ids, so only one order is tried`,
     brief: () => 'ids in one order',
   },
   random: {
+    isFound: true,
     text: ({ role, values }) =>
       `Math.random() in ${role} returns ${values === 'distinct' ? 'one fixed sequence of distinct numbers' : values.join(' or ')}`,
     brief: () => 'fixed random numbers',
   },
-  fixedDate: { text: ({ role, now }) => `Date.now() in ${role} always returns ${now}`, brief: () => 'fixed date' },
+  fixedDate: {
+    isFound: true,
+    text: ({ role, now }) => `Date.now() in ${role} always returns ${now}`,
+    brief: () => 'fixed date',
+  },
+  startDate: {
+    isFound: true,
+    text: ({ start }) => `clocks start at ${new Date(start).toISOString()}`,
+    brief: () => 'fixed start date',
+  },
+  partialErrorSearch: {
+    text: ({ states }) =>
+      `no unhandled error beyond the first ${plural(states, 'state')} (declare \`noUnhandledError()\` to search all)`,
+    brief: ({ states }) => `no errors beyond ${plural(states, 'state')}`,
+  },
+  heldMessages: {
+    text: ({ until }) =>
+      until === 'restart'
+        ? 'messages to a crashed node wait for its restart (the crash loses none)'
+        : 'messages on a cut link wait until it heals (the partition loses none)',
+    brief: ({ until, mayBeLost }) => !mayBeLost && `${until === 'restart' ? 'crashes' : 'partitions'} lose no messages`,
+  },
   within: { text: () => 'only states within the declared bound', brief: () => 'bounded states' },
   initially: { text: () => 'only initial states that `initially` allows', brief: () => 'restricted initial states' },
   links: { text: linksText, brief: () => 'restricted links' },
@@ -148,12 +183,20 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     text: ({ nodes, types, max }) =>
       `byzantine: ${nodes.join(', ')} may send ${types.join(', ')} to anyone${max === undefined ? '' : `, at most ${plural(max, 'time')} in all`}`,
   },
-  noFault: { text: ({ fault }) => `no ${pluralOf(fault)}` },
+  noFault: {
+    text: ({ fault }) => `no ${pluralOf(fault)}`,
+    brief: (_, all) => (all.some(isFault) ? 'no other faults' : 'no faults'),
+  },
   fairness: {
     text: ({ level, actions }) => `${level === 'none' ? 'need not happen' : `${level}ly fair`}: ${actions.join(', ')}`,
     brief: ({ level }) => level !== 'none' && `${level} fairness`,
   },
   finerTick: { text: ({ tick }) => `also searched in ticks of ${tick} ms`, brief: ({ tick }) => `ticks of ${tick} ms` },
+  probedTick: {
+    isFound: true,
+    text: ({ tick }) => `ticks finer than ${tick} ms add nothing (probed, not proved)`,
+    brief: () => false,
+  },
   inputs: { text: inputsText },
   order: {
     text: ({ fifo }) => (fifo ? 'messages between two nodes stay in order' : 'messages may overtake each other'),
@@ -166,17 +209,20 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
       `${timing.partial ? `${untilStable} messages within` : 'delays ≤'} ${timing.delta} ms${clocksText(timing)}`,
   },
   probedDate: {
+    isFound: true,
     text: ({ horizon }) =>
       `the date makes no difference${horizon === undefined ? '' : `, nor does the age of times older than ${horizon} ms`} ${probed}`,
     brief: () => 'dates only probed',
   },
   probedGrowth: {
+    isFound: true,
     text: ({ keys, apart }) =>
       `the size of ${listed(keys)} makes no difference ${probed}${apart === undefined ? '' : `, but no two of them are more than ${apart} apart`}`,
   },
   initialInputs: { text: ({ role, count }) => `each ${role} starts with any of ${count} inputs` },
   midStep: { text: () => 'a crash may come in the middle of a step, before any of its messages' },
   wholeSteps: {
+    isFound: true,
     text: () => 'a crash comes between steps: a step sends all its messages or none',
     brief: () => 'crashes only between steps',
   },
@@ -202,6 +248,13 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   unhandledKept: { text: () => 'a message waits until its receiver handles it' },
   outsideParent: { text: ({ role }) => `the parent of ${role} is outside the protocol and never answers` },
   finiteRejections: { text: () => 'full queues do not reject messages for ever' },
+  sampledReruns: {
+    isFound: true,
+    text: ({ after }) =>
+      `machines keep no state outside their context (tested in the first ${number(after)} steps, and in a sample of the others)`,
+    brief: () => 'no hidden state',
+  },
+  setting: { text: ({ text }) => text },
   asynchronous: {
     text: () => 'asynchronous: a timer may fire and a message may arrive at any moment',
     brief: () => 'asynchronous',
@@ -209,6 +262,11 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   impossibleFault: {
     text: ({ fault, shape, reason }) =>
       `${faultNames[fault]}${shape ? ` (${shape})` : ''} is declared but can never happen (${reason})`,
+    brief: () => false,
+  },
+  roundedTimes: {
+    isFound: true,
+    text: () => 'times are rounded outward, which can only add runs',
     brief: () => false,
   },
   ordersKept: {
@@ -229,6 +287,22 @@ const wordingOf = ({ kind }: Assumption): Wording<Assumption> => wordings[kind]
 
 export const assumptionText = (assumption: Assumption): string => wordingOf(assumption).text(assumption)
 
+/** The assumptions in short, for one line: the nodes, then the most surprising. */
+export function briefTexts(assumed: readonly Assumption[]): string[] {
+  const ticks = assumed.flatMap((each) => ('tick' in each ? each.tick : []))
+  const shown: Assumption[] = assumed.filter(({ kind }) => kind !== 'finerTick')
+  if (ticks.length > 0) shown.push({ kind: 'finerTick', tick: Math.min(...ticks) })
+  const sorted = Object.keys(wordings).flatMap((kind) => shown.filter((each) => each.kind === kind))
+  const texts = sorted.map((each) => wordingOf(each).brief?.(each, assumed) ?? assumptionText(each))
+  return [...new Set(texts.filter((text) => text !== false))]
+}
+
+function isFault(assumption: Assumption): boolean {
+  if (assumption.kind === 'membership') return assumption.change === 'leave' && assumption.max > 0
+  if (assumption.kind === 'timing') return assumption.drift > 0 || assumption.faultyClocks !== undefined
+  return ['messageFault', 'crash', 'partition', 'byzantine'].includes(assumption.kind)
+}
+
 /** The two fields in which a report has its assumptions. */
 interface Assuming {
   readonly assumptions: readonly string[]
@@ -237,11 +311,26 @@ interface Assuming {
 
 /** The fields of a report for these records, without repetitions. Nothing else writes `assumptions`. */
 export function assuming(records: readonly Assumption[]): Required<Assuming> {
-  // The round trip also drops keys that are `undefined`, so a report equals its stored copy.
-  const distinct = new Set(records.map((record) => JSON.stringify(record)))
-  const assumed = [...distinct].map((json): Assumption => JSON.parse(json))
+  const joined = distinct(records).map((record, _, all) => withAllNames(record, all))
+  const assumed = distinct(joined)
   return { assumptions: assumed.map(assumptionText), assumed }
 }
+
+/** The round trip also drops keys that are `undefined`, so a report equals its stored copy. */
+const distinct = (records: readonly Assumption[]): Assumption[] =>
+  [...new Set(records.map((record) => JSON.stringify(record)))].map((json) => JSON.parse(json))
+
+/** A role has one record for all its skipped actions. */
+function withAllNames(record: Assumption, all: readonly Assumption[]): Assumption {
+  if (record.kind !== 'skippedActions') return record
+  const { kind, role } = record
+  const names = all.flatMap((other) => (other.kind === kind && other.role === role ? other.names : []))
+  return { kind, role, names: [...new Set(names)].sort() }
+}
+
+/** The assumptions that a search has found out, for another report that rests on this search. */
+export const foundAssumptions = ({ assumed = [] }: Assuming): Assumption[] =>
+  assumed.filter((each) => wordingOf(each).isFound)
 
 /** The report with more assumptions. */
 export const withAssumptions = <Report extends Assuming>(report: Report, more: readonly Assumption[]): Report => ({

@@ -4,6 +4,7 @@
 
 import { boundText, insideOnly, unreadText } from './largeParts.js'
 import type { SourcePosition } from './sourcePosition.js'
+import { storedGrowthSite } from './storedReports.js'
 import { capital, number, plural, rounded } from './text/amounts.js'
 
 /** A range of values, both ends included. */
@@ -54,11 +55,9 @@ export const endlessText = (growing: Growing): string =>
     .filter(Boolean)
     .join(' ')
 
-function nameOf({ of, unit }: Growing): string {
-  const [, key, role] = /^(.*) of (.*)$/s.exec(of) ?? []
-  return unit === 'messages'
-    ? `the number of messages to \`${of}\``
-    : `\`${key ?? of}\`${role ? ` of \`${role}\`` : ''}`
+function nameOf({ of, unit, site = storedGrowthSite(of) }: Growing): string {
+  if (unit === 'messages') return `the number of messages to \`${of}\``
+  return `${site.path && `\`${site.path}\` of `}\`${site.role}\``
 }
 
 /** Describes proven unbounded growth: "`count` of `server` grows by 1 with each `retry`". */
@@ -72,11 +71,15 @@ function endlessGrowth(growing: Growing): string {
 }
 
 /** Says how to bound a growing value, with an example; `undefined` if its kind is not known. */
-export function growthRemedyText({ of, unit, endless, isUnread }: Growing): string | undefined {
+export function growthRemedyText(growing: Growing): string | undefined {
+  const { of, unit, endless, isUnread, site = storedGrowthSite(of) } = growing
   if (isUnread) return unreadText('context')
-  const [, key, role] = /^([\w$]+) of ([\w$]+)$/.exec(of) ?? []
+  const { role, path } = site
+  const areIdentifiers = [role, path].every((name) => /^[\w$]+$/.test(name))
   const size = unit === 'value' ? 'value' : endless && unit === 'entries' ? 'length' : undefined
-  return role && size ? `Bound it, for example with ${boundText(role, key, size, 5)}. ${insideOnly}` : undefined
+  return areIdentifiers && size
+    ? `Bound it, for example with ${boundText(role, path, size, 5)}. ${insideOnly}`
+    : undefined
 }
 
 function unitOf(largest: number): [number, string] {
@@ -96,6 +99,8 @@ export interface Growing {
    * `broker`.
    */
   readonly of: string
+  /** The parts of `of`. `path` is empty for messages. Stored reports of earlier releases lack it. */
+  readonly site?: { readonly role: string; readonly path: string }
   readonly unit: 'value' | 'entries' | 'characters' | 'messages' | 'age'
   /** Largest size or value so far. */
   readonly largest: number

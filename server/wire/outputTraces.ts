@@ -2,6 +2,7 @@
  * The traces of a cell's output. Each comes with the report of a check, because everything that handles traces expects
  * one.
  */
+import { type Assumption, assuming } from './assumptions.js'
 import { coverageOfRuns } from './chart/chartCoverage.js'
 import type { DoubtReport } from './doubt/doubt.js'
 import { reportOfTrace } from './exploring/walkReport.js'
@@ -27,11 +28,11 @@ const tracesOf = {
     Object.entries(report.properties).flatMap(([property, { trace }]) => (trace ? [{ report, property, trace }] : [])),
   frontier: (report: FrontierReport) =>
     Object.values<FrontierProperty>(report.properties).flatMap(({ minimal }) =>
-      minimal.map(({ name, trace }) => reportedTrace(report, trace, `with ${name}`, [...report.assumptions, name])),
+      minimal.map(({ name, trace }) => reportedTrace(report, trace, `with ${name}`, [name])),
     ),
   doubt: (report: DoubtReport) =>
     [...report.bounds, ...report.faults].flatMap(({ name, trace }) =>
-      trace ? [reportedTrace(report, trace, `with ${name}`, [...report.assumptions, name])] : [],
+      trace ? [reportedTrace(report, trace, `with ${name}`, [name])] : [],
     ),
   simulation: (report: SimulationReport) => [
     ...Object.values<SimulatedProperty>(report.properties).flatMap(({ causes }) =>
@@ -67,9 +68,15 @@ function reportedTrace(
   of: DoubtReport | FrontierReport | SimulationReport,
   trace: Trace,
   note: string,
-  assumptions: readonly string[],
+  settings: readonly string[],
 ): ReportedTrace {
   const exercised = of.type === 'simulation' ? coverageOfRuns(of) : of.machines && { machines: of.machines }
-  const report = { ...reportOfTrace(of.protocol, trace), assumptions, ...exercised }
+  const setting = (text: string): Assumption => ({ kind: 'setting', text })
+  const shared = of.type === 'simulation' ? [] : (of.assumed ?? of.assumptions.map(setting))
+  const report = {
+    ...reportOfTrace(of.protocol, trace),
+    ...assuming([...shared, ...settings.map(setting)]),
+    ...exercised,
+  }
   return { report, property: trace.property, trace, note }
 }

@@ -1,6 +1,7 @@
 /** Draws a moment of a scene: the nodes in a circle, with their states, and the messages between them. */
 
 import type { Scene } from '../../../server/wire/simulation/scene.js'
+import { storedCutOff } from '../../../server/wire/storedReports.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { markOf } from '../plots/charts/markStyles.js'
 import { colourAt } from './colourAt.js'
@@ -23,7 +24,7 @@ export function Stage({ scene, moment, width }: Props) {
   const cut = new Set(
     moment.faults
       .filter(({ fault }) => fault === 'cut')
-      .flatMap(({ nodes, text }) => (/cut off$/.test(text) ? [text.split(' ')[0]] : nodes)),
+      .flatMap(({ cutOff, nodes, text }) => cutOff ?? storedCutOff(text, nodes)),
   )
   return (
     <svg

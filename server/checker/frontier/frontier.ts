@@ -5,6 +5,7 @@ import { validateOptions } from '../../../protocols/model/validation/validation.
 import { withImpliedProperty } from '../../properties/index.js'
 import { now } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
+import { type Assumption, foundAssumptions } from '../../wire/assumptions.js'
 import type { Budgets, FrontierReport } from '../../wire/frontier.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../../wire/report.js'
@@ -43,8 +44,7 @@ class Exploration {
   readonly #started = now()
   #checks = 0
   #distinct = 0
-  /** Has a node that may crash sent several messages in one step? */
-  #several = false
+  readonly #assumed: Assumption[] = []
   /** Has a check left out states beyond a bound on children? */
   #isBounded = false
   /** Faults that cannot happen with the largest budgets. */
@@ -90,7 +90,7 @@ class Exploration {
     const report = frontierReport(this.#box, this.#known, this.options, {
       checks: this.#checks,
       distinct: this.#distinct,
-      several: this.#several,
+      assumed: this.#assumed,
       isBounded: this.#isBounded,
       impossible: this.#impossible,
       seconds: this.#seconds,
@@ -136,7 +136,7 @@ class Exploration {
     this.#checks++
     this.#distinct += report.statistics.distinct
     this.#isBounded ||= report.statistics.bounds !== undefined
-    this.#several ||= report.assumed!.some(({ kind }) => kind === 'wholeSteps')
+    this.#assumed.push(...foundAssumptions(report))
     return report
   }
 

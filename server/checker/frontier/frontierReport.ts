@@ -23,8 +23,8 @@ import type { FrontierOptions } from './options.js'
 interface Made {
   readonly checks: number
   readonly distinct: number
-  /** Has a node that may crash sent several messages in one step? See `StepFacts.sendsSeveral`. */
-  readonly several: boolean
+  /** What the checks have replaced, skipped or sampled. */
+  readonly assumed: readonly Assumption[]
   /** Has a bound on children cut a search? */
   readonly isBounded: boolean
   readonly impossible: readonly ImpossibleFault[]
@@ -36,7 +36,7 @@ export function frontierReport(
   box: Box,
   known: ReadonlyMap<string, Known>,
   { expect = {} }: FrontierOptions,
-  { checks, distinct, several, isBounded, impossible, seconds, limits }: Made,
+  { checks, distinct, assumed, isBounded, impossible, seconds, limits }: Made,
 ): FrontierReport {
   const { protocol, points, upTo } = box
   const properties: Record<string, FrontierProperty> = {}
@@ -49,7 +49,8 @@ export function frontierReport(
     upTo,
     ...assuming([
       ...sharedAssumptions(box, impossible),
-      ...(several ? [{ kind: 'wholeSteps' } as const] : []),
+      ...assumptionsOf(box.at(points[points.length - 1])).filter(({ kind }) => kind === 'heldMessages'),
+      ...assumed,
       ...(isBounded ? [{ kind: 'childBound' } as const] : []),
     ]),
     asExpected: Object.values(properties).every((property) => property.asExpected),

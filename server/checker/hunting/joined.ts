@@ -1,4 +1,5 @@
 /** One report about the hunts of several threads. */
+import { foundAssumptions, withAssumptions } from '../../wire/assumptions.js'
 import { coveredText, type HuntMember, type HuntReport } from '../../wire/hunt.js'
 import type { CheckReport, ExercisedRole, PropertyReport, VacuityReport } from '../../wire/report.js'
 import { overall } from '../report.js'
@@ -30,7 +31,7 @@ export function joined(shown: CheckReport, all: readonly CheckReport[]): CheckRe
   const verdicts = Object.values(properties)
   const exercised = joinedRoles(all.flatMap(({ exercised }) => (exercised ? [exercised] : [])))
   return {
-    ...shown,
+    ...withAssumptions(shown, all.flatMap(foundAssumptions)),
     properties,
     verdict: overall(
       verdicts.map(({ verdict }) => verdict),

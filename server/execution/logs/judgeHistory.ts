@@ -1,9 +1,11 @@
 /** `judgeHistory`: judges the file of a Jepsen history, without a protocol. */
+
 import { basename } from 'node:path'
 import type { IsolationLevel } from '../../../protocols/model/index.js'
 import { violatedConsistency } from '../../conformance/index.js'
 import { canonicalText } from '../../exchange/histories/ednValues.js'
 import { failedOperationsOf, type Operation, operationsOf, type Violation, violationIn } from '../../history/index.js'
+import { assuming } from '../../wire/assumptions.js'
 import { type HistoryModel, historyModels, isolationLevels } from '../../wire/historyModels.js'
 import { type CheckReport, unknownVacuity, type Verdict } from '../../wire/report.js'
 import { number, plural } from '../../wire/text/amounts.js'
@@ -98,7 +100,8 @@ export async function judgeHistory(file: string, options: HistoryOptions): Promi
   const { expect: expected } = options
   const asExpected = verdict === (expected ?? 'holds')
   return {
-    ...{ type: 'check', version: 1, protocol: name, assumptions: [`the model ${options.model}`] },
+    ...{ type: 'check', version: 1, protocol: name },
+    ...assuming([{ kind: 'setting', text: `the model ${options.model}` }]),
     ...{ verdict, asExpected, text, limits: [], vacuity: unknownVacuity },
     properties: { [property]: { ...found, text, asExpected, ...(expected && { expected }) } },
     statistics: {

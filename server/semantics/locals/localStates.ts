@@ -72,6 +72,7 @@ export class LocalStates {
     this.readsClocks = earlier?.readsClocks ?? false
     this.nodes = earlier ? movedTo(values, earlier.nodes) : prepareNodes(protocol, coverage, values)
     this.runs = new DoubleRuns(values, envelopes, protocol.network.order === 'fifo', earlier?.computed)
+    for (const { stepper } of this.nodes) stepper.substitutions.countSteps = () => this.computed
     this.table = new LocalStateTable(this.nodes, values, coverage, clock)
     this.#maker = new StepMaker(this.table, envelopes, observations, this.runs)
     this.all = this.table.all
@@ -369,7 +370,10 @@ export class LocalStates {
           : 'timer' in cause
             ? this.#maker.fire(local, cause.timer)
             : this.#maker.give(local, this.inputs[cause.input].event)
-    const again = this.runs.once(() => new Tape(pickerOf(), [...(step.choices ?? [])]).play(run))
+    const { substitutions } = this.nodes[this.all[local].node].stepper
+    const again = this.runs.once(() =>
+      new Tape(pickerOf(), [...(step.choices ?? [])]).play(() => substitutions.runShown(run)),
+    )
     this.runs.compare(step, again, () => this.#maker.where(this.all[local].node, local, 'in the replay'))
   }
 

@@ -66,6 +66,10 @@ export class Monitor implements Observer {
     return saidByMonitor(snapshot) ?? `In the last state the monitor is in ${place}, which is tagged violation.`
   }
 
+  hasOwnText(state: number): boolean {
+    return saidByMonitor(this.#states[state].snapshot) !== undefined
+  }
+
   pending(state: number): boolean {
     return this.#states[state].snapshot.hasTag(monitorTags.pending)
   }

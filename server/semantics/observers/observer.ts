@@ -54,6 +54,8 @@ export interface Observer {
    * and the property requires that these steps eventually stop. Default: 0.
    */
   mistake?(state: number): number
+  /** Has the author written the sentence about the violation in this state? */
+  hasOwnText?(state: number): boolean
   /** The state as a trace shows it, in plain values. Default: a trace does not show it. */
   shown?(state: number): { readonly value: unknown; readonly context: unknown }
   /** Contents of the state as plain values, which may contain ids. Equal states have equal contents, others do not. */

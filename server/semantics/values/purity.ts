@@ -31,7 +31,7 @@ const onlyNodes = 'only the machine of a node may use it, in a check or a simula
 /** The role's `now` option if it has one, otherwise the time on the node's clock. */
 function now(what = 'The current time (Date)'): number {
   const sources = currentSources()
-  const declared = sources?.options.now
+  const declared = sources?.now()
   if (declared !== undefined) return declared
   if (hasClock()) return nodeClock()
   const instead = `if it only stores times, write \`now: 0\` beside it. If it compares them, ${withoutClocks}`

@@ -35,9 +35,17 @@ export class Sources {
     return this.names.next(this.#prefix)
   }
 
+  /** Like `Date.now()`; `undefined` if the role does not say what that returns. */
+  now(): number | undefined {
+    const { now } = this.options
+    if (now !== undefined) this.substitutions.note({ kind: 'fixedDate', now })
+    return now
+  }
+
   /** Like `Math.random()`; `undefined` if the role does not say what that returns. */
   random(): number | undefined {
     const { random } = this.options
+    if (random) this.substitutions.note({ kind: 'random', values: random })
     if (random !== 'distinct') return random && (random.length === 1 ? random[0] : choose(random))
     // Registering a prefix makes the node store its counters in its state.
     this.names.prefixes.add('$random')

@@ -88,12 +88,14 @@ export function enough(trace: Trace, isTimed: boolean): ShorterRun {
   if (isTimed) return { found: 'shorter', text: `The checker found a shorter run: ${steps}.`, trace }
   const types = new Set(trace.steps.map(({ action }) => action.type))
   const free = [
-    ...(types.has('timer') ? ['timers fire'] : []),
-    ...(types.has('deliver') || types.has('duplicate') ? ['messages arrive'] : []),
-    ...(types.has('input') ? ['inputs come'] : []),
-    ...(types.has('crash') || types.has('restart') ? ['nodes crash and restart'] : []),
+    ...(types.has('timer') ? [['timers', 'fire']] : []),
+    ...(types.has('deliver') || types.has('duplicate') ? [['messages', 'arrive']] : []),
+    ...(types.has('input') ? [['inputs', 'come']] : []),
+    ...(types.has('crash') || types.has('restart') ? [['nodes', 'crash and restart']] : []),
   ]
-  const text = `If ${listed(free.length > 0 ? free : ['things happen']).replace(' ', ' could ')} at any moment, ${steps} would be enough.`
+  const [[subject, verb] = ['things', 'happen'], ...others] = free
+  const clauses = [`${subject} could ${verb}`, ...others.map((words) => words.join(' '))]
+  const text = `If ${listed(clauses)} at any moment, ${steps} would be enough.`
   return { found: 'shorter', text, trace }
 }
 

@@ -143,7 +143,8 @@ export class Faults {
   #cut(fault: FaultOf<'cut'>): void {
     const { id, links } = fault
     this.run.traffic.links.cut(id, this.#pairs(links), this.run.now)
-    this.#begin(id, 'cut', linksText(links), endsOf(links))
+    const alone = isolatedBy(links)
+    this.#begin(id, 'cut', linksText(links), endsOf(links), alone ? [alone] : endsOf(links))
     this.#note(fault)
     this.run.relink()
   }
@@ -231,10 +232,10 @@ export class Faults {
     if (band?.fault === 'poison') this.#recordChange(band.nodes[0], `${band.text} is over`)
   }
 
-  #begin(key: string, fault: string, text: string, nodes: readonly string[]): void {
+  #begin(key: string, fault: string, text: string, nodes: readonly string[], cutOff?: readonly string[]): void {
     this.#finish(key)
     const from = toMillis(this.run.now)
-    this.#open.set(key, { fault, text, nodes, from, to: from })
+    this.#open.set(key, { fault, text, nodes, ...(cutOff && { cutOff }), from, to: from })
     this.run.film?.around('the first fault')
   }
 
@@ -267,10 +268,14 @@ export class Faults {
 
 const endsOf = (links: readonly Link[]): string[] => [...new Set(links.flat())]
 
+/** The node that more than two links have in common. */
+const isolatedBy = (links: readonly Link[]): string | undefined =>
+  links.length > 2 ? endsOf(links).find((end) => links.every((link) => link.includes(end))) : undefined
+
 /** Describes up to two links one by one; more links by the node that they have in common, or by their ends. */
 function linksText(links: readonly Link[]): string {
   if (links.length === 0) return 'no link'
   if (links.length <= 2) return links.map(([from, to]) => `${from} ↛ ${to}`).join(', ')
-  const alone = endsOf(links).find((end) => links.every((link) => link.includes(end)))
+  const alone = isolatedBy(links)
   return alone ? `${alone} is cut off` : `links between ${endsOf(links).join(', ')}`
 }

@@ -24,7 +24,8 @@ export function monitorText({ trace, replayed, last }: Story): string | undefine
     return `${cause ? `${cause}, and from then on ` : ''}the monitor waits for ever in ${places[last]}`
   }
   const cause = emitted(entered)
-  if (!cause || !trace.text.includes('tagged violation')) return undefined
+  const end = monitors[last]
+  if (!cause || !end?.observer.violation(end.state) || end.observer.hasOwnText?.(end.state)) return undefined
   const earlier = emitted(movedBefore(entered))
   const move = `takes the monitor from ${places[entered - 1]} to ${places[last]}`
   return earlier ? `${earlier}, and then ${cause}, which ${move}` : `${cause}, which ${move}`

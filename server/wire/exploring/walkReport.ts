@@ -41,6 +41,7 @@ export function reportOfTrace(protocol: string, trace: Trace, distinct = 0): Che
     version: 1,
     protocol,
     assumptions: [],
+    assumed: [],
     verdict,
     asExpected: true,
     properties: { [property]: { kind: 'run', verdict, text, trace, asExpected: true } },

@@ -13,6 +13,8 @@ export interface FaultBand extends Span {
   /** Description: "server1 is down", "server1 ↛ server2". */
   readonly text: string
   readonly nodes: readonly string[]
+  /** For a `cut`: the one node that it isolates, or else all of `nodes`. */
+  readonly cutOff?: readonly string[]
 }
 
 /** A period that a node spent in one state, drawn in the lane of the node. */

@@ -1,6 +1,8 @@
 /** Texts of steps in the language of the editor. Traces hold them in English, so that files are the same everywhere. */
+
 import { l10n } from '../text/l10n.js'
 import { type StepDetails, stepText } from '../text/steps.js'
+import { stateText } from '../text/values.js'
 import { messagesOf, writtenStep } from './actions.js'
 import type { Trace, TraceStep } from './trace.js'
 
@@ -13,13 +15,21 @@ export function happeningText(trace: Trace, step: TraceStep): string {
   const { action } = step
   const messages = messagesOf(trace)
   if (action.type === 'event' || ('message' in action && !messages.has(action.message))) return step.text
-  const write = () => stepText(writtenStep(step, messages), detailsOf(step))
+  const write = () => stepText(writtenStep(step, messages), detailsOf(trace, step))
   const english = l10n.within({}, write)
   return step.text.startsWith(english) ? write() + step.text.slice(english.length) : step.text
 }
 
-function detailsOf({ action, text }: TraceStep): StepDetails {
+function detailsOf(trace: Trace, step: TraceStep): StepDetails {
+  const { action } = step
   if (action.type === 'tick' || (action.type === 'timer' && action.isOutcome)) return action
-  const state = action.type === 'timer' ? / fires in (.+)$/s.exec(text)?.[1] : undefined
-  return { isIgnored: 'handled' in action && !action.handled, ...(state !== undefined && { state }) }
+  if (action.type === 'timer') return { state: stateBefore(trace, step, action.node) }
+  return { isIgnored: 'handled' in action && !action.handled }
+}
+
+function stateBefore({ initial, steps }: Trace, step: TraceStep, node: string): string {
+  const index = steps.indexOf(step)
+  let changed = (index < 0 ? steps.length : index) - 1
+  while (changed >= 0 && !steps[changed].nodes[node]) changed--
+  return stateText((steps[changed] ?? initial).nodes[node]?.value)
 }

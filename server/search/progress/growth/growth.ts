@@ -61,7 +61,7 @@ class Place {
   /** All sizes that were seen here and in the parts. */
   *all(): Iterable<Growing & Sizes> {
     const of = this.path ? `${this.path} of ${this.role}` : this.role
-    for (const [unit, sizes] of this.#sizes) yield { of, unit, ...sizes }
+    for (const [unit, sizes] of this.#sizes) yield { of, site: { role: this.role, path: this.path }, unit, ...sizes }
     for (const part of this.#parts.values()) yield* part.all()
   }
 }
@@ -108,7 +108,7 @@ export class Growth {
       .filter(({ records, lastRecord }) => records >= fewestRecords && this.#rounds - lastRecord < mostQuietRounds)
     const isMessages = ({ unit }: Growing) => Number(unit === 'messages')
     const [most] = growing.sort((a, b) => isMessages(a) - isMessages(b) || b.records - a.records)
-    return most && { of: most.of, unit: most.unit, largest: most.largest }
+    return most && { of: most.of, site: most.site, unit: most.unit, largest: most.largest }
   }
 
   /** The root of the size statistics for a node's role, which covers its contexts and its mailboxes. */

@@ -123,7 +123,8 @@ function repeated(past: PastStates, from: number, to: number, { keys, mailbox }:
       const by = growthOf(past, at, node, key)
       const largest = sizeOf(contextAt(past, to, node)[key])
       const unit = typeof contextAt(past, to, node)[key] === 'number' ? 'value' : 'entries'
-      found ??= { of: `${key} of ${model.nodes[node].role}`, unit, largest, endless: { by, with: event.name } }
+      const { role } = model.nodes[node]
+      found ??= { of: `${key} of ${role}`, site: { role, path: key }, unit, largest, endless: { by, with: event.name } }
     }
   }
   return mailbox === undefined ? found : moreMessages(past, from, to, mailbox)

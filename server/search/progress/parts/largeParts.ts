@@ -39,7 +39,7 @@ export function largePartsOf(search: Search, growing: Growing | undefined, isQui
   const isGrowing = ({ kind, name, role }: Candidate['part']) =>
     kind === 'messages'
       ? growing?.unit === 'messages'
-      : growing?.of.replace(/[.[].* of /, ' of ') === `${name} of ${role}`
+      : growing?.site?.role === role && growing?.site?.path.split(/[.[]/)[0] === name
   const byFactor = (a: LargePart, b: LargePart) => b.factor - a.factor
   const isSmall = model.localStates.all.length + model.mailboxes.size <= mostGrouped
   const readers = new Readers(search)

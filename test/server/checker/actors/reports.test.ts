@@ -104,8 +104,8 @@ const ofActors = (phrases: readonly string[]) => phrases.filter((phrase) => /\(s
 
 test('the report says what it assumes of actors', async () => {
   const usual = [
-    'each of "price" and "stock" (shop) resolves with undefined or rejects with an Error and never hangs',
-    '"socket" (shop) sends nothing',
+    'each of "price" and "stock" (shop) resolves with undefined or rejects with an Error and never hangs (its body is not run)',
+    '"socket" (shop) sends nothing (its body is not run)',
     'the parent of shop is outside the protocol and never answers',
   ]
   assert.deepEqual(ofActors((await check(shopWith({}))).assumptions), usual)
@@ -115,8 +115,8 @@ test('the report says what it assumes of actors', async () => {
     socket: { sends: [{ type: 'closed' }], max: 1 },
   }
   assert.deepEqual(ofActors((await check(shopWith(declared))).assumptions).slice(0, 2), [
-    '"price" (shop) resolves as declared or hangs',
-    '"socket" (shop) sends at most 1 declared event',
+    '"price" (shop) resolves as declared or hangs (its body is not run)',
+    '"socket" (shop) sends at most 1 declared event (its body is not run)',
   ])
 })
 

@@ -80,6 +80,7 @@ export function resultOf({ statistics, large: _, estimate: __, growing: ___, lim
     ...result,
     // Of several lines that read an order, each partition may meet another one first.
     assumptions: report.assumptions.map((text) => text.replace(/(?<=reads this order) \(.*/, '')),
+    assumed: report.assumed?.map((each) => (each.kind === 'ordersKept' ? { kind: each.kind } : each)),
     limits: limits.map(({ limit, value, cut }) => ({ limit, value, cut })),
     // Only a single machine sees all results of guards.
     vacuity: { ...report.vacuity, neverFalse: undefined },

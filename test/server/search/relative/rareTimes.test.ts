@@ -62,7 +62,7 @@ async function isNoticed(protocol: Protocol): Promise<void> {
   const { properties, assumptions } = await check(protocol, { states: 100 })
   const [{ verdict }] = Object.values(properties)
   assert.notEqual(verdict, 'holds')
-  assert.match(assumptions.at(-1) ?? '', /^states also differ in the time since the start/)
+  assert.match(assumptions.join('\n'), /^states also differ in the time since the start/m)
 }
 
 const rules: { [name: string]: Rule } = {
@@ -85,7 +85,7 @@ test('a machine that adds, subtracts and compares times has no such rule', async
   const { properties, statistics, assumptions } = await check(waiting(rule))
   assert.equal(properties['it waits for ever'].verdict, 'holds')
   assert.ok(statistics.complete)
-  assert.match(assumptions.at(-1) ?? '', /^the date makes no difference, nor does the age of times older than 50 ms/)
+  assert.match(assumptions.join('\n'), /^the date makes no difference, nor does the age of times older than 50 ms/m)
 })
 
 const idle = waiting(() => false)

@@ -1,7 +1,9 @@
 /** Protocols with one node that runs an action on its input. */
+
 import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import { protocol, type Role } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
+import type { CheckReport } from '../../../../server/wire/report.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: the actions of these tests get all kinds of contexts
 export type Any = any
@@ -32,7 +34,5 @@ export const checked = (machine: AnyStateMachine, role: Partial<Role> = {}) =>
     { threads: 1 },
   )
 
-export const skippedBy = ({ assumptions }: { readonly assumptions: readonly string[] }): string[] =>
-  assumptions
-    .filter((each) => each.endsWith('not run'))
-    .flatMap((each) => [...each.matchAll(/"(.*?)"/g)].map(([, name]) => name))
+export const skippedBy = ({ assumed }: Pick<CheckReport, 'assumed'>): string[] =>
+  assumed!.flatMap((each) => (each.kind === 'skippedActions' ? each.names : []))

@@ -67,7 +67,11 @@ const violatedIn = ({ properties }: { properties: Record<string, { verdict: stri
 test('only monitors that ask for a skipped action get it', async () => {
   const report = await check(shop(1))
   assert.deepEqual(violatedIn(report), ['effects'])
-  assert.ok(report.assumptions.includes('the actions "charge" and "respond" of till are recorded and not run'))
+  assert.ok(
+    report.assumptions.includes(
+      'the actions "charge" and "respond" of till are recorded and not run (errors after their first effect are not seen)',
+    ),
+  )
   assert.deepEqual(violatedIn(await check(shop(2))), ['charge', 'effects', 'emitted'])
   assert.deepEqual(charged, [])
 })

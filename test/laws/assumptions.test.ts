@@ -1,0 +1,173 @@
+/** Law 8: whatever a check replaces, skips or samples is in its report. And law 2 for these records. */
+import assert from 'node:assert/strict'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { assign, createMachine, fromCallback, fromPromise } from 'xstate'
+import { type Protocol, ProtocolError, protocol, send, synchronous } from '../../protocols/model/index.js'
+import { check, frontier } from '../../server/checker/index.js'
+import { pure } from '../../server/semantics/index.js'
+import { type Assumption, assumptionText } from '../../server/wire/assumptions.js'
+import { longTest, test } from '../effort.js'
+import { NearMachines } from '../server/checker/cluster/nearMachines.js'
+
+/** A node that enters the state `busy` on its only input. */
+const entering = (busy: object, role: object = {}): Protocol =>
+  protocol({
+    name: 'Entering',
+    nodes: {
+      p: { machine: createMachine({ initial: 'idle', states: { idle: { on: { go: 'busy' } }, busy } }), ...role },
+    },
+    inputs: { p: [{ event: { type: 'go' }, max: 1 }] },
+  }) as unknown as Protocol
+
+const storing = (value: () => unknown) => ({ entry: assign({ value: () => String(value()) }) })
+const sources = { now: 0, random: [0.5] }
+const upload = () => fetch('data:,')
+
+const kindsOf = ({ assumed }: { assumed?: readonly Assumption[] }) => assumed!.map(({ kind }) => kind)
+
+/** Kinds of the records that the report has beyond those of a machine that does nothing. */
+async function addedKinds(model: Protocol): Promise<string[]> {
+  const usual = kindsOf(await check(entering({})))
+  const report = await check(model)
+  assert.deepEqual(report.assumptions, report.assumed!.map(assumptionText))
+  return kindsOf(report).filter((kind) => !usual.includes(kind))
+}
+
+test('each built-in function that a check replaces is refused or recorded', async () => {
+  // Find the replacements by comparison, so that a new one is tested, too.
+  const own = (owner: object, key: string): unknown => Object.getOwnPropertyDescriptor(owner, key)?.value
+  const replaced = [globalThis, Math, crypto, performance, process].flatMap((owner) =>
+    pure(() => Object.getOwnPropertyNames(owner).map((key) => ({ owner, key, value: own(owner, key) }))).filter(
+      ({ key, value }) => typeof value === 'function' && value !== own(owner, key),
+    ),
+  )
+  const recorded: Record<string, string[]> = {}
+  for (const { owner, key } of replaced) {
+    const call = storing(() => Reflect.get(owner, key)(new Uint8Array(1)))
+    try {
+      recorded[key] = await addedKinds(entering(call, sources))
+    } catch (error) {
+      assert.ok(error instanceof ProtocolError && /not allowed/.test(error.message), `${key}: ${error}`)
+    }
+  }
+  assert.deepEqual(recorded, {
+    Date: ['fixedDate'],
+    now: ['fixedDate'],
+    random: ['random'],
+    getRandomValues: ['random'],
+    randomUUID: ['ids'],
+  })
+})
+
+test('code of a machine either runs or is recorded', async () => {
+  let hasRun = false
+  const body = () => {
+    hasRun = true
+  }
+  const cases: [object, object?][] = [
+    [{ entry: body }],
+    [{ entry: body }, { runs: ['body'] }],
+    [{ entry: body }, { effects: { body: null } }],
+    [{ entry: 'unimplemented' }],
+    [storing(body)],
+    [{ invoke: { src: fromPromise(async () => body()), onError: 'idle' } }],
+    [{ invoke: { src: fromCallback(body) } }],
+    [{ invoke: { src: createMachine({ entry: body }) } }],
+    [{ invoke: { src: createMachine({ invoke: { src: fromCallback(body) } }) } }],
+  ]
+  for (const [index, [state, role]] of cases.entries()) {
+    hasRun = false
+    const kinds = await addedKinds(entering(state, role))
+    assert.equal(kinds.length, hasRun ? 0 : 1, `case ${index}: ${kinds}`)
+  }
+})
+
+test('what no step uses is not recorded', async () => {
+  assert.deepEqual(await addedKinds(entering({ on: { never: { actions: upload } } }, sources)), [])
+})
+
+test('a message that outlasts a crash or a partition is recorded', async () => {
+  const pair = entering({ entry: send('p2', { type: 'hello' }) }, { count: 2 })
+  assert.deepEqual(await addedKinds(pair.with({ faults: { crash: { max: 1 } } })), ['crash', 'heldMessages'])
+  assert.deepEqual(await addedKinds(pair.with({ faults: { crash: { max: 1, restart: false } } })), ['crash'])
+  assert.deepEqual(await addedKinds(pair.with({ faults: { partition: { max: 1 } } })), ['partition', 'heldMessages'])
+})
+
+test('a date that is probed or fixed is recorded', async () => {
+  const timing = synchronous({ delta: 10, skew: 0, horizon: 20 })
+  const kindsWith = async (value: () => number) =>
+    kindsOf(await check(entering({ entry: assign({ value }) }).with({ timing }), { depth: 8 }))
+  assert.ok((await kindsWith(() => Date.now())).includes('probedDate'))
+  assert.ok((await kindsWith(() => Date.now() % 7)).includes('startDate'))
+})
+
+test('a frontier has the records of its checks', async () => {
+  const model = entering({ entry: upload }, { count: 2 }).with({
+    properties: ({ always }) => ({ quiet: always(({ messages }) => messages.length === 0) }),
+  })
+  const kinds = kindsOf(await frontier(model, { upTo: { crash: 1 } }))
+  assert.ok(kinds.includes('skippedActions') && kinds.includes('heldMessages'), kinds.join())
+})
+
+test('a search that ends early records what its trace uses, whichever steps came first', async () => {
+  const machine = createMachine({
+    initial: 'idle',
+    states: { idle: { on: { go: 'bad', stray: 'aside' } }, bad: { entry: upload }, aside: storing(() => Date.now()) },
+  })
+  const model = protocol({
+    name: 'Early',
+    nodes: { p: { machine, now: 0 } },
+    inputs: { p: ['stray', 'go'].map((type) => ({ event: { type }, max: 1 })) },
+    properties: ({ always }) => ({ good: always(({ p: [one] }) => !one.matches('bad')) }),
+  })
+  const kinds = kindsOf(await check(model))
+  assert.deepEqual([kinds.includes('skippedActions'), kinds.includes('fixedDate')], [true, false])
+})
+
+/** Counters that use every source in their first step only, which a resumed search has long left behind. */
+function counting(count: number, max: number): Protocol {
+  const draw = storing(() => crypto.randomUUID().length + Math.random() + Date.now())
+  const machine = createMachine({
+    context: { sum: 0 },
+    initial: 'idle',
+    states: {
+      idle: { on: { go: { target: 'busy', actions: [draw.entry as never, upload] } } },
+      busy: { on: { go: { actions: assign({ sum: ({ context }) => Math.min(max, context.sum + 1) }) } } },
+    },
+  })
+  return protocol({
+    name: 'Counting',
+    nodes: { p: { machine, count, ...sources } },
+    inputs: { p: [{ event: { type: 'go' }, max: 'unbounded' }] },
+  }) as unknown as Protocol
+}
+
+longTest('steps that run twice only in a sample are recorded', async () => {
+  assert.ok((await addedKinds(counting(1, 21_000))).includes('sampledReruns'))
+})
+
+longTest('the records are the same with threads, on a cluster and after a checkpoint', async (context) => {
+  const folder = mkdtempSync(join(tmpdir(), 'assumptions-'))
+  const machines = new NearMachines()
+  context.after(() => {
+    rmSync(folder, { recursive: true })
+    machines.remove()
+  })
+  const model = counting(6, 8)
+  const options = { threads: 1, reductions: 'none' } as const
+  const { assumed } = await check(model, options)
+  assert.deepEqual(kindsOf({ assumed }).slice(-4), ['fixedDate', 'ids', 'random', 'skippedActions'])
+  assert.deepEqual((await check(model, { ...options, threads: 2 })).assumed, assumed)
+
+  const checkpoint = join(folder, 'checkpoint')
+  await check(model, { ...options, checkpoint, seconds: 0.02 })
+  assert.ok(existsSync(checkpoint))
+  assert.deepEqual((await check(model, { ...options, checkpoint })).assumed, assumed)
+
+  const small = counting(2, 3)
+  for (const limits of [{}, { depth: 1 }, { depth: 2 }]) {
+    assert.deepEqual((await machines.check(small, limits)).assumed, (await check(small, limits)).assumed)
+  }
+})
