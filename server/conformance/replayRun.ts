@@ -13,8 +13,12 @@ import {
 import { withImpliedProperty } from '../properties/index.js'
 import {
   type Fitted,
+  hasNumberedIds,
+  haveMadeIds,
+  withNumberedIds,
   isNameOfHeld,
   Model,
+  namesNumberedId,
   now,
   placed,
   pure,
@@ -165,7 +169,7 @@ async function modelFor(task: Task): Promise<Model> {
   }
   const { fittedTick } = task.protocol
   const whole: Fitted = { ...task.protocol.with({ faults: { crash: { midStep: false } } }), fittedTick }
-  return new Model(withImpliedProperty(whole))
+  return new Model(withImpliedProperty(hasNumberedIds(task.protocol) ? withNumberedIds(whole) : whole))
 }
 
 /** Like a check, begins again with a finer tick if a delay needs one. */
@@ -188,6 +192,11 @@ async function judgedWithTick(task: Task): Promise<CheckReport> {
   const runs = pure(() => new Followed(model, entries, how))
   await inSlices(runs.follow(entries.length), signal)
   const other = runs.count < entries.length ? await otherOrder(task, runs, entries, how) : undefined
+  if (runs.count < entries.length && other?.outcome !== 'found' && haveMadeIds(model.nodes) && entries.some(mayHoldIds)) {
+    const numbered = await judged({ ...task, protocol: withNumberedIds(protocol) })
+    if (numbered.properties[name].verdict === 'holds')
+      return { ...numbered, warnings: [numberedIdsWarning, ...(numbered.warnings ?? [])] }
+  }
   const furthest = await furthestOf(runs, entries, other, signal)
   const reported = other?.outcome === 'found' ? other : furthest.runs
   const { states } = reported
@@ -203,6 +212,12 @@ async function judgedWithTick(task: Task): Promise<CheckReport> {
   }
   return reportOf({ protocol, expect, name, properties, states, depth: steps.length + 1, started })
 }
+
+/** Does a step name a numbered id, or has it a context, as all steps of a stored trace do? */
+const mayHoldIds = ({ step }: LoggedStep): boolean => step.context !== undefined || namesNumberedId(step)
+
+const numberedIdsWarning =
+  'The run is possible only with the ids of release 0.2.0 (id1, n2id1), so it was taken with those. Record it again to use realistic ids.'
 
 /** The verdict on a log without any protocol step: `unknown`, because it proves nothing. */
 const silentVerdict = (file: string): Pick<PropertyReport, 'verdict' | 'text'> => ({

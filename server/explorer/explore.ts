@@ -4,7 +4,7 @@ import { type Machines, type Protocol, ProtocolError, type RunStep, type View } 
 import { call, listOf, signal } from '../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { runStep } from '../conformance/index.js'
-import { placed } from '../semantics/index.js'
+import { namesNumberedId, placed, withNumberedIds } from '../semantics/index.js'
 import type { Exploration } from '../wire/exploring/exploring.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { Walk } from './walk.js'
@@ -41,16 +41,7 @@ export async function walkOf(protocol: Protocol, options: ExploreOptions = {}): 
   const { from = [], reach, signal } = options
   const callers = new Error().stack ?? ''
   try {
-    const walk = 'steps' in from ? new Walk(protocol, from.property, from.tick) : new Walk(protocol)
-    if ('steps' in from) {
-      const taken = walk.follow(from)
-      if (taken < from.steps.length) {
-        const { text } = from.steps[taken]
-        throw new ProtocolError(
-          `Step ${taken + 1} of the trace cannot happen in "${protocol.name}" as it is now: ${text}.`,
-        )
-      }
-    } else from.forEach((step, index) => void walk.take(step, `Step ${index + 1}`))
+    const walk = 'steps' in from ? followTrace(protocol, from) : takeSteps(protocol, from)
     if (reach) {
       const { steps, text } = await walk.reach(reach as (state: never) => boolean, {
         anywhere: options.from === undefined,
@@ -73,3 +64,23 @@ const validateExploring = (options: ExploreOptions): void =>
     reach: call,
     signal,
   })
+
+function followTrace(protocol: Protocol, trace: Trace): Walk {
+  const { walk, taken } = Walk.following(protocol, trace)
+  if (taken === trace.steps.length) return walk
+  const { text } = trace.steps[taken]
+  throw new ProtocolError(`Step ${taken + 1} of the trace cannot happen in "${protocol.name}" as it is now: ${text}.`)
+}
+
+function takeSteps(protocol: Protocol, steps: readonly RunStep[]): Walk {
+  const walk = new Walk(protocol)
+  for (const [index, step] of steps.entries()) {
+    try {
+      walk.take(step, `Step ${index + 1}`)
+    } catch (error) {
+      if (walk.hasMadeIds && namesNumberedId(step)) return takeSteps(withNumberedIds(protocol), steps)
+      throw error
+    }
+  }
+  return walk
+}

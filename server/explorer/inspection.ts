@@ -35,8 +35,7 @@ export class Inspection {
 
   /** @throws ProtocolError if the protocol has changed so that it cannot take the steps of the trace */
   static of(protocol: Protocol, trace: Trace): Inspection {
-    const walk = new Walk(protocol, trace.property, trace.tick)
-    const taken = walk.follow(trace)
+    const { walk, taken } = Walk.following(protocol, trace)
     if (taken < trace.steps.length) {
       const { text } = trace.steps[taken]
       throw new ProtocolError(

@@ -8,6 +8,8 @@ import {
   isSameAction,
   Model,
   pure,
+  haveMadeIds,
+  withNumberedIds,
   refuseUnknownOrder,
   type StateVectors,
   vectorsOf,
@@ -91,6 +93,19 @@ export class Walk {
     this.#states = pure(() => new StateSpace(model))
     this.#starts = pure(() => initialStatesOf(this.#states))
     pure(() => this.#begin(0))
+  }
+
+  /** A walk that has followed a trace, with the result of {@link follow}. */
+  static following(protocol: Protocol, trace: Trace, upTo = trace.steps.length): { walk: Walk; taken: number } {
+    const walk = new Walk(protocol, trace.property, trace.tick)
+    const taken = walk.follow(trace, upTo)
+    const numbered = taken < upTo && walk.hasMadeIds && Walk.following(withNumberedIds(protocol), trace, upTo)
+    return numbered && numbered.taken > taken ? numbered : { walk, taken }
+  }
+
+  /** If so, steps that cannot be taken may have been recorded with numbered ids. */
+  get hasMadeIds(): boolean {
+    return haveMadeIds(this.#states.model.nodes)
   }
 
   /**

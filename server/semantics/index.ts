@@ -141,3 +141,7 @@ export { BlockedEffect, guarded, ImpureError, pure, replaceIds, unguarded } from
 export { type AnyFunction, exportOf, isModule, type Scopes, sourceOf, withScopes } from './values/scopes.js'
 export { CanonicalValues, NotPlainError } from './values/values.js'
 export { type InnerNodeView, Views } from './view.js'
+export { haveMadeIds } from './locals/nodes.js'
+export type { IdFormat } from './values/ids/formats.js'
+export { hasNumberedIds, namesNumberedId, withNumberedIds } from './values/ids/numbered.js'
+export { spentIdsIn } from './machine/idFloor.js'

@@ -10,7 +10,7 @@ import {
   type Search,
   type SearchOptions,
 } from '../../search/index.js'
-import type { Model } from '../../semantics/index.js'
+import { type Model, spentIdsIn } from '../../semantics/index.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
 import { listed } from '../../wire/text/amounts.js'
@@ -31,8 +31,21 @@ interface Outcome extends Pick<CheckReport, 'properties'>, Pick<EndedEarly, 'lar
 export function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
   const at = limits.findIndex(({ limit }) => limit === 'states' || limit === 'seconds' || limit === 'memory')
   if (at < 0) return limits
-  const steps = [timerBudget, symmetry, hunt].flatMap((advise) => advise(outcome) ?? [])
+  const steps = [idBound, timerBudget, symmetry, hunt].flatMap((advise) => advise(outcome) ?? [])
   return limits.with(at, { ...limits[at], advice: [limits[at].advice, ...steps].join(' ') })
+}
+
+/** A node that has used up this many ids probably makes them in a loop. */
+const minIdsOfLoop = 4
+
+function idBound({ search: { model } }: Outcome): string | undefined {
+  const looping = model.localStates.all.filter(({ chart }) => spentIdsIn(chart) >= minIdsOfLoop)
+  const roles = [...new Set(looping.map(({ node }) => model.nodes[node].role))].sort()
+  if (roles.length === 0) return undefined
+  return (
+    `Each new id of ${listed(roles)} makes new states, because an id that was sent or computed with never comes again. ` +
+    'Give the input or the timer that leads to it a `max`.'
+  )
 }
 
 function timerBudget({ search: { model }, properties, growing }: Outcome): string | undefined {

@@ -64,8 +64,7 @@ export class Walks {
   #begin({ protocol: name, trace, steps = trace?.steps.length ?? 0 }: WalkRequest & { do: 'open' }): WalkAnswer {
     let best: { walk: Walk; taken: number } | undefined
     for (const protocol of this.#protocols.filter((known) => known.name === name).reverse()) {
-      const walk = new Walk(protocol, trace?.property, trace?.tick)
-      const taken = trace ? walk.follow(trace, steps) : 0
+      const { walk, taken } = trace ? Walk.following(protocol, trace, steps) : { walk: new Walk(protocol), taken: 0 }
       if (!best || taken > best.taken) best = { walk, taken }
       if (taken === steps) break
     }

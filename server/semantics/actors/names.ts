@@ -79,10 +79,15 @@ export class Names {
   }
 
   #raise(prefix: string, floor: number): void {
-    if (floor <= (this.#floors[prefix] ?? 1)) return
-    const entries = Object.entries({ ...this.#floors, [prefix]: floor })
-    this.#floors = Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)))
+    this.#floors = raiseFloor(this.#floors, prefix, floor)
   }
+}
+
+/** @returns `floors` itself if the floor is that high already */
+export function raiseFloor(floors: Floors, prefix: string, floor: number): Floors {
+  if (floor <= (floors[prefix] ?? 1)) return floors
+  const entries = Object.entries({ ...floors, [prefix]: floor })
+  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
 /** Does a name occur in one of the texts, and not only as the beginning of a longer one? */

@@ -8,7 +8,7 @@ import { isStoredRef } from './tree.js'
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
-const isContainer = (value: object): boolean =>
+export const isContainer = (value: object): boolean =>
   !isOpaque(value) &&
   (Array.isArray(value) ||
     value instanceof Set ||

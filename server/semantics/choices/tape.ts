@@ -95,6 +95,12 @@ export function beginRun(): void {
   if (chooser instanceof Tape) chooser.rewind()
 }
 
+/** Runs a variant of the current step with its choices so far, and records no further ones. */
+export function withSameChoices<T>(variant: () => T): T {
+  const chooser = currentChooser()
+  return new Tape(pickerOf(), chooser instanceof Tape ? [...chooser.choices] : []).play(variant)
+}
+
 /** Returns a function that runs the current step again with the same choices, also in the middle of another step. */
 export function repeatable<T>(step: () => T): () => T {
   const chooser = currentChooser()

@@ -21,6 +21,8 @@ import { prepareMachine } from '../machine/preparedMachine.js'
 import { namedDelays } from '../timers/clock.js'
 import { Aliases } from '../values/identity/aliases.js'
 import { type Constants, constantsOf } from '../values/identity/constants.js'
+import { idsKey } from '../values/ids/nodeIds.js'
+import { hasNumberedIds } from '../values/ids/numbered.js'
 import { InPlace } from '../values/inPlace/inPlace.js'
 import type { CanonicalValues } from '../values/values.js'
 
@@ -52,6 +54,9 @@ export interface Node {
   /** True if the node keeps its durable keys when it leaves and rejoins. */
   readonly keepsStorage: boolean
 }
+
+/** Has a step of one of the nodes generated an id? */
+export const haveMadeIds = (nodes: readonly Node[]): boolean => nodes.some(({ stepper }) => stepper.names.prefixes.has(idsKey))
 
 /** Rebinds the nodes to another table of canonical values. */
 export const movedTo = (values: CanonicalValues, nodes: readonly Node[]): Node[] =>
@@ -98,17 +103,19 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
     const { id, role } = node
     const peers = byRole[role].filter((peer) => peer !== id)
     const own: NodeInput = { id, peers, nodes: byRole }
-    const { input, durable = [] } = protocol.nodes[role]
+    const { input, durable = [], now, random } = protocol.nodes[role]
+    const isSynced = storage?.sync === 'explicit' && mayHit(storage.nodes, node)
+    const sources = { now, random, syncedKeys: isSynced ? durable : undefined, hasNumberedIds: hasNumberedIds(protocol) }
     return {
       id,
       role,
-      stepper: new LocalStepper(machines[role], own, ids, logics[role], inPlace[role], protocol.nodes[role]),
+      stepper: new LocalStepper(machines[role], own, ids, logics[role], inPlace[role], sources),
       constants: constantsOf(protocol.nodes[role].machine),
       aliases: aliases[role],
       inputs: choicesOf(input ? input(id, peers, byRole) : own),
       durable,
       storage:
-        storage?.sync === 'explicit' && mayHit(storage.nodes, node)
+isSynced
           ? new Storage(values, durable, storage.torn ?? false)
           : undefined,
       byzantine: mayHit(byzantine?.nodes ?? [], node),

@@ -6,7 +6,7 @@
  */
 
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
-import { isSync, type NodeId, type NodeInput, type Role } from '../../../protocols/model/index.js'
+import { isSync, type NodeId, type NodeInput } from '../../../protocols/model/index.js'
 import { bug } from '../../../protocols/model/refusal.js'
 import { number } from '../../wire/text/amounts.js'
 import { clockStart } from '../../wire/text/times.js'
@@ -31,9 +31,10 @@ import type { InPlace } from '../values/inPlace/inPlace.js'
 import { mayHoldBytes } from '../values/instances/classes.js'
 import { given } from '../values/instances/opaque.js'
 import { ImpureError } from '../values/purity.js'
-import { Sources } from '../values/sources.js'
+import { type SourceOptions, Sources } from '../values/sources.js'
 import { checkDelay } from './delays.js'
 import { origin } from './guardFaults.js'
+import { dataIn, withIdFloor } from './idFloor.js'
 import { onlyNodes } from './invoked.js'
 import { isRefusal } from './refusals.js'
 import { type Action, runAction } from './runAction.js'
@@ -124,7 +125,7 @@ export class LocalStepper {
     readonly ids: readonly NodeId[],
     readonly logics?: Logics,
     readonly inPlace?: InPlace,
-    role?: Role,
+    role?: SourceOptions,
   ) {
     const self: Self = asNode({
       ...standIn(node.id, 'a machine changes only by events, and ends in a final state'),
@@ -199,10 +200,17 @@ export class LocalStepper {
     this.#self.durable = durable && this.inPlace?.isOn ? durableCopy(this.inPlace, durable) : durable
     this.#held = durable
     this.names.begin(floorsIn(survived))
+    this.#sources?.ids.begin()
   }
 
   /** Starts the machine. @param survived the context keys that survived a crash */
   start(input: unknown, survived?: object): LocalStep {
+    const step = this.#start(input, survived)
+    if (!this.#sources?.ids.areInUse) return step
+    return withIdFloor(step, undefined, this.#sources, (substitute) => this.#start(input, substitute(survived)))
+  }
+
+  #start(input: unknown, survived: object | undefined): LocalStep {
     this.#reset([])
     this.#prepareStart(survived)
     const snapshot = this.machine.getInitialSnapshot(this.#scope, given(input) as never)
@@ -222,12 +230,22 @@ export class LocalStepper {
    * @param timers timers that are pending before the step
    */
   step(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
+    const step = this.#step(snapshot, cause, timers)
+    if (!this.#sources?.ids.areInUse) return step
+    return withIdFloor(step, snapshot.context, this.#sources, (substitute) => {
+      const [data, event, pending] = substitute([dataIn(snapshot), cause, timers] as const)
+      return this.#step({ ...snapshot, ...data }, event, pending)
+    })
+  }
+
+  #step(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
     let event = cause
     this.#reset(timers)
     const { children, logics } = this.#system
     const tree = treeOf(snapshot)
     this.#held = [snapshot.context, tree, event, timers]
     this.names.begin(tree?.floors)
+    this.#sources?.ids.begin()
     this.#snapshot = tree ? children.restore(snapshot, tree) : snapshot
     if (snapshot.status !== 'active') this.#self._processingStatus = stopped
     if (this.inPlace?.isOn) [this.#snapshot, event] = withCopies(this.inPlace, this.#snapshot, children, event, timers)

@@ -13,6 +13,7 @@ import { nodeChooser } from '../choices/nodeChooser.js'
 import { WorldGuard } from '../effects/worldGuard.js'
 import { mixPair } from '../interning/hash.js'
 import { currentSources, hasClock, nodeClock, withoutClocks } from '../timers/nodeClock.js'
+import type { IdFormat } from './ids/formats.js'
 
 /** A machine did something that cannot be explored. The message says what to write instead. */
 export class ImpureError extends Error {
@@ -55,7 +56,9 @@ function getRandomValues(array: Uint8Array): Uint8Array {
   return array
 }
 
-const randomUUID = (): string => currentSources()?.id() ?? refuse('crypto.randomUUID()', onlyNodes)()
+/** @param options the stand-ins of id packages ask for their own format: see repeatableIds.ts */
+const randomUUID = (options?: { readonly idFormat?: IdFormat }): string =>
+  currentSources()?.id(options?.idFormat ?? { uuid: 4 }) ?? refuse('crypto.randomUUID()', onlyNodes)()
 
 let areIdsReplaced = false
 

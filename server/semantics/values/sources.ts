@@ -3,36 +3,41 @@
 import type { Role } from '../../../protocols/model/index.js'
 import { choose } from '../../../protocols/model/index.js'
 import { mixPair } from '../interning/hash.js'
+import type { Names } from '../actors/names.js'
 import type { Substitutions } from '../substitutions.js'
+import type { IdFormat } from './ids/formats.js'
+import { NodeIds } from './ids/nodeIds.js'
+import { idPrefixOf } from './ids/numbered.js'
 
-/** A node's generator of unique names: see actors/names.ts. */
-interface Names {
-  readonly prefixes: Set<string>
-  next(prefix: string): string
-  count(name: string): number
+export interface SourceOptions extends Pick<Role, 'now' | 'random'> {
+  /** The durable keys, if they are synced explicitly, so that a crash may bring back their earlier values. */
+  readonly syncedKeys?: readonly string[]
+  readonly hasNumberedIds?: boolean
 }
 
+/** Key of the count of distinct random numbers among the floors of a node. */
+export const randomKey = '$random'
+
 export class Sources {
-  /** Prefix of generated ids. It is short and has no punctuation, because programs truncate ids and strip dashes. */
-  readonly #prefix: string
+  readonly ids: NodeIds
 
   /**
    * @param node index of the node
    * @param nodes total number of nodes
    */
   constructor(
-    readonly options: Pick<Role, 'now' | 'random'>,
+    readonly options: SourceOptions,
     readonly names: Names,
     readonly node: number,
-    nodes: number,
+    readonly nodes: number,
     readonly substitutions: Substitutions,
   ) {
-    this.#prefix = nodes === 1 ? 'id' : `n${node + 1}id`
+    this.ids = new NodeIds(node, names)
   }
 
-  id(): string {
+  id(format: IdFormat): string {
     this.substitutions.note({ kind: 'ids' })
-    return this.names.next(this.#prefix)
+    return this.options.hasNumberedIds ? this.names.next(idPrefixOf(this.node, this.nodes)) : this.ids.next(format)
   }
 
   /** Like `Date.now()`; `undefined` if the role does not say what that returns. */
@@ -48,8 +53,8 @@ export class Sources {
     if (random) this.substitutions.note({ kind: 'random', values: random })
     if (random !== 'distinct') return random && (random.length === 1 ? random[0] : choose(random))
     // Registering a prefix makes the node store its counters in its state.
-    this.names.prefixes.add('$random')
-    const count = this.names.count('$random')
+    this.names.prefixes.add(randomKey)
+    const count = this.names.count(randomKey)
     const [high, low] = [1, 2].map((half) => mixPair(mixPair(half, this.node), count) >>> 0)
     return (high * 2 ** 21 + (low >>> 11)) / 2 ** 53
   }

@@ -1,5 +1,6 @@
 /** Plain values in one line, in the notation of all reports: `{term: 1}`, `Set{a, b}`, `12n`. */
 import type { Change, JsonValue, NodeState, TraceStep, WatcherState } from '../trace/trace.js'
+import { withShortIds } from './ids.js'
 import { opaqueName, shownInstance } from './instances.js'
 import { isTime, timeText } from './times.js'
 
@@ -12,7 +13,7 @@ const ambiguous =
 
 /** Formats a plain value, or its JSON, in one line. Most strings are names, so only ambiguous ones get quotes: `"1"`. */
 export function valueText(value: unknown): string {
-  if (typeof value === 'string' && ambiguous.test(value)) return JSON.stringify(value)
+  if (typeof value === 'string') return withShortIds(ambiguous.test(value) ? JSON.stringify(value) : value)
   const special = specialText(value, valueText)
   if (special !== undefined) return special
   if (Array.isArray(value)) return `[${value.map(itemText).join(', ')}]`
@@ -88,7 +89,7 @@ function specialText(value: unknown, text: (part: unknown) => string): string | 
   const instance = shownInstance(value)
   if (instance) return instanceText(instance.name, instance.fields, text)
   if (typeof value.$opaque === 'string') return `[${value.$opaque}]`
-  if (typeof value.$actor === 'string') return `actor ${value.$actor}`
+  if (typeof value.$actor === 'string') return `actor ${withShortIds(value.$actor)}`
   if (typeof value.$class !== 'string') return undefined
   const { $class, ...fields } = value
   return instanceText($class, fields, text)
@@ -178,7 +179,7 @@ export function movedText({ taken = [], put = [] }: Change, textOf: (value: Json
  * node.
  */
 function changeText(change: Change, textOf: (value: JsonValue) => string): string {
-  const { path } = change
+  const path = withShortIds(change.path)
   const [before, after] = [change.before, change.after].map((value) => shownValue(path, value))
   if (path === 'up') return after === true ? 'up' : 'down'
   if (path === 'value' && after !== undefined) {
@@ -203,7 +204,7 @@ export const shownValue = (path: string, value: JsonValue | undefined): JsonValu
 
 function fields(value: { readonly [key: string]: unknown }, separator: string): string {
   return Object.entries(value)
-    .map(([key, inner]) => `${key}${separator}${valueText(inner)}`)
+    .map(([key, inner]) => `${withShortIds(key)}${separator}${valueText(inner)}`)
     .join(', ')
 }
 

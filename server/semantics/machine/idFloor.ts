@@ -1,0 +1,52 @@
+/** Keeps the ids of which a step has left a trace from being generated again: see nodeIds.ts. */
+import type { AnyMachineSnapshot } from 'xstate'
+import { raiseFloor } from '../actors/names.js'
+import { treeOf } from '../actors/tree.js'
+import { withSameChoices } from '../choices/tape.js'
+import type { Pending } from '../timers/timers.js'
+import { idsKey, type Substitute } from '../values/ids/nodeIds.js'
+import { randomKey, type Sources } from '../values/sources.js'
+import type { LocalStep } from './localStep.js'
+import { beyondContext, chartText } from './snapshotKey.js'
+
+export const dataIn = (snapshot: AnyMachineSnapshot): object => ({
+  context: snapshot.context,
+  ...beyondContext(snapshot),
+})
+
+/**
+ * @param before the context before the step; `undefined` if the node starts
+ * @param rerun takes the step again, with other ids in its arguments
+ */
+export function withIdFloor(
+  step: LocalStep,
+  before: object | undefined,
+  { ids, options: { syncedKeys } }: Sources,
+  rerun: (substitute: Substitute) => LocalStep,
+): LocalStep {
+  const { snapshot, sent, observed, timers, synced = before } = step
+  const durableOf = (context: object) => syncedKeys?.map((key) => context[key as never])
+  const floor = ids.floorAfter({
+    result: resultOf(step),
+    leaving: [sent, observed, timers.filter(isDelayedMessage)],
+    storage: syncedKeys && { earlier: synced && durableOf(synced), latest: durableOf(snapshot.context) },
+    rerun: (substitute) => resultOf(withSameChoices(() => rerun(substitute))),
+  })
+  const tree = treeOf(snapshot) ?? { actors: [], children: [], floors: {} }
+  const floors = raiseFloor(tree.floors, idsKey, floor)
+  return floors === tree.floors ? step : { ...step, snapshot: { ...snapshot, tree: { ...tree, floors } } as never }
+}
+
+/** Number of ids and distinct random numbers that a node will not generate again. */
+export function spentIdsIn(snapshot: AnyMachineSnapshot | undefined): number {
+  const floors = treeOf(snapshot)?.floors
+  return floors ? [idsKey, randomKey].reduce((sum, key) => sum + (floors[key] ?? 1) - 1, 0) : 0
+}
+
+const isDelayedMessage = ({ timer }: Pending): boolean => timer.to !== undefined
+
+function resultOf({ snapshot, sent, observed, timers, handled, synced, turned }: LocalStep): unknown {
+  // A machine that fails at its start may have no states.
+  const chart = snapshot._nodes && chartText(snapshot)
+  return [snapshot.status, chart, dataIn(snapshot), sent, observed, timers, handled, synced, turned]
+}

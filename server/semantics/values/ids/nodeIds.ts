@@ -1,0 +1,160 @@
+/**
+ * The ids that one node generates. If none came again, every loop that makes one would have infinitely many states. So
+ * an id is reused once the node has dropped it, provided that it has left no trace.
+ *
+ * An id is *reusable* while the node has only copied and compared it. To find out, each step that holds or makes such
+ * ids runs again with substitutes for them. If the results differ in more than the ids themselves, as with a hash, or
+ * if an id leaves the node, the node's *floor* rises above it for good: see actors/names.ts.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { type Names, textsIn } from '../../actors/names.js'
+import { generateId, type IdFormat, isTimeBased } from './formats.js'
+import { mapTexts, replaceId, spellingsOf } from './substitution.js'
+
+/** Key of the ids among the floors of a node. */
+export const idsKey = '$id'
+
+/** Copies a value, with substitutes in the place of ids. */
+export type Substitute = <T>(value: T) => T
+
+interface Id {
+  readonly format: IdFormat
+  readonly number: number
+  /** The id, and those of its substitutes that were needed. */
+  readonly variants: string[]
+  /** A text holds the id if it holds one of these. None if the id is so short that it might do so by chance. */
+  readonly heads: readonly string[]
+}
+
+/** What a step has done with its ids. */
+interface Outcome {
+  /** All that the step has computed. */
+  readonly result: unknown
+  /** What has left the node. */
+  readonly leaving: unknown
+  /** Durable keys that a crash may bring back (`undefined`: anything), and those that the node has after the step. */
+  readonly storage?: { readonly earlier: unknown; readonly latest: unknown }
+  /** Runs the step again, with its arguments passed through `substitute`. @returns the `result` */
+  rerun(substitute: Substitute): unknown
+}
+
+/** Only this many numbers from the floor on are looked for in a node's data. */
+const maxReusableIds = 16
+const maxCachedIds = 1000
+/** An id is recognised by a prefix with at least this many possible values. */
+const minHeadValues = 16 ** 6
+/** An id that a step makes and drops may have decided a single bit, which one substitute would show only half the time. */
+const substitutesOfDropped = 16
+
+export class NodeIds {
+  /** The formats that the node has asked for, each with its recent ids by number. */
+  readonly #formats = new Map<string, { readonly format: IdFormat; readonly ids: Map<number, Id> }>()
+  /** Reusable ids that the node had before the step, and those that it has made since. */
+  #held: readonly Id[] = []
+  #made: Id[] = []
+  /** Set while a step runs again: which substitute stands for the ids from this number on. */
+  #rerun: { readonly variant: number; readonly from: number } | undefined
+
+  /** @param node index of the node */
+  constructor(readonly node: number, readonly names: Names) {}
+
+  get #floor(): number {
+    return this.names.floors[idsKey] ?? 1
+  }
+
+  /** Does the step hold or make an id that may be reusable? Then it needs {@link floorAfter}. */
+  get areInUse(): boolean {
+    return this.#held.length + this.#made.length > 0
+  }
+
+  /** Begins a step, after `names` has. */
+  begin(): void {
+    if (this.#formats.size === 0) return
+    this.#made = []
+    if (this.#rerun) return
+    const reusable = [...this.#formats.keys()].flatMap((key) =>
+      Array.from({ length: maxReusableIds }, (_, index) => this.#id(key, this.#floor + index)),
+    )
+    this.#held = foundIn(this.names.values(), reusable)
+  }
+
+  next(format: IdFormat): string {
+    this.names.prefixes.add(idsKey)
+    const key = JSON.stringify(format)
+    if (!this.#formats.has(key)) this.#formats.set(key, { format, ids: new Map() })
+    let number = Math.max(this.#floor, above(this.#made.slice(-1)), isTimeBased(format) ? above(this.#held) : 1)
+    while (this.#held.some((id) => id.number === number)) number++
+    const id = this.#id(key, number)
+    this.#made.push(id)
+    return this.#text(id, this.#rerun && number >= this.#rerun.from ? this.#rerun.variant : 0)
+  }
+
+  /** The lowest number that the node may hand out after a step. */
+  floorAfter(outcome: Outcome): number {
+    const { result, leaving, storage } = outcome
+    const all = [...this.#held, ...this.#made]
+    const spent = [...foundIn(leaving, all), ...all.filter(({ heads }) => heads.length === 0)]
+    if (storage) {
+      const latest = foundIn(storage.latest, all)
+      spent.push(...(storage.earlier ? foundIn(storage.earlier, all) : all).filter((id) => !latest.includes(id)))
+    }
+    const floor = Math.max(this.#floor, above(spent), above(all) - maxReusableIds)
+    const reusable = all.filter(({ number }) => number >= floor)
+    if (reusable.length === 0) return floor
+    const made = this.#made.filter(({ number }) => number >= floor)
+    const substitutes = foundIn(result, made).length < made.length ? substitutesOfDropped : 1
+    for (let variant = 1; variant <= substitutes; variant++)
+      if (!this.#isSameWith(variant, floor, reusable, outcome)) return above(all)
+    return floor
+  }
+
+  /** Does the step do with substitutes what it has done with the ids? */
+  #isSameWith(variant: number, from: number, ids: readonly Id[], { result, rerun }: Outcome): boolean {
+    const inText = (text: string, id: Id) =>
+      holds(text, id) ? replaceId(text, id.variants[0], this.#text(id, variant), id.heads[0].length) : text
+    const substitute: Substitute = (value) => mapTexts(value, (text) => ids.reduce(inText, text))
+    this.#rerun = { variant, from }
+    try {
+      // Both are copies, because comparing the collections of a state would count as reading their order.
+      return isDeepStrictEqual(substitute(result), mapTexts(rerun(substitute), String))
+    } catch {
+      // The step did not throw with the ids themselves.
+      return false
+    } finally {
+      this.#rerun = undefined
+    }
+  }
+
+  #text({ format, number, variants }: Id, variant: number): string {
+    variants[variant] ??= generateId(format, this.node, number, variant)
+    return variants[variant]
+  }
+
+  #id(key: string, number: number): Id {
+    const { format, ids } = this.#formats.get(key)!
+    const known = ids.get(number)
+    if (known) return known
+    if (ids.size === maxCachedIds) ids.clear()
+    const text = generateId(format, this.node, number, 0)
+    const id = { format, number, variants: [text], heads: headsOf(text, format) }
+    ids.set(number, id)
+    return id
+  }
+}
+
+function headsOf(id: string, format: IdFormat): string[] {
+  if (isTimeBased(format)) return spellingsOf(id)
+  const symbols = 'uuid' in format ? 16 : new Set(format.alphabet.toLowerCase()).size
+  const length = Math.ceil(Math.log2(minHeadValues) / Math.log2(symbols))
+  const heads = [...new Set(spellingsOf(id).map((text) => text.slice(0, length)))]
+  return heads.every((head) => head.length === length) ? heads : []
+}
+
+const holds = (text: string, { heads }: Id): boolean => heads.some((head) => text.includes(head))
+
+function foundIn(value: unknown, ids: readonly Id[]): Id[] {
+  const text = ids.length === 0 ? '' : textsIn(value).join('\n')
+  return ids.filter((id) => holds(text, id))
+}
+
+const above = (ids: readonly Id[]): number => ids.reduce((floor, { number }) => Math.max(floor, number + 1), 1)
