@@ -69,6 +69,7 @@ export type Assumption =
   // What the check replaced or skipped.
   | { kind: 'ids'; role: string }
   | { kind: 'random'; role: string; values: 'distinct' | readonly number[] }
+  | { kind: 'equalObjects'; role: string }
   | { kind: 'fixedDate'; role: string; now: number }
   | { kind: 'startDate'; start: number }
   | { kind: 'skippedActions'; role: string; names: string[] }
@@ -138,13 +139,13 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   },
   ids: {
     isFound: true,
-    text: ({ role }) => `crypto.randomUUID() in ${role} returns one fixed sequence of ids, so only one order is tried`,
+    text: ({ role }) => `${role} gets one fixed sequence of ids, so other values and other orders of them are not tried`,
     brief: () => 'ids in one order',
   },
   random: {
     isFound: true,
     text: ({ role, values }) =>
-      `Math.random() in ${role} returns ${values === 'distinct' ? 'one fixed sequence of distinct numbers' : values.join(' or ')}`,
+      `Math.random() in ${role} returns ${values === 'distinct' ? 'one fixed sequence of distinct numbers, so other orders of them are not tried' : values.join(' or ')}`,
     brief: () => 'fixed random numbers',
   },
   fixedDate: {
@@ -258,6 +259,11 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   asynchronous: {
     text: () => 'asynchronous: a timer may fire and a message may arrive at any moment',
     brief: () => 'asynchronous',
+  },
+  equalObjects: {
+    isFound: true,
+    text: ({ role }) => `${role} does not compare equal objects by identity (tried in many combinations, not in all)`,
+    brief: () => false,
   },
   impossibleFault: {
     text: ({ fault, shape, reason }) =>

@@ -134,6 +134,7 @@ export class IdentityChecks {
       return this.#areAlike(step, this.maker.record(before, { ...other, snapshot }))
     }
     identities.verify(context, event, rerun, placed)
+    this.#noteUntried(node, event)
   }
 
   /**
@@ -147,6 +148,12 @@ export class IdentityChecks {
     if (!identities.note(found, nothing, heldBy(this.table.all[step.next]))) return
     const placed = (error: Error) => new MachineError(this.maker.where(node, undefined, 'at its start'), error)
     identities.verify(found, nothing, (other) => this.#areAlike(step, run(other)), placed)
+    this.#noteUntried(node, nothing)
+  }
+
+  #noteUntried(node: number, event: object): void {
+    const { aliases, stepper } = this.table.nodes[node]
+    if (!aliases.triesSharings(event)) stepper.substitutions.note({ kind: 'equalObjects' })
   }
 
   /** Should V8's inspector find the constants, because `LastingObjects` has become incomplete or too slow? */

@@ -2,6 +2,7 @@
 
 import { type ActionName, actionKinds, kindsWithNode } from '../actionKinds.js'
 import { tickText } from '../trace/mergedTicks.js'
+import { withShortIds } from './ids.js'
 import { l10n } from './l10n.js'
 import { eventText, valueText } from './values.js'
 
@@ -37,9 +38,10 @@ export function stepText(step: StepWords, { isIgnored, isOutcome, state, millise
     return l10n.t('{0} from {1} to {2} is lost', eventText(lose), String(from), String(to))
   }
   if (timer !== undefined) {
-    if (isOutcome) return `${String(at)}'s ${String(timer)}`
-    if (!state) return l10n.t("{0}'s timer {1} fires", String(at), String(timer))
-    return l10n.t("{0}'s timer {1} fires in {2}", String(at), String(timer), state)
+    const name = withShortIds(String(timer))
+    if (isOutcome) return `${String(at)}'s ${name}`
+    if (!state) return l10n.t("{0}'s timer {1} fires", String(at), name)
+    return l10n.t("{0}'s timer {1} fires in {2}", String(at), name, state)
   }
   if (input !== undefined) return l10n.t('{0} is given {1}', String(at), eventText(input))
   const ofNode = kindsWithNode.find((kind) => step[kind] !== undefined)

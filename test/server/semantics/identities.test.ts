@@ -205,3 +205,36 @@ test('an object that a context holds twice may be compared, until an equal one t
   assert.deepEqual(node.snapshot?.context.jobs, [{ number: 3 }])
   await assertRefused(declared(queue((job) => ({ ...job }))))
 })
+
+const standard = { pages: 1 }
+
+/** It queues equal jobs, and asks a question about them. */
+const printing = (guard: (args: Any) => boolean, max: number, jobAt = (_place: number) => ({ pages: 1 })) => {
+  const print = assign(({ context: { queue } }: Any) => {
+    const job = jobAt(queue.length)
+    return { queue: [...queue, job], newest: job }
+  })
+  const machine = createMachine({
+    context: { queue: [], newest: null, isSo: false },
+    on: { print: { actions: print }, look: { guard, actions: assign({ isSo: true }) } },
+  } as Any)
+  const printer = ['print', 'look'].map((type) => ({ event: { type }, max }))
+  return declared({}, { nodes: { printer: { machine } }, inputs: { printer } })
+}
+
+test('a step that needs some equal objects to be one, and others not, is refused', async () => {
+  const models = [
+    printing(({ context }) => context.queue.indexOf(context.newest) > 0, 2),
+    printing(({ context }) => context.queue.findIndex((job: object) => job === context.newest) === 3, 4),
+    printing(({ context }) => new Set([...context.queue, context.newest]).size === 2 && context.queue.length === 2, 2),
+    printing(({ context }) => context.queue.indexOf(standard) > 0, 2, (place) => (place > 0 ? standard : { pages: 1 })),
+  ]
+  for (const model of models) await assert.rejects(check(model), byIdentity)
+})
+
+test('the report says if equal objects had too many combinations to try', async () => {
+  for (const jobs of [3, 8]) {
+    const { verdict, assumed } = await check(printing(({ context }) => context.queue.length > 1, jobs))
+    assert.deepEqual([verdict, assumed!.some(({ kind }) => kind === 'equalObjects')], ['holds', jobs === 8])
+  }
+})

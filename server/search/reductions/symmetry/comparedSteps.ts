@@ -2,7 +2,7 @@
  * Full comparison of local steps with their renamings. It produces the message that explains a difference.
  * `equivariance.ts` has a faster comparison, which only tells that there is a difference.
  */
-import { heldIn, type Model, OrderMatters, outcomesOf, type Step } from '../../../semantics/index.js'
+import { haveMadeIds, heldIn, type Model, OrderMatters, outcomesOf, type Step } from '../../../semantics/index.js'
 import { eventText, stateText, valueText } from '../../../wire/text/values.js'
 import { ReductionRefused } from '../refusal.js'
 import { refuseSendOrder } from '../sendOrder.js'
@@ -203,10 +203,12 @@ export class ComparedSteps {
       : `${a} and ${b} exchanged`
     const state = snapshot ? stateText(snapshot.value) : ''
     const where = `${nodes[node].id}${state && state !== '{}' ? ` in state ${state}` : ''}`
+    const fault = haveMadeIds([nodes[node]])
+      ? 'generates ids, which differ from node to node'
+      : 'uses ids as more than names: it orders them, computes with them or compares them with fixed ones'
     throw new ReductionRefused(
       'symmetry',
-      `the machine of ${nodes[node].role} uses ids as more than names: it orders them, computes with them or ` +
-        `compares them with fixed ones. ${where}, ${occasion}: ${one}; with ${renamed}: ${two}.`,
+      `the machine of ${nodes[node].role} ${fault}. ${where}, ${occasion}: ${one}; with ${renamed}: ${two}.`,
     )
   }
 

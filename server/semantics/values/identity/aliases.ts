@@ -6,6 +6,9 @@ import type { Canonical } from '../canonical.js'
 import { keysIn } from '../orders.js'
 import { currentRun } from './lasting.js'
 
+/** Sharings that are tried for one machine and one type of event. Seven equal objects have 877. */
+const maxSharings = 1000
+
 /** Aliasing facts that hold for all contexts of one machine so far. */
 export class Aliases {
   /** False once a step was not watched. Then nothing is known. */
@@ -14,6 +17,17 @@ export class Aliases {
   readonly #mixed = new Set<string>()
   /** Kinds whose aliasing a step relied on, each with the error to throw if that turns out to be wrong. */
   readonly #relied = new Map<string, Error>()
+  /** Number of sharings that were met, by the type of the event: see sharings.ts. */
+  readonly #sharings = new Map<unknown, number>()
+
+  /** Has every sharing of every step on such an event been tried? */
+  triesSharings(event: object): boolean {
+    return (this.#sharings.get(typeOf(event)) ?? 0) <= maxSharings
+  }
+
+  countSharing(event: object): void {
+    this.#sharings.set(typeOf(event), (this.#sharings.get(typeOf(event)) ?? 0) + 1)
+  }
 
   get isReliedOn(): boolean {
     return this.#relied.size > 0
@@ -39,6 +53,8 @@ export class Aliases {
     if (this.#relied.has(kind)) throw this.#relied.get(kind)
   }
 }
+
+const typeOf = (event: { type?: string }): string | undefined => event.type
 
 /** Objects are grouped by their keys, because with symmetry one value stands for many. */
 function kindOf(object: object): string {

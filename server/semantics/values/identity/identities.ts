@@ -3,8 +3,9 @@
  * And no part of a state is the same object as a user constant, although in XState it may be.
  *
  * This can only matter if an object occurs twice in the context and the event of a step, or equals a constant. Each
- * such step runs again with the other extreme: with copies that share nothing, and with the constants themselves. If
- * the result differs, the machine is refused, unless the objects are known to be one: see aliases.ts.
+ * such step runs again with the other extreme: with copies that share nothing, and with the constants themselves. Then
+ * it runs with all sharings in between, up to a limit that the report names: see sharings.ts. If a
+ * result differs, the machine is refused, unless the objects are known to be one: see aliases.ts.
  */
 import { OrderMatters } from '../orders.js'
 import type { CanonicalValues } from '../values.js'
@@ -14,6 +15,7 @@ import { Copies } from './copies.js'
 import { type IdentityError, identityError } from './culprit.js'
 import { ObjectCounts } from './objectCounts.js'
 import { occurrences, replaced, restored } from './parts.js'
+import { sharingsOf } from './sharings.js'
 
 /**
  * Runs a step again. Does it give the same result as before?
@@ -39,6 +41,8 @@ export class Identities {
   #found = -1
   /** True if the latest step has yet to run with copies. */
   #needsCopies = false
+  /** True if it has yet to run with the sharings between the extremes. */
+  #needsSharings = false
 
   /** @param constants consulted only while `values.lasting` is unset */
   constructor(
@@ -68,11 +72,13 @@ export class Identities {
    * @throws the error of an earlier step that has relied on aliases, if this step shows that it must not
    */
   note(context: object, event: object, after: object, isCopied = false): boolean {
-    if (isCopied && !this.#needsObjectCounts) return false
+    const triesSharings = this.aliases.triesSharings(event)
+    if (isCopied && !triesSharings && !this.#needsObjectCounts) return false
     const repeats = this.#repeats(context, event)
     this.#needsCopies = repeats && !isCopied
+    this.#needsSharings = triesSharings && this.#objectCounts.hasMixedSharings(event)
     if (this.aliases.isComplete) this.#watch(event, after)
-    return this.#needsCopies || this.hasConstants
+    return this.#needsCopies || this.#needsSharings || this.hasConstants
   }
 
   /**
@@ -114,16 +120,21 @@ export class Identities {
       this.#unwatched(() => rerun(context, event, restore))
     const fault = (otherFor: (object: object) => object | undefined) =>
       placed(identityError(context, event, otherFor, isSame))
+    const copyOf = (object: object) =>
+      object === event || objectCounts.repeated.has(object) ? copies.fresh(object) : undefined
+    const relyOnAliases = (isSameWith: (ones: readonly object[]) => boolean) => {
+      const ones = [...objectCounts.repeated].filter((object) => this.aliases.isOne(object))
+      if (ones.length === 0 || !isSameWith(ones)) throw fault(copyOf)
+      this.aliases.relyOn(ones, () => fault(copyOf))
+      ;(this.values.newObjects as NewObjects).isNeeded = true
+    }
     if (this.#needsCopies) {
       const copy = copies.ofContext(context)
       if (!isSame(copy, copies.ofEvent(event), (after) => restored(after, copy, context))) {
-        const copyOf = (object: object) =>
-          object === event || objectCounts.repeated.has(object) ? copies.fresh(object) : undefined
-        const ones = [...objectCounts.repeated].filter((object) => this.aliases.isOne(object))
+        relyOnAliases((ones) => {
         const apart = (object: object): object => (ones.includes(object) ? object : replaced(object, apart, true))
-        if (ones.length === 0 || !isSame(apart(context), copies.fresh(event))) throw fault(copyOf)
-        this.aliases.relyOn(ones, () => fault(copyOf))
-        ;(this.values.newObjects as NewObjects).isNeeded = true
+        return isSame(apart(context), copies.fresh(event))
+        })
       }
     }
     // Several constants may be equal, so each is tried in turn.
@@ -137,6 +148,15 @@ export class Identities {
       const within = (value: object): object => replaced(value, (part) => constantFor(part) ?? within(part))
       if (!isSame(within(context), within(event))) throw fault(constantFor)
     }
+    const isSameInAllSharings = (ones: readonly object[]): boolean => {
+      for (const sharing of sharingsOf(context, event, (object) => this.#constantsLike(object), ones)) {
+        this.aliases.countSharing(event)
+        if (!this.aliases.triesSharings(event)) break
+        if (!isSame(...sharing)) return false
+      }
+      return true
+    }
+    if (this.#needsSharings && !isSameInAllSharings([])) relyOnAliases(isSameInAllSharings)
   }
 
   /** Finds objects that occur twice in the new context but may be distinct instances, and reports them to `aliases`. */

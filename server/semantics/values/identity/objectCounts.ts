@@ -26,6 +26,16 @@ export class ObjectCounts {
     return this.#counts.get(object) ?? 0
   }
 
+  /** Can one pair of equal objects be the same object while another is not? A special object has an equal constant. */
+  hasMixedSharings(event: object): boolean {
+    let pairs = this.special + this.countOf(event)
+    for (const object of this.repeated) {
+      pairs += this.countOf(object) - 1
+      if (pairs > 1) break
+    }
+    return pairs > 1
+  }
+
   #move(old: unknown, now: unknown): void {
     if (old === now) return
     if (isObject(now)) this.#add(now)

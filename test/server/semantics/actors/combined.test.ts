@@ -124,7 +124,7 @@ test('a generated id stays taken in upper case, and with digits after it', async
     on: { add: { actions: noting(() => `${crypto.randomUUID().toUpperCase()}0`) } },
   })
   const model = declared({ nodes: { p: { machine: p } }, inputs: { p: [{ event: { type: 'add' }, max: 2 }] } })
-  assert.deepEqual(await seen(model, logs), ['', 'ID10', 'ID10,ID20'])
+  assert.match((await seen(model, logs)).join(' '), /^ ([\dA-F-]{36}0) \1,(?!\1)[\dA-F-]{36}0$/)
 })
 
 test('a node with durable keys whose first context cannot be made is refused with that error', async () => {

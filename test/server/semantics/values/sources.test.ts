@@ -36,9 +36,10 @@ async function drawn(draw: () => unknown, role: Partial<Role> = {}, more: { timi
 
 const { v4 } = withRepeatableIds('uuid', { v4: () => 'real' }) as { v4(): string }
 
-test('ids are the next names of the node, wherever they come from', async () => {
-  for (const draw of [() => crypto.randomUUID(), () => randomUUID(), v4])
-    assert.deepEqual((await drawn(draw)).lists, [['id1', 'id2']])
+test('a node gets the same UUIDs, wherever they come from', async () => {
+  const { lists } = await drawn(() => crypto.randomUUID())
+  for (const draw of [() => randomUUID(), v4])
+    assert.deepEqual((await drawn(draw)).lists, lists)
   assert.deepEqual([randomUUID().length, v4()], [36, 'real'])
 })
 
@@ -102,7 +103,8 @@ test('distinct random numbers make distinct ids', async () => {
     () => Math.random().toString(36).slice(2, 8),
     () => crypto.getRandomValues(new Uint8Array(6)).join(),
   ]) {
-    const { lists } = await drawn(draw, { random: 'distinct', count: 2 })
+    const { lists, assumptions } = await drawn(draw, { random: 'distinct', count: 2 })
+    assert.match(assumptions.join('\n'), /distinct numbers, so other orders of them are not tried/)
     assert.ok(lists.length > 1 && lists.every(([one, other]) => one !== other))
   }
 })

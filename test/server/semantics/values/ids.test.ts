@@ -1,0 +1,168 @@
+/** Generated ids look like real ones, and one comes again only if it has left no trace. */
+import assert from 'node:assert/strict'
+import { createHash } from 'node:crypto'
+import { assign, createMachine, emit, fromPromise, raise, stopChild } from 'xstate'
+import { choose, type Protocol, protocol, send, sync } from '../../../../protocols/model/index.js'
+import { check } from '../../../../server/checker/index.js'
+import { replay } from '../../../../server/conformance/index.js'
+import { withRepeatableIds } from '../../../../server/execution/modules/repeatableIds.js'
+import { eventText } from '../../../../server/wire/text/values.js'
+import { longTest, test } from '../../../effort.js'
+
+// biome-ignore lint/suspicious/noExplicitAny: these machines are written as in a cell without types
+type Any = any
+
+const real = () => 'real'
+const { v1, v6, v7 }: Any = withRepeatableIds('uuid', { v1: real, v6: real, v7: real })
+const { nanoid, customAlphabet }: Any = withRepeatableIds('nanoid', { nanoid: real, customAlphabet: () => real })
+const uuid = () => crypto.randomUUID()
+const hash = (text: string) => createHash('sha256').update(text).digest('hex')
+
+/** A node whose inputs run these actions. */
+function node(actions: Record<string, unknown>, max: number | 'unbounded', holds = (_: Any) => true, more: Any = {}) {
+  const on = Object.fromEntries(Object.entries(actions).map(([type, actions]) => [type, { actions }]))
+  const actors = { work: fromPromise(async () => {}) }
+  const machine = createMachine({ context: { id: null, all: [] }, on } as Any, { actors })
+  const { role, ...rest } = more
+  return protocol({
+    name: 'ids',
+    nodes: { p: { machine, ...role } },
+    inputs: { p: Object.keys(on).map((type) => ({ event: { type }, max })) },
+    properties: ({ always }: Any) => ({ fine: always(({ p }: Any) => p.every(({ context }: Any) => holds(context))) }),
+    ...rest,
+  }) as unknown as Protocol
+}
+
+const append = (make: (context: Any) => unknown) => assign({ all: ({ context }: Any) => [...context.all, make(context)] })
+const keep = (make: () => unknown) => assign({ id: () => make() })
+
+async function sequenceOf(actions: unknown, length = 3): Promise<string[]> {
+  const { properties } = await check(node({ go: actions }, length + 1, ({ all }) => all.length < length))
+  return (properties.fine.trace!.steps.at(-1)!.nodes.p1.context as Any).all
+}
+
+const ofVersion = (version: number) => new RegExp(`^[\\da-f]{8}-[\\da-f]{4}-${version}[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$`)
+
+test('each source gives distinct ids of its own format', async () => {
+  const formats: [() => string, RegExp][] = [
+    [uuid, ofVersion(4)],
+    [v1, ofVersion(1)],
+    [v6, ofVersion(6)],
+    [v7, ofVersion(7)],
+    [nanoid, /^[\w-]{21}$/],
+    [() => nanoid(4), /^[\w-]{4}$/],
+    [customAlphabet('0123456789', 12), /^\d{12}$/],
+    [() => customAlphabet('xyz', 12)(9), /^[xyz]{9}$/],
+  ]
+  for (const [make, format] of formats) {
+    const ids = await sequenceOf(append(() => make()))
+    assert.equal(new Set(ids.filter((id) => format.test(id))).size, 3, `${format}: ${ids}`)
+    assert.ok(make === uuid || make() === 'real')
+  }
+})
+
+test('random ids neither rise nor fall, those with a time rise, and the report names the one order', async () => {
+  for (const make of [uuid, nanoid, v6, v7]) {
+    const [a, b, c] = await sequenceOf(append(() => make()))
+    assert.deepEqual([a < b, b < c], [make === v6 || make === v7, true])
+  }
+  assert.match((await check(node({ go: keep(uuid) }, 1))).assumptions.join('\n'), /p gets .* other orders/)
+})
+
+const derivations: Record<string, (id: string) => unknown> = {
+  hash,
+  tail: (id) => id.slice(-4),
+  head: (id) => id.slice(0, 3),
+  group: (id) => `order-${id.split('-')[1]}`,
+  number: (id) => Number.parseInt(id, 16),
+  base64: btoa,
+}
+
+test('what is computed from an id differs each time, also if a later step computes it', async () => {
+  for (const [name, derive] of Object.entries(derivations)) {
+    assert.equal(new Set(await sequenceOf(append(() => derive(uuid())))).size, 3, name)
+    assert.equal(new Set(await sequenceOf([append(({ id }) => id && derive(id)), keep(uuid)], 4)).size, 4, name)
+  }
+})
+
+test('a single bit of a hash takes both values', async () => {
+  for (const salt of 'abcd') {
+    const bits = await sequenceOf(append(() => hash(salt + uuid()) < '8'), 8)
+    assert.equal(new Set(bits).size, 2)
+  }
+})
+
+test('a receiver never gets the same hash twice, also after a crash', async () => {
+  const actions = { go: send('p2', () => ({ type: 'key', key: hash(uuid()) })), key: assign(({ context, event }: Any) => ({ all: [...context.all, event.key] })) }
+  const more = { role: { count: 2 }, inputs: { p: [{ event: { type: 'go' }, max: 2 }] }, faults: { crash: { max: 1 } } }
+  const { verdict } = await check(node(actions, 2, ({ all }) => new Set(all).size === all.length, more))
+  assert.equal(verdict, 'holds')
+})
+
+test('an id that a crash may bring back is not reused', async () => {
+  const actions = { make: keep(uuid), drop: keep(() => null), other: append(uuid) }
+  const more = { role: { durable: ['id', 'all'] }, faults: { crash: { max: 1 }, storage: { sync: 'explicit' } } }
+  const steps = Object.keys(actions).map((input) => ({ input, at: 'p1' }))
+  const { properties } = await replay(node(actions, 1, undefined, more), steps)
+  const [first, , last] = Object.values(properties)[0].trace!.steps.map(({ nodes }): Any => nodes.p1.context)
+  assert.notEqual(last.all[0], first.id)
+  const syncing = node({ go: [keep(uuid), sync()] }, 'unbounded', undefined, more)
+  assert.equal((await check(syncing, { states: 200 })).verdict, 'holds')
+})
+
+const lastTwo = (make: (args: Any) => unknown) => assign({ all: (args: Any) => [...args.context.all, make(args)].slice(-2) })
+
+const loops: Record<string, unknown> = {
+  whole: keep(uuid),
+  'cut short': keep(() => `job-${uuid().slice(0, 8)}`),
+  'in upper case without dashes': keep(() => uuid().replaceAll('-', '').toUpperCase()),
+  'of nanoid': keep(() => nanoid()),
+  'as keys': keep(() => ({ [uuid()]: new Set([uuid(), uuid()]) })),
+  'in an error': keep(() => new Error(uuid())),
+  sorted: keep(() => [uuid(), uuid(), uuid()].sort()),
+  chosen: keep(() => choose([uuid(), uuid()])),
+  'beside other output': [keep(uuid), emit({ type: 'made' })],
+  'with a time, one at a time': assign({ id: ({ context }: Any) => (context.id ? null : v7()) }),
+  'in place': ({ context }: Any) => void context.all.splice(0, 1, uuid()),
+  'of children': [
+    stopChild(({ context }: Any) => context.all.at(-2)),
+    lastTwo(({ spawn }) => spawn('work', { id: uuid() })),
+  ],
+}
+
+for (const [name, go] of Object.entries(loops)) {
+  const declare = name === 'of children' ? longTest : test
+  declare(`a loop that only stores ids is finite: ${name}`, async () => {
+    const role = { actors: { work: { rejects: [] } } }
+    assert.equal((await check(node({ go }, 'unbounded', undefined, { role }), { states: 200 })).verdict, 'holds')
+  })
+}
+
+test('an id that only a timer holds is not reused', async () => {
+  const actions = { go: raise(() => ({ type: 'due', id: uuid() }), { delay: 1 }), due: lastTwo(({ event }) => event.id) }
+  const inputs = { p: [{ event: { type: 'go' }, max: 2 }] }
+  assert.equal((await check(node(actions, 2, ({ all }) => !all[1] || all[0] !== all[1], { inputs }))).verdict, 'holds')
+})
+
+test('a loop that computes with ids is unknown, and the advice names them', async () => {
+  for (const make of [() => hash(uuid()), () => Math.random()]) {
+    const model = node({ go: keep(make) }, 'unbounded', undefined, { role: { random: 'distinct' } })
+    const { verdict, limits } = await check(model, { states: 20 })
+    assert.equal(verdict, 'unknown')
+    assert.match(limits[0].advice, /Each new id of p makes new states.* a `max`/)
+  }
+})
+
+test('symmetry is refused, because each node has ids of its own', async () => {
+  const model = node({ go: keep(uuid) }, 2, undefined, { role: { count: 2 } })
+  await assert.rejects(check(model, { reductions: { symmetry: true } }), /generates ids/)
+})
+
+test('texts shorten generated UUIDs, and no others', async () => {
+  const [[id], [timed]] = [await sequenceOf(append(uuid), 1), await sequenceOf(append(() => v7()), 1)]
+  const own = '00000000-0000-4000-8000-000000000001'
+  assert.equal(
+    eventText({ type: 'pay', key: `order-${id}`, timed, own }),
+    `pay(key order-${id.slice(0, 8)}…, timed …${timed.slice(-8)}, own ${own})`,
+  )
+})
