@@ -15,15 +15,15 @@ import {
   type Fitted,
   hasNumberedIds,
   haveMadeIds,
-  withNumberedIds,
   isNameOfHeld,
   Model,
-  namesNumberedId,
+  mayHoldNumberedIds,
   now,
   placed,
   pure,
   refuseUnknownOrder,
   TickTooLong,
+  withNumberedIds,
   withTick,
 } from '../semantics/index.js'
 import type { SystemLog } from '../wire/log.js'
@@ -192,7 +192,12 @@ async function judgedWithTick(task: Task): Promise<CheckReport> {
   const runs = pure(() => new Followed(model, entries, how))
   await inSlices(runs.follow(entries.length), signal)
   const other = runs.count < entries.length ? await otherOrder(task, runs, entries, how) : undefined
-  if (runs.count < entries.length && other?.outcome !== 'found' && haveMadeIds(model.nodes) && entries.some(mayHoldIds)) {
+  if (
+    runs.count < entries.length &&
+    other?.outcome !== 'found' &&
+    haveMadeIds(model.nodes) &&
+    entries.some(({ step }) => mayHoldNumberedIds(step))
+  ) {
     const numbered = await judged({ ...task, protocol: withNumberedIds(protocol) })
     if (numbered.properties[name].verdict === 'holds')
       return { ...numbered, warnings: [numberedIdsWarning, ...(numbered.warnings ?? [])] }
@@ -212,9 +217,6 @@ async function judgedWithTick(task: Task): Promise<CheckReport> {
   }
   return reportOf({ protocol, expect, name, properties, states, depth: steps.length + 1, started })
 }
-
-/** Does a step name a numbered id, or has it a context, as all steps of a stored trace do? */
-const mayHoldIds = ({ step }: LoggedStep): boolean => step.context !== undefined || namesNumberedId(step)
 
 const numberedIdsWarning =
   'The run is possible only with the ids of release 0.2.0 (id1, n2id1), so it was taken with those. Record it again to use realistic ids.'

@@ -4,7 +4,7 @@ import { type Machines, type Protocol, ProtocolError, type RunStep, type View } 
 import { call, listOf, signal } from '../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { runStep } from '../conformance/index.js'
-import { namesNumberedId, placed, withNumberedIds } from '../semantics/index.js'
+import { mayHoldNumberedIds, placed, withNumberedIds } from '../semantics/index.js'
 import type { Exploration } from '../wire/exploring/exploring.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { Walk } from './walk.js'
@@ -74,13 +74,15 @@ function followTrace(protocol: Protocol, trace: Trace): Walk {
 
 function takeSteps(protocol: Protocol, steps: readonly RunStep[]): Walk {
   const walk = new Walk(protocol)
-  for (const [index, step] of steps.entries()) {
+  try {
+    for (const [index, step] of steps.entries()) walk.take(step, `Step ${index + 1}`)
+    return walk
+  } catch (error) {
+    if (!walk.hasMadeIds || !steps.some(mayHoldNumberedIds)) throw error
     try {
-      walk.take(step, `Step ${index + 1}`)
-    } catch (error) {
-      if (walk.hasMadeIds && namesNumberedId(step)) return takeSteps(withNumberedIds(protocol), steps)
+      return takeSteps(withNumberedIds(protocol), steps)
+    } catch {
       throw error
     }
   }
-  return walk
 }

@@ -4,15 +4,15 @@ import { faultOf, type TakenStep, traceOf, writtenStepText } from '../conformanc
 import { declaredNames, StateSpace, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
 import {
   type CodedAction,
+  haveMadeIds,
   isFault,
   isSameAction,
   Model,
   pure,
-  haveMadeIds,
-  withNumberedIds,
   refuseUnknownOrder,
   type StateVectors,
   vectorsOf,
+  withNumberedIds,
   withTick,
 } from '../semantics/index.js'
 import { lanesOf, machinesOf, Replay, type Replayed } from '../traces/index.js'

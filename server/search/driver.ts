@@ -37,7 +37,7 @@ export interface Pause {
 
 export class SearchDriver {
   readonly progress: Progress
-  readonly checkpoint: Checkpoint | undefined
+  checkpoint: Checkpoint | undefined
   search: Search
   /** Has a pause ended the search? Then only its findings are of interest. */
   isSuperseded = false
@@ -187,18 +187,33 @@ export class SearchDriver {
     return ended
   }
 
+  #startOver(): void {
+    this.search.expander.stopThreads?.()
+    this.close()
+    this.search = pure(() =>
+      searchOf(new Model(this.search.model.protocol, this.search.model), this.options, this.plan),
+    )
+  }
+
+  #replaceCheckpoint({ file, orderRead }: Checkpoint): void {
+    this.#startOver()
+    if (this.plan.disk === 'at once') pure(() => [...this.search.compact('asked')])
+    this.checkpoint = pure(() => new Checkpoint(this.search, this.options))
+    this.checkpoint.orderRead = orderRead
+    this.checkpoint.warnings.add(
+      `The checkpoint "${file}" is of a release that generated other ids, which led to other states. The search began again.`,
+    )
+  }
+
   async #exploreAll(): Promise<Ended | undefined> {
+    if (this.checkpoint?.isOutdated) this.#replaceCheckpoint(this.checkpoint)
     const ended = await this.#explore()
     if (ended && this.search.error) throw this.search.error
     if (ended !== 'exhausted') return ended
     this.#isWorthSaving = false
     if (this.plan.disk === 'never' || !this.search.store.isIndexed) return 'memory'
     // The tables may be incomplete, so the search starts over, with its states on disk.
-    this.search.expander.stopThreads?.()
-    this.close()
-    this.search = pure(() =>
-      searchOf(new Model(this.search.model.protocol, this.search.model), this.options, this.plan),
-    )
+    this.#startOver()
     pure(() => [...this.search.compact('restart')])
     collectGarbage()
     return this.#exploreAll()

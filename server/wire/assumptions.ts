@@ -139,7 +139,8 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   },
   ids: {
     isFound: true,
-    text: ({ role }) => `${role} gets one fixed sequence of ids, so other values and other orders of them are not tried`,
+    text: ({ role }) =>
+      `${role} gets one fixed sequence of ids, so other values and other orders of them are not tried`,
     brief: () => 'ids in one order',
   },
   random: {

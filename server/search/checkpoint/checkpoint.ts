@@ -6,7 +6,7 @@
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { OrderMatters, type OrderRead, pure } from '../../semantics/index.js'
+import { haveMadeIds, OrderMatters, type OrderRead, pure } from '../../semantics/index.js'
 import type { CoreSearch } from '../assemble.js'
 import { OtherSteps } from '../core/journal.js'
 import { DirectExpander } from '../directExpander.js'
@@ -34,6 +34,8 @@ interface Header {
   readonly fingerprint?: string
   /** Incidents for which the search was prepared. `undefined` in files of earlier releases. */
   readonly incidents?: readonly Incident[]
+  /** `undefined` in files of releases that generated numbered ids, and reused them too soon. */
+  readonly hasRealisticIds?: true
   readonly datesMatter?: boolean
   readonly partialOrder?: boolean
   readonly orderRead?: OrderRead
@@ -51,6 +53,9 @@ export class Checkpoint {
   readonly warnings = new Set<string>()
   /** Why the search keeps orders, for the report of the check that resumes it. */
   orderRead: OrderRead | undefined
+  /** True if the file's states differ from this model's because of its ids. The search then has to begin again. */
+  isOutdated = false
+  #hasNumberedIds = false
   readonly #resumable: Resumable
   readonly #identity: Required<Omit<Header, 'fingerprint' | 'orderRead' | 'seconds' | 'scalars'>>
 
@@ -70,6 +75,7 @@ export class Checkpoint {
       protocol: portableDigestOf(decidingParts(model.protocol)),
       keepsOrders: !model.values.forgotten,
       incidents: incidentsOf(model.protocol),
+      hasRealisticIds: true,
       datesMatter: model.datesMatter,
       partialOrder: search.reductions?.partialOrder !== undefined,
     }
@@ -92,10 +98,12 @@ export class Checkpoint {
       handle = await fs.open(this.file)
       const { header, arrays } = readContent<Header>(handle.fd)
       if (!this.#continues(header)) return undefined
+      this.#hasNumberedIds = !header.hasRealisticIds
       const isRecognised = header.protocol === this.#identity.protocol
       pure(() => this.#resumable.restore({ ...header, arrays }, isRecognised))
       return header.seconds
     } catch (error) {
+      if (this.#noteOutdated(error)) return undefined
       if (error instanceof BadFile || error instanceof OtherSteps) throw this.#error(error.message)
       const { code, syscall, message } = error as NodeJS.ErrnoException
       if (code === 'ENOENT') return undefined
@@ -109,8 +117,13 @@ export class Checkpoint {
     try {
       yield* this.#resumable.judgeAgain()
     } catch (error) {
-      throw error instanceof OtherSteps ? this.#error(error.message) : error
+      if (!this.#noteOutdated(error)) throw error instanceof OtherSteps ? this.#error(error.message) : error
     }
+  }
+
+  #noteOutdated(error: unknown): boolean {
+    this.isOutdated = error instanceof OtherSteps && this.#hasNumberedIds && haveMadeIds(this.search.model.nodes)
+    return this.isOutdated
   }
 
   /** Saves the search, which must not change meanwhile. If that fails, the file stays as it was. */

@@ -56,7 +56,8 @@ export interface Node {
 }
 
 /** Has a step of one of the nodes generated an id? */
-export const haveMadeIds = (nodes: readonly Node[]): boolean => nodes.some(({ stepper }) => stepper.names.prefixes.has(idsKey))
+export const haveMadeIds = (nodes: readonly Node[]): boolean =>
+  nodes.some(({ stepper }) => stepper.names.prefixes.has(idsKey))
 
 /** Rebinds the nodes to another table of canonical values. */
 export const movedTo = (values: CanonicalValues, nodes: readonly Node[]): Node[] =>
@@ -105,7 +106,12 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
     const own: NodeInput = { id, peers, nodes: byRole }
     const { input, durable = [], now, random } = protocol.nodes[role]
     const isSynced = storage?.sync === 'explicit' && mayHit(storage.nodes, node)
-    const sources = { now, random, syncedKeys: isSynced ? durable : undefined, hasNumberedIds: hasNumberedIds(protocol) }
+    const sources = {
+      now,
+      random,
+      syncedKeys: isSynced ? durable : undefined,
+      hasNumberedIds: hasNumberedIds(protocol),
+    }
     return {
       id,
       role,
@@ -114,10 +120,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       aliases: aliases[role],
       inputs: choicesOf(input ? input(id, peers, byRole) : own),
       durable,
-      storage:
-isSynced
-          ? new Storage(values, durable, storage.torn ?? false)
-          : undefined,
+      storage: isSynced ? new Storage(values, durable, storage.torn ?? false) : undefined,
       byzantine: mayHit(byzantine?.nodes ?? [], node),
       breaksOff: mayHit(midStep.nodes, node),
       sendsInAnyOrder: midStep.inAnyOrder === true,

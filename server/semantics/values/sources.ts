@@ -2,8 +2,8 @@
 
 import type { Role } from '../../../protocols/model/index.js'
 import { choose } from '../../../protocols/model/index.js'
-import { mixPair } from '../interning/hash.js'
 import type { Names } from '../actors/names.js'
+import { mixPair } from '../interning/hash.js'
 import type { Substitutions } from '../substitutions.js'
 import type { IdFormat } from './ids/formats.js'
 import { NodeIds } from './ids/nodeIds.js'

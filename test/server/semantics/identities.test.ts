@@ -227,7 +227,11 @@ test('a step that needs some equal objects to be one, and others not, is refused
     printing(({ context }) => context.queue.indexOf(context.newest) > 0, 2),
     printing(({ context }) => context.queue.findIndex((job: object) => job === context.newest) === 3, 4),
     printing(({ context }) => new Set([...context.queue, context.newest]).size === 2 && context.queue.length === 2, 2),
-    printing(({ context }) => context.queue.indexOf(standard) > 0, 2, (place) => (place > 0 ? standard : { pages: 1 })),
+    printing(
+      ({ context }) => context.queue.indexOf(standard) > 0,
+      2,
+      (place) => (place > 0 ? standard : { pages: 1 }),
+    ),
   ]
   for (const model of models) await assert.rejects(check(model), byIdentity)
 })

@@ -132,8 +132,8 @@ export class Identities {
       const copy = copies.ofContext(context)
       if (!isSame(copy, copies.ofEvent(event), (after) => restored(after, copy, context))) {
         relyOnAliases((ones) => {
-        const apart = (object: object): object => (ones.includes(object) ? object : replaced(object, apart, true))
-        return isSame(apart(context), copies.fresh(event))
+          const apart = (object: object): object => (ones.includes(object) ? object : replaced(object, apart, true))
+          return isSame(apart(context), copies.fresh(event))
         })
       }
     }

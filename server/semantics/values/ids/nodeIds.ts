@@ -56,7 +56,10 @@ export class NodeIds {
   #rerun: { readonly variant: number; readonly from: number } | undefined
 
   /** @param node index of the node */
-  constructor(readonly node: number, readonly names: Names) {}
+  constructor(
+    readonly node: number,
+    readonly names: Names,
+  ) {}
 
   get #floor(): number {
     return this.names.floors[idsKey] ?? 1

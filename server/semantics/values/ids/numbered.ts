@@ -6,7 +6,9 @@ export const withNumberedIds = <P extends Protocol>(protocol: P): P => ({ ...pro
 
 export const hasNumberedIds = (protocol: Protocol): boolean => 'hasNumberedIds' in protocol
 
-export const namesNumberedId = (step: RunStep): boolean => textsIn(step).some((text) => /id\d/i.test(text))
+/** Does a step name a numbered id? One with a context, as in a stored trace, may also hold the hash of one. */
+export const mayHoldNumberedIds = (step: RunStep): boolean =>
+  step.context !== undefined || textsIn(step).some((text) => /id\d/i.test(text))
 
 /** @param node index of the node @param nodes total number of nodes */
 export const idPrefixOf = (node: number, nodes: number): string => (nodes === 1 ? 'id' : `n${node + 1}id`)

@@ -33,7 +33,8 @@ function node(actions: Record<string, unknown>, max: number | 'unbounded', holds
   }) as unknown as Protocol
 }
 
-const append = (make: (context: Any) => unknown) => assign({ all: ({ context }: Any) => [...context.all, make(context)] })
+const append = (make: (context: Any) => unknown) =>
+  assign({ all: ({ context }: Any) => [...context.all, make(context)] })
 const keep = (make: () => unknown) => assign({ id: () => make() })
 
 async function sequenceOf(actions: unknown, length = 3): Promise<string[]> {
@@ -41,7 +42,8 @@ async function sequenceOf(actions: unknown, length = 3): Promise<string[]> {
   return (properties.fine.trace!.steps.at(-1)!.nodes.p1.context as Any).all
 }
 
-const ofVersion = (version: number) => new RegExp(`^[\\da-f]{8}-[\\da-f]{4}-${version}[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$`)
+const ofVersion = (version: number) =>
+  new RegExp(`^[\\da-f]{8}-[\\da-f]{4}-${version}[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$`)
 
 test('each source gives distinct ids of its own format', async () => {
   const formats: [() => string, RegExp][] = [
@@ -87,13 +89,19 @@ test('what is computed from an id differs each time, also if a later step comput
 
 test('a single bit of a hash takes both values', async () => {
   for (const salt of 'abcd') {
-    const bits = await sequenceOf(append(() => hash(salt + uuid()) < '8'), 8)
+    const bits = await sequenceOf(
+      append(() => hash(salt + uuid()) < '8'),
+      8,
+    )
     assert.equal(new Set(bits).size, 2)
   }
 })
 
 test('a receiver never gets the same hash twice, also after a crash', async () => {
-  const actions = { go: send('p2', () => ({ type: 'key', key: hash(uuid()) })), key: assign(({ context, event }: Any) => ({ all: [...context.all, event.key] })) }
+  const actions = {
+    go: send('p2', () => ({ type: 'key', key: hash(uuid()) })),
+    key: assign(({ context, event }: Any) => ({ all: [...context.all, event.key] })),
+  }
   const more = { role: { count: 2 }, inputs: { p: [{ event: { type: 'go' }, max: 2 }] }, faults: { crash: { max: 1 } } }
   const { verdict } = await check(node(actions, 2, ({ all }) => new Set(all).size === all.length, more))
   assert.equal(verdict, 'holds')
@@ -110,7 +118,8 @@ test('an id that a crash may bring back is not reused', async () => {
   assert.equal((await check(syncing, { states: 200 })).verdict, 'holds')
 })
 
-const lastTwo = (make: (args: Any) => unknown) => assign({ all: (args: Any) => [...args.context.all, make(args)].slice(-2) })
+const lastTwo = (make: (args: Any) => unknown) =>
+  assign({ all: (args: Any) => [...args.context.all, make(args)].slice(-2) })
 
 const loops: Record<string, unknown> = {
   whole: keep(uuid),
@@ -139,7 +148,10 @@ for (const [name, go] of Object.entries(loops)) {
 }
 
 test('an id that only a timer holds is not reused', async () => {
-  const actions = { go: raise(() => ({ type: 'due', id: uuid() }), { delay: 1 }), due: lastTwo(({ event }) => event.id) }
+  const actions = {
+    go: raise(() => ({ type: 'due', id: uuid() }), { delay: 1 }),
+    due: lastTwo(({ event }) => event.id),
+  }
   const inputs = { p: [{ event: { type: 'go' }, max: 2 }] }
   assert.equal((await check(node(actions, 2, ({ all }) => !all[1] || all[0] !== all[1], { inputs }))).verdict, 'holds')
 })
@@ -159,7 +171,13 @@ test('symmetry is refused, because each node has ids of its own', async () => {
 })
 
 test('texts shorten generated UUIDs, and no others', async () => {
-  const [[id], [timed]] = [await sequenceOf(append(uuid), 1), await sequenceOf(append(() => v7()), 1)]
+  const [[id], [timed]] = [
+    await sequenceOf(append(uuid), 1),
+    await sequenceOf(
+      append(() => v7()),
+      1,
+    ),
+  ]
   const own = '00000000-0000-4000-8000-000000000001'
   assert.equal(
     eventText({ type: 'pay', key: `order-${id}`, timed, own }),

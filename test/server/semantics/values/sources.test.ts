@@ -38,8 +38,7 @@ const { v4 } = withRepeatableIds('uuid', { v4: () => 'real' }) as { v4(): string
 
 test('a node gets the same UUIDs, wherever they come from', async () => {
   const { lists } = await drawn(() => crypto.randomUUID())
-  for (const draw of [() => randomUUID(), v4])
-    assert.deepEqual((await drawn(draw)).lists, lists)
+  for (const draw of [() => randomUUID(), v4]) assert.deepEqual((await drawn(draw)).lists, lists)
   assert.deepEqual([randomUUID().length, v4()], [36, 'real'])
 })
 
