@@ -6,8 +6,8 @@ import type { Canonical } from '../canonical.js'
 import { keysIn } from '../orders.js'
 import { currentRun } from './lasting.js'
 
-/** Sharings that are tried for one machine and one type of event. Seven equal objects have 877. */
-const maxSharings = 1000
+/** Sharings that are tried for one machine and one type of event. Five equal objects have 52; each takes 0.1 ms. */
+const maxSharings = 150
 
 /** Aliasing facts that hold for all contexts of one machine so far. */
 export class Aliases {
