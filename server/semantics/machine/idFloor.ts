@@ -1,13 +1,19 @@
 /** Keeps the ids of which a step has left a trace from being generated again: see nodeIds.ts. */
 import type { AnyMachineSnapshot } from 'xstate'
 import { raiseFloor } from '../actors/names.js'
+import type { WithRefs } from '../actors/storing.js'
 import { treeOf } from '../actors/tree.js'
 import { withSameChoices } from '../choices/tape.js'
 import type { Pending } from '../timers/timers.js'
 import { idsKey, type Substitute } from '../values/ids/nodeIds.js'
 import { randomKey, type Sources } from '../values/sources.js'
-import type { LocalStep } from './localStep.js'
 import { beyondContext, chartText } from './snapshotKey.js'
+
+/** The parts of a local step that an id may influence. */
+interface Result extends WithRefs {
+  readonly handled: boolean
+  readonly turned: number
+}
 
 export const dataIn = (snapshot: AnyMachineSnapshot): object => ({
   context: snapshot.context,
@@ -18,12 +24,12 @@ export const dataIn = (snapshot: AnyMachineSnapshot): object => ({
  * @param before the context before the step; `undefined` if the node starts
  * @param rerun takes the step again, with other ids in its arguments
  */
-export function withIdFloor(
-  step: LocalStep,
+export function withIdFloor<Step extends Result>(
+  step: Step,
   before: object | undefined,
   { ids, options: { syncedKeys } }: Sources,
-  rerun: (substitute: Substitute) => LocalStep,
-): LocalStep {
+  rerun: (substitute: Substitute) => Step,
+): Step {
   const { snapshot, sent, observed, timers, synced = before } = step
   const durableOf = (context: object) => syncedKeys?.map((key) => context[key as never])
   const floor = ids.floorAfter({
@@ -45,7 +51,7 @@ export function spentIdsIn(snapshot: AnyMachineSnapshot | undefined): number {
 
 const isDelayedMessage = ({ timer }: Pending): boolean => timer.to !== undefined
 
-function resultOf({ snapshot, sent, observed, timers, handled, synced, turned }: LocalStep): unknown {
+function resultOf({ snapshot, sent, observed, timers, handled, synced, turned }: Result): unknown {
   // A machine that fails at its start may have no states.
   const chart = snapshot._nodes && chartText(snapshot)
   return [snapshot.status, chart, dataIn(snapshot), sent, observed, timers, handled, synced, turned]

@@ -1,7 +1,7 @@
 /** Finds and replaces ids in values: whole or cut short, in either case, with or without dashes. */
-import { isNode } from '../../actors/peers.js'
 import { isContainer } from '../../actors/refs.js'
 import { isPlainObject, partsOf, withParts } from '../identity/parts.js'
+import { engineName } from '../instances/opaque.js'
 import { keysIn } from '../orders.js'
 
 /** The ways in which programs commonly write an id. */
@@ -33,7 +33,7 @@ export function mapTexts<T>(value: T, change: (text: string) => string): T {
   const copies = new Map<object, object>()
   const copy = (part: unknown): unknown => {
     if (typeof part === 'string') return change(part)
-    if (typeof part !== 'object' || part === null || isNode(part) || !isContainer(part)) return part
+    if (typeof part !== 'object' || part === null || engineName in part || !isContainer(part)) return part
     if (copies.has(part)) return copies.get(part)
     // Ends a cycle, which is refused when the step is recorded.
     copies.set(part, part)
