@@ -160,6 +160,7 @@ async function inRealTime(
     const sets = new AnyMessages(variant, wanted, (lifted, limits, pause) =>
       searched(lifted, limits, own, { warnings, pause }),
     )
+    own.borders = sets.borders
     return sets.completing(() => decided(helpers, variant, wanted, own, sets))
   }
   const first = await decide(protocol, options, premises)

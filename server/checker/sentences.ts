@@ -31,7 +31,10 @@ export const stoppedAt = ({ result, model }: Search): string =>
  *
  * @param finding what the run shows
  */
-export function roundingText({ model: { clock }, stepFacts: { rounding } }: Search, finding = 'the violation'): string {
+export function roundingText(
+  { model: { clock }, stepFacts: { rounding } }: Pick<Search, 'model' | 'stepFacts'>,
+  finding = 'the violation',
+): string {
   const advice = `With a smaller \`tick\` ${finding} may disappear.`
   if (clock?.ways.isRounded) {
     return ` Times are rounded to ${number(clock.ways.resolution / 1000)} ms where a timer or a message is due between two ticks. ${advice}`

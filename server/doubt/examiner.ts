@@ -12,7 +12,7 @@ import { joined } from './movedBounds.js'
 import { Mutator } from './mutants/mutator.js'
 import { allStatesIn } from './plan.js'
 import { runOf } from './runs.js'
-import { type Variation, variationsOf, withAnyMessages, withOnlyFault } from './variations.js'
+import { type Variation, variationsOf, withOnlyFault } from './variations.js'
 
 export interface Task {
   /** Index of a mutant; or the machines with probes; or a copy of them without a change. Default: the originals. */
@@ -21,8 +21,6 @@ export interface Task {
   readonly variation?: number
   /** True to leave out the declared faults, so that a search gets deeper into those of the variation. */
   readonly isAlone?: boolean
-  /** True to lift the bound on messages, so that the check can search message sets. Only `holds` carries over. */
-  readonly isLifted?: boolean
   /** Runs that have killed other mutants. */
   readonly runs?: readonly (readonly RunStep[])[]
   readonly options: Pick<CheckOptions, 'states' | 'seconds' | 'memory' | 'threads' | 'reductions' | 'order'> & {
@@ -45,6 +43,7 @@ export interface Result {
   readonly run?: readonly RunStep[]
   /** True if the violation needs more messages than `within` allows. */
   readonly needsMessages?: boolean
+  readonly holdsWithAnyMessages?: boolean
   /** The changed comparisons of `within` that have admitted more states, if any. */
   readonly bound?: string
   /** What the probes have reported. */
@@ -92,7 +91,7 @@ export class Examiner {
   }
 
   async #checked(
-    { machines, variation, isAlone, isLifted, runs = [], options }: Task,
+    { machines, variation, isAlone, runs = [], options }: Task,
     { tick }: Leash,
     widening: Set<string>,
   ): Promise<Result> {
@@ -114,7 +113,7 @@ export class Examiner {
     const property = replayed(protocol, options.only, runs)
     if (property !== undefined) return { outcome: 'violated', property, text: `"${property}" is violated.` }
     const { trace, ...result } = resultOf(
-      await checkWith({ untilViolation: true }, isLifted ? withAnyMessages(protocol) : protocol, {
+      await checkWith({ untilViolation: true }, protocol, {
         ...options,
         ...this.watching,
       }),
@@ -150,6 +149,7 @@ function resultOf(report: CheckReport): Result {
       text: 'Everything still holds.',
       distinct,
       isComplete: complete,
+      holdsWithAnyMessages: Object.values(properties).every(({ trace, anyMessages }) => trace || anyMessages),
       allStates: allStatesIn(report),
     }
   const failed = Object.entries(properties).filter(

@@ -72,7 +72,7 @@ export class Inquiry {
           for (const bound of bounds) await this.#widen(examine, index, bound, states)
         })
     await team.run([(examine) => this.#probe(examine)])
-    if (!this.plan.liftedStates && quickShare * this.plan.states >= leastQuickStates)
+    if (quickShare * this.plan.states >= leastQuickStates)
       await team.run(all.map((index) => (examine) => this.#try(examine, index, quickShare)))
     await team.run([...tries('guard', 'sync', 'durable'), ...varies(added), ...tries('comparison')])
     await team.run([
@@ -122,29 +122,14 @@ export class Inquiry {
     if (this.fates.has(index)) return
     const mutant = this.#mutants[index]
     const text = this.#isIdle(index) ? idleText(mutant, this.#probes.get(undefined)!) : this.#needlessStorage(mutant)
-    const fate: Fate = text
-      ? { outcome: 'survived', text }
-      : fateOf(
-          (await this.#lifted(examine, index)) ??
-            (await this.#search(examine, index, Math.ceil(share * this.plan.states))),
-        )
+    if (text) {
+      this.fates.set(index, { outcome: 'survived', text })
+      return
+    }
+    const result = await this.#search(examine, index, Math.ceil(share * this.plan.states))
+    if (result.holdsWithAnyMessages) this.#withAnyMessages.add(index)
+    const fate = fateOf(result)
     if (share === 1 || fate.outcome !== 'undecided') this.fates.set(index, fate)
-  }
-
-  /**
-   * Checks a mutant without the bound on messages (`search/messageSets`), which is often far quicker. If it survives
-   * that, it also survives within the bound.
-   * @returns `undefined` if the usual search has to decide
-   */
-  async #lifted(examine: Examine, machines: number): Promise<Result | undefined> {
-    const states = this.plan.liftedStates
-    if (!states) return undefined
-    const runs = this.#runs.get(undefined)?.slice(0, mostRuns)
-    const options = { ...this.options, states }
-    const result = await examine({ machines, isLifted: true, runs, options })
-    if (result.outcome === 'holds') this.#withAnyMessages.add(machines)
-    // Runs are replayed within the declared bound.
-    return result.outcome === 'holds' || result.distinct === undefined ? result : undefined
   }
 
   async #search(examine: Examine, machines: number, states: number, variation?: number): Promise<Result> {

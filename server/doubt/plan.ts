@@ -1,5 +1,4 @@
 /** What the check of the original says about how to search the changed protocols. */
-import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckReport } from '../wire/report.js'
 
 export interface Plan {
@@ -7,8 +6,6 @@ export interface Plan {
   readonly states: number
   /** Limit for each of `count` searches in wider environments. They rarely end by themselves, so they share one. */
   shareOf(count: number): number
-  /** Limit for an attempt without the bound on messages; `undefined` if that is unlikely to save time. */
-  readonly liftedStates: number | undefined
   /** Number of states that a faithful copy has; `undefined` if it is not known. */
   readonly allStates: number | undefined
 }
@@ -24,17 +21,11 @@ export function planOf(checked: CheckReport, only: readonly string[], asked: num
   const states =
     asked ?? Math.max(least.states, 3 * Math.max(hasSets ? generated : distinct, reductions?.fullAbove ?? 0))
   const [shared, floor] = hasSets && distinct > least.sets ? [3 * distinct, least.sets] : [states, least.states]
-  const holdsLifted = only
-    .map((name) => checked.properties[name])
-    .every(({ kind, anyMessages }) => anyMessages || traitsOf(kind).isGoal)
-  const allStates = allStatesIn(checked)
-  const isWorthLifting = holdsLifted && Math.min(allStates ?? 0, states) > 10 * least.states
   return {
     states,
     shareOf: (count) => asked ?? Math.max(floor, Math.ceil(shared / count)),
-    liftedStates: isWorthLifting ? Math.ceil(distinct / 50) : undefined,
     // A property that is left out may have added states of its own.
-    allStates: only.length === Object.keys(checked.properties).length ? allStates : undefined,
+    allStates: only.length === Object.keys(checked.properties).length ? allStatesIn(checked) : undefined,
   }
 }
 

@@ -46,14 +46,6 @@ function withoutFaults(protocol: Protocol): Protocol {
   })
 }
 
-/** A protocol with a superset of the runs: `within` also admits whatever it would admit with an empty network. */
-export function withAnyMessages(protocol: Protocol): Protocol {
-  const { within, name } = protocol
-  if (!within) return protocol
-  const get = (state: object, key: PropertyKey) => (key === 'messages' ? [] : Reflect.get(state, key))
-  return protocol.with({ name, within: (state) => within(new Proxy<typeof state>(state, { get })) || within(state) })
-}
-
 function faultsLeftOut(protocol: Protocol): Variation[] {
   const { network, faults, timing } = protocol
   const once = { max: 1 }

@@ -99,11 +99,10 @@ export class DirectExpander implements Expander, SuccessorSink {
 
   #isWithinLimits(state: VectorPair, configuration: number): boolean {
     const { search, store } = this
-    const { judge } = search
     if (this.#isReduced) for (const each of search.reducers) each.noteBound?.(state, configuration)
     const isInside =
-      judge.insideWith(configuration, state.configuration, state.network) ??
-      (store.hasSelected() || judge.inside(configuration, state.configuration, state.network))
+      search.admitsConfiguration(state, configuration) ??
+      (store.hasSelected() || search.admitsNetwork(state, configuration))
     if (!isInside) search.outside++
     const exceeded = isInside && exceededLimit(search, state.network)
     if (exceeded) search.cuts[exceeded.counter]++

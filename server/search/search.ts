@@ -2,6 +2,7 @@ import type { ProtocolError } from '../../protocols/model/index.js'
 import { type Finding, JudgedStates, propertyOf } from '../properties/index.js'
 import type { CodedAction, States, StateVectors, Successors, VectorPair, Vectors, Views } from '../semantics/index.js'
 import type { ReductionReport, StorageReport } from '../wire/report.js'
+import { Border } from './bounds/border.js'
 import { runOf, runThroughOrbits } from './contentRuns/runs.js'
 import { type Limits, noCuts } from './limits.js'
 import type { Counts, Expander, Reduction, Schedule, ShownRun, StateStore } from './parts.js'
@@ -45,6 +46,7 @@ export class Search<
   readonly expander: E
   readonly reducers: readonly Reduction[]
   readonly schedule: S
+  readonly border = new Border(this.model)
   generated = 0
   /** Number of successors outside `within`. */
   outside = 0
@@ -80,6 +82,7 @@ export class Search<
     this.reducers = parts.reductions(this, this.expander)
     this.store.onRenumber = () => {
       this.judge.forget()
+      this.border.forget()
       for (const each of this.reducers) each.forgetConfigurations?.()
     }
     this.#addInitialStates()
@@ -226,6 +229,21 @@ export class Search<
     if (!this.reducers.some(({ finishesLevels }) => finishesLevels)) this.stopIfDecided()
   }
 
+  /** Are all states with this configuration inside the bound? `undefined` if that depends on the network. */
+  admitsConfiguration(state: VectorPair, number: number): boolean | undefined {
+    const isInside = this.judge.insideWith(number, state.configuration, state.network)
+    if (isInside === false) this.border.judge(state, number)
+    return isInside
+  }
+
+  /** Is a state inside the bound, if that depends on its network? @param number of its configuration */
+  admitsNetwork(state: VectorPair, number: number): boolean {
+    const isInside = this.judge.inside(number, state.configuration, state.network)
+    this.border.noteRead(state, this.judge.insideByCount)
+    if (!isInside) this.border.judge(state, number)
+    return isInside
+  }
+
   /** Does the state limit admit a new state? If not, stops the search. */
   hasRoom(): boolean {
     if (this.states.size < (this.limits.states ?? Number.POSITIVE_INFINITY)) return true
@@ -284,9 +302,10 @@ export class Search<
 
   #addInitialStates(): void {
     const { successors } = this
-    for (const configuration of this.initialStates()) {
+    for (const inside of this.initialStates()) {
+      const configuration = inside ?? this.configurations.intern(successors.configuration)
       this.generated++
-      if (configuration === undefined) {
+      if (!(this.admitsConfiguration(successors, configuration) ?? this.admitsNetwork(successors, configuration))) {
         this.outside++
         continue
       }

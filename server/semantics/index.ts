@@ -14,6 +14,7 @@ export {
   type LocalEvent,
   localEventOf,
 } from './actions.js'
+export { exceedsDeclaredMax } from './actors/children.js'
 export { missingActors } from './actors/kinds.js'
 export { type Logic, Logics, type Origin } from './actors/logics.js'
 export { treeOf } from './actors/tree.js'

@@ -1,4 +1,5 @@
 /** A check's report as text. */
+
 import { estimateText, growthRemedyText, growthText } from '../wire/estimate.js'
 import { huntLines } from '../wire/hunt.js'
 import { factorText, measuredText, partText, remedyText } from '../wire/largeParts.js'
@@ -6,6 +7,7 @@ import { neverTaken } from '../wire/neverTaken.js'
 import type { CheckReport, LimitReport, PropertyReport, ReductionReport, StorageReport } from '../wire/report.js'
 import { bytes, capital, duration, listed, number, plural, rounded } from '../wire/text/amounts.js'
 import { verdictText } from '../wire/trace/reason.js'
+import type { Trace } from '../wire/trace/trace.js'
 import { columnsOf, toLeft } from './columns.js'
 import { blocksText, indentAfter, type Layout, plainLayout, type Style, wrap } from './style.js'
 import { traceTextBelowVerdict } from './trace.js'
@@ -18,6 +20,7 @@ export function reportText(report: CheckReport, layout: Layout = plainLayout): s
   const properties: [string, PropertyReport][] = Object.entries(report.properties)
   const dim = (text: string) => wrap(text, width, '  ', '    ').map(style.dim)
   const { assumptions } = report
+  const traceLines = (trace: Trace) => indent(traceTextBelowVerdict(trace, { style, width: width - 2 }))
   const blocks = [
     [headline(report, style), ...(assumptions.length > 0 ? dim(`assuming ${assumptions.join(', ')}`) : [])],
     properties.length > 0 ? verdictLines(properties, layout) : ['  No properties were declared.'],
@@ -30,9 +33,8 @@ export function reportText(report: CheckReport, layout: Layout = plainLayout): s
     ],
     report.statistics.hunt ? huntLines(report.statistics.hunt).flatMap(dim) : [],
     vacuityLines(report).flatMap(dim),
-    ...properties.flatMap(([, { trace }]) =>
-      trace ? [indent(traceTextBelowVerdict(trace, { style, width: width - 2 }))] : [],
-    ),
+    ...properties.flatMap(([, { trace }]) => (trace ? [traceLines(trace)] : [])),
+    ...(report.beyondBound ?? []).map((trace) => ['  Beyond the bound:', ...traceLines(trace)]),
   ]
   return blocksText(blocks, style)
 }

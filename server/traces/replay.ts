@@ -73,8 +73,14 @@ export function traceOf(
   text: string,
   shown: ShownRun | undefined,
 ): Trace {
-  const { run: search, finding } = shown ?? pure(() => searched.runTo(found))
-  const minimal = shown && isMinimal(shown) ? shown : undefined
+  // If the limit on messages in flight cut off some runs, one of them may be shorter than this trace.
+  const mayBeShortest = !isNetworkCut(searched.result.counts)
+  return traceOfRun(shown ?? pure(() => searched.runTo(found)), purpose, text, mayBeShortest)
+}
+
+export function traceOfRun(shown: ShownRun, purpose: Trace['purpose'], text: string, mayBeShortest = true): Trace {
+  const { run: search, finding } = shown
+  const minimal = isMinimal(shown) ? shown : undefined
   const replay = new Replay(search, finding.property)
   return pure(() => {
     const initial = replay.initial(minimal?.steps[0].from ?? replay.chainTo(finding.state)[0])
@@ -84,8 +90,7 @@ export function traceOf(
       purpose,
       property: finding.property,
       text: `${judged?.text ?? text}${clocksText(search.model, replay.states)}`,
-      // If the limit on messages in flight cut off some runs, one of them may be shorter than this trace.
-      shortest: search.shortest && !isNetworkCut(searched.result.counts),
+      shortest: search.shortest && mayBeShortest,
       ...(minimal && { least: { faults: minimal.faults, nodes: minimal.nodes } }),
       ...lanesOf(search.model.protocol),
       initial,

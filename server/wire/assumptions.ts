@@ -82,6 +82,8 @@ export type Assumption =
   | { kind: 'partialErrorSearch'; states: number }
   | { kind: 'roundedTimes' }
   | { kind: 'probedTick'; tick: number }
+  | { kind: 'messageBound'; properties: string[]; notTried?: AnyMessagesObstacle }
+  | { kind: 'partlyJudgedBorder'; properties: string[] }
   | { kind: 'probedDate'; horizon?: number }
   | { kind: 'probedGrowth'; keys: readonly string[]; apart?: number }
   | { kind: 'finerTick'; tick: number }
@@ -89,6 +91,9 @@ export type Assumption =
   | { kind: 'datesKept' }
   // The setting of a run that no check has found, such as a simulated world.
   | { kind: 'setting'; text: string }
+
+/** Why a check did not try to prove a property with any number of messages. */
+export type AnyMessagesObstacle = 'fifo' | 'timing' | 'capacity' | 'growing' | 'depth' | 'inFlight' | 'property'
 
 /** What stands in for the body of an actor. `timed`: its `takes` applies. */
 export type ActorBehaviour = { timed: boolean } & (
@@ -172,6 +177,15 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     brief: ({ until, mayBeLost }) => !mayBeLost && `${until === 'restart' ? 'crashes' : 'partitions'} lose no messages`,
   },
   within: { text: () => 'only states within the declared bound', brief: () => 'bounded states' },
+  messageBound: {
+    text: ({ properties, notTried }) =>
+      `the bound on messages for ${quoted(properties)} (a proof for any number ${attemptText(notTried)})`,
+    brief: () => false,
+  },
+  partlyJudgedBorder: {
+    text: ({ properties }) => `only some steps out of the bound were judged by ${quoted(properties)}`,
+    brief: () => false,
+  },
   initially: { text: () => 'only initial states that `initially` allows', brief: () => 'restricted initial states' },
   links: { text: linksText, brief: () => 'restricted links' },
   messageFault: {
@@ -344,6 +358,20 @@ export const withAssumptions = <Report extends Assuming>(report: Report, more: r
   ...report,
   ...assuming([...(report.assumed ?? []), ...more]),
 })
+
+const obstacleTexts: Record<AnyMessagesObstacle, string> = {
+  fifo: 'the network is FIFO',
+  timing: 'the timing is not asynchronous',
+  capacity: '`capacity` is set',
+  growing: '`growing` is set',
+  depth: '`depth` is set',
+  inFlight: '`inFlight` is set',
+  property: 'this kind of property depends on the messages in flight',
+}
+
+/** What became of a proof for any number of messages. */
+export const attemptText = (notTried: AnyMessagesObstacle | undefined): string =>
+  notTried ? `was not tried, because ${obstacleTexts[notTried]}` : 'was tried and not decided'
 
 const probed = '(tried with many others, not with all of them)'
 const untilStable = 'asynchronous until the network stabilises, then'

@@ -24,8 +24,12 @@ export interface ReportedTrace {
 
 /** Traces of each kind of report, in the order in which the report shows them; `undefined` if it has none. */
 const tracesOf = {
-  check: (report: CheckReport) =>
-    Object.entries(report.properties).flatMap(([property, { trace }]) => (trace ? [{ report, property, trace }] : [])),
+  check: (report: CheckReport) => [
+    ...Object.entries(report.properties).flatMap(([property, { trace }]) =>
+      trace ? [{ report, property, trace }] : [],
+    ),
+    ...(report.beyondBound ?? []).map((trace) => reportedTrace(report, trace, 'beyond the bound', report.assumptions)),
+  ],
   frontier: (report: FrontierReport) =>
     Object.values<FrontierProperty>(report.properties).flatMap(({ minimal }) =>
       minimal.map(({ name, trace }) => reportedTrace(report, trace, `with ${name}`, [name])),
@@ -65,7 +69,7 @@ export const tracedMimes: readonly string[] = (Object.keys(tracesOf) as OutputKi
 export const tracesOfReport = (report: Reported): ReportedTrace[] => tracesOf[report.type](report as never)
 
 function reportedTrace(
-  of: DoubtReport | FrontierReport | SimulationReport,
+  of: CheckReport | DoubtReport | FrontierReport | SimulationReport,
   trace: Trace,
   note: string,
   settings: readonly string[],

@@ -18,7 +18,7 @@ function compareConfigurations(declared: Protocol, spec: ProtocolSpec, choice: n
   const isSet = spec.network.duplication === 'unbounded'
   const counted = isSet ? [] : ['a', 'b'].filter((_, index) => (choice >> index) & 1)
   const symmetry = spec.symmetric && spec.roles[0]!.count > 1
-  const sets = searchedSets(only(declared, scopeOf(declared).names), { states, reductions: { symmetry } }, counted)
+  const sets = searchedSets(only(declared, scopeOf(declared)), { states, reductions: { symmetry } }, counted)
   if (!sets.done) return undefined
   const { model, expander } = sets
   const all = directSearch(model, { states, complete: true })

@@ -8,6 +8,7 @@ import {
   growthRemedyText,
   growthText,
 } from '../../../server/wire/estimate.js'
+import { tracesOfReport } from '../../../server/wire/outputTraces.js'
 import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
 import { capital } from '../../../server/wire/text/amounts.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
@@ -32,7 +33,7 @@ import { traceNameOf, VerdictTable } from './VerdictTable.js'
 export function CheckView({ report }: { report: CheckReport }) {
   const traceId = useOwnId('check')
   const { protocol, properties, limits } = report
-  const traces = useMemo(() => tracesOf(properties), [properties])
+  const traces = useMemo(() => tracesOf(report), [report])
   const charted = useMemo(() => report.machines && { protocol, machines: report.machines, report }, [report])
   const { tone, text, names } = headlineOf(report)
   const traced = byUrgency(properties).filter((name) => properties[name].trace)
@@ -54,6 +55,9 @@ export function CheckView({ report }: { report: CheckReport }) {
   const warnings = <Warnings texts={[...cuts, ...warningsOf(report)]} />
   const offered = isGood || !hasLine ? (opened.open ?? traced.at(0)) : undefined
   const assumed = briefAssumptions(report).join(' · ')
+  const beyond = (report.beyondBound ?? []).map(({ property }) => (
+    <TraceButton of={property} what={l10n.t('“{0}” beyond the bound', property)} {...shown} />
+  ))
   const sections = (
     <>
       <VerdictTable report={report} said={[reason || '', opened.trace?.text ?? '']} {...shown} />
@@ -102,6 +106,7 @@ export function CheckView({ report }: { report: CheckReport }) {
         </Details>
       )}
       {hasLine && isGood && <PropertyLine properties={properties} {...shown} />}
+      {beyond.length > 0 && <p class="pn-aftermath">{beyond}</p>}
       <div id={traceId}>
         <OpenedTrace protocol={protocol} opened={opened} charted={charted} warnings={!isGood && warnings}>
           {sections}
@@ -134,5 +139,8 @@ const growingText = (growing: Growing): string => `${capital(growthText(growing)
 const remaining = (estimate: Estimate): string =>
   estimate.states ? l10n.t('Remaining work: {0}.', estimateText(estimate)) : `${capital(estimateText(estimate))}.`
 
-const tracesOf = (properties: CheckReport['properties']): Traces =>
-  Object.fromEntries(Object.entries(properties).flatMap(([name, { trace }]) => (trace ? [[name, trace]] : [])))
+/** A property has both kinds of traces if a finer tick violates it inside the bound. Then its own one counts. */
+const tracesOf = (report: CheckReport): Traces =>
+  Object.fromEntries(
+    tracesOfReport(report).map(({ property, trace }) => [property, report.properties[property]?.trace ?? trace]),
+  )

@@ -3,9 +3,10 @@
  * message sets takes turns with the search of all states, and gets a share of the work that this one has done.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { awaitedNames, isImplied } from '../../properties/index.js'
+import { awaitedNames, isImplied, propertiesOf } from '../../properties/index.js'
 import {
   defaultMemory,
+  MessageBound,
   networkGrows,
   networksPerConfiguration,
   type Pause,
@@ -16,10 +17,12 @@ import {
   workOf,
 } from '../../search/index.js'
 import { now, pure } from '../../semantics/index.js'
+import { type AnyMessagesObstacle, attemptText, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport, PropertyReport } from '../../wire/report.js'
+import { Borders, moreMessagesText, withRunsBeyondBound } from '../beyondBound.js'
 import { only } from '../only.js'
 import { withProperties } from '../report.js'
-import { forAnyNumber, type Scope, scopeOf, suitsSets } from './scope.js'
+import { obstacleToSets, scopeOf } from './scope.js'
 import { Turns } from './turns.js'
 
 /** Work that the sets get, by the reason to try them: `least`, plus `share` times that of the search of all states. */
@@ -27,6 +30,8 @@ const budgets = {
   /** The network grows, and the protocol bounds something else. So the sets are likely to be finite. */
   onlyNetwork: { least: 10_000_000, share: 8 },
   growing: { least: 1_000_000, share: 1 },
+  /** The network grows, but `within` reads it, and may end that. */
+  boundedGrowth: { least: 1_000_000, share: 0.25 },
   large: { least: 30_000_000, share: 0.25 },
   bounded: { least: 100_000, share: 2 },
 }
@@ -35,19 +40,24 @@ const portion = 20_000
 /**
  * Numbers of states. `first`: the search first pauses. `shortest`: up to here it goes on for a shortest run to what the
  * sets have found. `large`: sets are tried although the network does not grow. `early`: they may be tried
- * if the search is about to become large.
+ * if the search is about to become large. `bounded`: they are tried although `within` may end the network's growth.
  */
-const sizes = { first: 1000, shortest: 250_000, early: 1_000_000, large: 5_000_000 }
+const sizes = { first: 1000, bounded: 50_000, shortest: 250_000, early: 1_000_000, large: 5_000_000 }
 /** With fewer networks for each configuration, sets save less than they cost. An early try needs a clearer sign. */
 const worthNetworks = { early: 100, large: 20 }
+
+const alsoHoldsText = 'It also holds with any number of messages.'
 
 type Run = (protocol: Protocol, options: SearchOptions, pause: Pause) => Promise<CheckReport>
 
 export class AnyMessages {
+  readonly borders: Borders
   readonly #task: SetTask
   readonly #left: ReturnType<typeof secondsLeft>
   readonly #started = now()
-  #knownScope: Scope | undefined
+  #knownScope: readonly string[] | undefined
+  /** The bound whose number of messages the sets ignore; `undefined` if their runs stay inside `within`. */
+  #lifted: MessageBound | undefined
   #reason: keyof typeof budgets | undefined
   #turns: Turns | undefined
   /** Was the search of all states ended because nothing was left for it to decide? */
@@ -58,6 +68,7 @@ export class AnyMessages {
     readonly options: SearchOptions,
     readonly run: Run,
   ) {
+    this.borders = new Borders(protocol)
     this.#task = new SetTask(protocol.within)
     this.#left = secondsLeft(options)
   }
@@ -66,7 +77,7 @@ export class AnyMessages {
   pauses(other: Pause | undefined): Pause | undefined {
     const { reductions, checkpoint, storage } = this.options
     const wantsAllStates = reductions === 'none' || checkpoint !== undefined || storage === 'fingerprints'
-    if (wantsAllStates || !suitsSets(this.protocol, this.options)) return other
+    if (wantsAllStates || obstacleToSets(this.protocol, this.options)) return other
     let [own, others] = [sizes.first, other?.above ?? Number.POSITIVE_INFINITY]
     return {
       get above() {
@@ -78,7 +89,10 @@ export class AnyMessages {
         if (size > others) {
           others = Number.POSITIVE_INFINITY
           // No other reduction makes a growing network finite.
-          if ((!this.#reason || this.#reason === 'large' || this.#turns?.hasEnded) && (await other!.ends(search)))
+          if (
+            (!this.#reason || this.#reason === 'large' || this.borders.read || this.#turns?.hasEnded) &&
+            (await other!.ends(search))
+          )
             return true
         }
         this.#isReplaced = await this.#replaces(search)
@@ -87,37 +101,40 @@ export class AnyMessages {
     }
   }
 
-  /** Runs a check, and adds what the sets decide. */
+  /** Runs a check, and adds what the sets decide and what lies beyond the bound. */
   async completing(check: () => Promise<CheckReport>): Promise<CheckReport> {
     let report: CheckReport
     try {
       report = await check()
       const { statistics, properties } = report
       const isCut = statistics.complete && statistics.outside > 0
-      if (isCut && suitsSets(this.protocol, this.options) && this.#scope.boundsMessages) {
+      if (isCut && this.borders.read && !obstacleToSets(this.protocol, this.options)) {
         this.#reason = 'bounded'
         await this.#takeTurn(workOf(statistics), (name) => properties[name].trace !== undefined)
       }
     } finally {
       await this.#turns?.stop()
     }
-    return this.#joined(report)
+    const judged = await withRunsBeyondBound(this.#joined(report), this.borders, { ...this.options, ...this.#left() })
+    return this.borders.read ? this.#withAttempts(judged) : judged
   }
 
-  get #scope(): Scope {
+  get #scope(): readonly string[] {
     this.#knownScope ??= pure(() => scopeOf(this.protocol))
     return this.#knownScope
   }
 
   async #replaces(search: Search): Promise<boolean> {
-    this.#reason ??= pure(() => this.#reasonIn(search))
+    this.borders.learn(search.model, [search.border.facts])
+    if (!this.#reason || this.#reason === 'boundedGrowth')
+      this.#reason = pure(() => this.#reasonIn(search)) ?? this.#reason
     if (!this.#reason) return false
     const isFound = (name: string) => search.findings.some(({ property }) => property === name)
     await this.#takeTurn(workOf(search.countsNow()), isFound)
-    const verdicts = this.#verdicts(false)
+    const verdicts = this.#verdicts()
     if (this.options.untilViolation && Object.values(verdicts).some(({ verdict }) => verdict === 'violated'))
       return true
-    const shortest = this.#reason === 'large' ? sizes.large : sizes.shortest
+    const shortest = this.#reason === 'large' || this.borders.read ? sizes.large : sizes.shortest
     const hasRun = (name: string) => isFound(name) || (verdicts[name]?.trace && search.states.size > shortest)
     const isDecided = (name: string) => hasRun(name) || (verdicts[name] && !verdicts[name].trace)
     if (Object.keys(verdicts).length === 0) return false
@@ -126,12 +143,15 @@ export class AnyMessages {
 
   #reasonIn(search: Search): keyof typeof budgets | undefined {
     if (!search.store.isIndexed) return undefined
-    if (!this.#knownScope?.boundsMessages && networkGrows(search, this.options.complete) && !this.#scope.boundsMessages)
+    if (!this.borders.read && networkGrows(search, this.options.complete))
       return this.protocol.within || Object.keys(this.protocol.timers ?? {}).length > 0 ? 'onlyNetwork' : 'growing'
     // If the states are finite, `complete` asks for all of them.
     if (this.options.complete) return undefined
     const stage = search.states.size > sizes.large ? 'large' : this.#isWorthEarlyTry(search) && 'early'
-    return stage && networksPerConfiguration(search) >= worthNetworks[stage] ? 'large' : undefined
+    if (stage && networksPerConfiguration(search) >= worthNetworks[stage]) return 'large'
+    // A bound on messages often leaves few states. Then the sets wait until all of them are visited.
+    const isLong = search.states.size > Math.min(sizes.bounded, (this.options.states ?? Number.POSITIVE_INFINITY) / 8)
+    return this.borders.read && isLong && networkGrows(search) ? 'boundedGrowth' : undefined
   }
 
   /** Will the search be large two levels later, at its present rate, and could the sets spare it these levels? */
@@ -140,13 +160,13 @@ export class AnyMessages {
     return (
       size > sizes.early &&
       Math.min(size * rate ** 2, this.options.states ?? Number.POSITIVE_INFINITY) > sizes.large &&
-      awaitedNames(this.protocol).every((name) => this.#scope.names.includes(name))
+      awaitedNames(this.protocol).every((name) => this.#scope.includes(name))
     )
   }
 
   /** @param work of the search of all states @param isFound has that search a run that decides a property? */
   async #takeTurn(work: number, isFound: (name: string) => boolean): Promise<void> {
-    const open = this.#scope.names.filter((name) => !isFound(name))
+    const open = this.#scope.filter((name) => !isFound(name))
     if (open.length === 0) return
     const turns = (this.#turns ??= new Turns((pause) => this.#search(open, pause)))
     const { least, share } = budgets[this.#reason!]
@@ -158,9 +178,11 @@ export class AnyMessages {
   async #search(names: readonly string[], pause: Pause): Promise<CheckReport | undefined> {
     const { within } = this.protocol
     const { states, memory = defaultMemory, signal, progress, expect, reductions } = this.options
-    const lifted = {
+    const bound = within && this.borders.read === 'count' ? new MessageBound(within) : undefined
+    this.#lifted = bound
+    const lifted: Protocol = {
       ...only(this.protocol, names),
-      ...(this.#scope.boundsMessages && { within: forAnyNumber(within!) }),
+      ...(bound && { within: (state) => bound.admitsAnyNumber(state) }),
     }
     const symmetry = typeof reductions === 'object' && reductions.symmetry
     const options = { states, memory: memory / 2, signal, progress, expect, reductions: { symmetry } }
@@ -177,32 +199,61 @@ export class AnyMessages {
     }
   }
 
-  /** What the sets have decided. @param isComplete have all states within the declared bound been visited? */
-  #verdicts(isComplete: boolean): Record<string, PropertyReport> {
+  /** What the sets have decided. */
+  #verdicts(): Record<string, PropertyReport> {
     const { abandoned, hasDoubtfulCuts } = this.#task
     const report = this.#turns?.report
     // Reports omit an implied property that is unknown, so `holds` would pass the check although a node may fail.
     const mayFail = [...abandoned].some((name) => isImplied(this.protocol.properties[name]))
-    const coversAll = report?.statistics.complete && !mayFail && (isComplete || !hasDoubtfulCuts)
+    const coversAll = report?.statistics.complete && !mayFail && !hasDoubtfulCuts
+    // `within` may read a message for the first time after its bound was lifted.
+    const areRunsValid = !this.#lifted || !(this.#lifted.hasReadContents || this.borders.read === 'contents')
     return Object.fromEntries(
-      Object.entries(report?.properties ?? {}).filter(
-        ([name, { trace }]) => trace || (coversAll && !abandoned.has(name)),
+      Object.entries(report?.properties ?? {}).filter(([name, { trace }]) =>
+        trace ? areRunsValid : coversAll && !abandoned.has(name),
       ),
     )
   }
 
+  /** Says of each property that holds under a bound on messages what is known without that bound. */
+  #withAttempts(report: CheckReport): CheckReport {
+    const properties = { ...report.properties }
+    const bounded = new Map<AnyMessagesObstacle | undefined, string[]>()
+    for (const [name, property] of propertiesOf(this.protocol)) {
+      const known = properties[name]
+      if (known.verdict !== 'holds' || known.trace || known.anyMessages || isImplied(property)) continue
+      // Liveness holds only if some search was not cut at all.
+      if (report.statistics.outside === 0 || property.decidedBy === 'path') {
+        const text = report.statistics.outside === 0 ? `${known.text} ${alsoHoldsText}` : known.text
+        properties[name] = { ...known, text, anyMessages: true }
+        continue
+      }
+      const notTried =
+        obstacleToSets(this.protocol, this.options) ?? (this.#scope.includes(name) ? undefined : 'property')
+      properties[name] = {
+        ...known,
+        text: `${known.text} A proof for any number of messages ${attemptText(notTried)}.`,
+      }
+      bounded.set(notTried, [...(bounded.get(notTried) ?? []), name])
+    }
+    return withAssumptions(
+      { ...report, properties },
+      [...bounded].map(([notTried, names]) => ({ kind: 'messageBound', properties: names, notTried })),
+    )
+  }
+
   #joined(report: CheckReport): CheckReport {
-    const verdicts = Object.entries(this.#verdicts(report.statistics.complete))
+    const verdicts = Object.entries(this.#verdicts())
     if (verdicts.length === 0) return report
     const properties = { ...report.properties }
     for (const [name, found] of verdicts) {
       const known = properties[name]
       if (known.trace || (found.verdict === 'unknown' && !this.#isReplaced)) continue
-      const isBeyond = found.trace && this.#scope.boundsMessages
+      const isBeyond = found.trace && this.#lifted
       const text = isBeyond
-        ? `${found.text} This run was found with any number of messages, whatever number \`within\` allows.`
+        ? `${found.text} ${moreMessagesText}`
         : known.verdict === 'holds'
-          ? `${known.text} It also holds with any number of messages.`
+          ? `${known.text} ${alsoHoldsText}`
           : found.text
       properties[name] = { ...found, text, ...((isBeyond || !found.trace) && { anyMessages: true }) }
     }

@@ -12,6 +12,7 @@ import { awaitedNames } from '../../properties/index.js'
 import {
   assertPrepared,
   assertPreparedFor,
+  type BorderFacts,
   type CheckOptions,
   type ClusterOptions,
   Dictionary,
@@ -95,7 +96,9 @@ export async function checkOnCluster(
   }
   const from = async (first: Checkpoint) => {
     const model = pure(() => new Model(protocol, undefined, forgotten))
-    const report = await new ClusterCheck(cluster, folder, first, taskIdentity, model, options, started).report()
+    const check = new ClusterCheck(cluster, folder, first, taskIdentity, model, options, started)
+    const report = await check.report()
+    premises.borders?.learn(model, check.borderFacts)
     premises.learnTies(model)
     return report
   }
@@ -165,6 +168,10 @@ class ClusterCheck {
     else if (checkpoint.start !== this.#start) throw new StaleCheckpoint()
     for (const results of checkpoint.results) this.#levels.add(results)
     this.#progress = new ClusterProgress(model, this.#levels)
+  }
+
+  get borderFacts(): BorderFacts[] {
+    return [this.#search.border.facts, ...this.#levels.results.flat().flatMap(({ border }) => border ?? [])]
   }
 
   get #seconds(): number {
@@ -274,7 +281,7 @@ class ClusterCheck {
   }
 
   #save(): Promise<void> {
-    const { results } = this.#levels
+    const results = this.#levels.results.map((level) => level.map(({ border, ...saved }) => saved))
     return this.folder.putCheckpoint({
       ...this.checkpoint,
       start: this.#start,

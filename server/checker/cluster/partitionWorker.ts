@@ -151,6 +151,7 @@ class LevelWork {
       configurations: part.search.configurations.size,
       bytes: part.search.bytes,
       idle: isReadable ? neverTrueConditions(part.search, part.levelStart, task.idle) : [],
+      border: part.search.border.facts,
       spent: [...part.spent],
       unentered: gapsOf(part.model).states,
     }

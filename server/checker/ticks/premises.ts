@@ -1,6 +1,7 @@
 import { Grain, readsOnTicksOnly, type SearchDriver } from '../../search/index.js'
 import { coarsestTick, type Model } from '../../semantics/index.js'
 import type { CheckReport, PropertyReport } from '../../wire/report.js'
+import type { Borders } from '../beyondBound.js'
 
 /** Names of the properties whose verdict says that some run does not exist. One more run could overturn it. */
 export const exhaustive = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
@@ -23,6 +24,8 @@ export class Premises {
   resumedAt = 0
   /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
   checkpoint: SearchDriver['checkpoint']
+  /** Collects what the searches see at the bound. */
+  borders: Borders | undefined
 
   /**
    * @param grain initial estimate of the greatest common divisor of the protocol's time constants, in ms; `undefined`
@@ -39,6 +42,7 @@ export class Premises {
   async learn(driver: SearchDriver, report: Pick<CheckReport, 'properties'>): Promise<void> {
     const { search } = driver
     const { model } = search
+    this.borders?.learn(model, [search.border.facts], search.isRelative)
     this.resumedAt = driver.resumedAt
     this.isRounded ||= search.stepFacts.rounding !== undefined
     const open = exhaustive(report)

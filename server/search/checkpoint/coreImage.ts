@@ -130,6 +130,7 @@ export class CoreImage implements Resumable {
   *judgeAgain(): Generator<void, void> {
     const { model, store, judge, expander, findings, reductions } = this.search
     const { judging } = expander
+    this.search.border.forget()
     const needsSuccessors = this.#mayHaveGaps || judgesSuccessors(model) || !(yield* judging.areStillOutside())
     store.memory.core.forgetJudgements(Number(model.protocol.within !== undefined && !needsSuccessors))
     judge.forget()

@@ -103,7 +103,7 @@ export class CoreJudging {
    */
   *areStillOutside(): Generator<void, boolean> {
     if (!this.search.model.protocol.within) return true
-    const { configuration, network } = this.search.successors
+    const { configuration } = this.search.successors
     this.judge.forget()
     this.search.load(0)
     for (let number = 0; number < this.search.configurations.size; number++) {
@@ -111,7 +111,7 @@ export class CoreJudging {
       if (flags & flag.depends) return false
       if (!(flags & flag.judged) || flags & flag.inside) continue
       this.search.configurations.read(number, configuration)
-      if (this.judge.insideWith(number, configuration, network) !== false) return false
+      if (this.search.admitsConfiguration(this.search.successors, number) !== false) return false
       for (const each of this.search.reducers) each.noteBound?.(this.search.successors, number)
       yield
     }
@@ -133,8 +133,7 @@ export class CoreJudging {
   }
 
   #judgeConfiguration(number: number): number {
-    const { configuration: locals, network } = this.#shown()
-    const inside = this.judge.insideWith(number, locals, network)
+    const inside = this.search.admitsConfiguration(this.#shown(), number)
     for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
     const flags = flag.judged | (inside === undefined ? flag.depends : inside ? flag.inside : 0)
     this.memory.core.mark(number, flags)
@@ -142,12 +141,11 @@ export class CoreJudging {
   }
 
   #isInside(number: number): number {
-    const { configuration: locals, network } = this.#shown()
-    const inside = Number(this.judge.inside(number, locals, network))
+    const inside = Number(this.search.admitsNetwork(this.#shown(), number))
     for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
     if (this.judge.insideByCount) {
       const { core } = this.memory
-      const count = messagesIn(this.search.model, network)
+      const count = messagesIn(this.search.model, this.#vectors.network)
       const memo = this.memory.get(field.insideByCount)
       if (core.remembered(memo, number, count, 0) === 0) this.memory.remember(memo, number, count, 0, 1 + inside)
     }

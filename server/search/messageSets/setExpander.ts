@@ -75,6 +75,8 @@ export class SetExpander implements Expander {
 
   begin(): void {
     const { search, store } = this
+    // From now on, the border gets the numbers of `#reached`.
+    search.border.forget()
     for (const { property } of search.findings) this.#judge.skip(property)
     for (const [state, { configuration: locals, network }] of store.starts.entries()) {
       const configuration = store.configuration(state)
@@ -177,21 +179,16 @@ export class SetExpander implements Expander {
     this.#enter({ configuration: target, locals: move.after, network }, state, edges.size)
   }
 
-  #locate(reached: number, { after, step }: NodeMove): void {
-    const { mailboxes, envelopes, protocol } = this.search.model
-    const sample = () => {
-      const network = this.#empty.slice()
-      const envelope = step?.sent[0] ?? this.#bits.envelopes[0]
-      if (envelope !== undefined) network[envelopes.all[envelope].to] = mailboxes.with(network[0], envelope)
-      return network
-    }
-    if (this.#judge.isInside(after, this.#empty, sample)) {
+  #locate(reached: number, { after }: NodeMove): void {
+    const { model, border } = this.search
+    if (this.#judge.isInside(after, this.#empty)) {
       const represented = this.edges.symmetry?.represent(this.#pair(after))
       this.#targets.set(reached, 0, this.store.configurations.intern(represented?.configuration ?? after) + 1)
       this.#targets.set(reached, 1, represented?.renaming ?? 0)
     } else {
       const properties = this.symmetry?.properties
-      properties?.compareOne(properties.indexOf(protocol.within), this.#pair(after))
+      properties?.compareOne(properties.indexOf(model.protocol.within), this.#pair(after))
+      border.judge(this.#pair(after), reached)
       this.#targets.set(reached, 0, outside)
     }
   }

@@ -1,7 +1,9 @@
-import { type EnvelopeView, ProtocolError } from '../../../protocols/model/index.js'
+import type { EnvelopeView } from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
 import { type KnownProperty, propertiesOf, RefinementJudge } from '../../properties/index.js'
 import { evaluate, type Model, StateFunction, type StateVectors, Views } from '../../semantics/index.js'
+import { excludesWithAnyMessages } from '../bounds/upperBound.js'
+import { unprepared } from '../incidents.js'
 import type { Search } from '../search.js'
 import type { SetTask } from './task.js'
 
@@ -26,6 +28,7 @@ export class SetJudge {
   #tests: readonly Test[]
   readonly #views: Views
   readonly #within: StateFunction<boolean> | undefined
+  readonly #isCertainCut: ((state: object) => boolean) | undefined
 
   constructor(
     readonly search: Search,
@@ -34,6 +37,8 @@ export class SetJudge {
     const { model } = search
     this.#views = new WithoutHeld(model)
     this.#within = task.within && new StateFunction(this.#views, task.within, truthOf)
+    const declared = unprepared(model.protocol).within
+    this.#isCertainCut = declared && excludesWithAnyMessages(declared)
     this.#tests = propertiesOf(model.protocol).map(([name, property]) => ({
       name,
       isOfSteps: property.decidedBy === 'step',
@@ -41,19 +46,13 @@ export class SetJudge {
     }))
   }
 
-  /**
-   * Does `within` admit a configuration while no message is in flight?
-   *
-   * @param sample makes a network that can occur with the configuration
-   * @throws ProtocolError if `within` demands messages, so that it is no upper bound on them
-   */
-  isInside(locals: Int32Array, empty: Int32Array, sample: () => Int32Array): boolean {
+  /** Does `within` admit a configuration while no message is in flight? Then the sets admit it with any messages. */
+  isInside(locals: Int32Array, empty: Int32Array): boolean {
     const within = this.#within
     this.#views.forget()
     if (!within || evaluate('within', () => within.at(locals, empty))) return true
-    if (!this.#views.networkRead) return false
-    this.task.hasDoubtfulCuts = true
-    if (evaluate('within', () => within.at(locals, sample()))) throw new ProtocolError('`within` demands messages.')
+    if (this.#views.networkRead && !this.#isCertainCut?.(this.#views.of(locals, empty)))
+      this.task.hasDoubtfulCuts = true
     return false
   }
 

@@ -6,7 +6,7 @@ export class SetTask {
   readonly counted = new Set<string>()
   /** Properties that the search has given up. Its report says nothing reliable about them. */
   readonly abandoned = new Set<string>()
-  /** Has `within` excluded a configuration after reading `messages`? Then it might admit it with other messages. */
+  /** Has `within` excluded a configuration that it might admit with other messages in flight? */
   hasDoubtfulCuts = false
   /** Work of the searches before the last restart; see `workOf`. */
   earlierWork = 0

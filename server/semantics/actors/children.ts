@@ -20,7 +20,7 @@ import type { Names } from './names.js'
 import { declaredBy, delayOf, outcomesOf, standInLogic, withGuardedOutput } from './outcomes.js'
 import { exchanged, withoutFunctions } from './refs.js'
 import { idAmongAll, type OutcomeEvent, type Relay } from './relays.js'
-import { type ActorState, isStoredRef, type StoredChildren, type Tree } from './tree.js'
+import { type ActorState, actorsBeyondBound, isStoredRef, type StoredChildren, type Tree } from './tree.js'
 
 /** What child actors need from their node. */
 export interface Host {
@@ -220,7 +220,7 @@ export class Children {
       parent,
       ref: { $actor: freePath(parent, label, (path) => this.#byPath.has(path)), id: actor.id },
       label,
-      bound: started.state === undefined ? ((sends ? undefined : max) ?? maxSpawned) : undefined,
+      bound: started.state === undefined ? (declaredMaxOf(logic) ?? maxSpawned) : undefined,
       syncsSnapshot: Boolean(actor._syncSnapshot),
       sessionId,
       call: undefined,
@@ -331,6 +331,13 @@ export class Children {
     return { ...timer, id, owner, event }
   }
 }
+
+/** With `sends`, the option `max` limits events instead of actors. */
+const declaredMaxOf = ({ options }: Logic): number | undefined => (options?.sends ? undefined : options?.max)
+
+/** Does a node have more live children than a `max` that the protocol itself declares? */
+export const exceedsDeclaredMax = (snapshot: AnyMachineSnapshot | undefined, logics: Logics): boolean =>
+  actorsBeyondBound(snapshot, ({ logic }) => declaredMaxOf(logics.at(logic)) !== undefined) !== undefined
 
 /** @param machine machine of the actor's parent */
 function originOf({ logic, src, options }: LiveActor, machine: AnyStateMachine): Origin {

@@ -83,13 +83,16 @@ export const actorsOf = (snapshot: AnyMachineSnapshot | undefined): readonly Act
   treeOf(snapshot)?.actors ?? []
 
 /** The kind of spawned actor that exceeds its limit of live instances; `undefined` if none does. */
-export function actorsBeyondBound(snapshot: AnyMachineSnapshot | undefined): { name: string; max: number } | undefined {
+export function actorsBeyondBound(
+  snapshot: AnyMachineSnapshot | undefined,
+  counts: (actor: ActorState) => boolean = () => true,
+): { name: string; max: number } | undefined {
   const live = actorsOf(snapshot).filter(({ phase, bound }) => phase === 'running' && bound !== undefined)
   // Use the last segment only, because a machine that spawns itself has a longer name at each level.
   const lastOf = (name: string) => name.slice(name.lastIndexOf('.') + 1)
-  const beyond = live.find(
-    ({ name, bound = 0 }) => live.filter((it) => lastOf(it.name) === lastOf(name)).length > bound,
-  )
+  const beyond = live
+    .filter(counts)
+    .find(({ name, bound = 0 }) => live.filter((it) => lastOf(it.name) === lastOf(name)).length > bound)
   return beyond && { name: beyond.name, max: beyond.bound as number }
 }
 

@@ -3,11 +3,12 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../server/checker/check.js'
 import { withVerdicts } from '../../../server/checker/report.js'
 import type { CheckReport } from '../../../server/wire/report.js'
+import { withinBound } from '../beyondBound.js'
 import { replay } from '../replay.js'
 
 /** The report of a check as it was before finer ticks were tried. The reference replays the runs that these found. */
 export async function checkInOwnTicks(protocol: Protocol, options: CheckOptions): Promise<CheckReport> {
-  const report = await check(protocol, options)
+  const report = withinBound(protocol, await check(protocol, options))
   const changed = Object.entries(report.properties).filter(
     ([, { trace, text }]) => trace?.tick || text.includes('there may be one between two ticks'),
   )

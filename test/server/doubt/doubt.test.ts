@@ -380,8 +380,7 @@ test('an attempt without the bound on messages keeps the other bounds', async ()
       inputs: { tank: [], tap: [{ event: { type: 'open' }, max: 1 }] },
       within: ({ tank, messages }) => tank[0].context.n <= most && messages.length <= 1,
     })
-    return (await new Examiner(fed).examine({ isLifted: true, options: { only: ['fits'], reductions: 'none' } }))
-      .outcome
+    return (await new Examiner(fed).examine({ options: { only: ['fits'], reductions: 'none' } })).outcome
   }
   assert.deepEqual([await outcomeWithin(1), await outcomeWithin(3)], ['holds', 'violated'])
 })

@@ -1,0 +1,153 @@
+/** Adds to a report the violations that lie beyond its bound: as verdicts, or as warnings if the bound excuses them. */
+import type { Protocol } from '../../protocols/model/index.js'
+import { propertiesOf } from '../properties/index.js'
+import {
+  assertPrepared,
+  BeyondSearch,
+  type BeyondTask,
+  type BorderFacts,
+  defaultMemory,
+  type RunBeyond,
+  type SearchOptions,
+  stepFactsOf,
+} from '../search/index.js'
+import { Model, now, pure, Slices } from '../semantics/index.js'
+import { traceOfRun } from '../traces/index.js'
+import { withAssumptions } from '../wire/assumptions.js'
+import type { CheckReport } from '../wire/report.js'
+import { plural } from '../wire/text/amounts.js'
+import { withProperties, withWarnings } from './report.js'
+import { roundingText, sentenceOf } from './sentences.js'
+
+/** States that the search beyond the bound expands: `min`, plus `share` times those of the check, up to `max`. */
+const stateBudgets = {
+  /** Inside the bound, for the run to a violation that the check has met. Reductions may have saved it many states. */
+  violated: { min: 200_000, share: 24, max: 5_000_000 },
+  /** Inside the bound, for properties that the check could not judge beyond it. */
+  unjudged: { min: 10_000, share: 0.005, max: 1_000_000 },
+  moreMessages: { min: 500, share: 2, max: 5000 },
+  /** Steps with many children are slow, and none of them is cached. */
+  moreChildren: { min: 100, share: 0.01, max: 500 },
+}
+
+export const moreMessagesText = 'This run was found with any number of messages, whatever number `within` allows.'
+
+/** What the searches of one protocol have seen at its bound. */
+export class Borders {
+  readonly facts: BorderFacts[] = []
+  /** The model of the latest search, which has most steps cached. */
+  model: Model | undefined
+  isRelative = false
+
+  constructor(readonly protocol: Protocol) {}
+
+  /** The most that `within` has read of the messages in flight. */
+  get read(): BorderFacts['read'] {
+    return (['contents', 'count'] as const).find((what) => this.facts.some(({ read }) => read === what))
+  }
+
+  learn(model: Model, facts: readonly BorderFacts[], isRelative = false): void {
+    this.facts.push(...facts)
+    if (model.protocol !== this.protocol) return
+    this.model = model
+    this.isRelative = isRelative
+  }
+
+  has(fact: 'violated' | 'unjudged', name: string): boolean {
+    return this.facts.some((facts) => facts[fact].includes(name))
+  }
+}
+
+/** @throws NewIncident if the check has to begin again */
+export async function withRunsBeyondBound(
+  report: CheckReport,
+  borders: Borders,
+  { seconds = Number.POSITIVE_INFINITY, memory = defaultMemory, signal, untilViolation }: SearchOptions,
+): Promise<CheckReport> {
+  if (!borders.protocol.within || report.statistics.outside === 0) return report
+  const task = taskOf(report, borders)
+  const mayWarn = task.sought.length > 0 && !untilViolation
+  if (task.names.length === 0 || (task.maxWiderStates === 0 && !mayWarn)) return report
+  const model = borders.model ?? pure(() => new Model(borders.protocol))
+  const search = pure(() => new BeyondSearch(model, task))
+  const started = now()
+  let isOver = false
+  const untilOver = function* () {
+    for (const _ of search.run()) {
+      if (isOver) return
+      yield
+    }
+  }
+  await new Slices(() => {
+    isOver = signal?.aborted || now() - started > 1000 * seconds || search.bytes > memory
+  }).run(untilOver())
+  assertPrepared(model)
+
+  const { runs, isComplete } = search
+  const statistics = { ...report.statistics, seconds: report.statistics.seconds + (now() - started) / 1000 }
+  const judged = runs.reduce(withRun, { ...report, statistics })
+  const open = isComplete
+    ? []
+    : task.sought.filter((name) => !runs.some(({ shown }) => shown.finding.property === name))
+  if (open.length === 0) return judged
+  const untraced = open.filter((name) => borders.has('violated', name))
+  const warnings = untraced.map(
+    (name) => `“${name}” may be violated one step beyond the bound, but no run was found in time. Widen the bound.`,
+  )
+  return withAssumptions(withWarnings(judged, new Set(warnings)), [{ kind: 'partlyJudgedBorder', properties: open }])
+}
+
+function taskOf({ properties, statistics }: CheckReport, borders: Borders): BeyondTask {
+  const { distinct, reductions, bounds } = statistics
+  const holding = propertiesOf(borders.protocol).filter(
+    ([name, { decidedBy, isGoal }]) => properties[name].verdict === 'holds' && decidedBy !== 'path' && !isGoal,
+  )
+  const names = holding.map(([name]) => name)
+  const sought = holding.flatMap(([name, { decidedBy }]) => {
+    // Partial-order reduction preserves only what a property reads inside the bound.
+    const isUnjudged = decidedBy === 'step' || (decidedBy === 'state' && reductions?.partialOrder)
+    return isUnjudged || borders.has('unjudged', name) || borders.has('violated', name) ? name : []
+  })
+  const statesFor = (purpose: keyof typeof stateBudgets) => {
+    const { min, share, max } = stateBudgets[purpose]
+    return Math.min(max, Math.ceil(min + share * distinct))
+  }
+  const countsMessages = borders.read === 'count'
+  const needsMessages = countsMessages && names.some((name) => !properties[name].anyMessages)
+  // What message sets meet may have no real run, and the states that they stand for may be endless.
+  const isViolated = !reductions?.messageSets && names.some((name) => borders.has('violated', name))
+  return {
+    names,
+    sought,
+    countsMessages,
+    isRelative: borders.isRelative,
+    maxInsideStates: statesFor(isViolated ? 'violated' : 'unjudged'),
+    maxWiderStates: bounds ? statesFor('moreChildren') : needsMessages ? statesFor('moreMessages') : 0,
+  }
+}
+
+function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckReport {
+  const { run, finding } = shown
+  const { property } = finding
+  const trace = traceOfRun(shown, 'violation', sentenceOf(run, finding))
+  const steps = plural(trace.steps.length, 'step')
+  const rounding = roundingText({ model: run.model, stepFacts: stepFactsOf(run.model) })
+  if (exceeds === 'declared') {
+    const warning = `“${property}” holds only within the bound: a run of ${steps} leaves the bound and violates it.${rounding}`
+    return withWarnings({ ...report, beyondBound: [...(report.beyondBound ?? []), trace] }, new Set([warning]))
+  }
+  const { kind, expected } = report.properties[property]
+  const note = exceeds === 'messages' ? moreMessagesText : 'This run has more live children than the default `max`.'
+  return withProperties(report, {
+    ...report.properties,
+    [property]: {
+      kind,
+      verdict: 'violated',
+      text: `${trace.text} It takes ${steps}.${rounding} ${note}`,
+      trace,
+      ...(expected && { expected }),
+      asExpected: expected === 'violated',
+      ...(exceeds === 'messages' && { anyMessages: true }),
+    },
+  })
+}

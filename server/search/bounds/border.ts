@@ -1,0 +1,92 @@
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { propertiesOf, StatePredicate } from '../../properties/index.js'
+import { type Model, OrderMatters, type VectorPair, Views } from '../../semantics/index.js'
+import { RoleViews } from '../core/roleViews.js'
+import { MessageBound } from './messageBound.js'
+
+interface Invariant {
+  readonly name: string
+  readonly predicate: StatePredicate
+  /** The value that violates it. */
+  readonly decisive: boolean
+}
+
+/** What a search has seen at its bound. Plain JSON, because the workers of a cluster send it. */
+export interface BorderFacts {
+  /** The most that `within` has read of the messages in flight. */
+  read?: 'count' | 'contents'
+  /** Properties that a state beyond the bound violates. */
+  readonly violated: string[]
+  /** Invariants whose value beyond the bound does not follow from the configuration. */
+  readonly unjudged: string[]
+}
+
+/**
+ * Judges the first states beyond a bound, while a search drops them. The core shows only one such state for each
+ * configuration, and not the step to it. So this only tells `BeyondSearch` what to look for.
+ */
+export class Border {
+  readonly facts: BorderFacts = { violated: [], unjudged: [] }
+  /** Invariants that no state beyond the bound has violated yet; `undefined` before the first such state. */
+  #invariants: readonly Invariant[] | undefined
+  #views: Views | undefined
+
+  constructor(readonly model: Model) {}
+
+  /** Records that `within` has read the messages of a state. @param isByCount has it surely read only their number? */
+  noteRead({ configuration, network }: VectorPair, isByCount: boolean): void {
+    const { facts, model } = this
+    facts.read ??= 'count'
+    if (isByCount || facts.read === 'contents') return
+    // The engine reads messages on behalf of a predicate, too: for example, to count them in the middle of a step.
+    const bound = new MessageBound(model.protocol.within!)
+    this.#views ??= new Views(model)
+    bound.admits(this.#views.of(configuration, network) as never)
+    if (bound.hasReadContents) facts.read = 'contents'
+  }
+
+  /** Judges a state beyond the bound. @param number of its configuration */
+  judge(state: VectorPair, number: number): void {
+    const { facts, model } = this
+    this.#invariants ??= invariantsOf(model)
+    for (const invariant of this.#invariants) {
+      const fact = factAbout(invariant, state, number)
+      if (!fact) continue
+      if (!facts[fact].includes(invariant.name)) facts[fact].push(invariant.name)
+      if (fact === 'violated') this.#invariants = this.#invariants.filter((each) => each !== invariant)
+    }
+    model.observers.all.forEach(({ property }, observer) => {
+      if (!facts.violated.includes(property) && model.observers.violated(observer, state.configuration))
+        facts.violated.push(property)
+    })
+  }
+
+  /** Clears the caches when configurations are renumbered. */
+  forget(): void {
+    for (const { predicate } of this.#invariants ?? []) predicate.forget()
+  }
+}
+
+function invariantsOf(model: Model): Invariant[] {
+  const views = new RoleViews(model)
+  return propertiesOf(model.protocol).flatMap(([name, property]) =>
+    property.decidedBy === 'state' && !property.isGoal
+      ? { name, predicate: new StatePredicate(name, views, property.predicate), decisive: property.decisive }
+      : [],
+  )
+}
+
+function factAbout(
+  { predicate, decisive }: Invariant,
+  state: VectorPair,
+  number: number,
+): 'violated' | 'unjudged' | undefined {
+  try {
+    if (predicate.at(number, state.configuration, state.network) === decisive) return 'violated'
+    return predicate.knownValue(number) === undefined ? 'unjudged' : undefined
+  } catch (error) {
+    // A predicate may rely on the bound, so its failure beyond it is no fault.
+    if (error instanceof ProtocolError || error instanceof OrderMatters) return 'unjudged'
+    throw error
+  }
+}

@@ -1,0 +1,106 @@
+import type { AnyNode } from 'acorn'
+import { childrenOf, syntaxOf } from '../../semantics/index.js'
+
+/**
+ * Returns a test for a state without messages that `within` excludes: does its source show that no messages bring the
+ * state back inside? It may use them only as `length < n`, `length <= n`, `every` and `!some`, also after `filter`, and
+ * join these only by `&&`, `||` and the `every` or `some` of other arrays.
+ */
+export function excludesWithAnyMessages(within: (state: never) => unknown): (state: object) => boolean {
+  const syntax = syntaxOf(Function.prototype.toString.call(within))
+  if (!syntax || !('params' in syntax) || syntax.params.length !== 1) return () => false
+  const [parameter] = syntax.params
+  if (parameter.type === 'Identifier') {
+    const uses = new MessageUses(parameter.name)
+    if (uses.isUpperBound(syntax.body)) return () => true
+    // In `state.messages.length <= 5 && helper(state)`, only a run shows that the helper leaves the messages alone.
+    const beginsWithBound = uses.beginsWithBound(syntax.body)
+    return (state) => beginsWithBound && countReads(within, state) === 1
+  }
+  const uses = new MessageUses('arguments')
+  const isPlain = (part: AnyNode) =>
+    part.type === 'Property' &&
+    !part.computed &&
+    part.key.type === 'Identifier' &&
+    (isName(part.key, 'messages') ? isName(part.value, 'messages') : !uses.mayRead(part.value))
+  const isUpperBound =
+    parameter.type === 'ObjectPattern' && parameter.properties.every(isPlain) && uses.isUpperBound(syntax.body)
+  return () => isUpperBound
+}
+
+function countReads(within: (state: never) => unknown, state: object): number {
+  let reads = 0
+  const get = (_: object, key: PropertyKey) => {
+    if (key === 'messages') reads++
+    return Reflect.get(state, key)
+  }
+  within(new Proxy(state, { get }) as never)
+  return reads
+}
+
+class MessageUses {
+  /** @param state name of the variable that leads to the whole state */
+  constructor(readonly state: string) {}
+
+  mayRead(node: AnyNode): boolean {
+    if (node.type === 'Identifier') return [this.state, 'messages', 'arguments', 'eval'].includes(node.name)
+    const isRole = node.type === 'MemberExpression' && !node.computed && isName(node.object, this.state)
+    return isRole ? isName(node.property, 'messages') : childrenOf(node).some((child) => this.mayRead(child))
+  }
+
+  isUpperBound(node: AnyNode): boolean {
+    if (!this.mayRead(node)) return true
+    switch (node.type) {
+      case 'BlockStatement':
+      case 'ReturnStatement':
+        return childrenOf(node).every((child) => this.isUpperBound(child))
+      case 'LogicalExpression':
+        return node.operator !== '??' && this.isUpperBound(node.left) && this.isUpperBound(node.right)
+      case 'BinaryExpression':
+        return (
+          (node.operator === '<' || node.operator === '<=') &&
+          this.#areMessages(ownerOf(node.left, 'length')) &&
+          !this.mayRead(node.right)
+        )
+      case 'UnaryExpression':
+        return node.operator === '!' && this.#isCallOnMessages(node.argument, 'some')
+      case 'CallExpression': {
+        const items = ownerOf(node.callee, 'every') ?? ownerOf(node.callee, 'some')
+        if (!items || this.mayRead(items)) return this.#isCallOnMessages(node, 'every')
+        return node.arguments.every(
+          (each) =>
+            each.type === 'ArrowFunctionExpression' &&
+            !each.params.some((parameter) => this.mayRead(parameter)) &&
+            this.isUpperBound(each.body),
+        )
+      }
+      default:
+        return false
+    }
+  }
+
+  beginsWithBound(node: AnyNode): boolean {
+    if (node.type === 'LogicalExpression' && node.operator === '&&') return this.beginsWithBound(node.left)
+    return node.type === 'BinaryExpression' && this.mayRead(node) && this.isUpperBound(node)
+  }
+
+  #areMessages(node: AnyNode | undefined): boolean {
+    if (!node) return false
+    return (
+      isName(node, 'messages') ||
+      isName(ownerOf(node, 'messages'), this.state) ||
+      this.#isCallOnMessages(node, 'filter')
+    )
+  }
+
+  /** The callback does not matter, because it never runs while no message is in flight. */
+  #isCallOnMessages(node: AnyNode, method: string): boolean {
+    return node.type === 'CallExpression' && this.#areMessages(ownerOf(node.callee, method))
+  }
+}
+
+const isName = (node: AnyNode | undefined, name: string): boolean => node?.type === 'Identifier' && node.name === name
+
+/** The `x` of `x.key`. */
+const ownerOf = (node: AnyNode, key: string): AnyNode | undefined =>
+  node.type === 'MemberExpression' && !node.computed && isName(node.property, key) ? node.object : undefined
