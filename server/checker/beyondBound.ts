@@ -16,7 +16,7 @@ import { traceOfRun } from '../traces/index.js'
 import { withAssumptions } from '../wire/assumptions.js'
 import type { CheckReport } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
-import { withProperties, withWarnings } from './report.js'
+import { withProperties, withVerdicts, withWarnings } from './report.js'
 import { roundingText, sentenceOf } from './sentences.js'
 
 /** States that the search beyond the bound expands: `min`, plus `share` times those of the check, up to `max`. */
@@ -91,10 +91,16 @@ export async function withRunsBeyondBound(
     : task.sought.filter((name) => !runs.some(({ shown }) => shown.finding.property === name))
   if (open.length === 0) return judged
   const untraced = open.filter((name) => borders.has('violated', name))
-  const warnings = untraced.map(
-    (name) => `“${name}” may be violated one step beyond the bound, but no run was found in time. Widen the bound.`,
-  )
-  return withAssumptions(withWarnings(judged, new Set(warnings)), [{ kind: 'partlyJudgedBorder', properties: open }])
+  return withAssumptions(untraced.reduce(withUntraced, judged), [{ kind: 'partlyJudgedBorder', properties: open }])
+}
+
+/** Reports a violation that the check has met beyond the bound, but to which no run was found. */
+function withUntraced(report: CheckReport, name: string): CheckReport {
+  const text = `“${name}” may be violated one step beyond the bound, but the search for that run was cut. Widen the bound.`
+  // Only the run could tell whether it exceeds a bound on children that nobody declared.
+  return report.statistics.bounds
+    ? withVerdicts(report, { [name]: { verdict: 'unknown', text } })
+    : withWarnings(report, new Set([text]))
 }
 
 function taskOf({ properties, statistics }: CheckReport, borders: Borders): BeyondTask {

@@ -19,6 +19,9 @@ import { TableStore } from '../storage/tableStore.js'
 import { copyOf, pairOf, pathTo, stepsFrom } from '../vectorPairs.js'
 import { MessageBound } from './messageBound.js'
 
+/** Limit on the steps of a run beyond the bound, where each step may make the states larger and slower. */
+const maxWiderSteps = 40
+
 /** A real run that leaves the bound of a check, and violates a property. */
 export interface RunBeyond {
   readonly shown: ShownRun
@@ -103,8 +106,10 @@ export class BeyondSearch {
     const first = store.size
     this.#start()
     for (const exit of this.#exits) yield this.#expand(exit)
+    let [steps, levelEnd] = [1, store.size]
     for (state = first; state < Math.min(store.size, first + maxWiderStates); state++) {
-      if (this.task.names.every((name) => this.#isSettled(name))) return
+      if (state === levelEnd) [steps, levelEnd] = [steps + 1, store.size]
+      if (steps === maxWiderSteps || this.task.names.every((name) => this.#isSettled(name))) return
       yield this.#expand(state)
     }
   }

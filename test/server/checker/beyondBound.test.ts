@@ -55,8 +55,19 @@ longTest('threads, reductions and a checkpoint give the same warning', async () 
 })
 
 test('the default number of children excuses no violation, but a declared one does', async () => {
-  const machine = setup({ actors: { upload: fromPromise(async () => {}) } }).createMachine({
-    on: { add: { actions: spawnChild('upload') } },
+  const machine = setup({
+    types: { context: {} as { added: number } },
+    actors: { upload: fromPromise(async () => {}) },
+  }).createMachine({
+    context: { added: 0 },
+    on: {
+      add: {
+        actions: [
+          spawnChild('upload', { id: ({ context }) => `file${context.added}` }),
+          assign({ added: ({ context }) => context.added + 1 }),
+        ],
+      },
+    },
   })
   const uploads = (limit: number, max?: number) =>
     protocol({

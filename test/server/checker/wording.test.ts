@@ -71,7 +71,7 @@ test('where messages make the states infinite, both ways to do without a bound a
   assert.equal(asSet.properties['it wakes up'].verdict, 'holds')
   assert.equal(
     asSet.properties['it wakes up'].text,
-    'It becomes true in every run, as long as deliveries and timers that stay possible are not put off for ever. All 3 reachable states were visited.',
+    'It becomes true in every run, as long as deliveries and timers that stay possible are not put off for ever. All 3 reachable states were visited. It also holds with any number of messages.',
   )
 })
 
