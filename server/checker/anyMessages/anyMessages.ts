@@ -222,8 +222,9 @@ export class AnyMessages {
     for (const [name, property] of propertiesOf(this.protocol)) {
       const known = properties[name]
       if (known.verdict !== 'holds' || known.trace || known.anyMessages || isImplied(property)) continue
-      // Liveness holds only if some search was not cut at all.
-      if (report.statistics.outside === 0 || property.decidedBy === 'path') {
+      // Liveness holds only if some search was not cut at all. With time, a finer tick may still reach the bound.
+      const isUncut = report.statistics.outside === 0 || property.decidedBy === 'path'
+      if (isUncut && this.protocol.timing.kind === 'asynchronous') {
         const text = report.statistics.outside === 0 ? `${known.text} ${alsoHoldsText}` : known.text
         properties[name] = { ...known, text, anyMessages: true }
         continue

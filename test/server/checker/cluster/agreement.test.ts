@@ -5,6 +5,7 @@ import { assign, setup } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../../server/checker/index.js'
 import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
+import { boundedCharges } from '../../../models/boundedCharges.js'
 import { paxos } from '../../../models/paxos.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { replay } from '../../../reference/replay.js'
@@ -34,6 +35,11 @@ longTest('two-phase commit has its published size', async (context) => {
       ['holds', 50_816, 402_306, 20],
     )
   }
+})
+
+test('a violation beyond the bound that a worker meets is a warning with its trace', async (context) => {
+  const { beyondBound } = await agree(context, boundedCharges(2, 2), { only: ['limit'] })
+  assert.equal(beyondBound?.[0].steps.length, 3)
 })
 
 longTest('Paxos is linearizable', async (context) => {

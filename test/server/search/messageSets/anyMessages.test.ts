@@ -128,7 +128,7 @@ longTest(
           [max ? 'violated' : 'holds', true],
           ['violated', true],
           ['holds', undefined],
-          ['holds', undefined],
+          ['violated', true],
         ],
       )
       for (const { trace } of Object.values(properties))
