@@ -166,28 +166,6 @@ const neverTaken = (roles: readonly ExercisedRole[]): string[] =>
     transitions.filter(({ steps }) => steps === 0).map(({ words }) => `${role}: ${words}`),
   )
 
-/** The report of a complete search, with other verdicts on some of its properties. */
-export function withVerdicts(
-  report: CheckReport,
-  changed: Readonly<Record<string, Pick<PropertyReport, 'verdict' | 'text' | 'trace'>>>,
-): CheckReport {
-  const properties: Record<string, PropertyReport> = { ...report.properties }
-  for (const [name, judged] of Object.entries(changed)) {
-    const asExpected = judged.verdict === (properties[name].expected ?? 'holds')
-    properties[name] = { ...properties[name], ...judged, asExpected }
-  }
-  return withProperties(report, properties)
-}
-
-/** The report with other properties, and the overall verdict that follows from them. */
-export function withProperties(report: CheckReport, properties: CheckReport['properties']): CheckReport {
-  const { complete } = report.statistics
-  const all = Object.values(properties)
-  const verdicts = all.map(({ verdict }) => verdict)
-  const asExpected = all.length > 0 ? all.every((each) => each.asExpected) : complete
-  return { ...report, properties, verdict: overall(verdicts, complete), asExpected }
-}
-
 /** The report with more warnings. They come first, because a view that is folded shows only one. */
 export function withWarnings<Report extends Pick<CheckReport, 'warnings'>>(
   report: Report,

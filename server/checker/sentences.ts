@@ -104,3 +104,7 @@ function unrefined(
   const last = shown?.action ?? found
   return last ? refinement.whyNot(before, vectorsAfter(search, from, last)) : refinement.whyNotStart(before)
 }
+
+export const moreMessagesText = 'This run was found with any number of messages, whatever number `within` allows.'
+
+export const alsoHoldsText = 'It also holds with any number of messages.'

@@ -23,29 +23,19 @@ const processors = os.availableParallelism()
 /** Interval between progress reports while a checkpoint is being written, in milliseconds. */
 const savingIntervalMs = 100
 
-/** A pause of a breadth-first search, at the same place for any number of threads. */
-export interface Pause {
-  /** See {@link Search.pauseAbove}. If it rises during the pause, there is another pause. */
-  readonly above: number
-  /**
-   * Runs during the pause.
-   *
-   * @returns `true` if the search ends here, as if it were interrupted
-   */
-  ends(search: Search): Promise<boolean>
-}
-
 export class SearchDriver {
   readonly progress: Progress
   checkpoint: Checkpoint | undefined
   search: Search
   /** Has a pause ended the search? Then only its findings are of interest. */
   isSuperseded = false
-  #pause: Pause | undefined
+  /** Time that this check has taken to verify its checkpoint. */
+  resumingSeconds = 0
+  #isPaused = false
   /** Wall time of the search before this check; `undefined` if it does not continue from a checkpoint. */
   #earlierSeconds: number | undefined
   /** Values of {@link seconds} when the search resumed, and when it was last saved. */
-  resumedAt = 0
+  #resumedAt = 0
   #savedAt = 0
   /** Has the search come further than its checkpoint, and are its tables intact? */
   #isWorthSaving = false
@@ -101,22 +91,37 @@ export class SearchDriver {
    * Explores until no states are left or a limit is met. If memory runs out, goes on with fingerprints. If a limit
    * is met, the checkpoint is written before this ends.
    *
-   * @returns the limit; `undefined` if no states are left
+   * @param pauseAbove see {@link Search.pauseAbove}. A pause is at the same place for any number of threads.
+   * @returns the limit; `undefined` if no states are left; after `paused`, call this again or {@link supersede}
    */
-  async run(pause?: Pause): Promise<Ended | undefined> {
-    this.#pause = pause
+  async run(pauseAbove = Number.POSITIVE_INFINITY): Promise<Ended | 'paused' | undefined> {
+    const start = this.#isPaused ? this.#betweenSlices() : this.#resume()
+    this.#isPaused = false
     try {
-      const ended = (await this.#resume()) ?? (await this.#exploreAll())
-      if (ended === 'cancelled') this.progress.reportInterrupt(this.search)
-      if (ended) await this.save()
-      return ended
+      const ended = (await start) ?? (await this.#exploreAll(pauseAbove))
+      this.#isPaused = ended === 'paused'
+      return ended === 'paused' ? ended : ended && (await this.#endEarly(ended))
     } catch (error) {
       // The check now fails or restarts without the reduction, so the reduced search's checkpoint is useless.
       if (error instanceof SavesTooLittle || error instanceof ReductionRefused) await this.checkpoint?.remove()
       throw error
     } finally {
-      this.search.expander.stopThreads?.()
+      if (!this.#isPaused) this.search.expander.stopThreads?.()
     }
+  }
+
+  /** Ends a paused search, as if it were interrupted. */
+  supersede(): Promise<Ended> {
+    this.isSuperseded = true
+    this.search.expander.stopThreads?.()
+    return this.#endEarly('cancelled')
+  }
+
+  async #endEarly(ended: Ended): Promise<Ended> {
+    if (this.search.error) throw this.search.error
+    if (ended === 'cancelled') this.progress.reportInterrupt(this.search)
+    await this.save()
+    return ended
   }
 
   /** Writes the checkpoint, if there is one. Reports progress meanwhile, so that the kernel does not look stuck. */
@@ -157,15 +162,16 @@ export class SearchDriver {
     return ended
   }
 
-  /** Removes the temporary files. @returns the housekeeping that has failed, one sentence each */
+  /** Stops the threads, and removes the temporary files. @returns the housekeeping that has failed, one sentence each */
   close(): string[] {
     const { files } = this.search.store
+    this.search.expander.stopThreads?.()
     files.close()
     return [...(this.checkpoint?.warnings ?? []), ...files.folder.warnings]
   }
 
   get #isTimeUp(): boolean {
-    return this.seconds - this.resumedAt >= (secondsOf(this.search, this.options) ?? Number.POSITIVE_INFINITY)
+    return this.seconds - this.#resumedAt >= (secondsOf(this.search, this.options) ?? Number.POSITIVE_INFINITY)
   }
 
   get #hasViolation(): boolean {
@@ -183,12 +189,12 @@ export class SearchDriver {
     if (!checkpoint || this.#earlierSeconds === undefined) return undefined
     if (search.states.size > worthThreads.states) search.expander.startThreads?.(options.threads ?? processors)
     const ended = await this.complete(checkpoint.judgeAgain(), () => undefined)
-    this.resumedAt = this.#savedAt = this.seconds
+    this.resumingSeconds = this.ownSeconds
+    this.#resumedAt = this.#savedAt = this.seconds
     return ended
   }
 
   #startOver(): void {
-    this.search.expander.stopThreads?.()
     this.close()
     this.search = pure(() =>
       searchOf(new Model(this.search.model.protocol, this.search.model), this.options, this.plan),
@@ -205,18 +211,19 @@ export class SearchDriver {
     )
   }
 
-  async #exploreAll(): Promise<Ended | undefined> {
+  async #exploreAll(pauseAbove: number): Promise<Ended | 'paused' | undefined> {
     if (this.checkpoint?.isOutdated) this.#replaceCheckpoint(this.checkpoint)
+    this.search.pauseAbove = pauseAbove
     const ended = await this.#explore()
-    if (ended && this.search.error) throw this.search.error
     if (ended !== 'exhausted') return ended
+    if (this.search.error) throw this.search.error
     this.#isWorthSaving = false
     if (this.plan.disk === 'never' || !this.search.store.isIndexed) return 'memory'
     // The tables may be incomplete, so the search starts over, with its states on disk.
     this.#startOver()
     pure(() => [...this.search.compact('restart')])
     collectGarbage()
-    return this.#exploreAll()
+    return this.#exploreAll(pauseAbove)
   }
 
   /** Moves states to disk, if the plan allows it. @returns the limit that ends the search; `undefined` if there is room */
@@ -235,13 +242,10 @@ export class SearchDriver {
   }
 
   /** @returns `exhausted` if an allocation has failed */
-  async #explore(): Promise<Ended | 'exhausted' | undefined> {
-    const { search, options, checkpoint, progress } = this
-    const { signal, threads = processors } = options
-    const isOpen = isUnlimited(search, options)
+  async #explore(): Promise<Ended | 'paused' | 'exhausted' | undefined> {
+    const { search, options } = this
     for (;;) {
       this.#isWorthSaving = true
-      search.pauseAbove = this.#pause?.above ?? Number.POSITIVE_INFINITY
       try {
         // After a slice that left the search inconsistent, the next one ends as soon as it is consistent. Otherwise it
         // might never be so between two slices.
@@ -257,24 +261,28 @@ export class SearchDriver {
         throw error
       }
       if (options.untilViolation && search.isConsistent && this.#hasViolation) return 'cancelled'
-      if (search.isPaused) {
-        this.isSuperseded = (await this.#pause?.ends(search)) ?? false
-        if (this.isSuperseded) return 'cancelled'
-        if (this.#pause?.above === search.pauseAbove) this.#pause = undefined
-      }
-      const { isConsistent } = search
-      if (search.states.size > worthThreads.states || this.seconds > worthThreads.seconds)
-        search.expander.startThreads?.(threads)
-      if (isConsistent && this.#isTimeUp) return 'seconds'
-      if (isConsistent && isOpen && this.seconds - this.resumedAt >= endlessSeconds && progress.growing(search))
-        return 'endless'
-      await pause()
-      // A checkpoint cannot hold a deferred error.
-      const isDue = checkpoint && this.seconds >= this.#savedAt + checkpoint.intervalSeconds
-      if (isDue && isConsistent && !search.error && !signal?.aborted) await this.save()
-      // Without a checkpoint or findings nobody reads the states, so the search need not be consistent to end.
-      if (signal?.aborted && (isConsistent || !(checkpoint || search.findings.length))) return 'cancelled'
-      progress.report(search)
+      const ended = search.isPaused ? 'paused' : await this.#betweenSlices()
+      if (ended) return ended
     }
+  }
+
+  /** Starts threads, saves and reports as needed. @returns the limit that ends the search, if one is met */
+  async #betweenSlices(): Promise<Ended | undefined> {
+    const { search, options, checkpoint, progress } = this
+    const { signal, threads = processors } = options
+    const { isConsistent } = search
+    if (search.states.size > worthThreads.states || this.seconds > worthThreads.seconds)
+      search.expander.startThreads?.(threads)
+    if (isConsistent && this.#isTimeUp) return 'seconds'
+    const isOverdue = this.seconds - this.#resumedAt >= endlessSeconds && isUnlimited(search, options)
+    if (isConsistent && isOverdue && progress.growing(search)) return 'endless'
+    await pause()
+    // A checkpoint cannot hold a deferred error.
+    const isDue = checkpoint && this.seconds >= this.#savedAt + checkpoint.intervalSeconds
+    if (isDue && isConsistent && !search.error && !signal?.aborted) await this.save()
+    // Without a checkpoint or findings nobody reads the states, so the search need not be consistent to end.
+    if (signal?.aborted && (isConsistent || !(checkpoint || search.findings.length))) return 'cancelled'
+    progress.report(search)
+    return undefined
   }
 }

@@ -29,6 +29,8 @@ export class NewIncident extends Error {
   /** @param incidents all incidents that the next search must handle */
   constructor(readonly incidents: readonly Incident[]) {
     super('The search is not prepared for what a node has done.')
+    // Its frames would keep the failed search in memory during the next one.
+    this.stack = undefined
   }
 }
 

@@ -15,7 +15,7 @@ export { PropertyTest } from './contentRuns/propertyTest.js'
 export { runThrough } from './contentRuns/runs.js'
 export { judgesSuccessors } from './core/coreJudging.js'
 export { isOutOfMemory } from './core/coreMemory.js'
-export { type Pause, SearchDriver } from './driver.js'
+export { SearchDriver } from './driver.js'
 export {
   assertPrepared,
   assertPreparedFor,
@@ -56,10 +56,9 @@ export {
   explorationFields,
   mostPartitions,
   type Reductions,
-  secondsLeft,
   secondsOf,
 } from './options.js'
-export { isUnlimited, optionNamesFor, optionsFor } from './optionTable.js'
+export { type Heir, isUnlimited, optionNamesFor, optionsFor } from './optionTable.js'
 export type { Counts, ShownRun } from './parts.js'
 export { mayPend, planOf, type SearchOptions } from './plan.js'
 export { estimateOf } from './progress/estimate.js'
@@ -67,11 +66,9 @@ export { Growth } from './progress/growth/growth.js'
 export { writerOf } from './progress/growth/writer.js'
 export { Progress } from './progress/progress.js'
 export { Random } from './random.js'
-export { chosen } from './reductions/chosen.js'
-export { ReductionRefused } from './reductions/refusal.js'
+export { ReductionRefused, SavesTooLittle } from './reductions/refusal.js'
 export { mayReorderSends, SendOrderMatters } from './reductions/sendOrder.js'
-export { verified } from './reductions/verified.js'
-export { withReductions } from './reductions/withReductions.js'
+export { factorial, severalOf } from './reductions/symmetry/symmetricNodes.js'
 export { Grain } from './relative/grain.js'
 export { DatesMatter } from './relative/invariance.js'
 export { readsOnTicksOnly } from './relative/readings.js'

@@ -17,7 +17,6 @@ import {
   whole,
 } from '../../protocols/model/validation/shape.js'
 import { verdict } from '../properties/index.js'
-import { now } from '../semantics/index.js'
 import type { Growing } from '../wire/estimate.js'
 import type { LargeParts } from '../wire/largeParts.js'
 import type { CheckProgress, Verdict } from '../wire/report.js'
@@ -262,9 +261,3 @@ export const worthThreads = { states: 20_000, seconds: 0.03 }
 
 /** Default of {@link CheckOptions.memory}. */
 export const defaultMemory = 4 * 2 ** 30
-
-/** Returns a function that says how much of the time limit is left for another search, as options of a check. */
-export function secondsLeft({ seconds }: CheckOptions): () => Pick<CheckOptions, 'seconds'> {
-  const begin = now()
-  return () => (seconds === undefined ? {} : { seconds: Math.max(0, seconds - (now() - begin) / 1000) })
-}

@@ -1,8 +1,8 @@
 /** Laws 1, 2 and 4 for the search of message sets: it misses no configuration, and what it finds is real. */
 import assert from 'node:assert/strict'
 import type { Protocol } from '../../protocols/model/index.js'
-import { scopeOf } from '../../server/checker/anyMessages/scope.js'
-import { only } from '../../server/checker/only.js'
+import { only } from '../../server/checker/attempts/attempt.js'
+import { scopeOf } from '../../server/checker/attempts/setScope.js'
 import { directSearch } from '../../server/search/assemble.js'
 import type { Search } from '../../server/search/index.js'
 import { pairOf } from '../../server/search/vectorPairs.js'

@@ -1,7 +1,7 @@
 /** Law 2: neutral options are neutral. A search may end as `unknown`, or refuse, but no verdict changes. */
 import fc from 'fast-check'
+import { only as withOnly } from '../../server/checker/attempts/attempt.js'
 import type { CheckOptions } from '../../server/checker/index.js'
-import { only as withOnly } from '../../server/checker/only.js'
 import { worthThreads } from '../../server/search/options.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import { NearMachines } from '../server/checker/cluster/nearMachines.js'

@@ -1,7 +1,7 @@
 /** The reference searches within the bound. A check also looks beyond it, and may then change its verdicts. */
 import assert from 'node:assert/strict'
 import type { Protocol } from '../../protocols/model/index.js'
-import { withVerdicts } from '../../server/checker/report.js'
+import { mergeVerdicts } from '../../server/checker/attempts/merge.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import type { Trace } from '../../server/wire/trace/trace.js'
 import { followed, replay } from './replay.js'
@@ -29,7 +29,7 @@ export function withinBound(protocol: Protocol, report: CheckReport): CheckRepor
       }),
     )
     assert.ok(isOnlyCounted, 'a counterexample exceeds nothing but the number of messages')
-    return [[name, { verdict: 'holds', text: '', trace: undefined }]]
+    return [[name, { ...report.properties[name], verdict: 'holds', text: '', trace: undefined }]]
   })
-  return before.length === 0 ? report : withVerdicts(report, Object.fromEntries(before))
+  return before.length === 0 ? report : mergeVerdicts(report, Object.fromEntries(before))
 }

@@ -9,13 +9,16 @@ import {
   planOf,
   type Search,
   type SearchOptions,
+  severalOf,
 } from '../../search/index.js'
 import { type Model, spentIdsIn } from '../../semantics/index.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
 import { listed } from '../../wire/text/amounts.js'
 import { keyText } from '../actors/bounds.js'
-import { isWorthTrial } from '../symmetryGain.js'
+
+/** After a search of this length, a trial measures what symmetry would save. */
+export const minSecondsForTrial = 10
 
 /** Suggested budget of a timer: enough for a second leader, or for a retry that races with another. */
 const firings = 2
@@ -88,11 +91,9 @@ function recurringTimers({ localStates, mailboxes, timerBudgets }: Model, repeat
 function symmetry(outcome: Outcome): string | undefined {
   const { search, options, large, growing, seconds } = outcome
   // After a long search, a trial has the last word. And no reduction makes a state space finite.
-  if (options.reductions || options.askedFor || search.sampled || growing?.endless || (large && isWorthTrial(seconds)))
-    return undefined
-  const roles = Object.entries(search.model.protocol.nodes).flatMap(([role, { count = 1 }]) =>
-    count > 1 ? [role] : [],
-  )
+  const hasTrial = large && seconds >= minSecondsForTrial
+  if (options.reductions || options.askedFor || search.sampled || growing?.endless || hasTrial) return undefined
+  const roles = severalOf(search.model.protocol)
   if (roles.length === 0 || !accepts(outcome, { reductions: { symmetry: true } })) return undefined
   return `If the nodes of ${listed(roles)} are interchangeable, add \`reductions: { symmetry: true }\`.`
 }

@@ -35,10 +35,10 @@ import {
 import { type ForgottenOrders, Model, now, OrderMatters, pure, Slices } from '../../semantics/index.js'
 import { Minimiser, neverTrueConditions } from '../../traces/index.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
+import { type Evidence, hasTies } from '../attempts/evidence.js'
 import { reportOf } from '../report.js'
 import { minimiseFirstLevels } from '../runs/firstLevels.js'
 import { secondsForChoosing } from '../runs/shownRuns.js'
-import type { Premises } from '../ticks/premises.js'
 import { CheckFolder, hashOf, Unstored } from './checkFolder.js'
 import { adopt, type Checkpoint, difference, StaleCheckpoint, storeVersion } from './checkpoint.js'
 import { chosenStates } from './chosenStates.js'
@@ -64,7 +64,7 @@ export async function checkOnCluster(
   options: CheckOptions,
   forgotten: ForgottenOrders | undefined,
   started: number,
-  premises: Premises,
+  evidence: Evidence,
   warnings: Set<string>,
 ): Promise<CheckReport> {
   const wanted: ClusterOptions = typeof options.cluster === 'object' ? options.cluster : {}
@@ -98,8 +98,8 @@ export async function checkOnCluster(
     const model = pure(() => new Model(protocol, undefined, forgotten))
     const check = new ClusterCheck(cluster, folder, first, taskIdentity, model, options, started)
     const report = await check.report()
-    premises.borders?.learn(model, check.borderFacts)
-    premises.learnTies(model)
+    evidence.borders.learn(model, check.borderFacts)
+    evidence.hasTies ||= hasTies(model)
     return report
   }
   try {

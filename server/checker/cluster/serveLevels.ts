@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import { type CheckOptions, incidentsOf, prepared } from '../../search/index.js'
-import { only } from '../only.js'
+import { only } from '../attempts/attempt.js'
 import { identityOf } from './identity.js'
 import { PartitionWorker } from './partitionWorker.js'
 import type { ResultOf, Store, Task, TaskProgress } from './tasks.js'

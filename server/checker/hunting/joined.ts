@@ -2,7 +2,7 @@
 import { foundAssumptions, withAssumptions } from '../../wire/assumptions.js'
 import { coveredText, type HuntMember, type HuntReport } from '../../wire/hunt.js'
 import type { CheckReport, ExercisedRole, PropertyReport, VacuityReport } from '../../wire/report.js'
-import { overall } from '../report.js'
+import { mergeVerdicts } from '../attempts/merge.js'
 
 /**
  * @param shown the report that decides: of the thread that found the first violation, or of the first thread
@@ -28,16 +28,9 @@ export function joined(shown: CheckReport, all: readonly CheckReport[]): CheckRe
       },
     ),
   )
-  const verdicts = Object.values(properties)
   const exercised = joinedRoles(all.flatMap(({ exercised }) => (exercised ? [exercised] : [])))
   return {
-    ...withAssumptions(shown, all.flatMap(foundAssumptions)),
-    properties,
-    verdict: overall(
-      verdicts.map(({ verdict }) => verdict),
-      false,
-    ),
-    asExpected: verdicts.length > 0 && verdicts.every(({ asExpected }) => asExpected),
+    ...mergeVerdicts(withAssumptions(shown, all.flatMap(foundAssumptions)), properties),
     statistics: {
       ...shown.statistics,
       ...{ distinct, depth: most('depth'), seconds: most('seconds'), localSteps: most('localSteps') },

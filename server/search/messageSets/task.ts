@@ -10,6 +10,10 @@ export class SetTask {
   hasDoubtfulCuts = false
   /** Work of the searches before the last restart; see `workOf`. */
   earlierWork = 0
+  /** The search waits for its next turn when it has done this much work. */
+  allowedWork = 0
+  /** Has the search ended, or is it to end at its next pause? */
+  isOver = false
 
   /** @param within the declared bound */
   constructor(readonly within: Protocol['within']) {}

@@ -38,7 +38,10 @@ async function saved(protocol: Protocol, above: number, options: CheckOptions): 
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
   const driver = await SearchDriver.begin(protocol, options, forgotten, false, now())
   try {
-    if ((await driver.run({ above, ends: async () => true })) === 'cancelled') return true
+    if ((await driver.run(above)) === 'paused') {
+      await driver.supersede()
+      return true
+    }
     // Only a breadth-first search pauses. Another one is saved when it is complete.
     if (!options.order || driver.search.stopped) return false
     await driver.save()

@@ -1,7 +1,7 @@
 /** The reference searches with one tick. A check goes on with finer ones, and may then change its verdicts. */
 import type { Protocol } from '../../../protocols/model/index.js'
+import { mergeVerdicts } from '../../../server/checker/attempts/merge.js'
 import { type CheckOptions, check } from '../../../server/checker/check.js'
-import { withVerdicts } from '../../../server/checker/report.js'
 import type { CheckReport } from '../../../server/wire/report.js'
 import { withinBound } from '../beyondBound.js'
 import { replay } from '../replay.js'
@@ -18,7 +18,7 @@ export async function checkInOwnTicks(protocol: Protocol, options: CheckOptions)
   }
   const before = changed.map(([name, { kind }]) => [
     name,
-    { verdict: kind === 'reachable' ? 'violated' : 'holds', text: '', trace: undefined },
+    { kind, verdict: kind === 'reachable' ? 'violated' : 'holds', text: '' },
   ])
-  return { ...withVerdicts(report, Object.fromEntries(before)), limits: [] }
+  return { ...mergeVerdicts(report, Object.fromEntries(before)), limits: [] }
 }

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { after } from 'node:test'
 import { assign, createMachine, emit } from 'xstate'
 import { type Protocol, protocol, readClock, synchronous } from '../../../../protocols/model/index.js'
+import { gatherEvidence, noEvidence } from '../../../../server/checker/attempts/evidence.js'
 import { check } from '../../../../server/checker/check.js'
-import { Premises } from '../../../../server/checker/ticks/premises.js'
 import { SearchDriver } from '../../../../server/search/driver.js'
 import { mostTries } from '../../../../server/search/relative/invariance.js'
 import { longTest, test } from '../../../effort.js'
@@ -63,10 +63,10 @@ const anything = () => true
 async function grainOf(declared: Protocol): Promise<number | undefined> {
   const driver = await SearchDriver.begin(declared, {}, undefined, false, performance.now())
   await driver.run()
-  const premises = new Premises()
+  const evidence = noEvidence(declared)
   const properties = { right: { kind: 'always', verdict: 'holds', text: '', asExpected: true } } as const
-  await premises.learn(driver, { properties })
-  return premises.grain
+  await gatherEvidence(evidence, driver, { properties })
+  return evidence.grain
 }
 
 longTest('the grain divides the constants that steps and properties add and compare', async () => {

@@ -1,23 +1,16 @@
 /** Adds to a report the violations that lie beyond its bound: as verdicts, or as warnings if the bound excuses them. */
-import type { Protocol } from '../../protocols/model/index.js'
-import { propertiesOf } from '../properties/index.js'
-import {
-  assertPrepared,
-  BeyondSearch,
-  type BeyondTask,
-  type BorderFacts,
-  defaultMemory,
-  type RunBeyond,
-  type SearchOptions,
-  stepFactsOf,
-} from '../search/index.js'
-import { Model, now, pure, Slices } from '../semantics/index.js'
-import { traceOfRun } from '../traces/index.js'
-import { withAssumptions } from '../wire/assumptions.js'
-import type { CheckReport } from '../wire/report.js'
-import { plural } from '../wire/text/amounts.js'
-import { withProperties, withVerdicts, withWarnings } from './report.js'
-import { roundingText, sentenceOf } from './sentences.js'
+import { propertiesOf } from '../../../properties/index.js'
+import { assertPrepared, BeyondSearch, type BeyondTask, type RunBeyond, stepFactsOf } from '../../../search/index.js'
+import { Model, pure } from '../../../semantics/index.js'
+import { traceOfRun } from '../../../traces/index.js'
+import { withAssumptions } from '../../../wire/assumptions.js'
+import type { CheckReport } from '../../../wire/report.js'
+import { plural } from '../../../wire/text/amounts.js'
+import { withWarnings } from '../../report.js'
+import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
+import type { Attempt, Proposals, Rule } from '../attempt.js'
+import type { Borders } from '../evidence.js'
+import { mergeVerdicts } from '../merge.js'
 
 /** States that the search beyond the bound expands: `min`, plus `share` times those of the check, up to `max`. */
 const stateBudgets = {
@@ -30,62 +23,21 @@ const stateBudgets = {
   moreChildren: { min: 100, share: 0.01, max: 500 },
 }
 
-export const moreMessagesText = 'This run was found with any number of messages, whatever number `within` allows.'
-
-/** What the searches of one protocol have seen at its bound. */
-export class Borders {
-  readonly facts: BorderFacts[] = []
-  /** The model of the latest search, which has most steps cached. */
-  model: Model | undefined
-  isRelative = false
-
-  constructor(readonly protocol: Protocol) {}
-
-  /** The most that `within` has read of the messages in flight. */
-  get read(): BorderFacts['read'] {
-    return (['contents', 'count'] as const).find((what) => this.facts.some(({ read }) => read === what))
-  }
-
-  learn(model: Model, facts: readonly BorderFacts[], isRelative = false): void {
-    this.facts.push(...facts)
-    if (model.protocol !== this.protocol) return
-    this.model = model
-    this.isRelative = isRelative
-  }
-
-  has(fact: 'violated' | 'unjudged', name: string): boolean {
-    return this.facts.some((facts) => facts[fact].includes(name))
-  }
-}
+export const lookBeyondBound: Rule = (attempt) => ({ onReport: (report) => addRuns(report, attempt) })
 
 /** @throws NewIncident if the check has to begin again */
-export async function withRunsBeyondBound(
-  report: CheckReport,
-  borders: Borders,
-  { seconds = Number.POSITIVE_INFINITY, memory = defaultMemory, signal, untilViolation }: SearchOptions,
-): Promise<CheckReport> {
+function* addRuns(report: CheckReport, { evidence: { borders }, options }: Attempt): Proposals {
   if (!borders.protocol.within || report.statistics.outside === 0) return report
   const task = taskOf(report, borders)
-  const mayWarn = task.sought.length > 0 && !untilViolation
+  const mayWarn = task.sought.length > 0 && !options.untilViolation
   if (task.names.length === 0 || (task.maxWiderStates === 0 && !mayWarn)) return report
   const model = borders.model ?? pure(() => new Model(borders.protocol))
   const search = pure(() => new BeyondSearch(model, task))
-  const started = now()
-  let isOver = false
-  const untilOver = function* () {
-    for (const _ of search.run()) {
-      if (isOver) return
-      yield
-    }
-  }
-  await new Slices(() => {
-    isOver = signal?.aborted || now() - started > 1000 * seconds || search.bytes > memory
-  }).run(untilOver())
+  yield { probe: search }
   assertPrepared(model)
 
   const { runs, isComplete } = search
-  const statistics = { ...report.statistics, seconds: report.statistics.seconds + (now() - started) / 1000 }
-  const judged = runs.reduce(withRun, { ...report, statistics })
+  const judged = runs.reduce(withRun, report)
   const open = isComplete
     ? []
     : task.sought.filter((name) => !runs.some(({ shown }) => shown.finding.property === name))
@@ -99,7 +51,7 @@ function withUntraced(report: CheckReport, name: string): CheckReport {
   const text = `“${name}” may be violated one step beyond the bound, but the search for that run was cut. Widen the bound.`
   // Only the run could tell whether it exceeds a bound on children that nobody declared.
   return report.statistics.bounds
-    ? withVerdicts(report, { [name]: { verdict: 'unknown', text } })
+    ? mergeVerdicts(report, { [name]: { ...report.properties[name], verdict: 'unknown', text } })
     : withWarnings(report, new Set([text]))
 }
 
@@ -142,17 +94,14 @@ function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckRepor
     const warning = `“${property}” holds only within the bound: a run of ${steps} leaves the bound and violates it.${rounding}`
     return withWarnings({ ...report, beyondBound: [...(report.beyondBound ?? []), trace] }, new Set([warning]))
   }
-  const { kind, expected } = report.properties[property]
+  const { kind } = report.properties[property]
   const note = exceeds === 'messages' ? moreMessagesText : 'This run has more live children than the default `max`.'
-  return withProperties(report, {
-    ...report.properties,
+  return mergeVerdicts(report, {
     [property]: {
       kind,
       verdict: 'violated',
       text: `${trace.text} It takes ${steps}.${rounding} ${note}`,
       trace,
-      ...(expected && { expected }),
-      asExpected: expected === 'violated',
       ...(exceeds === 'messages' && { anyMessages: true }),
     },
   })

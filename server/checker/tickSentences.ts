@@ -1,5 +1,5 @@
 /** Sentences about what may happen between two ticks. */
-import { number } from '../../wire/text/amounts.js'
+import { number } from '../wire/text/amounts.js'
 
 export const looseTiesText = 'The order of timers that are due in the same tick makes no difference.'
 

@@ -5,65 +5,44 @@
  * looks at the messages in flight. So a property that holds with the set holds in the protocol without a bound. A
  * violation with the set decides nothing, because the set has more runs.
  */
-import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import type { CheckOptions } from '../search/index.js'
-import { traitsOf } from '../wire/propertyKinds.js'
-import type { CheckReport, PropertyReport } from '../wire/report.js'
-import { number } from '../wire/text/amounts.js'
-import { overall } from './report.js'
+import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { traitsOf } from '../../../wire/propertyKinds.js'
+import type { CheckReport, PropertyReport } from '../../../wire/report.js'
+import { number } from '../../../wire/text/amounts.js'
+import { catchProtocolError, type Proposals, propose, type Rule } from '../attempt.js'
+import { mergeVerdicts } from '../merge.js'
 
 /** State limit of the check with a set as its network; raised to the first check's state count if that is larger. */
-const least = 10_000
+const minStates = 10_000
 
-/** The report, with verdicts for properties that only the bound left unknown. @param search checks a protocol */
-export async function withoutBound(
-  protocol: Protocol,
-  report: CheckReport,
-  options: CheckOptions,
-  search: (protocol: Protocol, options: CheckOptions) => Promise<CheckReport>,
-): Promise<CheckReport> {
+export const liftBound: Rule = ({ protocol, options: { reductions } }) =>
+  isLossy(protocol) && reductions !== 'verify' && typeof reductions !== 'object'
+    ? { onReport: (report) => decideWithSet(protocol, report) }
+    : undefined
+
+/** The report, with verdicts for properties that only the bound left unknown. */
+function* decideWithSet(protocol: Protocol, report: CheckReport): Proposals {
   const { statistics } = report
   const open = Object.entries<PropertyReport>(report.properties).flatMap(([name, { kind, verdict }]) =>
     traitsOf(kind).decidedBy === 'path' && verdict === 'unknown' ? [name] : [],
   )
-  if (open.length === 0 || !statistics.complete || statistics.outside === 0 || !isLossy(protocol)) return report
+  if (open.length === 0 || !statistics.complete || statistics.outside === 0) return report
   const counts = new Set<string>()
   const asSet = watchedAsSet(protocol, open, (names) => {
     for (const name of names) counts.add(name)
   })
-  const { signal, memory, threads, progress, seconds } = options
-  const states = Math.max(least, statistics.distinct)
-  const limits = { signal, memory, threads, progress, seconds, states, complete: true }
-  const unbounded = await search(asSet, limits).catch((error) => {
-    // A machine may fail on a duplicate that the protocol does not have.
-    if (!(error instanceof ProtocolError)) throw error
-  })
-  if (!unbounded?.statistics.complete || unbounded.statistics.outside > 0) return report
+  const options = { states: Math.max(minStates, statistics.distinct), complete: true }
+  const unbounded = yield* catchProtocolError(propose({ purpose: 'withoutBound', protocol: asSet, options }))
+  // A machine may fail on a duplicate that the protocol does not have.
+  if (unbounded instanceof ProtocolError) return report
+  if (!unbounded.statistics.complete || unbounded.statistics.outside > 0) return report
   const known = open.filter((name) => unbounded.properties[name].verdict === 'holds' && !counts.has(name))
-  if (known.length === 0) return report
-  const judged = { ...report.properties }
-  for (const name of known) {
-    const { kind, expected } = judged[name]
+  const verdicts = known.map((name) => {
     const [promise] = unbounded.properties[name].text.split('. ')
     const text = `${promise}. This is so without \`within\`, too: all ${number(unbounded.statistics.distinct)} states of a network that may repeat messages were visited.`
-    judged[name] = {
-      kind,
-      verdict: 'holds',
-      text,
-      ...(expected && { expected }),
-      asExpected: (expected ?? 'holds') === 'holds',
-    }
-  }
-  const all = Object.values<PropertyReport>(judged)
-  return {
-    ...report,
-    properties: judged,
-    verdict: overall(
-      all.map(({ verdict }) => verdict),
-      true,
-    ),
-    asExpected: all.every(({ asExpected }) => asExpected),
-  }
+    return [name, { kind: report.properties[name].kind, verdict: 'holds', text }] as const
+  })
+  return mergeVerdicts(report, Object.fromEntries(verdicts))
 }
 
 /**

@@ -1,0 +1,89 @@
+/** An attempt is one search, as plain data. Rules propose attempts, and only the loop runs them. */
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import type { Heir, Search, SearchOptions } from '../../search/index.js'
+import type { OrderRead } from '../../semantics/index.js'
+import type { CheckReport } from '../../wire/report.js'
+import type { Orders } from '../cluster/tasks.js'
+import type { Evidence } from './evidence.js'
+
+/** Why an attempt is made; see `purposes.ts`. */
+export type Purpose = Heir | 'asked' | 'incident' | 'sendOrder' | 'reduction' | 'verification' | 'hunt'
+
+export interface Attempt {
+  readonly purpose: Purpose
+  /** The protocol as its author wrote it, and the variant of it that is searched. */
+  readonly declared: Protocol
+  readonly protocol: Protocol
+  readonly options: SearchOptions
+  readonly premises: Premises
+  /** The search adds to it. */
+  readonly evidence: Evidence
+}
+
+/** What a search takes for granted in order to merge states, until a step disproves it. */
+export interface Premises {
+  readonly ignoredOrders: Orders
+  /** Why no order is ignored. */
+  readonly orderRead?: OrderRead
+  readonly datesMatter: boolean
+}
+
+/** How the next attempt differs from the one that it follows up. Its `options` override the inherited ones. */
+export type Proposal = Pick<Attempt, 'purpose'> & Partial<Omit<Attempt, 'premises'>>
+
+/** A short search that has no report and no rules. Its proposer reads what it has found. */
+export interface Probe {
+  readonly bytes: number
+  run(): Iterable<unknown>
+}
+
+/**
+ * What a rule may yield to the loop:
+ * - a proposal. The rule gets the report of that attempt, or its error is thrown.
+ * - a probe, which runs until it ends or meets a limit of the rule's attempt.
+ * - `wait`, in a pause, to suspend the rule's attempt. Its proposer gets `undefined`, and continues it by yielding the
+ *   same proposal again.
+ */
+export type Request = Proposal | { readonly probe: Probe } | 'wait'
+
+export type Proposals<Result = CheckReport> = Generator<Request, Result, CheckReport | undefined>
+
+/** How a rule follows up one attempt. The members are in the order in which the loop uses them. */
+export interface FollowUp {
+  /** See {@link Search.pauseAbove}. @param searched the attempt, or its latest retry */
+  pauseAbove?(searched: Attempt): number
+  /** The search has paused, for this rule or another. @returns `true` if it need not go on */
+  onPause?(search: Search, searched: Attempt): Proposals<boolean>
+  /** The search has failed. @returns the attempt that takes its place, with the same rules and clock */
+  retry?(error: unknown, searched: Attempt): Attempt | undefined
+  /** The search or an earlier rule has failed. Rethrows what it cannot recover from. */
+  onError?(error: unknown): Proposals
+  /** Changes the report of the earlier rules without a search. */
+  amend?(report: CheckReport): CheckReport
+  /** Improves on that report by more searches. */
+  onReport?(report: CheckReport): Proposals
+}
+
+/** @returns `undefined` if the rule does not apply to the attempt */
+export type Rule = (attempt: Attempt, secondsLeft: () => number | undefined) => FollowUp | undefined
+
+/** Proposes an attempt that never waits. */
+export function* propose(proposal: Proposal): Proposals {
+  return (yield proposal)!
+}
+
+/** Returns the error of a machine or a property, for searches that may reach states which the check does not need. */
+export function* catchProtocolError<Result>(proposals: Proposals<Result>): Proposals<Result | ProtocolError> {
+  try {
+    return yield* proposals
+  } catch (error) {
+    if (error instanceof ProtocolError) return error
+    throw error
+  }
+}
+
+/** The protocol with only the named properties. */
+export const only = (protocol: Protocol, names: readonly string[] | undefined): Protocol =>
+  names
+    ? { ...protocol, properties: Object.fromEntries(names.map((name) => [name, protocol.properties[name]])) }
+    : protocol

@@ -1,0 +1,59 @@
+/** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
+import { type Ended, isOutOfMemory, Liveness, type SearchDriver, secondsOf } from '../../search/index.js'
+import { clockOf } from '../../semantics/index.js'
+import { placeOf } from '../../traces/index.js'
+import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
+import type { CheckReport } from '../../wire/report.js'
+import { growingWithPlace, largeWithPlaces } from '../growthPlaces.js'
+import { reportOf } from '../report.js'
+import { shownRuns } from '../runs/shownRuns.js'
+import type { Attempt } from './attempt.js'
+import { gatherEvidence } from './evidence.js'
+
+/** @returns `isFinished`: is nothing left that another check could continue? */
+export async function concludeSearch(driver: SearchDriver, ended: Ended | undefined, attempt: Attempt) {
+  const { search, options, progress } = driver
+  const isUnseen = options.untilViolation || attempt.purpose === 'symmetryGain'
+  const isBrief = isUnseen || driver.isSuperseded
+  const growing = isBrief ? undefined : growingWithPlace(search, progress.growingAtEnd(search))
+  const large = isBrief ? undefined : largeWithPlaces(search, progress.largeParts(search, growing))
+  const liveness = new Liveness(search)
+  // Save first: the liveness check and finer ticks take as long as the search, which an interruption must not lose.
+  const hasPaths = liveness.isNeeded && search.store.isIndexed
+  if (!ended && search.done && (hasPaths || search.model.clock)) await driver.save()
+  const cut = ended === 'cancelled' ? ended : await judgePaths(driver, liveness)
+  const { seconds } = driver
+  const runs = isUnseen ? new Map() : await shownRuns(driver)
+  const early = { search: ended, paths: cut, growing, large, isDiskFull: search.store.files.folder.isFull }
+  const report = reportOf(search, liveness, runs, options, early, seconds)
+  await gatherEvidence(attempt.evidence, driver, report)
+  return { report: withPremises(report, attempt, search.isRelative), isFinished: !ended && !(cut && hasPaths) }
+}
+
+/** @param isRelative has the search merged states that differ only in absolute time or in the size of growing numbers? */
+export function withPremises(report: CheckReport, { protocol, premises }: Attempt, isRelative = false): CheckReport {
+  const { ignoredOrders, orderRead, datesMatter } = premises
+  const { growing } = protocol
+  const notes: Assumption[] = []
+  if (!ignoredOrders)
+    notes.push({ kind: 'ordersKept', place: placeOf(orderRead?.stack)?.text, tooMany: orderRead?.areTooMany })
+  if (datesMatter) notes.push({ kind: 'datesKept' })
+  if (isRelative && growing) notes.push({ kind: 'probedGrowth', keys: growing.keys, apart: growing.apart })
+  else if (isRelative) notes.push({ kind: 'probedDate', horizon: clockOf(protocol)?.timing.horizon })
+  return withAssumptions(report, notes)
+}
+
+/** Judges the liveness properties, in slices, until that is done or a limit is met. */
+async function judgePaths(driver: SearchDriver, liveness: Liveness): Promise<Ended | undefined> {
+  // A search drops its state index when memory is full, and the liveness check needs that index to build its graph.
+  if (!driver.search.store.isIndexed) return liveness.isNeeded ? 'memory' : undefined
+  const maxSeconds = secondsOf(driver.search, driver.options)
+  // The liveness check takes about as long as the search, so the time limit is doubled.
+  const isOver = () => maxSeconds !== undefined && driver.ownSeconds >= 2 * maxSeconds
+  try {
+    return await driver.complete(liveness.run(), () => ({ doing: 'paths' }), isOver)
+  } catch (error) {
+    if (isOutOfMemory(error)) return 'memory'
+    throw error
+  }
+}

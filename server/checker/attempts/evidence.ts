@@ -1,0 +1,97 @@
+import type { Protocol } from '../../../protocols/model/index.js'
+import { type BorderFacts, Grain, readsOnTicksOnly, type SearchDriver } from '../../search/index.js'
+import { coarsestTick, type Model } from '../../semantics/index.js'
+import type { CheckReport } from '../../wire/report.js'
+import { exhaustive } from './merge.js'
+
+/** What the searches of one variant of a protocol have found out, besides their reports. Rules decide by it. */
+export interface Evidence {
+  readonly borders: Borders
+  /** Did a search merge states that differ only in absolute time, or in the size of growing numbers? */
+  isRelative?: boolean
+  /** May a timer overtake another one between two ticks? */
+  hasTies?: boolean
+  /** Was a timer's firing interval rounded outward to whole ticks? */
+  isRounded?: boolean
+  /** Does a machine or a monitor act on a strict comparison of times, such as `readClock() > until`? */
+  isStrict?: boolean
+  /** The reached local states, with times erased (see {@link Grain.outlines}). None if machines read no clocks. */
+  outlines?: ReadonlySet<string>
+  /** Estimated greatest common divisor of the time constants, in ms; `undefined` if no clock is read between two ticks. */
+  grain?: number
+  /** The levels of the last search, if it was breadth-first and kept all states in memory as they are. */
+  levelEnds?: readonly number[]
+  /** Does the network grow, while a search of message sets may still decide the check? */
+  needsMessageSets?: boolean
+}
+
+export const noEvidence = (protocol: Protocol): Evidence => ({ borders: new Borders(protocol) })
+
+/** What the searches of one protocol have seen at its bound. */
+export class Borders {
+  readonly facts: BorderFacts[] = []
+  /** The model of the latest search, which has most steps cached. */
+  model: Model | undefined
+  isRelative = false
+
+  constructor(readonly protocol: Protocol) {}
+
+  /** The most that `within` has read of the messages in flight. */
+  get read(): BorderFacts['read'] {
+    return (['contents', 'count'] as const).find((what) => this.facts.some(({ read }) => read === what))
+  }
+
+  learn(model: Model, facts: readonly BorderFacts[], isRelative = false): void {
+    this.facts.push(...facts)
+    if (model.protocol !== this.protocol) return
+    this.model = model
+    this.isRelative = isRelative
+  }
+
+  has(fact: 'violated' | 'unjudged', name: string): boolean {
+    return this.facts.some((facts) => facts[fact].includes(name))
+  }
+}
+
+export const hasTies = (model: Model): boolean =>
+  model.localStates.table.timerLists.ties.found && hasStepsBetweenTicks(model)
+
+/** Records what a search has shown: above all, the assumptions about time on which its verdicts rest. */
+export async function gatherEvidence(
+  evidence: Evidence,
+  driver: SearchDriver,
+  report: Pick<CheckReport, 'properties'>,
+) {
+  const { search } = driver
+  const { model } = search
+  evidence.borders.learn(model, [search.border.facts], search.isRelative)
+  evidence.levelEnds = search.shortest && search.store.isIndexed && !model.relative ? search.levelEnds : undefined
+  evidence.isRounded ||= search.stepFacts.rounding !== undefined
+  const open = exhaustive(report)
+  if (open.length === 0) return
+  evidence.isRelative ||= search.isRelative
+  evidence.hasTies ||= hasTies(model)
+  if (!model.times || (evidence.grain === undefined && readsOnTicksOnly(search, open))) return
+  const { tick, timing } = model.clock!
+  const declared = coarsestTick(model.protocol, timing)
+  const grain = new Grain(search, open, evidence.grain ?? (declared > 0 && declared % tick === 0 ? declared : tick))
+  const cut = tick > 1 && (await driver.complete(grain.probe(), () => undefined))
+  evidence.grain = cut ? 1 : grain.ms
+  evidence.isStrict = grain.isStrict
+  evidence.outlines = tick > 1 ? grain.outlines() : undefined
+}
+
+/** Can a step happen between two ticks in real time? Not if only exact timers and instant messages cause steps. */
+function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates }: Model): boolean {
+  const { crash, partition, byzantine } = protocol.faults
+  return Boolean(
+    protocol.timing.kind !== 'synchronous' ||
+      localStates.table.timerLists.ties.hasInexact ||
+      (clock!.delta > 0 && envelopes.all.length > 0) ||
+      inputs.length > 0 ||
+      (crash?.max && crash.restart !== false) ||
+      partition?.max ||
+      byzantine ||
+      protocol.membership,
+  )
+}

@@ -1,0 +1,194 @@
+/** The one loop that runs the attempts of a check. It gives each its options, time and signal, and keeps the checkpoint. */
+import { defaultMemory, optionsFor, planOf, SearchDriver, type SearchOptions } from '../../search/index.js'
+import { Model, now, pure, Slices } from '../../semantics/index.js'
+import type { CheckReport, LimitReport } from '../../wire/report.js'
+import { checkOnCluster } from '../cluster/clusterCheck.js'
+import { forgottenOf } from '../cluster/identity.js'
+import type { Cluster } from '../cluster/tasks.js'
+import { type HunterPool, huntTogether } from '../hunting/together.js'
+import type { Attempt, FollowUp, Probe, Proposal, Proposals, Request } from './attempt.js'
+import { concludeSearch, withPremises } from './conclusion.js'
+import { purposes } from './purposes.js'
+
+/** Threads and machines that help with a check. */
+export interface Helpers {
+  /** Receives a sentence for each piece of housekeeping that fails in any search of the check. */
+  readonly warnings: Set<string>
+  /** Other threads, which take part if the check is a hunt. */
+  readonly hunters?: HunterPool
+  /** Connects to other machines, if the option `cluster` asks for them. @returns `undefined` if there can be none */
+  readonly machines: () => Promise<Cluster | undefined>
+}
+
+/** Limits that the next check may get past with the same checkpoint. */
+const resumable: readonly LimitReport['limit'][] = ['seconds', 'cancelled', 'memory']
+
+/** Work on an attempt, which stops whenever a rule proposes another one. See {@link Proposals}. */
+type Work = AsyncGenerator<Request, CheckReport, CheckReport | undefined>
+type Result<Report> = { readonly report: Report } | { readonly error: unknown }
+
+/** An attempt that has begun. */
+class OpenAttempt {
+  readonly started = now()
+  readonly followUps: readonly FollowUp[]
+  /** Time spent on verifying a checkpoint, which does not count towards the limit. */
+  resumingSeconds = 0
+  hasProposed = false
+
+  constructor(readonly attempt: Attempt) {
+    this.followUps = purposes[attempt.purpose].rules.flatMap((rule) => rule(attempt, () => this.secondsLeft) ?? [])
+  }
+
+  get secondsLeft(): number | undefined {
+    const { seconds } = this.attempt.options
+    return seconds && Math.max(0, seconds + this.resumingSeconds - (now() - this.started) / 1000)
+  }
+
+  /** Completes a proposal with what it inherits from this attempt. */
+  accept(proposal: Proposal): Attempt {
+    const { inherits, sharesTime } = purposes[proposal.purpose]
+    const inherited = inherits ? optionsFor(inherits, this.attempt.options) : this.attempt.options
+    const options = { ...inherited, ...(sharesTime && { seconds: this.secondsLeft }), ...proposal.options }
+    return { ...this.attempt, ...proposal, options }
+  }
+
+  async runProbe(probe: Probe): Promise<void> {
+    const { signal, memory = defaultMemory } = this.attempt.options
+    let isOver = false
+    const untilOver = function* () {
+      for (const _ of probe.run()) {
+        if (isOver) return
+        yield
+      }
+    }
+    await new Slices(() => {
+      isOver = signal?.aborted || this.secondsLeft === 0 || probe.bytes > memory
+    }).run(untilOver())
+  }
+}
+
+export class AttemptLoop {
+  /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
+  #keptCheckpoint: SearchDriver['checkpoint']
+
+  constructor(readonly helpers: Helpers) {}
+
+  /** Runs an attempt, and all that follow from it. */
+  async run(first: Attempt): Promise<CheckReport> {
+    const begin = (attempt: Attempt, proposal: Proposal) => {
+      const open = new OpenAttempt(attempt)
+      return { proposal, open, work: this.#settle(open) }
+    }
+    // Each attempt on the stack needs the result of the one above it.
+    const stack = [begin(first, first)]
+    const waiting = new Map<Proposal, (typeof stack)[number]>()
+    let result: Result<CheckReport | undefined> = { report: undefined }
+    for (let top = stack.pop(); top; top = stack.pop()) {
+      try {
+        const step: IteratorResult<Request, CheckReport> =
+          'error' in result ? await top.work.throw(result.error) : await top.work.next(result.report)
+        result = { report: step.done ? step.value : undefined }
+        if (step.done) continue
+        const request = step.value
+        if (request === 'wait') {
+          waiting.set(top.proposal, top)
+          continue
+        }
+        stack.push(top)
+        top.open.hasProposed = true
+        if ('probe' in request) await top.open.runProbe(request.probe)
+        else stack.push(waiting.get(request) ?? begin(top.open.accept(request), request))
+      } catch (error) {
+        result = { error }
+      }
+    }
+    if ('error' in result) throw result.error
+    const report = result.report!
+    if (!report.limits.some(({ limit }) => resumable.includes(limit))) await this.#keptCheckpoint?.remove()
+    this.#warn(this.#keptCheckpoint?.warnings ?? [])
+    return report
+  }
+
+  /** Searches until no rule asks for a retry, then passes the result through the rules. */
+  async *#settle(open: OpenAttempt): Work {
+    let result: Result<CheckReport> | undefined
+    for (let searched = open.attempt; !result; ) {
+      try {
+        result = { report: yield* this.#search(open, searched) }
+      } catch (error) {
+        let retry: Attempt | undefined
+        for (const followUp of open.followUps) retry ??= followUp.retry?.(error, searched)
+        if (retry) searched = retry
+        else result = { error }
+      }
+    }
+    // The report of a resumed search also counts the time of earlier checks.
+    const countedFrom = 'report' in result ? now() - 1000 * result.report.statistics.seconds : open.started
+    for (const followUp of open.followUps) result = yield* applyRule(followUp, result)
+    if ('error' in result) throw result.error
+    const { report } = result
+    if (!open.hasProposed) return report
+    const seconds = Math.max(report.statistics.seconds, (now() - countedFrom) / 1000)
+    return { ...report, statistics: { ...report.statistics, seconds } }
+  }
+
+  /** One search: on a cluster, with other hunters, or here. */
+  async *#search(open: OpenAttempt, attempt: Attempt): Work {
+    const { hunters, machines, warnings } = this.helpers
+    const { protocol, premises, evidence } = attempt
+    const options = searchOptionsOf(attempt)
+    // Refuse what a cluster cannot do before connecting to it.
+    if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
+    const cluster = options.cluster && (await machines())
+    const isVerified = attempt.purpose === 'verification' || attempt.options.reductions === 'verify'
+    if (hunters && options.order === 'hunt' && !isVerified)
+      return huntTogether(hunters, options, (own) =>
+        new AttemptLoop({ machines, warnings }).run({ ...attempt, purpose: 'hunt', options: own }),
+      )
+    const forgotten = forgottenOf(protocol, premises.ignoredOrders)
+    const { started, followUps } = open
+    if (cluster) {
+      const report = await checkOnCluster(cluster, protocol, options, forgotten, started, evidence, warnings)
+      return withPremises(report, attempt)
+    }
+    const driver = await SearchDriver.begin(protocol, options, forgotten, premises.datesMatter, started)
+    try {
+      if (driver.checkpoint) driver.checkpoint.orderRead = premises.orderRead
+      const nextPause = () => Math.min(...followUps.flatMap((followUp) => followUp.pauseAbove?.(attempt) ?? []))
+      let ended = await driver.run(nextPause())
+      while (ended === 'paused') {
+        let isSuperseded = false
+        for (const followUp of followUps)
+          if (followUp.onPause) isSuperseded ||= yield* followUp.onPause(driver.search, attempt)
+        ended = await (isSuperseded ? driver.supersede() : driver.run(nextPause()))
+      }
+      open.resumingSeconds = driver.resumingSeconds
+      const { report, isFinished } = await concludeSearch(driver, ended, attempt)
+      if (isFinished && driver.search.model.clock && driver.search.done) this.#keptCheckpoint ??= driver.checkpoint
+      else if (isFinished) await driver.checkpoint?.remove()
+      return report
+    } finally {
+      this.#warn(driver.close())
+    }
+  }
+
+  #warn(warnings: Iterable<string>): void {
+    for (const warning of warnings) this.helpers.warnings.add(warning)
+  }
+}
+
+function* applyRule(followUp: FollowUp, result: Result<CheckReport>): Proposals<Result<CheckReport>> {
+  try {
+    if ('error' in result) return followUp.onError ? { report: yield* followUp.onError(result.error) } : result
+    const report = followUp.amend?.(result.report) ?? result.report
+    return { report: followUp.onReport ? yield* followUp.onReport(report) : report }
+  } catch (error) {
+    return { error }
+  }
+}
+
+/** `reductions` as a word is meant for the rules. The attempt itself searches without reductions. */
+const searchOptionsOf = ({ options }: Attempt): SearchOptions =>
+  typeof options.reductions === 'string'
+    ? { ...options, reductions: undefined, ...(options.reductions === 'verify' && { complete: true }) }
+    : options

@@ -1,0 +1,39 @@
+/** How the results of several attempts become one report. */
+import type { CheckReport, PropertyReport, ReductionReport } from '../../wire/report.js'
+import { overall } from '../report.js'
+
+/**
+ * The report with verdicts from other attempts, and all that follows from them. Expected verdicts stay as they are.
+ *
+ * @param found verdicts by property; `undefined` removes a property
+ */
+export function mergeVerdicts(
+  report: CheckReport,
+  found: Readonly<Record<string, Omit<PropertyReport, 'asExpected'> | undefined>>,
+): CheckReport {
+  const properties: Record<string, PropertyReport> = {}
+  for (const [name, property] of Object.entries({ ...report.properties, ...found })) {
+    if (!property) continue
+    const { expected } = report.properties[name] ?? property
+    const asExpected = property.verdict === (expected ?? 'holds')
+    properties[name] = { ...property, ...(expected && { expected }), asExpected }
+  }
+  const { complete } = report.statistics
+  const all = Object.values(properties)
+  const verdicts = all.map(({ verdict }) => verdict)
+  const asExpected = all.length > 0 ? all.every((each) => each.asExpected) : complete
+  return { ...report, properties, verdict: overall(verdicts, complete), asExpected }
+}
+
+/** The verdicts that a run shows, by property. */
+export const shownByRun = ({ properties }: CheckReport): CheckReport['properties'] =>
+  Object.fromEntries(Object.entries(properties).filter(([, { trace }]) => trace))
+
+/** Names of the properties whose verdict says that some run does not exist. One more run could overturn it. */
+export const exhaustive = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
+  Object.keys(properties).filter((name) => properties[name].verdict !== 'unknown' && !properties[name].trace)
+
+export const noteReductions = (report: CheckReport, notes: ReductionReport): CheckReport => ({
+  ...report,
+  statistics: { ...report.statistics, reductions: { ...report.statistics.reductions, ...notes } },
+})

@@ -1,0 +1,68 @@
+/**
+ * Which searches a check runs. It begins with one attempt, `asked`. The rules of an attempt's purpose then see its
+ * result in the order of these lists, and each may propose more attempts, which have their own purposes.
+ */
+import type { Heir } from '../../search/index.js'
+import type { Purpose, Rule } from './attempt.js'
+import { takeTurns, tryMessageSets } from './rules/anyMessages.js'
+import { lookBeyondBound } from './rules/beyondBound.js'
+import { seekErrorsBeyondGoals } from './rules/beyondGoals.js'
+import { chooseReductions } from './rules/chooseReductions.js'
+import { dropPremise } from './rules/dropPremise.js'
+import { dropReduction } from './rules/dropReduction.js'
+import { refineTick } from './rules/finerTicks.js'
+import { prepareForIncident } from './rules/incidents.js'
+import { roundLess } from './rules/lessRounding.js'
+import { noteMessageBound } from './rules/messageBound.js'
+import { allowAnySendOrder } from './rules/sendOrder.js'
+import { measureSymmetry } from './rules/symmetryGain.js'
+import { verifyReductions } from './rules/verifyReductions.js'
+import { liftBound } from './rules/withoutBound.js'
+
+/** These decide a protocol in whole ticks of one length. */
+const inTicks: readonly Rule[] = [
+  dropPremise, // States were merged that differ: search again, and tell them apart.
+  measureSymmetry, // The search was long: measure what symmetry would save, as advice.
+  dropReduction, // A named reduction saves too little, or the core refuses it: search again without the one or the other.
+  allowAnySendOrder, // Only the order of a broadcast breaks a named symmetry: search a model with all orders.
+  liftBound, // `within` leaves liveness unknown: search with a network that is a set.
+  verifyReductions, // `reductions: 'verify'`: search with each reduction, and compare.
+  chooseReductions, // The states are many: pause, and try reductions.
+  tryMessageSets, // The network grows, is large or is bounded: take turns with a search of message sets.
+  lookBeyondBound, // A property holds, but the bound has cut states: probe for a violation a little beyond it.
+  noteMessageBound, // No search: say which verdicts still depend on a bound on messages.
+]
+const inRealTime: readonly Rule[] = [
+  ...inTicks,
+  refineTick, // A run may hide between two ticks: search with loose ties, then with finer ticks.
+]
+const ofCheck: readonly Rule[] = [
+  ...inRealTime,
+  roundLess, // A run may exist only because drift was rounded: search with finer ticks.
+  prepareForIncident, // A node has failed, say, which no search was prepared for: begin the check again.
+]
+
+interface Traits {
+  readonly rules: readonly Rule[]
+  /** The options that it inherits; see `search/optionTable.ts`. Default: all. */
+  readonly inherits?: Heir
+  /** Does it get only the time that is left? Otherwise an inherited `seconds` counts anew. */
+  readonly sharesTime?: true
+}
+
+export const purposes: Readonly<Record<Purpose, Traits>> = {
+  // Last of all: if the check has ended at its last goal, search a little further for unhandled errors.
+  asked: { rules: [...ofCheck, seekErrorsBeyondGoals] },
+  beyondGoals: { rules: ofCheck, inherits: 'beyondGoals' },
+  incident: { rules: ofCheck },
+  lessRounding: { rules: inRealTime, inherits: 'lessRounding', sharesTime: true },
+  finerTick: { rules: inTicks, inherits: 'finerTick', sharesTime: true },
+  messageSets: { rules: [dropPremise, takeTurns], inherits: 'messageSets' },
+  reduction: { rules: [dropPremise], sharesTime: true },
+  verification: { rules: [dropPremise] },
+  withoutBound: { rules: [dropPremise], inherits: 'withoutBound' },
+  sendOrder: { rules: [dropPremise, dropReduction], sharesTime: true },
+  symmetryGain: { rules: [], inherits: 'symmetryGain' },
+  // This thread's part of a hunt in several threads.
+  hunt: { rules: [dropPremise] },
+}

@@ -1,0 +1,238 @@
+/**
+ * Decides safety with any number of messages. Either search may be endless where the other is not, so the search of
+ * message sets takes turns with the search of all states, and gets a share of the work that this one has done.
+ */
+import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { awaitedNames, isImplied } from '../../../properties/index.js'
+import {
+  defaultMemory,
+  MessageBound,
+  networkGrows,
+  networksPerConfiguration,
+  type Search,
+  type SearchOptions,
+  SetTask,
+  workOf,
+} from '../../../search/index.js'
+import { pure } from '../../../semantics/index.js'
+import type { CheckReport, PropertyReport } from '../../../wire/report.js'
+import { alsoHoldsText, moreMessagesText } from '../../sentences.js'
+import { type Attempt, type FollowUp, only, type Proposal, type Proposals, type Rule } from '../attempt.js'
+import type { Borders } from '../evidence.js'
+import { mergeVerdicts } from '../merge.js'
+import { obstacleToSets, scopeOf } from '../setScope.js'
+
+/** Work that the sets get, by the reason to try them: `min`, plus `share` times that of the search of all states. */
+const budgets = {
+  /** The network grows, and the protocol bounds something else. So the sets are likely to be finite. */
+  onlyNetwork: { min: 10_000_000, share: 8 },
+  growing: { min: 1_000_000, share: 1 },
+  /** The network grows, but `within` reads it, and may end that. */
+  boundedGrowth: { min: 1_000_000, share: 0.25 },
+  large: { min: 30_000_000, share: 0.25 },
+  bounded: { min: 100_000, share: 2 },
+}
+/** Work between two looks at the clock. */
+const portion = 20_000
+/**
+ * Numbers of states. `first`: the search first pauses. `shortest`: up to here it goes on for a shortest run to what the
+ * sets have found. `large`: sets are tried although the network does not grow. `early`: they may be tried
+ * if the search is about to become large. `bounded`: they are tried although `within` may end the network's growth.
+ */
+const sizes = { first: 1000, bounded: 50_000, shortest: 250_000, early: 1_000_000, large: 5_000_000 }
+/** With fewer networks for each configuration, sets save less than they cost. An early try needs a clearer sign. */
+const minNetworks = { early: 100, large: 20 }
+
+export const tryMessageSets: Rule = ({ protocol, options, evidence }, secondsLeft) =>
+  obstacleToSets(protocol, options) ? undefined : new AnyMessages(protocol, options, evidence.borders, secondsLeft)
+
+/** The other side: the search of message sets waits whenever it has done the work that it was allowed. */
+export const takeTurns: Rule = ({ options: { messageSets: task } }) => ({
+  pauseAbove: () => task!.allowedWork,
+  *onPause() {
+    if (!task!.isOver) yield 'wait'
+    return task!.isOver
+  },
+})
+
+class AnyMessages implements FollowUp {
+  readonly #task: SetTask
+  /** Number of states at the next turn, by the options of the search: a retry with other reductions counts anew. */
+  readonly #nextTurn = new Map<SearchOptions, number>()
+  #knownScope: readonly string[] | undefined
+  /** The bound whose number of messages the sets ignore; `undefined` if their runs stay inside `within`. */
+  #lifted: MessageBound | undefined
+  #reason: keyof typeof budgets | undefined
+  /** The search of message sets, and its report if it has ended without an error. */
+  #sets: Proposal | undefined
+  #report: CheckReport | undefined
+  /** Was the search of all states ended because nothing was left for it to decide? */
+  #isReplaced = false
+
+  constructor(
+    readonly protocol: Protocol,
+    readonly options: SearchOptions,
+    readonly borders: Borders,
+    readonly secondsLeft: () => number | undefined,
+  ) {
+    this.#task = new SetTask(protocol.within)
+  }
+
+  get #wantsAllStates(): boolean {
+    const { reductions, checkpoint, storage, cluster } = this.options
+    const isFull = reductions === 'none' || reductions === 'verify'
+    return isFull || checkpoint !== undefined || storage === 'fingerprints' || Boolean(cluster)
+  }
+
+  pauseAbove({ options }: Attempt): number {
+    return this.#wantsAllStates ? Number.POSITIVE_INFINITY : (this.#nextTurn.get(options) ?? sizes.first)
+  }
+
+  *onPause(search: Search, { options, evidence }: Attempt): Proposals<boolean> {
+    this.#nextTurn.set(options, search.states.size * (this.#reason ? 1.25 : 2))
+    this.#isReplaced = yield* this.#replaces(search)
+    const isEndless = this.#reason !== undefined && this.#reason !== 'large' && !this.borders.read
+    evidence.needsMessageSets = isEndless && !this.#task.isOver
+    return this.#isReplaced
+  }
+
+  *onError(error: unknown): Proposals {
+    yield* this.#stop()
+    throw error
+  }
+
+  *onReport(report: CheckReport): Proposals {
+    const { statistics, properties } = report
+    if (statistics.complete && statistics.outside > 0 && this.borders.read) {
+      this.#reason = 'bounded'
+      yield* this.#takeTurn(workOf(statistics), (name) => properties[name].trace !== undefined)
+    }
+    yield* this.#stop()
+    return this.#merge(report)
+  }
+
+  get #scope(): readonly string[] {
+    this.#knownScope ??= pure(() => scopeOf(this.protocol))
+    return this.#knownScope
+  }
+
+  *#replaces(search: Search): Proposals<boolean> {
+    this.borders.learn(search.model, [search.border.facts])
+    if (!this.#reason || this.#reason === 'boundedGrowth')
+      this.#reason = pure(() => this.#reasonIn(search)) ?? this.#reason
+    if (!this.#reason) return false
+    const isFound = (name: string) => search.findings.some(({ property }) => property === name)
+    yield* this.#takeTurn(workOf(search.countsNow()), isFound)
+    const verdicts = this.#verdicts()
+    if (this.options.untilViolation && Object.values(verdicts).some(({ verdict }) => verdict === 'violated'))
+      return true
+    const shortest = this.#reason === 'large' || this.borders.read ? sizes.large : sizes.shortest
+    const hasRun = (name: string) => isFound(name) || (verdicts[name]?.trace && search.states.size > shortest)
+    const isDecided = (name: string) => hasRun(name) || (verdicts[name] && !verdicts[name].trace)
+    if (Object.keys(verdicts).length === 0) return false
+    return Object.keys(this.protocol.properties).every(isDecided) || awaitedNames(this.protocol).every(hasRun)
+  }
+
+  #reasonIn(search: Search): keyof typeof budgets | undefined {
+    if (!search.store.isIndexed) return undefined
+    if (!this.borders.read && networkGrows(search, this.options.complete))
+      return this.protocol.within || Object.keys(this.protocol.timers ?? {}).length > 0 ? 'onlyNetwork' : 'growing'
+    // If the states are finite, `complete` asks for all of them.
+    if (this.options.complete) return undefined
+    const stage = search.states.size > sizes.large ? 'large' : this.#isWorthEarlyTry(search) && 'early'
+    if (stage && networksPerConfiguration(search) >= minNetworks[stage]) return 'large'
+    // A bound on messages often leaves few states. Then the sets wait until all of them are visited.
+    const isLong = search.states.size > Math.min(sizes.bounded, (this.options.states ?? Number.POSITIVE_INFINITY) / 8)
+    return this.borders.read && isLong && networkGrows(search) ? 'boundedGrowth' : undefined
+  }
+
+  /** Will the search be large two levels later, at its present rate, and could the sets spare it these levels? */
+  #isWorthEarlyTry({ states: { size }, levelEnds }: Search): boolean {
+    const rate = size / (levelEnds.at(-2) ?? size)
+    return (
+      size > sizes.early &&
+      Math.min(size * rate ** 2, this.options.states ?? Number.POSITIVE_INFINITY) > sizes.large &&
+      awaitedNames(this.protocol).every((name) => this.#scope.includes(name))
+    )
+  }
+
+  /** @param work of the search of all states @param isFound has that search a run that decides a property? */
+  *#takeTurn(work: number, isFound: (name: string) => boolean): Proposals<void> {
+    const open = this.#scope.filter((name) => !isFound(name))
+    if (open.length === 0) return
+    this.#sets ??= this.#proposalFor(open)
+    const { min, share } = budgets[this.#reason!]
+    const reservedSeconds = this.#reason === 'bounded' ? 0 : (this.secondsLeft() ?? 0) / 2
+    const hasTime = () => (this.secondsLeft() ?? Number.POSITIVE_INFINITY) > reservedSeconds
+    while (!this.#task.isOver && this.#task.allowedWork < min + share * work && hasTime()) {
+      this.#task.allowedWork += portion
+      yield* this.#resume()
+    }
+  }
+
+  /** Ends the search of message sets if it is waiting. It then reports what it has found. */
+  *#stop(): Proposals<void> {
+    if (this.#task.isOver || this.#task.allowedWork === 0) return
+    this.#task.isOver = true
+    yield* this.#resume()
+  }
+
+  *#resume(): Proposals<void> {
+    try {
+      this.#report = yield this.#sets!
+      if (this.#report) this.#task.isOver = true
+    } catch (error) {
+      this.#task.isOver = true
+      // A machine may fail on a duplicate that the declared network does not have.
+      if (!(error instanceof ProtocolError)) throw error
+    }
+  }
+
+  #proposalFor(names: readonly string[]): Proposal {
+    const { within } = this.protocol
+    const { memory = defaultMemory, reductions } = this.options
+    const bound = within && this.borders.read === 'count' ? new MessageBound(within) : undefined
+    this.#lifted = bound
+    const lifted: Protocol = {
+      ...only(this.protocol, names),
+      ...(bound && { within: (state) => bound.admitsAnyNumber(state) }),
+    }
+    const symmetry = typeof reductions === 'object' && reductions.symmetry
+    const options = { memory: memory / 2, reductions: { symmetry }, messageSets: this.#task }
+    return { purpose: 'messageSets', protocol: lifted, options }
+  }
+
+  /** What the sets have decided. */
+  #verdicts(): Record<string, PropertyReport> {
+    const { abandoned, hasDoubtfulCuts } = this.#task
+    const report = this.#report
+    // Reports omit an implied property that is unknown, so `holds` would pass the check although a node may fail.
+    const mayFail = [...abandoned].some((name) => isImplied(this.protocol.properties[name]))
+    const coversAll = report?.statistics.complete && !mayFail && !hasDoubtfulCuts
+    // `within` may read a message for the first time after its bound was lifted.
+    const areRunsValid = !this.#lifted || !(this.#lifted.hasReadContents || this.borders.read === 'contents')
+    return Object.fromEntries(
+      Object.entries(report?.properties ?? {}).filter(([name, { trace }]) =>
+        trace ? areRunsValid : coversAll && !abandoned.has(name),
+      ),
+    )
+  }
+
+  #merge(report: CheckReport): CheckReport {
+    const verdicts = Object.entries(this.#verdicts())
+    if (verdicts.length === 0) return report
+    const properties = { ...report.properties }
+    for (const [name, found] of verdicts) {
+      const known = properties[name]
+      if (known.trace || (found.verdict === 'unknown' && !this.#isReplaced)) continue
+      const isBeyond = found.trace && this.#lifted
+      const text = isBeyond
+        ? `${found.text} ${moreMessagesText}`
+        : known.verdict === 'holds'
+          ? `${known.text} ${alsoHoldsText}`
+          : found.text
+      properties[name] = { ...found, text, ...((isBeyond || !found.trace) && { anyMessages: true }) }
+    }
+    return mergeVerdicts(this.#isReplaced ? { ...this.#report!, limits: [], properties } : report, properties)
+  }
+}
