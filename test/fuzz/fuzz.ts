@@ -1,11 +1,11 @@
 /** Random protocols, one seed after the other, until the checker and the reference disagree. */
 import fc from 'fast-check'
-import { CheckFastPath } from '../../server/semantics/locals/checkFastPath.js'
+import { FastPath } from '../../server/semantics/locals/fastPath.js'
 import { type FuzzCase, fuzzCase, judge } from './fuzzCase.js'
 import { emptyTally, note, type Tally } from './tally.js'
 
 // Random protocols are too small to get as far as a check that follows code paths.
-CheckFastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
+FastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
 
 /** Number of protocols for each seed. */
 const perSeed = 25

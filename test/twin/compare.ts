@@ -2,7 +2,7 @@
 import type { EventObject } from 'xstate'
 import type { Protocol } from '../../protocols/model/index.js'
 import { ForgottenOrders, type Model, OrderMatters } from '../../server/semantics/index.js'
-import { CheckFastPath } from '../../server/semantics/locals/checkFastPath.js'
+import { FastPath } from '../../server/semantics/locals/fastPath.js'
 import type { Happening } from './case.js'
 import { type Agreed, attempt, type Difference, Found, Holding, isSameFault } from './holding.js'
 import { Living, type Moment } from './judge.js'
@@ -11,7 +11,7 @@ import { same } from './same.js'
 import { machineOf } from './words.js'
 
 // The runs are too short to get as far as a check that follows code paths.
-CheckFastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
+FastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
 
 /** A machine, its input and its events. */
 export interface Run {

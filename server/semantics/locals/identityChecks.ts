@@ -69,7 +69,7 @@ export class IdentityChecks {
   }
 
   /** Records the guard and action calls of the current step. Replaying them is faster than another XState step. */
-  asked(userCalls: UserCalls | undefined): void {
+  asked(userCalls: UserCalls): void {
     this.#userCalls = userCalls
   }
 
@@ -183,7 +183,7 @@ export class IdentityChecks {
 
   #areAlike(one: Step, other: Step): boolean {
     return (
-      this.table.areSame(one.next, other.next) &&
+      one.next === other.next &&
       one.handled === other.handled &&
       one.silent === other.silent &&
       one.timers.taken.join() === other.timers.taken.join() &&

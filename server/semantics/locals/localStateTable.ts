@@ -4,7 +4,6 @@ import type { AnyMachineSnapshot } from 'xstate'
 import { clockStart } from '../../wire/text/times.js'
 import { treeOf } from '../actors/tree.js'
 import type { Coverage } from '../coverage.js'
-import type { Repeated } from '../machine/codePaths/cachedCodePath.js'
 import { snapshotKey } from '../machine/snapshotKey.js'
 import type { Clock, Left } from '../timers/clock.js'
 import { withoutClocks } from '../timers/nodeClock.js'
@@ -30,8 +29,6 @@ export class LocalState {
      * While the node is down, only the version that survived.
      */
     readonly survivors: readonly Canonical[] | undefined,
-    /** True if the state is not interned, so an equal one may have another id: see {@link LocalStateTable.passing}. */
-    readonly isPassing = false,
   ) {}
 
   get timers(): readonly NamedTimer[] {
@@ -78,8 +75,6 @@ interface LocalShape {
   readonly numbers: Map<Canonical, number>[]
   /** Index in `Node.inputs` of the machine's input, kept for restarts; 0 if the node never restarts. */
   readonly input: number
-  /** Recorded steps that a simulation can replay with another context, by event type or index of the firing timer. */
-  readonly repeated: Map<string | number, Repeated[]>
 }
 
 export class LocalStateTable {
@@ -145,30 +140,6 @@ export class LocalStateTable {
   }
 
   /**
-   * Like {@link withContext}, for a transient state that is unlikely to recur, such as a counter's. It is not interned,
-   * because the look-up would take longer than the rest of the step.
-   *
-   * @param context must be frozen, and consist of primitive and canonical values
-   */
-  passing(local: number, node: number, context: object): number {
-    const { shape, timerList } = this.all[local]
-    return this.all.push(new LocalState(node, shape, context, timerList, undefined, true)) - 1
-  }
-
-  /** Are two local states equal? */
-  areSame(one: number, other: number): boolean {
-    if (one === other) return true
-    const [first, second] = [this.all[one], this.all[other]]
-    if (!first.isPassing && !second.isPassing) return false
-    const { values } = this
-    return (
-      first.node === second.node &&
-      first.shape === second.shape &&
-      values.of(first.context) === values.of(second.context)
-    )
-  }
-
-  /**
    * Id of the local state of a node that is down or absent.
    *
    * @param survivors durable keys with which the node will start again
@@ -191,7 +162,6 @@ export class LocalStateTable {
       isAbsent,
       numbers: [],
       input,
-      repeated: new Map(),
     }
     this.#down.set(key, ofNode)
     return this.#intern(
@@ -239,7 +209,7 @@ export class LocalStateTable {
       let own = tree ? Object.assign({ ...snapshot }, { tree: this.values.of(tree).value }) : snapshot
       // Only a canonical error can be taken apart, renamed and compared.
       if (own.error !== undefined) own = Object.assign({ ...own }, { error: this.values.of(own.error).value })
-      shape = { number: this.#shapes.size, snapshot: own, isAbsent: false, numbers: [], input, repeated: new Map() }
+      shape = { number: this.#shapes.size, snapshot: own, isAbsent: false, numbers: [], input }
       this.#shapes.set(key, shape)
     }
     return shape

@@ -198,15 +198,12 @@ export class LocalStates {
   }
 
   onMessage(local: number, envelope: number): Step {
-    const { isPassing } = this.all[local]
-    const known = isPassing ? -1 : this.#onMessage.get(local, envelope)
+    const known = this.#onMessage.get(local, envelope)
     if (known === ignored) return this.#maker.ignored[local] as Step
     if (known >= 0) return this.#steps[known - 1]
     const reads = clockReads()
     const step = this.#made(this.#maker.deliver, local, envelope)
     const dependsOnClock = this.dependsOnClock(reads)
-    // Only simulations have transient (non-interned) states, and they count deliveries themselves.
-    if (isPassing) return step
     const { to, event } = this.envelopes.all[envelope]
     this.coverage.delivered(event.type, this.nodes[to].role, !step.isIgnored)
     if (dependsOnClock) return step
@@ -251,7 +248,6 @@ export class LocalStates {
 
   /** Step of one pending timer. @param timer index of the timer */
   onTimer(local: number, timer: number): Step {
-    if (this.all[local].isPassing) return this.#made(this.#maker.fire, local, timer)
     const known = this.#onTimers[local]?.[timer]
     if (known) return known
     const reads = clockReads()

@@ -15,8 +15,8 @@ import { beginRun, isOnTape, repeatable } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
 import { heldBack } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
-import type { End, UserCalls } from '../machine/codePaths/codePath.js'
-import { type CodePathCache, RetracedStep, stepLike } from '../machine/codePaths/codePathCache.js'
+import type { CodePath, End } from '../machine/codePaths/codePath.js'
+import type { CodePathCache } from '../machine/codePaths/codePathCache.js'
 import { ignores } from '../machine/descriptors.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
@@ -28,11 +28,10 @@ import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers
 import type { Canonical } from '../values/canonical.js'
 import type { InPlace } from '../values/inPlace/inPlace.js'
 import { type CanonicalValues, NotPlainError } from '../values/values.js'
-import { CheckFastPath } from './checkFastPath.js'
+import { FastPath } from './fastPath.js'
 import { IdentityChecks, occasionOf, type Source } from './identityChecks.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Node } from './nodes.js'
-import { SimulationFastPath } from './simulationFastPath.js'
 import { AllEffects, type Effects, failureOf, nothingElse, Step } from './steps.js'
 
 /** Conditions under which a node starts. */
@@ -50,7 +49,7 @@ const unchanged: Start = { input: 0, clock: noTimers, durable: undefined }
 export class StepMaker {
   /** For each local state, the no-op step shared by all events that it ignores. */
   readonly ignored: (Step | undefined)[] = []
-  /** Set in simulations, where most local states occur only once, so code paths are cached instead of steps. */
+  /** Set in simulations, where the pending timers may be new in every step, so that the fast path misses. */
   codePaths: CodePathCache | undefined
   /** Set in simulations: the time that the clock of a node shows now. */
   clocks: ((node: number) => number) | undefined
@@ -61,8 +60,7 @@ export class StepMaker {
   readonly #effects: AllEffects
   /** Effects of an event that a local state ignores. */
   readonly #ignoring: Effects
-  readonly #simulationFastPath: SimulationFastPath
-  readonly #checkFastPath: CheckFastPath
+  readonly #fastPath: FastPath
   readonly #identities: IdentityChecks
 
   constructor(
@@ -83,14 +81,8 @@ export class StepMaker {
       setClock: (before) => this.#setClock(this.all[before].node, this.#clockOf(before)),
       where: (node, before, occasion) => this.where(node, before, occasion),
     })
-    const asked = (userCalls: UserCalls | undefined) => this.#identities.asked(userCalls)
-    this.#simulationFastPath = new SimulationFastPath(table, envelopes, runs, {
-      asked,
-      where: (node, before, occasion) => this.where(node, before, occasion),
-      effects: (node, like, end) => this.#effects.of({ ...like, ...this.#outputs(node, end) }),
-    })
-    this.#checkFastPath = new CheckFastPath(table, runs, {
-      asked,
+    this.#fastPath = new FastPath(table, runs, {
+      asked: (userCalls) => this.#identities.asked(userCalls),
       isSameWithCopies: (before, event, step) => this.#identities.isSameWithCopies(before, event, step),
       outputs: (node, end) => this.#outputs(node, end),
       effects: (effects) => this.#effects.of(effects),
@@ -243,8 +235,7 @@ export class StepMaker {
   /** Step of a machine on an event. */
   #react(local: number, event: EventObject, source: Source): Step {
     const { node, chart } = this.all[local]
-    // A simulation tries its fast path first, which is cheaper than `isIgnored`.
-    if (!this.codePaths && isIgnored(chart, event, source)) return this.#ignore(local)
+    if (isIgnored(chart, event, source)) return this.#ignore(local)
     const { inPlace } = this.nodes[node].stepper
     return inPlace?.isWatching ? this.#watched(inPlace, local, event, source) : this.#reaction(local, event, source)
   }
@@ -254,58 +245,38 @@ export class StepMaker {
   }
 
   #reaction(local: number, event: EventObject, source: Source): Step {
-    const cause = typeof source === 'number' ? source : event.type
-    let step = this.#again(local, event, cause)
-    if (!step) {
-      if (this.codePaths && isIgnored(this.all[local].chart, event, source)) return this.#ignore(local)
-      step = this.#compute(local, event, source, cause)
-    }
+    const step = this.#compute(local, event, source)
     this.#identities.ofStep(local, event, source, step)
     return step
   }
 
   #ignore(local: number): Step {
-    const step = this.ignored[local] ?? new Step(local, this.#ignoring)
-    if (!this.all[local].isPassing) this.ignored[local] = step
-    return step
+    this.ignored[local] ??= new Step(local, this.#ignoring)
+    return this.ignored[local]
   }
 
-  /** See {@link SimulationFastPath.again}. Only simulations use it, because a check caches every step. */
-  #again(local: number, event: EventObject, cause: string | number): Step | undefined {
-    if (!this.codePaths || isOnTape()) return undefined
-    const { node, timerList, isPassing } = this.all[local]
-    const counted = isPassing ? this.#simulationFastPath.counted(local, event, cause) : undefined
-    if (counted) return counted
-    this.#setClock(node, timerList)
-    return this.#simulationFastPath.again(local, event, cause)
-  }
-
-  /** @param cause index of the timer that fires, or type of the event that comes from outside */
-  #compute(local: number, event: EventObject, source: Source, cause: string | number): Step {
-    const { node, timers } = this.all[local]
-    const where = () => this.where(node, local, occasionOf(this.all[local], event, source))
+  #compute(local: number, event: EventObject, source: Source): Step {
+    const before = this.all[local]
+    const { node, timers } = before
+    const cause = typeof source === 'number' ? source : event.type
+    const where = () => this.where(node, local, occasionOf(before, event, source))
     this.#setClock(node, this.#clockOf(local))
-    const pending = () => (typeof source === 'number' ? afterFiring(timers, source) : pendingBefore(timers))
-    const { codePaths } = this
     // Code paths do not record choices, so a step that calls `choose()` cannot replay one.
     const mayFollow = !isOnTape()
-    if (codePaths && mayFollow) {
-      return this.#taken(where, () => {
-        const step = codePaths.step(this.nodes[node], this.all[local], event, pending())
-        return step instanceof RetracedStep
-          ? this.#recordRetraced(node, local, step, event, cause)
-          : this.#record(node, local, step)
-      })
-    }
-    const followed = mayFollow && this.#checkFastPath.step(local, event, cause, where)
+    const followed = mayFollow && this.#fastPath.step(local, event, cause, where)
     if (followed) return followed
-    const { stepper } = this.nodes[node]
-    const { snapshot } = this.all[local]
+    const codePaths = mayFollow ? this.codePaths : undefined
+    let codePath: CodePath | undefined
     const step = this.#taken(where, () => {
       beginRun()
-      return this.#record(node, local, stepper.step(snapshot as AnyMachineSnapshot, event, pending()))
+      const pending = typeof source === 'number' ? afterFiring(timers, source) : pendingBefore(timers)
+      const cached = codePaths?.step(this.nodes[node], before, event, pending)
+      codePath = cached?.codePath
+      const { stepper } = this.nodes[node]
+      return this.#record(node, local, cached ?? stepper.step(before.snapshot as AnyMachineSnapshot, event, pending))
     })
-    if (mayFollow) this.#checkFastPath.learn(local, event, cause, step)
+    // If the cache has no code path for the step, the fast path need not try to record one.
+    if (codePaths ? codePath : mayFollow) this.#fastPath.learn(local, event, cause, step, codePath)
     return step
   }
 
@@ -323,8 +294,7 @@ export class StepMaker {
     const clock = this.#turned(before === undefined ? start.clock : this.#clockOf(before), step.turned)
     const { list, pending } = this.arranged(node, step.timers, clock)
     const input = before === undefined ? this.#remembered(node, start.input) : this.all[before].shape.input
-    const found = this.table.up(node, step.snapshot, list, survivors, input)
-    const next = before !== undefined && this.table.areSame(found, before) ? before : found
+    const next = this.table.up(node, step.snapshot, list, survivors, input)
     const timers = timerChange(before === undefined ? 0 : this.all[before].timers.length, pending)
     const setsTimers = timers.put.some(({ from }) => from < 0)
     return this.#step(next, {
@@ -364,32 +334,6 @@ export class StepMaker {
       )
     }
     return envelope
-  }
-
-  /**
-   * Like `#record`, for a step on a cached code path. Usually only the context differs from the last such step.
-   *
-   * @param cause cause of the step. Later steps on the same cause may repeat it (see {@link SimulationFastPath}).
-   */
-  #recordRetraced(node: number, before: number, step: RetracedStep, event: EventObject, cause: string | number): Step {
-    const { cached, context, timers } = step
-    const { shape } = this.all[before]
-    if (this.#simulationFastPath.canLearn(before, event, cause, cached)) {
-      const recorded = this.#record(node, before, step)
-      this.#simulationFastPath.learn(before, cause, cached, recorded)
-      return recorded
-    }
-    const like = stepLike(cached, shape, timers)
-    if (like) {
-      const next = this.table.withContext(like.next, node, this.values.of(context, 'context'))
-      if (!this.table.areSame(next, before)) {
-        const isQuiet = step.sent.length + step.observed.length + like.sent.length + like.observed.length === 0
-        return isQuiet ? like.to(next) : this.#step(next, { ...like.effects, ...this.#outputs(node, step) })
-      }
-    }
-    const recorded = this.#record(node, before, step)
-    if (!recorded.silent) cached.last = { shape, timers, step: recorded }
-    return recorded
   }
 
   /** The input index to store in a local state: 0 if the node never restarts, so that it does not split states. */

@@ -6,9 +6,6 @@ import type { AnyTransition } from '../machine/stateNode.js'
 import { noChange, type TimerChange } from '../timers/timers.js'
 import type { CanonicalValues } from '../values/values.js'
 
-/** What triggers a step: the type of an event, or the index of a timer. */
-export type Cause = string | number
-
 /** Origin of the error that stopped a node. */
 export interface Failure {
   /** Path of the actor with the unhandled error; `undefined` if the node's own machine threw it. */
@@ -71,11 +68,6 @@ export class Step implements Effects {
     readonly next: number,
     readonly effects: Effects,
   ) {}
-
-  /** Step with the same effects that leads to another local state. */
-  to(next: number): Step {
-    return new Step(next, this.effects)
-  }
 
   get sent(): readonly number[] {
     return this.effects.sent

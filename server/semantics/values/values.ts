@@ -127,35 +127,6 @@ export class CanonicalValues {
     return { a, b }
   }
 
-  /** Are two objects equal? Quick if they are made of the same primitive and canonical values. */
-  areSame(one: object, other: object): boolean {
-    const names = keysIn(one)
-    const others = keysIn(other)
-    const isSame = (name: string, i: number) =>
-      name === others[i] && Object.is(one[name as never], other[name as never])
-    return (names.length === others.length && names.every(isSame)) || this.of(one) === this.of(other)
-  }
-
-  /**
-   * Compares a canonical object with a copy. If only primitive values differ, the copy is plain, too.
-   *
-   * @param other copy of the canonical object in which values may have changed and string keys may have been added
-   */
-  difference(canonical: object, other: object): 'none' | 'primitives' | 'unknown' {
-    if (this.forgotten) return 'unknown'
-    let isOther = false
-    for (const name in other) {
-      const value = other[name as never] as unknown
-      const before = canonical[name as never] as unknown
-      if (before === undefined && !Object.hasOwn(canonical, name)) return 'unknown'
-      if (Object.is(value, before)) continue
-      if (typeof value === 'object' ? value !== null : typeof value === 'function' || typeof value === 'symbol')
-        return 'unknown'
-      isOther = true
-    }
-    return isOther ? 'primitives' : 'none'
-  }
-
   #visit(value: unknown): Canonical {
     switch (typeof value) {
       case 'string':

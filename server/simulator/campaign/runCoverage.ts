@@ -126,7 +126,7 @@ export class RunCoverage {
   /** Adds a step. @param before local state before the step. For `kind`, `a` and `b`, see {@link Run.apply}. */
   stepped(memory: StepCache, node: number, before: number, step: Step, kind: number, a: number, b: number): void {
     const { all } = memory.model.localStates
-    if (!all[step.next].isPassing && memory === this.#memory && this.#steps.has(step)) return
+    if (memory === this.#memory && this.#steps.has(step)) return
     this.#useMemory(memory)
     const cause = kind === ActionKind.timer ? b : eventOf(memory, before, kind, a, b)
     const known = this.#knownSteps.get(step.effects)
@@ -204,11 +204,9 @@ export class RunCoverage {
     this.#uncounted = []
     for (let i = 0; i < locals.length && known.size < maxLocalStates; i++) {
       const local = locals[i]
-      const { context, shape, isPassing } = localStates.all[local]
-      if (!isPassing) {
-        if (this.#locals.has(local)) continue
-        this.#locals.add(local)
-      }
+      if (this.#locals.has(local)) continue
+      this.#locals.add(local)
+      const { context, shape } = localStates.all[local]
       const number = (this.#places.get(shape) ?? this.#placeHash(memory, local)).numberWith(values.hashesOf(context))
       if (known.add(number)) fresh.push(number)
     }

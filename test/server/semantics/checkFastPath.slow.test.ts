@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { type AnyStateMachine, assign, createMachine, enqueueActions } from 'xstate'
 import { type Protocol, protocol } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
-import { CheckFastPath } from '../../../server/semantics/locals/checkFastPath.js'
+import { FastPath } from '../../../server/semantics/locals/fastPath.js'
 import { LocalStepper } from '../../../server/semantics/machine/localStep.js'
 import { effort, scaledTest, test, trials } from '../../effort.js'
 import { paxos } from '../../models/paxos.js'
@@ -12,7 +12,7 @@ import { agree } from '../../reference/agreement.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
 import { Counts, seedOr } from '../../seeded.js'
 
-CheckFastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
+FastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
 
 /** One node with inputs that may happen for ever. */
 const alone = (machine: AnyStateMachine, ...types: string[]) =>

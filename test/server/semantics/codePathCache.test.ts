@@ -163,7 +163,6 @@ scaledTest('a step on a counter that has counted for long is the one that XState
     for (let tick = 0; tick < 600; tick++) next = model.localStates.onTimer(next, 0).next
     return next
   })
-  assert.ok(known.localStates.all[counted[0]].isPassing)
   const types = fc.constantFrom('tick', 'tick', 'same', 'again', 'sign', 'more', 'list', 'word', 'symbol')
   fc.assert(
     fc.property(fc.array(types, { maxLength: 30 }), (events) => {
@@ -294,7 +293,7 @@ test('a counter that begins to use hidden state late is noticed', () => {
   let { next } = localStates.initial(0)
   assert.throws(() => {
     for (let n = 0; n < 700; n++) next = localStates.onEvent(next, { type: 'add' })!.next
-  }, /counter\d* on "add"/)
+  }, /counter\d* on input "add"/)
 })
 
 scaledTest('a counter that also sends, emits and ignores does what XState does, which hardly runs', () => {
@@ -344,7 +343,6 @@ scaledTest('a counter that also sends, emits and ignores does what XState does, 
     for (let n = 0; n < 600; n++) next = (deliver(model, next, 1 + (n % 2), { type: 'same' }) as Step).next
     return next
   })
-  assert.ok(known.localStates.all[counted[0]].isPassing)
   assert.ok(asked < 10, `XState was asked ${asked} times`)
   const type = fc.constantFrom('same', 'echo', 'order', 'all', 'rare', 'maybe', 'faulty', 'turn', 'unknown')
   const messages = fc.array(fc.tuple(fc.constantFrom(1, 2), fc.record({ type, n: fc.nat(4) })), { maxLength: 40 })

@@ -226,6 +226,19 @@ export class CodePathRecorder {
   }
 }
 
+const recorders = new WeakMap<AnyStateMachine, CodePathRecorder>()
+
+/** Like {@link CodePathRecorder.of}, for a step that may set and cancel timers. */
+export function recordCodePath(
+  stepper: LocalStepper,
+  snapshot: AnyMachineSnapshot,
+  event: EventObject,
+): CodePath | undefined {
+  const recorder = recorders.get(stepper.machine) ?? new CodePathRecorder(stepper.machine, 'timed')
+  recorders.set(stepper.machine, recorder)
+  return recorder.of(stepper, snapshot, event)
+}
+
 /**
  * Replays the guard and action calls of a code path.
  *

@@ -1,12 +1,14 @@
 /**
- * Fast path for the steps of a check: replays the code path of an earlier step (see codePath.ts), so that only the
- * user's guards and actions run. A step that does anything else, or throws, falls back to XState.
+ * Fast path for a step that differs from an earlier one only in context, messages and observations: replays the code
+ * path of that step (see codePath.ts), so that only the user's guards and actions run. A step that does anything else,
+ * or throws, falls back to XState.
  */
-import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
+import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import {
-  CodePathRecorder,
+  type CodePath,
   contextAlong,
   type End,
+  recordCodePath,
   type UserCalls,
   userCallsOf,
   withEnqueuedTimers,
@@ -15,7 +17,10 @@ import type { DoubleRuns } from '../machine/doubleRuns.js'
 import { NondeterminismError } from '../machine/machineError.js'
 import { inAnyOrder, OrderMatters, OrderRemembered } from '../values/orders.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
-import { type Cause, type Effects, Step } from './steps.js'
+import { type Effects, Step } from './steps.js'
+
+/** What triggers a step: the type of an event, or the index of a timer. */
+type Cause = string | number
 
 /** What the fast path needs from `StepMaker`. */
 interface Maker {
@@ -49,12 +54,11 @@ const maxRecordings = 16
 /** Each cache miss earns 1/8 of a recording, so recording never stops entirely. */
 const creditOfMiss = 1 / 8
 
-export class CheckFastPath {
+export class FastPath {
   /** Recording starts after `steps` steps, with an initial budget of `credit` recordings. Tests override both. */
   static start = { steps: 50, credit: 32 }
   /** Remaining budget of recordings. Each cache hit earns one more. */
-  #credit = CheckFastPath.start.credit
-  readonly #codePaths = new Map<AnyStateMachine, CodePathRecorder>()
+  #credit = FastPath.start.credit
   /** The recorded code paths, indexed by node, then by `LocalShape` id, then by event type or timer. */
   readonly #forks: Map<Cause, Fork>[][] = []
 
@@ -74,7 +78,7 @@ export class CheckFastPath {
     const { node, shape } = this.table.all[before]
     const examples = this.#forks[node]?.[shape.number]?.get(cause)?.examples
     if (!examples?.length || !this.runs.repeats || !this.table.values.arePlain) return undefined
-    const run = () => this.#along(examples, before, event)
+    const run = () => this.#replay(examples, before, event)
     let isRepeated = false
     const doSame = (one: Step | undefined, other: Step | undefined) => {
       isRepeated = true
@@ -98,21 +102,27 @@ export class CheckFastPath {
     }
   }
 
-  /** Called after XState has taken a step. Records its code path if the budget allows. */
-  learn(before: number, event: EventObject, cause: Cause, step: Step): void {
+  /**
+   * Called after a step that missed the fast path. Records its code path if the budget allows.
+   *
+   * @param known code path of the step, if the caller has it
+   */
+  learn(before: number, event: EventObject, cause: Cause, step: Step, known?: CodePath): void {
     this.#credit += creditOfMiss
-    if (this.runs.computed < CheckFastPath.start.steps || this.#credit < 1) return
-    if (!this.runs.repeats || !this.#mayFollow(step)) return
+    if (this.runs.computed < FastPath.start.steps || this.#credit < 1) return
+    if (!this.runs.repeats || !(known || this.#mayFollow(step))) return
     const local = this.table.all[before]
     const fork = this.#fork(local, cause)
     if (fork.recordings === maxRecordings) return
     fork.recordings++
     this.#credit--
-    const userCalls = this.#userCalls(local, event)
+    const { stepper } = this.table.nodes[local.node]
+    const codePath = known ?? recordCodePath(stepper, local.snapshot as AnyMachineSnapshot, event)
+    const userCalls = codePath && userCallsOf(codePath)
     if (!userCalls) return
     // Enqueued actions are not recorded. So keep the code path only if it reproduces the step.
     const example = { userCalls: withEnqueuedTimers(userCalls), step }
-    if (areEqual(step, this.#along([example], before, event))) fork.examples.push(example)
+    if (areEqual(step, this.#replay([example], before, event))) fork.examples.push(example)
   }
 
   /**
@@ -136,16 +146,8 @@ export class CheckFastPath {
     return fork
   }
 
-  #userCalls({ node, snapshot }: LocalState, event: EventObject): UserCalls | undefined {
-    const { stepper } = this.table.nodes[node]
-    const codePaths = this.#codePaths.get(stepper.machine) ?? new CodePathRecorder(stepper.machine, 'timed')
-    this.#codePaths.set(stepper.machine, codePaths)
-    const codePath = codePaths.of(stepper, snapshot as AnyMachineSnapshot, event)
-    return codePath && userCallsOf(codePath)
-  }
-
   /** Replays the first recorded code path whose guards all return what they did when it was recorded. */
-  #along(examples: readonly Example[], before: number, event: EventObject): Step | undefined {
+  #replay(examples: readonly Example[], before: number, event: EventObject): Step | undefined {
     const { node, context } = this.table.all[before]
     const { stepper } = this.table.nodes[node]
     try {
@@ -153,7 +155,7 @@ export class CheckFastPath {
         const end = stepper.ask(contextAlong, examples[i].userCalls, context, event)
         if (!end) continue
         this.maker.asked(examples[i].userCalls)
-        return this.#like(examples[i].step, before, end)
+        return this.#adapt(examples[i].step, before, end)
       }
     } catch {
       // If the machine is at fault, the fallback to XState hits the same error and reports it.
@@ -162,7 +164,7 @@ export class CheckFastPath {
   }
 
   /** Builds a step from a recorded one: the same states, timers and transitions, with a new context and new outputs. */
-  #like({ next: like, effects }: Step, before: number, end: End): Step {
+  #adapt({ next: like, effects }: Step, before: number, end: End): Step {
     const { table, maker } = this
     const { node, context } = table.all[before]
     const isQuiet = end.sent.length + end.observed.length === 0
