@@ -7,7 +7,8 @@ const allowed = {
   'protocols/library': ['protocols/model'],
   'server/wire': [],
   'server/exchange': ['server/wire', 'protocols/model'],
-  'server/charts': ['server/wire'],
+  'server/threads': ['server/wire'],
+  'server/charts': ['server/threads', 'server/wire'],
   'server/debugger': ['server/wire'],
   'server/semantics': ['protocols/model', 'server/wire'],
   'server/history': ['server/semantics', 'protocols/model', 'server/wire'],
@@ -15,6 +16,7 @@ const allowed = {
   'server/search': ['server/properties', 'server/semantics', 'protocols/model', 'server/wire'],
   'server/traces': ['server/search', 'server/properties', 'server/semantics', 'protocols/model', 'server/wire'],
   'server/checker': [
+    'server/threads',
     'server/traces',
     'server/search',
     'server/properties',
@@ -40,6 +42,7 @@ const allowed = {
     'server/wire',
   ],
   'server/doubt': [
+    'server/threads',
     'server/checker',
     'server/conformance',
     'server/traces',
@@ -59,6 +62,7 @@ const allowed = {
   ],
   // A simulated counterexample is followed, judged and made smaller by those who do so for a check.
   'server/simulator': [
+    'server/threads',
     'server/checker',
     'server/conformance',
     'server/traces',
@@ -80,10 +84,11 @@ const allowed = {
   ],
   // What an author says of a plot has a shape, as all options have.
   'server/plots': ['server/wire', 'protocols/model'],
-  'server/language': ['server/wire', 'protocols/model', 'notebooks/format'],
+  'server/language': ['server/threads', 'server/wire', 'protocols/model', 'notebooks/format'],
   'server/features': ['server/charts', 'server/language', 'server/wire', 'server/execution', 'server/exchange'],
   'server/text': ['server/plots', 'server/wire'],
   'server/execution': [
+    'server/threads',
     'server/wire',
     'server/exchange',
     'server/language',

@@ -1,4 +1,4 @@
 /** `doubt`: what may a check that holds be hiding? */
 export { doubt, doubtWith } from './doubt.js'
 export type { DoubtOptions } from './options.js'
-export { DistantExaminer, type ExaminerPool, serveExaminer } from './threads.js'
+export { type ExaminerPool, serveExaminer } from './threads.js'

@@ -3,48 +3,17 @@ import { availableParallelism } from 'node:os'
 import type { Protocol } from '../../protocols/model/index.js'
 import { defaultMemory } from '../search/index.js'
 import { now, pause } from '../semantics/index.js'
-import { OpenRequests } from '../wire/openRequests.js'
+import type { Channel, Handler } from '../threads/channel.js'
+import type { Pool } from '../threads/pool.js'
 import { Examiner, outOfTime, type Result, type Task, threadLost } from './examiner.js'
 import type { DoubtOptions } from './options.js'
 
-interface Port {
-  postMessage(message: unknown): void
-}
+export type ExaminerPool = Pool<Task, Result>
 
-export interface ExaminerPool {
-  readonly most: number
-  start(count: number): readonly Promise<DistantExaminer>[]
-  end(): void
-}
-
-/** @returns a function that handles the messages of a {@link DistantExaminer} */
-export function serveExaminer(protocol: Protocol, port: Port): (message: unknown) => void {
+/** Examines for another thread. */
+export function serveExaminer(protocol: Protocol): Handler<Task, Result> {
   const examiner = new Examiner(protocol)
-  return async (message) => {
-    const { id, task } = message as { id: number; task: Task }
-    port.postMessage({ id, result: await examiner.examine(task) })
-  }
-}
-
-export class DistantExaminer {
-  isLost = false
-  readonly #open = new OpenRequests<Result>()
-
-  constructor(readonly port: Port) {}
-
-  examine(task: Task): Promise<Result> {
-    return this.#open.ask((id) => this.port.postMessage({ id, task }))
-  }
-
-  receive(message: unknown): void {
-    const { id, result } = message as { id: number; result: Result }
-    this.#open.answer(id, result)
-  }
-
-  lost(): void {
-    this.isLost = true
-    this.#open.answerAll(threadLost)
-  }
+  return (task) => examiner.examine(task)
 }
 
 export type Examine = (task: Task) => Promise<Result>
@@ -54,8 +23,23 @@ export type Job = (examine: Examine) => Promise<void>
 /** A doubt that ends sooner gains nothing from threads, which must load the protocol first. */
 const worthThreadsMs = 2000
 
+interface Member {
+  readonly examine: Examine
+  /** Absent for this thread. */
+  readonly thread?: Channel<Task, Result>
+}
+
+/** A thread that fails gets no more tasks, because its state is then unknown. */
+function memberOf(thread: Channel<Task, Result>): Member {
+  const giveUp = () => {
+    thread.close()
+    return threadLost
+  }
+  return { thread, examine: (task) => thread.ask(task).catch(giveUp) }
+}
+
 export class Team {
-  readonly #members: (Pick<Examiner, 'examine'> & { readonly isLost?: boolean })[]
+  readonly #members: Member[]
   readonly #started = now()
   readonly #size: number
   #hasHelpers = false
@@ -69,7 +53,7 @@ export class Team {
     readonly deadline: number,
   ) {
     this.#members = [own]
-    this.#size = Math.min(options.threads ?? availableParallelism(), pool?.most ?? 1)
+    this.#size = Math.min(options.threads ?? availableParallelism(), pool?.maxThreads ?? 1)
   }
 
   /** Runs the jobs in their order, one for each thread at a time. */
@@ -78,7 +62,7 @@ export class Team {
     for (const job of jobs) {
       await pause()
       this.#recruit()
-      const idle = () => this.#members.findLast((each) => !busy.has(each) && !each.isLost)
+      const idle = () => this.#members.findLast((each) => !busy.has(each) && !each.thread?.isClosed)
       while (!idle()) await Promise.race(busy.values())
       const member = idle()!
       const done = job((task) => this.#examine(member, task)).then(() => busy.delete(member))
@@ -99,12 +83,12 @@ export class Team {
     // The others do the work of a thread that cannot start.
     for (const helper of this.pool!.start(this.#size - 1))
       helper.then(
-        (ready) => this.#members.push(ready),
+        (ready) => this.#members.push(memberOf(ready)),
         () => {},
       )
   }
 
-  async #examine(member: Pick<Examiner, 'examine'>, task: Task): Promise<Result> {
+  async #examine(member: Member, task: Task): Promise<Result> {
     const { counts } = this
     const { memory = defaultMemory, threads, reductions } = this.options
     const left = this.#secondsLeft

@@ -6,21 +6,21 @@
  * Each thread repeats the first run. If the hash of its run differs, the thread takes no part, so that a module with
  * another protocol does no harm.
  */
-import { isMainThread, parentPort, workerData } from 'node:worker_threads'
+import { isMainThread, workerData } from 'node:worker_threads'
 import { type Machines, type Protocol, ProtocolError, type SimulationOptions } from '../../protocols/model/index.js'
 import {
-  DistantRunner,
   type EmbeddingOptions,
   pointOf,
   type Simulation,
   type SweepOptions,
-  serve,
+  serveRunner,
   simulate as simulateAlone,
   sweep as sweepAlone,
   type ThreadPool,
+  threadPoolOf,
 } from '../simulator/index.js'
+import { createPool, servePool } from '../threads/pool.js'
 import type { SweepReport } from '../wire/simulation/simulation.js'
-import { type FromThread, threadPoolOf } from './helperThread.js'
 
 /** Lets other threads of a Node program take part in a simulation. */
 export interface Threads {
@@ -144,13 +144,11 @@ const maxThreads = 64
 
 function threadPoolFrom(simulation: Start, name: string): ThreadPool {
   const leftOut = (reason: string) => warn(`A thread does not take part in the simulation of ${name}: ${reason}`)
+  const onFailure = (error: Error) => leftOut(error.message)
   return {
-    ...threadPoolOf(DistantRunner, {
-      file: new URL(import.meta.url),
-      data: () => ({ simulation }),
-      most: maxThreads,
-      onFailure: (error) => leftOut(error.message),
-    }),
+    ...threadPoolOf(
+      createPool({ file: new URL(import.meta.url), data: () => ({ simulation }), maxThreads, onFailure }),
+    ),
     reportDifference: () =>
       leftOut(
         `its run differs for the same seed. Does ${simulation.module} export the same protocol, and the options that are functions?`,
@@ -170,19 +168,14 @@ function takenStart(): Start | undefined {
   return taken
 }
 
-/** Loads the module, and makes the runs that the program asks for. */
-async function help({ module, options, point }: Start): Promise<void> {
+/** Loads the module. @returns a function that makes the runs that the program asks for */
+async function load({ module, options, point }: Start) {
   const exported = (await import(module)) as { readonly protocol?: Protocol; readonly options?: SimulationOptions }
   const { protocol } = exported
   if (!protocol) throw new Error(`${module} exports no "protocol".`)
   const all = { ...exported.options, ...options }
   const wanted = point === undefined ? { protocol, options: all } : pointOf(protocol, all as never, point)
-  const port = parentPort as NonNullable<typeof parentPort>
-  const receive = serve(wanted.protocol, wanted.options, port)
-  port.on('message', receive)
-  port.postMessage({ type: 'ready' } satisfies FromThread)
+  return serveRunner(wanted.protocol, wanted.options)
 }
 
-// Not awaited, because the user's module imports this file and would deadlock. A failure ends the thread, which the
-// parent notices.
-if (start) void help(start)
+if (start) servePool(() => load(start))

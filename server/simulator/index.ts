@@ -1,7 +1,7 @@
 /** `simulate` and `sweep`: run a protocol in virtual time, judge its properties and measure it. */
 
 export { cellModules, cellScripts } from '../semantics/index.js'
-export { DistantRunner, serve } from './campaign/port.js'
+export { distantRunner, serveRunner, threadPoolOf } from './campaign/distantRunner.js'
 export type { OtherMachines, ThreadPool } from './campaign/runner.js'
 export type { Result } from './campaign/work.js'
 export { identityOf } from './identity.js'

@@ -1,6 +1,9 @@
 /** A hunt in several threads. Each thread hunts by itself with a seed of its own, until one of them finds a violation. */
+import { setMaxListeners } from 'node:events'
 import os from 'node:os'
 import { type CheckOptions, defaultMemory } from '../../search/index.js'
+import type { Channel } from '../../threads/channel.js'
+import type { Pool } from '../../threads/pool.js'
 import type { CheckReport } from '../../wire/report.js'
 import { joined } from './joined.js'
 
@@ -10,25 +13,13 @@ const later = setTimeout
 /** Delay before more threads are started, in milliseconds. A shorter hunt would not repay their startup cost. */
 const worthThreads = 300
 
-/** Another thread that hunts in the same protocol, with the same options. */
-export interface Hunter {
-  /**
-   * @param memory limit for the tables, in bytes
-   * @returns the report of the thread
-   */
-  hunt(seed: number, memory: number): Promise<CheckReport>
-  /** Ends the hunt early. Its report keeps what was found. */
-  stop(): void
+export interface HuntTask {
+  readonly seed: number
+  /** Limit for the tables, in bytes. */
+  readonly memory: number
 }
 
-export interface HunterPool {
-  /** Maximum number of threads. */
-  readonly most: number
-  /** @returns a promise for each thread, which is resolved when the thread is ready */
-  start(count: number): readonly Promise<Hunter>[]
-  /** Ends all threads. */
-  end(): void
-}
+export type HunterPool = Pool<HuntTask, CheckReport>
 
 /** @param search hunts in this thread */
 export async function huntTogether(
@@ -37,16 +28,14 @@ export async function huntTogether(
   search: (options: CheckOptions) => Promise<CheckReport>,
 ): Promise<CheckReport> {
   const { seed = 1, threads = os.availableParallelism(), memory = defaultMemory, signal } = options
-  const count = Math.min(threads, pool.most)
+  const count = Math.min(threads, pool.maxThreads)
   if (count <= 1) return search(options)
   const share = Math.floor(memory / count)
   const stop = new AbortController()
-  const hunters: Hunter[] = []
+  // Each thread listens, and Node.js would warn of more than ten listeners.
+  setMaxListeners(0, stop.signal)
   let first: CheckReport | undefined
-  const end = () => {
-    stop.abort()
-    for (const hunter of hunters) hunter.stop()
-  }
+  const end = () => stop.abort()
   const take = (report: CheckReport) => {
     if (first || !report.statistics.hunt?.foundBy) return report
     first = report
@@ -56,10 +45,9 @@ export async function huntTogether(
   // A thread that fails does not take part.
   const ignore = () => undefined
   const hunts: Promise<CheckReport | undefined>[] = []
-  const join = (hunter: Hunter, number: number) => {
+  const join = (hunter: Channel<HuntTask, CheckReport>, number: number) => {
     if (stop.signal.aborted) return
-    hunters.push(hunter)
-    hunts.push(hunter.hunt(seed + number, share).then(take, ignore))
+    hunts.push(hunter.ask({ seed: seed + number, memory: share }, { signal: stop.signal }).then(take, ignore))
   }
   const timer = later(() => {
     for (const [index, ready] of pool.start(count - 1).entries())

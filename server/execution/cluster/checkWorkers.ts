@@ -59,7 +59,7 @@ class CheckWorkers implements Cluster {
     const { partition, partitions, parcels } = task
     const level = 'questions' in task ? `traces in level ${task.level}` : `level ${parcels.length + 1}`
     const title = `${this.title}: ${level}, partition ${partition + 1} of ${partitions}`
-    const message = await packed({ level: task })
+    const message = await packed(task)
     for (;;) {
       const worker = this.#holderOf(partition, await this.#workers())
       if (worker === undefined) return undefined

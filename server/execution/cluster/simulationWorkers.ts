@@ -1,5 +1,5 @@
 /** The workers of a simulation, as the kernel sees them. Each of their threads is a runner, like a local thread. */
-import { DistantRunner, type OtherMachines } from '../../simulator/index.js'
+import { distantRunner, type OtherMachines } from '../../simulator/index.js'
 import type { ThreadStart } from '../kernel/thread.js'
 import type { Coordinator } from './clusterPackage.js'
 import { connectorTo } from './connector.js'
@@ -58,18 +58,12 @@ export async function simulationWorkers(
 }
 
 /** A runner whose requests go to any worker. The campaign itself repeats those that fail. */
-function runnerOf(ask: (message: Uint8Array) => Promise<Uint8Array>, report: (error: Error) => void): DistantRunner {
-  const runner: DistantRunner = new DistantRunner({
-    async postMessage(message) {
-      const request = message as { readonly id: number }
-      try {
-        const result = await unpacked(await ask(await packed({ ...request, afresh: true })))
-        runner.receive({ ...result, id: request.id })
-      } catch (error) {
-        report(error as Error)
-        runner.receive({ id: request.id, failed: (error as Error).message })
-      }
-    },
+const runnerOf = (ask: (message: Uint8Array) => Promise<Uint8Array>, report: (error: Error) => void) =>
+  distantRunner(async (task) => {
+    try {
+      return await unpacked(await ask(await packed({ ...task, afresh: true })))
+    } catch (error) {
+      report(error as Error)
+      throw error
+    }
   })
-  return runner
-}

@@ -25,6 +25,7 @@ import {
   simulate,
   sweep,
   type ThreadPool,
+  threadPoolOf,
 } from '../../simulator/index.js'
 import type { DoubtReport } from '../../wire/doubt/doubt.js'
 import type { Exploration } from '../../wire/exploring/exploring.js'
@@ -111,13 +112,13 @@ export class CellRun implements CellFunctions {
     const ignore = () => {}
     const sink = { ...this.#sink, output: ignore, subject: ignore }
     // No helper threads: they evaluate only this notebook's cells, so they cannot reach a call in an imported notebook.
-    const noThreads = { most: 1, start: () => [], end: ignore }
+    const noThreads = { maxThreads: 1, start: () => [], end: ignore }
     const nobody = async () => undefined
     return new CellRun(
       sink,
       {
         ...this.#settings,
-        threadPool: () => noThreads,
+        threadPool: () => threadPoolOf(noThreads),
         hunters: () => noThreads,
         examiners: () => noThreads,
         machines: nobody,

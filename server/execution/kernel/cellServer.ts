@@ -1,7 +1,6 @@
 /** Evaluates the cells of one notebook, and answers questions about what they have shown. */
-import { DistantHunter } from '../../checker/index.js'
-import { DistantExaminer } from '../../doubt/index.js'
-import { DistantRunner } from '../../simulator/index.js'
+import { threadPoolOf } from '../../simulator/index.js'
+import { createPool } from '../../threads/pool.js'
 import type { WalkRequest } from '../../wire/exploring/exploring.js'
 import { OpenRequests } from '../../wire/openRequests.js'
 import type { CellOutput } from '../../wire/output.js'
@@ -9,7 +8,6 @@ import { type CellFunctions, cellFunctions } from '../cellFunctions.js'
 import { checkWorkers } from '../cluster/checkWorkers.js'
 import { simulationWorkers } from '../cluster/simulationWorkers.js'
 import { cellSpecifier } from '../compile/cellSpecifier.js'
-import { threadPoolOf } from '../helperThread.js'
 import { Modules } from '../modules/modules.js'
 import type { Exports } from '../modules/packages.js'
 import { isXStateBundled } from '../modules/projectXState.js'
@@ -176,8 +174,8 @@ export class CellServer {
     const threads = (what: 'simulation' | 'hunt' | 'doubt', call: number, point?: number) => ({
       file: process.argv[1],
       data: () => start(call, point),
-      most: Math.max(1, Math.floor(this.#memoryBytes / threadBytes)),
-      readyTimeoutMs: 30_000,
+      maxThreads: Math.max(1, Math.floor(this.#memoryBytes / threadBytes)),
+      maxLoadMs: 30_000,
       onFailure: ({ message }: Error) => {
         if (hasWarned || message !== otherValues) return
         hasWarned = true
@@ -188,11 +186,11 @@ export class CellServer {
       folder: this.#folder,
       memoryBytes: this.#memoryBytes,
       trial,
-      threadPool: (call, point) => threadPoolOf(DistantRunner, threads('simulation', call, point)),
+      threadPool: (call, point) => threadPoolOf(createPool(threads('simulation', call, point))),
       machines: (call, point) => simulationWorkers(this.#folder, label, () => sentStart(call, point)),
       cluster: (call) => checkWorkers(this.#folder, label, sentStart(call)),
-      examiners: (call) => threadPoolOf(DistantExaminer, threads('doubt', call)),
-      hunters: (call) => threadPoolOf(DistantHunter, threads('hunt', call)),
+      examiners: (call) => createPool(threads('doubt', call)),
+      hunters: (call) => createPool(threads('hunt', call)),
     })
     const printed: StreamSink = {
       print: (stream, text) => this.#send({ type: 'output', cell: id, output: { type: 'stream', stream, text } }),

@@ -4,15 +4,17 @@
  * and options, and makes runs for the kernel. It gets the results of earlier calls (`check`, `simulate`, ...)
  * from the kernel, so that nothing is searched twice.
  */
-import { parentPort, workerData } from 'node:worker_threads'
+import { workerData } from 'node:worker_threads'
 import type { Protocol, SimulationOptions } from '../../../protocols/model/index.js'
-import { type CheckOptions, serveHunter } from '../../checker/index.js'
+import { type CheckOptions, serveHunter, serveLevels, type Task } from '../../checker/index.js'
 import { serveExaminer } from '../../doubt/index.js'
-import { identityOf, pointOf, type SweepOptions, serve } from '../../simulator/index.js'
+import { identityOf, pointOf, type SweepOptions, serveRunner } from '../../simulator/index.js'
+import type { Handler } from '../../threads/channel.js'
+import { servePool } from '../../threads/pool.js'
 import { type CellFunctions, cellFunctions } from '../cellFunctions.js'
-import { servePartition } from '../cluster/servePartition.js'
+import { settings } from '../cluster/settings.js'
+import { openStore } from '../cluster/store.js'
 import { cellSpecifier } from '../compile/cellSpecifier.js'
-import type { FromThread } from '../helperThread.js'
 import { Modules } from '../modules/modules.js'
 import type { Exports } from '../modules/packages.js'
 import { isXStateBundled, type KernelXState } from '../modules/projectXState.js'
@@ -50,33 +52,42 @@ export const otherValues =
 
 /** Serves the kernel that started this thread. */
 export function startThread(): void {
-  const { folder, cells, call, point, record, identity, sent } = workerData as ThreadStart
-  const port = parentPort as NonNullable<typeof parentPort>
-  let work: (message: unknown) => void = () => {}
-  port.on('message', (message) => work(message))
-  const sources = recordedSources(record, sent && process.cwd())
   mapStackTraces()
-  // Reports failure and exits. Called if a cell throws in this thread, or never reaches the call.
-  const end = (reason: unknown = 'The cells end without a simulation or a check.') => {
-    port.postMessage({ type: 'failed', reason: String(reason) } satisfies FromThread)
-    process.exit(1)
-  }
+  servePool(() => load(workerData as ThreadStart))
+}
+
+/** Rejects if a cell throws in this thread, or does not make the same call as in the kernel. */
+function load({ folder, cells, call, point, record, identity, sent }: ThreadStart): Promise<Handler<never, object>> {
   const otherXState = `The notebook uses XState ${sent?.xstate.version}. Install that version in ${process.cwd()}.`
-  if (sent && sent.xstate.version !== xstateVersion) end(otherXState)
-  evaluate(cells, folder, sources, call, (name, protocol, options) => {
+  if (sent && sent.xstate.version !== xstateVersion) return Promise.reject(new Error(otherXState))
+  const serveCall = async (name: keyof CellFunctions, protocol: Protocol, options: SimulationOptions) => {
     // Bundling changes the source text of XState's functions, so digests match only if both sides bundle it or neither.
     const isComparable = !sent || sent.xstate.isBundled === isXStateBundled
-    if (name === 'check' && !isComparable) end(otherXState)
-    if (identity && isComparable && identity !== identityOf(protocol, options)) end(otherValues)
-    if (name === 'doubt') work = serveExaminer(protocol, port)
-    else if (name === 'check')
-      work = (options.cluster ? servePartition : serveHunter)(protocol, options as CheckOptions, port)
-    else {
-      const wanted = point === undefined ? { protocol, options } : pointOf(protocol, options as SweepOptions, point)
-      work = serve(wanted.protocol, wanted.options, port)
-    }
-    port.postMessage({ type: 'ready' } satisfies FromThread)
-  }).then(() => end(), end)
+    if (name === 'check' && !isComparable) throw new Error(otherXState)
+    if (identity && isComparable && identity !== identityOf(protocol, options)) throw new Error(otherValues)
+    if (name === 'doubt') return serveExaminer(protocol)
+    if (name === 'check') return (options.cluster ? servePartition : serveHunter)(protocol, options as CheckOptions)
+    const wanted = point === undefined ? { protocol, options } : pointOf(protocol, options as SweepOptions, point)
+    return serveRunner(wanted.protocol, wanted.options)
+  }
+  const sources = recordedSources(record, sent && process.cwd())
+  return new Promise((resolve, reject) => {
+    evaluate(cells, folder, sources, call, (...given) => resolve(serveCall(...given))).then(
+      () => reject(new Error('The cells end without a simulation or a check.')),
+      (error) => reject(new Error(String(error))),
+    )
+  })
+}
+
+/** Does the tasks of a partition on a worker of a cluster. */
+function servePartition(protocol: Protocol, options: CheckOptions): Handler<Task, object> {
+  let perform: ReturnType<typeof serveLevels> | undefined
+  return async (task, { progress }) => {
+    const address = settings.store
+    if (!address) throw new Error('The worker has no address of a store in PROTOCOL_NOTEBOOK_STORE.')
+    perform ??= serveLevels(protocol, options, await openStore(address, process.cwd()))
+    return perform(task, progress)
+  }
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Messages between the language server's main thread and the TypeScript thread. They contain plain values only. */
+import type { Request } from '../../threads/channel.js'
 import type { CellSource } from '../cell.js'
 import type { Asked, QuestionKind } from '../questions.js'
 
@@ -24,14 +25,7 @@ export type ToWorker =
   | { readonly type: 'filesChanged' }
   /** Text of a file in an editor, saved or not. No text if the editor has closed the file. */
   | { readonly type: 'file'; readonly path: string; readonly text?: string }
-  | { readonly type: 'request'; readonly id: number; readonly request: TypeRequest }
-  | { readonly type: 'cancel'; readonly id: number }
-
-export type FromWorker =
-  | { readonly type: 'answer'; readonly id: number; readonly result: unknown }
-  /** The request is outdated or cancelled, and gets no answer. */
-  | { readonly type: 'dropped'; readonly id: number }
-  | { readonly type: 'failed'; readonly id: number; readonly message: string }
+  | Request<TypeRequest>
 
 /** Data that the thread starts with. */
 export interface TypeServiceStart {

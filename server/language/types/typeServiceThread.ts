@@ -1,9 +1,8 @@
 /** A {@link TypeService} that runs TypeScript in a thread of its own. The calling thread only passes messages. */
-import { Worker } from 'node:worker_threads'
-import { OpenRequests } from '../../wire/openRequests.js'
+import { Thread } from '../../threads/thread.js'
 import type { Answer, Asked, CellProblem, QuestionKind } from '../questions.js'
 import { canWait } from './requestQueue.js'
-import type { FromWorker, ToWorker, TypeRequest, TypeServiceStart } from './typeMessages.js'
+import type { ToWorker, TypeRequest, TypeServiceStart } from './typeMessages.js'
 import type { CellPlace, NotebookSource, TypeService } from './typeService.js'
 
 export interface TypeServiceOptions {
@@ -35,20 +34,19 @@ class TypeServiceThread implements TypeService {
   readonly #notebooks = new Map<string, NotebookSource>()
   /** Texts of the files that are open in an editor, by their paths. */
   readonly #files = new Map<string, string>()
-  readonly #requests = new OpenRequests<unknown>()
-  #worker: Worker | undefined
+  #thread: Thread<TypeRequest, unknown>
   #starts = 0
   #disposed = false
 
   constructor(options: TypeServiceOptions) {
     this.#options = options
-    this.#start()
+    this.#thread = this.#start()
   }
 
   update(notebook: NotebookSource): void {
     const before = new Map(this.#notebooks.get(notebook.uri)?.cells.map(({ id, text }) => [id, text]))
     this.#notebooks.set(notebook.uri, notebook)
-    this.#interrupt({
+    this.#notify({
       type: 'update',
       notebook: notebook.uri,
       path: notebook.path,
@@ -59,17 +57,17 @@ class TypeServiceThread implements TypeService {
 
   close(uri: string): void {
     this.#notebooks.delete(uri)
-    this.#interrupt({ type: 'close', notebook: uri })
+    this.#notify({ type: 'close', notebook: uri })
   }
 
   filesChanged(): void {
-    this.#interrupt({ type: 'filesChanged' })
+    this.#notify({ type: 'filesChanged' })
   }
 
   fileEdited(path: string, text?: string): void {
     if (text === undefined) this.#files.delete(path)
     else this.#files.set(path, text)
-    this.#interrupt({ type: 'file', path, ...(text !== undefined && { text }) })
+    this.#notify({ type: 'file', path, ...(text !== undefined && { text }) })
   }
 
   diagnostics(notebook: string, cell: string): Promise<readonly CellProblem[] | undefined> {
@@ -82,29 +80,31 @@ class TypeServiceThread implements TypeService {
     asked: Asked<K>,
     signal?: AbortSignal,
   ): Promise<Answer<K> | undefined> {
-    return this.#ask({ kind, notebook, cell, asked }, signal)
+    if (signal?.aborted) return Promise.resolve(undefined)
+    const thread = this.#thread
+    const answer = thread.ask({ kind, notebook, cell, asked }, signal && { signal }) as Promise<Answer<K> | undefined>
+    if (!canWait.has(kind)) this.#interrupt()
+    return answer.catch((error) => (thread.isClosed ? undefined : Promise.reject(error)))
   }
 
   async dispose(): Promise<void> {
     this.#disposed = true
-    await this.#worker?.terminate()
-    this.#requests.answerAll(undefined)
+    await this.#thread.worker.terminate()
   }
 
-  #start(): void {
+  #start(): Thread<TypeRequest, unknown> {
     this.#starts++
     const { typesRoot, patient = false } = this.#options
     const workerData: TypeServiceStart = { typesRoot, patient, urgent: this.#urgent }
-    const worker = new Worker(this.#options.worker, { workerData, resourceLimits })
-    this.#worker = worker
+    const thread = new Thread<TypeRequest, unknown>(this.#options.worker, { workerData, resourceLimits })
     let reason = ''
-    worker.on('message', (message: FromWorker) => this.#receive(message))
-    worker.on('error', (error) => {
+    thread.worker.on('error', (error) => {
       reason = error instanceof Error ? error.message : String(error)
     })
-    worker.on('exit', () => {
+    thread.worker.on('exit', () => {
       if (!this.#disposed) this.#restart(reason)
     })
+    return thread
   }
 
   /**
@@ -112,45 +112,28 @@ class TypeServiceThread implements TypeService {
    * again.
    */
   #restart(reason: string): void {
-    this.#worker = undefined
-    this.#requests.answerAll(undefined)
     if (this.#starts >= maxStarts) {
       const advice = this.#options.patient ? '' : ' Reload the window to restore type checking in cells.'
       this.#options.failed?.(`TypeScript ended again (${reason}).${advice}`)
       return
     }
     this.#options.failed?.(`TypeScript ended unexpectedly (${reason}) and was started again.`)
-    this.#start()
-    for (const [path, text] of this.#files) this.#post({ type: 'file', path, text })
+    this.#thread = this.#start()
+    for (const [path, text] of this.#files) this.#notify({ type: 'file', path, text })
     for (const notebook of [...this.#notebooks.values()]) {
       this.#notebooks.delete(notebook.uri)
       this.update(notebook)
     }
   }
 
-  #ask<Result>(request: TypeRequest, signal?: AbortSignal): Promise<Result | undefined> {
-    if (!this.#worker || this.#disposed || signal?.aborted) return Promise.resolve(undefined)
-    return this.#requests.ask((id) => {
-      signal?.addEventListener('abort', () => this.#post({ type: 'cancel', id }), { once: true })
-      const message: ToWorker = { type: 'request', id, request }
-      if (canWait.has(request.kind)) this.#post(message)
-      else this.#interrupt(message)
-    }) as Promise<Result | undefined>
+  /** Sends a change, which has no answer. */
+  #notify(message: ToWorker): void {
+    this.#thread.worker.postMessage(message)
+    this.#interrupt()
   }
 
-  #receive(message: FromWorker): void {
-    if (message.type === 'answer') this.#requests.answer(message.id, message.result)
-    else if (message.type === 'dropped') this.#requests.answer(message.id, undefined)
-    else this.#requests.fail(message.id, new Error(message.message))
-  }
-
-  /** Sends a message that must not wait for running diagnostics. */
-  #interrupt(message: ToWorker): void {
-    this.#post(message)
+  /** Keeps the message that was just sent from waiting for running diagnostics. */
+  #interrupt(): void {
     Atomics.add(this.#urgentCount, 0, 1)
-  }
-
-  #post(message: ToWorker): void {
-    this.#worker?.postMessage(message)
   }
 }

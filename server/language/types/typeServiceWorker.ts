@@ -1,15 +1,19 @@
-/** The TypeScript thread. It receives texts and requests, and answers the requests one after the other. */
+/**
+ * The TypeScript thread. It receives texts and requests, and answers the requests one after the other. It reads the
+ * channel itself, not through `serve`, because it reorders and drops requests.
+ */
 import os from 'node:os'
 import { join, sep } from 'node:path'
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import ts from 'typescript'
+import type { Response } from '../../threads/channel.js'
 import { type Answers, answers } from '../answers/answers.js'
 import type { CellSource } from '../cells.js'
 import type { QuestionKind } from '../questions.js'
 import { EditedFiles } from './editedFiles.js'
 import { NotebookProgram } from './notebookProgram.js'
 import { canWait, type QueuedRequest, RequestQueue } from './requestQueue.js'
-import type { FromWorker, ToWorker, TypeRequest, TypeServiceStart } from './typeMessages.js'
+import type { ToWorker, TypeRequest, TypeServiceStart } from './typeMessages.js'
 import { typesLayout } from './typesLayout.js'
 
 const port = parentPort
@@ -23,7 +27,7 @@ const layout = typesLayout(typesRoot)
 const registry = keepingLibraries(ts.createDocumentRegistry(ts.sys.useCaseSensitiveFileNames))
 const edited = new EditedFiles()
 const programs = new Map<string, { program: NotebookProgram; cells: Map<string, CellSource> }>()
-const queue = new RequestQueue((id) => send({ type: 'dropped', id }))
+const queue = new RequestQueue((id) => send({ type: 'answer', id, result: undefined }))
 
 /** Value of `urgentCount` when the current request started; `undefined` unless an interruptible request is running. */
 let countAtStart: number | undefined
@@ -139,6 +143,6 @@ function resultOf({ kind, notebook, cell, asked }: TypeRequest): unknown {
   return program && (answers[kind] as Answers[QuestionKind])(program, cell, asked as never)
 }
 
-function send(message: FromWorker): void {
+function send(message: Response<unknown>): void {
   port!.postMessage(message)
 }

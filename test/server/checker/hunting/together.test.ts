@@ -1,13 +1,11 @@
 /** Several hunters give one report: what the first one finds, and what all of them have covered. */
 import assert from 'node:assert/strict'
+import { MessageChannel } from 'node:worker_threads'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import {
-  type CheckOptions,
-  checkWith,
-  DistantHunter,
-  type HunterPool,
-  serveHunter,
-} from '../../../../server/checker/index.js'
+import type { HuntTask } from '../../../../server/checker/hunting/together.js'
+import { type CheckOptions, checkWith, type HunterPool, serveHunter } from '../../../../server/checker/index.js'
+import { Channel, serve } from '../../../../server/threads/channel.js'
+import type { CheckReport } from '../../../../server/wire/report.js'
 import { longTest, test } from '../../../effort.js'
 import { plantedMistakes } from '../../../models/planted/planted.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
@@ -15,23 +13,20 @@ import { replay } from '../../../reference/replay.js'
 
 /** Hunters in this thread, which are asked and answer by messages like those of other threads. */
 function poolOf(protocol: Protocol, options: CheckOptions, started: (count: number) => void): HunterPool {
-  const hunters: DistantHunter[] = []
-  const later = setImmediate
+  const channels: MessageChannel[] = []
   return {
-    most: 32,
+    maxThreads: 32,
     start: (count) => {
       started(count)
       return Array.from({ length: count }, async () => {
-        const serve = serveHunter(protocol, options, {
-          postMessage: (answer) => later(() => hunter.receive(structuredClone(answer))),
-        })
-        const hunter = new DistantHunter({ postMessage: (asked) => later(() => serve(structuredClone(asked))) })
-        hunters.push(hunter)
-        return hunter
+        const ports = new MessageChannel()
+        channels.push(ports)
+        serve(ports.port1, serveHunter(protocol, options))
+        return new Channel<HuntTask, CheckReport>(ports.port2)
       })
     },
     end: () => {
-      for (const hunter of hunters) hunter.lost()
+      for (const { port1 } of channels) port1.close()
     },
   }
 }
