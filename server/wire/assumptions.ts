@@ -365,7 +365,7 @@ const obstacleTexts: Record<AnyMessagesObstacle, string> = {
   capacity: '`capacity` is set',
   growing: '`growing` is set',
   depth: '`depth` is set',
-  inFlight: '`inFlight` is set',
+  inFlight: 'an option limits the messages in flight',
   property: 'this kind of property depends on the messages in flight',
 }
 
