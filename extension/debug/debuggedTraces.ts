@@ -1,4 +1,5 @@
 /** Runs the debug adapter in the extension host. Its requests go to the language server and the kernel. */
+
 import { basename } from 'node:path'
 import {
   type DebugAdapterDescriptor,
@@ -7,14 +8,15 @@ import {
   type DebugSession,
   l10n,
   NotebookCellKind,
-  type NotebookDocument,
   Uri,
   workspace,
 } from 'vscode'
 import { TraceDebugSession } from '../../server/debugger/traceDebugSession.js'
+import { callsAny } from '../../server/wire/editor/cellFacts.js'
 import { identityOf } from '../../server/wire/trace/traceIdentity.js'
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
+import { readCells } from '../notebook/readCells.js'
 import type { Selection } from '../traces/selectedTrace.js'
 import { runsIn, type ShownTrace } from '../traces/shownTraces.js'
 import { showNotebook } from '../viewers/columns.js'
@@ -39,7 +41,7 @@ export class DebuggedTraces implements DebugAdapterDescriptorFactory {
     return new DebugAdapterInlineImplementation(
       new TraceDebugSession({
         find: async (configuration) => {
-          const found = await find(configuration as TraceConfiguration, this.#controller)
+          const found = await find(configuration as TraceConfiguration, server, this.#controller)
           this.#traces.set(id, found)
           const { cell, protocol, trace } = found
           return {
@@ -75,7 +77,11 @@ export class DebuggedTraces implements DebugAdapterDescriptorFactory {
  * Finds the trace of a configuration. Shows its notebook, and runs the notebook's checks until
  * one of them shows the trace.
  */
-async function find(configuration: TraceConfiguration, controller: NotebookController): Promise<DebuggedTrace> {
+async function find(
+  configuration: TraceConfiguration,
+  server: Server,
+  controller: NotebookController,
+): Promise<DebuggedTrace> {
   const { notebook: named, property, cell } = configuration
   const document = await workspace.openNotebookDocument(uriNamed(named))
   await showNotebook(document, true)
@@ -86,9 +92,9 @@ async function find(configuration: TraceConfiguration, controller: NotebookContr
     (property === undefined || trace.property === property) &&
     (cell === undefined || trace.cell.document.uri.toString() === cell)
   const found = () => runsIn(document).find(isRequested)
-  for (const each of checksIn(document)) {
+  for (const each of await readCells(server, document.getCells())) {
     if (found()) break
-    await controller.run(document, [each])
+    if (callsAny(each, 'check', 'replay', 'conforms')) await controller.run(document, [each.cell])
   }
   const shown = found()
   if (!shown) {
@@ -116,13 +122,6 @@ async function revived(debugged: DebuggedTrace, controller: NotebookController):
     .map((each) => each.trace)
   return { ...debugged, trace: traces.find((each) => identityOf(each) === identityOf(trace)) ?? traces[0] ?? trace }
 }
-
-const checksIn = (document: NotebookDocument) =>
-  document
-    .getCells()
-    .filter(
-      (cell) => cell.kind === NotebookCellKind.Code && /\b(check|replay|conforms)\(/.test(cell.document.getText()),
-    )
 
 function sourceOf(text: string): { path: string; name: string } {
   const uri = Uri.parse(text)

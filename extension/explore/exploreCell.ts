@@ -4,8 +4,7 @@ import { exploringCell } from '../../server/wire/editor/messages.js'
 import { momentOf } from '../../server/wire/editor/viewer.js'
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
-import { runBelow } from '../notebook/protocols/protocolCall.js'
-import { nameOf } from '../traces/regressionCell.js'
+import { chooseProtocolOf, runBelow } from '../notebook/protocols/protocolCall.js'
 import { traceAt } from '../traces/selectedTrace.js'
 import { runsIn } from '../traces/shownTraces.js'
 import type { Viewers } from '../viewers/viewers.js'
@@ -21,9 +20,9 @@ export function registerExplore(server: Server, controller: NotebookController, 
         ({ report, property }) => report.protocol === message.protocol && property === trace.property,
       )
     const below = found?.cell ?? notebook.cellAt(notebook.cellCount - 1)
-    const protocol = await nameOf(below.document.getText())
+    const protocol = await chooseProtocolOf(server, below)
     if (protocol === undefined) return
     const text = await server.request(exploringCell, { trace, steps, protocol })
-    await runBelow(controller, below, 'explore', text)
+    await runBelow(server, controller, below, 'explore', text)
   })
 }

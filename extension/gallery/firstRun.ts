@@ -1,6 +1,7 @@
 /**
  * Runs the first cells of a gallery notebook when it is first shown. Only unmodified gallery code runs automatically.
  */
+
 import {
   Disposable,
   type NotebookCell,
@@ -13,12 +14,18 @@ import {
   workspace,
 } from 'vscode'
 import { parseNotebook } from '../../notebooks/format/index.js'
+import { cellFacts } from '../../server/wire/editor/cellFacts.js'
+import type { Server } from '../client.js'
 import { pathsFor, read } from '../examples/files.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { cellsOf, type InstalledGallery } from './installed.js'
 import { unchangedOpening } from './opening.js'
 
-export function registerFirstRun(gallery: InstalledGallery, controller: NotebookController): Disposable {
+export function registerFirstRun(
+  gallery: InstalledGallery,
+  server: Server,
+  controller: NotebookController,
+): Disposable {
   const seen = new WeakSet<NotebookDocument>()
   const run = async (editor: NotebookEditor) => {
     const { notebook } = editor
@@ -30,8 +37,15 @@ export function registerFirstRun(gallery: InstalledGallery, controller: Notebook
     if (!(await hasSameFiles(text, gallery.folder, Uri.joinPath(notebook.uri, '..')))) return
     // The reader may have switched editors. Forget the notebook, so that this is retried when they return.
     if (!(await controller.select(editor))) return void seen.delete(notebook)
-    const opening = unchangedOpening(cellsOf(notebook), parseNotebook(text).cells)
-    if (!opening || controller.isBusy(notebook) || controller.hasResults(notebook)) return
+    const given = parseNotebook(text).cells
+    const texts = [
+      ...new Set([...given, ...cellsOf(notebook)].flatMap((cell) => (cell.kind === 'code' ? cell.text : []))),
+    ]
+    const answers = await server.request(cellFacts, { texts })
+    const facts = new Map(texts.map((code, index) => [code, answers[index]]))
+    // Take the cells again: the reader may have edited one while the server started.
+    const opening = unchangedOpening(cellsOf(notebook), given, facts)
+    if (!opening || notebook.isClosed || controller.isBusy(notebook) || controller.hasResults(notebook)) return
     const cells = opening.cells.map((index) => notebook.cellAt(index))
     const counterexample = notebook.cellAt(opening.counterexample)
     if (await controller.runUnattended(notebook, cells)) reveal(counterexample)

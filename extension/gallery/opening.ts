@@ -1,4 +1,5 @@
 /** The opening of a notebook of the gallery: the cells that run by themselves, so that the reader sees a counterexample. */
+import type { CellFacts } from '../../server/wire/editor/cellFacts.js'
 import type { Cell } from './exercises.js'
 
 export interface Opening {
@@ -8,18 +9,20 @@ export interface Opening {
   readonly counterexample: number
 }
 
-const startsPrograms = (code: string): boolean => /\bdrive\(/.test(code)
+/** Facts of code cells, by their texts. */
+type Facts = ReadonlyMap<string, CellFacts>
 
 /**
  * Returns the cells up to the first check that expects a violation, without those that start real programs. Later cells
  * are included up to the next one with an `await`: they finish instantly, and may show a statechart.
  */
-export function openingOf(cells: readonly Cell[]): Opening | undefined {
-  const code = cells.flatMap(({ kind, text }, index) => (kind === 'code' ? [{ text, index }] : []))
-  const first = code.find(({ text }) => text.includes("'violated'") && !startsPrograms(text))
+export function openingOf(cells: readonly Cell[], facts: Facts): Opening | undefined {
+  const code = cells.flatMap(({ kind, text }, index) => (kind === 'code' ? [{ ...facts.get(text), index }] : []))
+  const withoutPrograms = code.filter(({ calls }) => !calls?.includes('drive'))
+  const first = withoutPrograms.find(({ expectsViolation }) => expectsViolation)
   if (!first) return undefined
-  const end = code.find(({ text, index }) => index > first.index && /\bawait\b/.test(text))?.index ?? cells.length
-  const run = code.filter(({ text, index }) => index < end && !startsPrograms(text))
+  const end = code.find(({ awaits, index }) => index > first.index && awaits)?.index ?? cells.length
+  const run = withoutPrograms.filter(({ index }) => index < end)
   return { cells: run.map(({ index }) => index), counterexample: first.index }
 }
 
@@ -27,8 +30,8 @@ export function openingOf(cells: readonly Cell[]): Opening | undefined {
  * Returns the opening cells of a copy if their code is identical to the original's. A cell sees only the cells above
  * it, so no other code can run.
  */
-export function unchangedOpening(copy: readonly Cell[], original: readonly Cell[]): Opening | undefined {
-  const [own, given] = [openingOf(copy), openingOf(original)]
+export function unchangedOpening(copy: readonly Cell[], original: readonly Cell[], facts: Facts): Opening | undefined {
+  const [own, given] = [openingOf(copy, facts), openingOf(original, facts)]
   return own && given && codeOf(copy, own) === codeOf(original, given) ? own : undefined
 }
 

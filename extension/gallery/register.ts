@@ -1,4 +1,5 @@
 /** "Protocol: Open Gallery" shows all notebooks as a page, "Protocol: Open Example" as a list. Both open copies. */
+
 import {
   commands,
   Disposable,
@@ -12,6 +13,7 @@ import {
   type WebviewPanel,
   window,
 } from 'vscode'
+import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { sharedPath } from '../sharing/link.js'
 import { openShared } from '../sharing/register.js'
@@ -28,7 +30,7 @@ const openExample = 'protocolNotebook.openExample'
 /** `globalState` key of the language that the reader has chosen for the notebooks. */
 const languageKey = 'gallery.language'
 
-export function registerGallery(context: ExtensionContext, controller: NotebookController): Disposable {
+export function registerGallery(context: ExtensionContext, server: Server, controller: NotebookController): Disposable {
   const gallery = new InstalledGallery(context.extensionUri)
   const copies = new Copies(context, gallery, `${env.uriScheme}://${context.extension.id}`)
   const solved = new SolvedExercises(context.globalState, gallery)
@@ -38,7 +40,7 @@ export function registerGallery(context: ExtensionContext, controller: NotebookC
     copies,
     solved,
     solved.onSolved((notebook) => Promise.all([copies.adopt(notebook), page.draw()])),
-    registerFirstRun(gallery, controller),
+    registerFirstRun(gallery, server, controller),
     commands.registerCommand(openGallery, (language?: string) => page.open(language)),
     commands.registerCommand(openExample, async (name?: string, target?: Uri) => {
       const editions = (await gallery.read()).flatMap((part) => part.notebooks).flatMap((each) => each.editions)

@@ -1,4 +1,5 @@
 /** The command *Check This Machine*: writes a notebook beside a machine's file, opens it and runs it. */
+
 import { writeFile } from 'node:fs/promises'
 import {
   commands,
@@ -15,6 +16,7 @@ import {
 import { type FileMachine, firstNotebook } from '../../server/wire/editor/firstNotebook.js'
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
+import { readCells } from '../notebook/readCells.js'
 import { revealResult } from '../viewers/results.js'
 import { checkMachine, machinesOf, registerMachineLenses } from './lenses.js'
 
@@ -27,7 +29,7 @@ export function registerCheckMachine(server: Server, controller: NotebookControl
     const notebook = await workspace.openNotebookDocument(await notebookFor(document, machine, server))
     await window.showNotebookDocument(notebook, { preview: false })
     const cells = notebook.getCells().filter(({ kind }) => kind === NotebookCellKind.Code)
-    const result = cells.find(({ document }) => /\bcheck\(/.test(document.getText())) ?? cells.at(-1)
+    const result = (await readCells(server, cells)).find(({ calls }) => calls.includes('check'))?.cell ?? cells.at(-1)
     if (!result) return
     if (workspace.isTrusted) await revealResult(result, () => controller.run(notebook, cells))
     else void window.showInformationMessage(l10n.t('Trust this workspace to run the notebook.'))

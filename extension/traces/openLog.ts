@@ -2,12 +2,15 @@
  * "Protocol: Open Log in Notebook...": adds a cell that shows the log of a real system, or checks the log
  * against a protocol of the notebook. For a Jepsen history, the cell judges it.
  */
+
 import { basename, dirname, relative } from 'node:path'
 import { commands, type Disposable, l10n, type NotebookDocument, Uri, window, workspace } from 'vscode'
 import { notebookType } from '../../server/wire/editor/messages.js'
 import { historyModels } from '../../server/wire/historyModels.js'
+import type { Server } from '../client.js'
 import { activeNotebook } from '../notebook/activeNotebook.js'
 import type { NotebookController } from '../notebook/controller.js'
+import { readCells } from '../notebook/readCells.js'
 import { openUntitled } from '../notebook/untitled.js'
 import { addCell, revealResult } from '../viewers/results.js'
 
@@ -18,7 +21,7 @@ interface LogChoice {
   readonly protocol?: string
 }
 
-export function registerOpenLog(controller: NotebookController): Disposable {
+export function registerOpenLog(server: Server, controller: NotebookController): Disposable {
   return commands.registerCommand('protocolNotebook.openLog', async (context?: LogChoice | Uri) => {
     // The file explorer passes the log's URI. The active editor may then be unrelated, so the user chooses the
     // notebook.
@@ -28,7 +31,7 @@ export function registerOpenLog(controller: NotebookController): Disposable {
     const file = notebook && (wanted ?? (await chooseFile(notebook)))
     if (!file) return
     const path = quoted(pathOf(file, notebook))
-    const ofLog = () => logCell(path, notebook, named)
+    const ofLog = async () => logCell(path, named ?? (await chooseProtocol(server, notebook)))
     const mayBeHistory = named === undefined && /\.edn$|^history\.(txt|json)$/.test(basename(file.fsPath))
     const text = await (mayBeHistory ? historyCell(path, ofLog) : ofLog())
     if (text === undefined) return
@@ -37,8 +40,7 @@ export function registerOpenLog(controller: NotebookController): Disposable {
   })
 }
 
-async function logCell(path: string, notebook: NotebookDocument, named?: string): Promise<string | undefined> {
-  const protocol = named ?? (await chooseProtocol(notebook))
+function logCell(path: string, protocol: string | undefined): string | undefined {
   if (protocol === undefined) return undefined
   const read = `await openLog(${path})`
   const text = protocol ? `await conforms(${protocol}, ${read})` : read
@@ -81,11 +83,9 @@ async function chooseFile(notebook: NotebookDocument): Promise<Uri | undefined> 
 }
 
 /** Name of the protocol to check the log against. Empty if the log is only shown. */
-async function chooseProtocol(notebook: NotebookDocument): Promise<string | undefined> {
-  const texts = notebook.getCells().map(({ document }) => document.getText())
-  const names = texts.flatMap((text) =>
-    [...text.matchAll(/\bconst\s+([\w$]+)\s*=\s*protocol\(/g)].map(([, name]) => name),
-  )
+async function chooseProtocol(server: Server, notebook: NotebookDocument): Promise<string | undefined> {
+  const variables = (await readCells(server, notebook.getCells())).flatMap((cell) => cell.variables)
+  const names = variables.flatMap(({ name, kind }) => (kind === 'protocol' ? name : []))
   if (names.length === 0) return ''
   const items = [
     { label: l10n.t('Only show the log'), name: '' },

@@ -1,13 +1,17 @@
 /** Chooses protocols of a notebook, and the cells that check them. */
+
+import { dirname } from 'node:path'
 import ts from 'typescript'
 import { cellFunctions } from '../execution/cellFunctions.js'
 import { neededCells } from '../execution/freshness.js'
+import { calledBy, factsOf } from '../language/cellFacts.js'
 import { analyseCells } from '../language/cells.js'
 import type { DeclaredReplay, MachineIndex } from '../language/machines/machineIndex.js'
 import type { DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
+import { withChangingCells } from '../language/sideEffects/neededCells.js'
 import { machineIndexOf } from '../terminal/machineIndexOf.js'
 import type { FileCell } from '../terminal/notebookFile.js'
-import { withChangingCells } from '../terminal/run/changingCells.js'
+import { callsAny } from '../wire/editor/cellFacts.js'
 import { type Chosen, type Notebook, Refusal, withCell } from './notebooks.js'
 
 /** A protocol that is held in a constant, so that a cell can refer to it. */
@@ -95,7 +99,10 @@ export function withOwnCell(notebook: Notebook, text: string): Chosen {
  */
 export function withoutOtherRuns({ notebook, asked }: Chosen): Chosen {
   const cells = notebook.cells.map((cell) => (asked.includes(cell) ? cell : { ...cell, text: withoutRuns(cell.text) }))
-  return { notebook: { ...notebook, cells }, asked: withChangingCells(cells, asked) }
+  return {
+    notebook: { ...notebook, cells },
+    asked: withChangingCells(cells, asked, { folder: dirname(notebook.path) }),
+  }
 }
 
 /** Replaces statements such as `await check(queue)` by spaces, so that all other text keeps its place. */
@@ -103,9 +110,7 @@ function withoutRuns(text: string): string {
   const file = ts.createSourceFile('cell.ts', text, ts.ScriptTarget.ESNext)
   let left = text
   for (const statement of file.statements) {
-    if (!ts.isExpressionStatement(statement) || !ts.isAwaitExpression(statement.expression)) continue
-    const { expression: call } = statement.expression
-    if (!ts.isCallExpression(call) || !cellFunctions.some((name) => name === call.expression.getText(file))) continue
+    if (!cellFunctions.some((name) => name === calledBy(statement))) continue
     const [start, end] = [statement.getStart(file), statement.end]
     left = left.slice(0, start) + text.slice(start, end).replace(/[^\r\n]/g, ' ') + left.slice(end)
   }
@@ -118,7 +123,7 @@ function withoutSimulations({ cells }: Notebook, { checks, replays }: MachineInd
   const left = new Set<string>()
   for (const cell of analyseCells(cells)) {
     const needsLeft = neededCells(cell).some((needed) => left.has(needed.cell))
-    if (!checking.has(cell.id) && (/\b(?:simulate|sweep|drive|doubt)\s*\(/.test(cell.text) || needsLeft))
+    if (!checking.has(cell.id) && (callsAny(factsOf(cell), 'simulate', 'sweep', 'drive', 'doubt') || needsLeft))
       left.add(cell.id)
   }
   return cells.filter(({ id }) => !left.has(id))

@@ -2,10 +2,14 @@
  * Checks a notebook while its author types. It uses a kernel of its own, little time, and only cells that can do no
  * harm.
  */
+
 import type { CellSource } from '../language/cell.js'
+import { factsOf } from '../language/cellFacts.js'
 import { analyseCells, type LinkedCell } from '../language/cells.js'
+import { isNotebook } from '../language/notebookFile.js'
+import { harmlessCells } from '../language/sideEffects/harmless.js'
+import { isName } from '../language/syntax.js'
 import type { CheckReport } from '../wire/report.js'
-import { harmlessCells } from './compile/harmless.js'
 import { codeKeys } from './freshness.js'
 import { NotebookSession, type SessionOptions } from './session.js'
 
@@ -70,7 +74,7 @@ export class LookAhead {
     this.#cells = analyseCells(cells, this.#cells)
     const keys = keysOf(this.#cells)
     const harmless = harmlessCells(this.#cells, this.#options.folder)
-    const wanted = this.#cells.filter(({ id, text }) => harmless.has(id) && /\b(protocol|with|check)\b/.test(text))
+    const wanted = this.#cells.filter((cell) => harmless.has(cell.id) && mayHaveProtocol(cell))
     for (const { id } of wanted) this.#watched.add(id)
     this.#skipped = new Map([...keys].filter(([id]) => !wanted.some((cell) => cell.id === id)))
     const open = wanted.filter(({ id }) => {
@@ -201,10 +205,15 @@ const isOpen = ({ givenUp, reports }: Known): boolean =>
  * they are declared.
  */
 function checkedNames(cells: readonly LinkedCell[]): ReadonlySet<string> {
-  const calls = /\bcheck\s*\(\s*([\w$]+)|\b([\w$]+)\s*\.\s*with\s*\(/g
-  return new Set(
-    cells.flatMap(({ text }) => [...text.matchAll(calls)].map(([, checked, changed]) => checked ?? changed ?? '')),
-  )
+  const facts = cells.map(factsOf)
+  const checks = facts.flatMap(({ runs }) => runs).filter(({ name, subject }) => name === 'check' && isName(subject))
+  return new Set([...checks.map(({ subject }) => subject), ...facts.flatMap(({ varied }) => varied)])
+}
+
+function mayHaveProtocol(cell: LinkedCell): boolean {
+  const { names, imported } = factsOf(cell)
+  const importsNotebook = cell.imports.some(({ specifier }) => isNotebook(specifier))
+  return importsNotebook || imported.length > 0 || ['protocol', 'with', 'check'].some((name) => names.includes(name))
 }
 
 /** For each cell, a key of everything that its result depends on. */

@@ -1,11 +1,14 @@
 /**
- * Sends the editor a hash of each cell's code and dependencies, so that it knows which outputs are stale. Nothing is
- * evaluated.
+ * Sends the editor a hash of each cell's code and dependencies, so that it knows which outputs are stale, and
+ * answers its questions about what cells declare and call. Nothing is evaluated.
  */
+
 import type { Connection } from 'vscode-languageserver/node'
 import { unattendedCells } from '../execution/compile/unattended.js'
 import { codeKeys } from '../execution/freshness.js'
+import { factsOf } from '../language/cellFacts.js'
 import { analyseCells, type LinkedCell } from '../language/cells.js'
+import { cellFacts } from '../wire/editor/cellFacts.js'
 import { cellCode, type NotebookCode } from '../wire/editor/messages.js'
 import type { FileTexts } from './fileTexts.js'
 import type { OpenNotebooks } from './notebooks.js'
@@ -18,6 +21,9 @@ export function register(connection: Connection, notebooks: OpenNotebooks, files
     const code: NotebookCode = { keys: Object.fromEntries(codeKeys(cells)), unattended: [...unattendedCells(cells)] }
     void connection.sendNotification(cellCode.method, { notebook, code })
   }
+  connection.onRequest(cellFacts.method, ({ texts }: { texts: readonly string[] }) =>
+    texts.map((text) => factsOf({ id: 'cell', text })),
+  )
   notebooks.onChange(report)
   notebooks.onClose((notebook) => analysed.delete(notebook))
   files.onChange((where) => {

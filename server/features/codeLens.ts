@@ -1,6 +1,7 @@
 /** Code lenses: actions above a protocol, and verdicts above a property. */
 
 import type { ClientCapabilities, CodeLens, Command, Connection } from 'vscode-languageserver/node'
+import { factsOf } from '../language/cellFacts.js'
 import type { MachineIndex } from '../language/machines/machineIndex.js'
 import type { DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
 import type { Place } from '../language/machines/reading/place.js'
@@ -60,7 +61,8 @@ export function register(
     const { index } = machines.of(notebook)
     const isHere = ({ source }: Place) => source === document.uri
     const lens = (place: Place, command: Command): CodeLens => ({ range: rangeOf(document, place), command })
-    const texts = notebooks.cellsOf(notebook).map(({ text }) => text)
+    const trees = notebooks.cellsOf(notebook).flatMap(({ id }) => index.files.get(id) ?? [])
+    const imported = trees.flatMap((tree) => factsOf({ tree }).imported)
     const properties = new Map(
       index.protocols.flatMap((each) => each.properties).map((each) => [keyOf(each.name), each]),
     )
@@ -73,7 +75,7 @@ export function register(
     // Translate only within this call, because the files that the server writes must be the same in all languages.
     return l10n.within(translations, () => [
       ...onePerPlace(index.protocols.filter(isHere)).flatMap((protocol) =>
-        actionsOf(protocol, index, texts, holding.includes(protocol)).map((command) => lens(protocol, command)),
+        actionsOf(protocol, index, imported, holding.includes(protocol)).map((command) => lens(protocol, command)),
       ),
       ...[...properties.values()]
         .filter(({ name }) => isHere(name))
@@ -89,7 +91,7 @@ export function register(
 function actionsOf(
   protocol: DeclaredProtocol,
   index: MachineIndex,
-  texts: readonly string[],
+  imported: readonly string[],
   holds: boolean,
 ): Command[] {
   const { variable, title } = protocol
@@ -108,7 +110,8 @@ function actionsOf(
     const cells = calls.flatMap((call) =>
       call.protocol && keyOf(call.protocol) === keyOf(protocol) ? [call.source] : [],
     )
-    const add = cells.length === 0 && isPlain ? withImport(name, `await ${name}(${variable.name})`, texts) : undefined
+    const add =
+      cells.length === 0 && isPlain ? withImport(name, `await ${name}(${variable.name})`, imported) : undefined
     if (cells.length === 0 && !add) return []
     const given: CheckProtocol = { cells: [...new Set(cells)], beside: protocol.source, ...(add && { add }) }
     const tooltip =
@@ -143,9 +146,8 @@ function actionsOf(
 }
 
 /** Text for a new cell, preceded by an import of the library function `name` unless some cell already imports it. */
-function withImport(name: string, text: string, texts: readonly string[]): string {
-  const imports = new RegExp(`import\\s*\\{[^}]*\\b${name}\\b[^}]*\\}\\s*from\\s*['"]protocol-notebook['"]`)
-  return texts.some((each) => imports.test(each)) ? text : `import { ${name} } from 'protocol-notebook'\n${text}`
+function withImport(name: string, text: string, imported: readonly string[]): string {
+  return imported.includes(name) ? text : `import { ${name} } from 'protocol-notebook'\n${text}`
 }
 
 const keyOf = ({ source, start }: Place): string => `${source}:${start}`

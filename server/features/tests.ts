@@ -1,5 +1,7 @@
 /** Lists the checks of a notebook as tests, from its text alone, and their coverage of the machines. */
+
 import type { Connection } from 'vscode-languageserver/node'
+import { headingOf } from '../language/cellFacts.js'
 import { coverageOf, testsIn } from '../wire/editor/messages.js'
 import type { DeclaredTest } from '../wire/editor/tests.js'
 import { coveredTexts } from './coverage.js'
@@ -49,7 +51,7 @@ function declaredTests(machines: Machines, notebook: string): DeclaredTest[] {
     const place = machines.locationOf(replay)
     const cell = machines.notebooks.findCell(replay.source)
     if (!place || !cell) return []
-    const [, name = 'A run'] = /^\s*\/\/ *(.*\S)/.exec(cell.document.getText()) ?? []
+    const name = headingOf(cell.document.getText()) ?? 'A run'
     const title = protocol?.title?.name
     return [{ cell: replay.source, place, name, ...(title !== undefined && { protocol: title }), properties: [] }]
   })

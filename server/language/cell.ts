@@ -1,6 +1,7 @@
 /**
  * Types of a code cell and of what its text declares and uses. Positions are UTF-16 units from the start of the text.
  */
+import type ts from 'typescript'
 
 /** Kind of a name: a value at run time, a type, or both. */
 export type Meaning = 'value' | 'type' | 'both'
@@ -53,6 +54,8 @@ export interface SyntaxProblem extends TextSpan {
 
 /** The result of parsing one cell in isolation. */
 export interface ParsedCell extends CellSource {
+  /** The syntax tree, with parent links. It is empty if the code is nested too deeply. */
+  readonly tree: ts.SourceFile
   readonly declarations: readonly Declaration[]
   /** Names in `export { a, b as c } from '...'`. Importers of the notebook see them; its other cells do not. */
   readonly reexports: readonly Pick<Declaration, 'name' | 'meaning'>[]

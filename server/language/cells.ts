@@ -45,17 +45,7 @@ export function parseCell(cell: CellSource): ParsedCell {
     // Code that is nested some hundred levels deep overflows the parser's stack.
     if (!(error instanceof RangeError)) throw error
     const syntax = [{ start: 0, end: 0, message: tooDeep, code: 0 }]
-    return {
-      ...cell,
-      declarations: [],
-      reexports: [],
-      references: [],
-      imports: [],
-      syntax,
-      topLevelAwait: false,
-      reachesOut: false,
-      closers: '',
-    }
+    return { ...parsed({ id: cell.id, text: '' }), text: cell.text, syntax }
   }
 }
 
@@ -78,6 +68,7 @@ function parsed({ id, text }: CellSource): ParsedCell {
   return {
     id,
     text,
+    tree: file,
     declarations: declarationsOf(file),
     reexports: reexportsOf(file),
     ...freeNames(file),

@@ -63,3 +63,20 @@ function literalsIn(source: string): readonly ts.TextRange[] {
   visit(file)
   return found
 }
+
+/** Code whose outputs differ from run to run, although it depends on nothing else. */
+const unsteady = new RegExp(
+  [
+    // These wait for the user or the clock, or resume an earlier run.
+    String.raw`\b(?:explore|checkpoint|setTimeout|setInterval|AbortSignal)\b`,
+    // These read how long a search takes, or how often it reports progress.
+    String.raw`[.'"\x60]\s*(?:seconds|memoryBytes|statesPerSecond|eventsPerSecond|threads)\b|\bprogress\s*[(:,}]`,
+    String.raw`\bstatistics\b(?!\s*\.)`,
+  ].join('|'),
+)
+
+/** Explicit reads of a source position or of a function's text. The kernel reports implicit conversions. */
+const selfReading = /\b(?:stack|(?:capture|prepare)StackTrace|line|column|endLine|endColumn|toString|String)\b/
+
+export const isUnsteady = ({ text }: PlainCode): boolean => unsteady.test(text)
+export const mayReadItself = ({ text }: PlainCode): boolean => selfReading.test(text)

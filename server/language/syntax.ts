@@ -25,7 +25,8 @@ export function nodesIn(root: ts.Node): ts.Node[] {
 }
 
 /** Name of the callee: `send` for `send(...)` and for `kit.send(...)`; `''` if it has none. */
-export function calledName({ expression }: ts.CallExpression): string {
+export function calledName(call: ts.CallExpression): string {
+  const expression = unwrapped(call.expression)
   const name = ts.isPropertyAccessExpression(expression) ? expression.name : expression
   return ts.isIdentifier(name) ? name.text : ''
 }

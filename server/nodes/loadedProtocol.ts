@@ -2,6 +2,7 @@
  * Loads a protocol from a notebook or a TypeScript file into this process, without a kernel. Cells run only for their
  * declarations: they do not check, simulate or display anything.
  */
+
 import { readFileSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import { readText } from '../../notebooks/format/index.js'
@@ -14,8 +15,10 @@ import { SourceError } from '../execution/kernel/stacks.js'
 import { Modules } from '../execution/modules/modules.js'
 import type { Exports } from '../execution/modules/packages.js'
 import { localSources } from '../execution/modules/sources.js'
-import { isNotebook } from '../language/notebookFile.js'
-import { cellsThatChange, withUsedCells } from '../language/sideEffects/neededCells.js'
+import { factsOf } from '../language/cellFacts.js'
+import { analyseCells } from '../language/cells.js'
+import { codeCellsOf, isNotebook } from '../language/notebookFile.js'
+import { withChangingCells, withUsedCells } from '../language/sideEffects/neededCells.js'
 import { listed } from '../wire/text/amounts.js'
 
 export interface LoadedProtocol {
@@ -34,8 +37,9 @@ export async function loadProtocol(file: string, wanted?: string): Promise<Loade
   const path = resolve(file)
   const text = textOf(path, file)
   const { held, failure } = await evaluate(path, wanted)
+  const cells = analyseCells(isNotebook(path) ? codeCellsOf(text) : [{ id: path, text }])
   const isVariant = ({ label }: LoadedProtocol) =>
-    new RegExp(`\\b${label.replaceAll('$', '\\$')}\\s*=\\s*[\\w$]+(\\([^()\\n]*\\))?\\.with\\(`).test(text)
+    cells.some((cell) => factsOf(cell).variables.some(({ name, kind }) => name === label && kind === 'variant'))
   const isWanted = ({ label, protocol }: LoadedProtocol) => wanted === label || wanted === protocol.name
   const meant = held.filter(wanted === undefined ? (each) => held.length === 1 || !isVariant(each) : isWanted)
   if (meant.length === 1) return meant[0]
@@ -110,12 +114,10 @@ function sourcesIn(path: string, wanted: string | undefined): { source: string; 
   if (!isNotebook(path)) return [{ source: `./${basename(path)}`, mayDeclare: true }]
   const cells = cellsOfFile(path)
   const declaring = cells.findLast(({ declarations }) => declarations.some(({ name }) => name === wanted))
-  let needed = declaring ? [declaring] : cells
-  for (;;) {
-    const changing = cellsThatChange(cells, withUsedCells(cells, needed))
-    if (changing.length === 0) break
-    needed = withUsedCells(cells, [...needed, ...changing])
-  }
+  // The protocol is used after all cells, so those below its declaration may change it, too.
+  const use = { id: 'use', text: wanted ?? '' }
+  const changing = declaring ? withChangingCells([...cells, use], [declaring, use], { folder: dirname(path) }) : cells
+  const needed = withUsedCells(cells, changing)
   return needed.map(({ id }) => ({
     source: `./${basename(path)}#${id}`,
     mayDeclare: !declaring || id === declaring.id,

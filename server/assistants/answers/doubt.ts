@@ -1,7 +1,7 @@
 /** `doubt_protocol`: what does a check that holds hide? */
 import { machineIndexOf } from '../../terminal/machineIndexOf.js'
 import { placeOf } from '../../terminal/notebookFile.js'
-import { doubtingText } from '../../terminal/run/protocolCells.js'
+import { doubtingText } from '../../terminal/run/addedCells.js'
 import { type DoubtEntry, doubtSections, killsText } from '../../wire/doubt/findings.js'
 import { type Call, runCells } from '../call.js'
 import { notebookFor, placeText, withCell } from '../notebooks.js'

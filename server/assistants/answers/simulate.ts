@@ -1,6 +1,7 @@
 /** `simulate_protocol`: how well does a protocol work? */
+import { factsOf } from '../../language/cellFacts.js'
 import { machineIndexOf } from '../../terminal/machineIndexOf.js'
-import { simulatingCells } from '../../terminal/run/simulatingCells.js'
+import { simulatingCells } from '../../terminal/run/addedCells.js'
 import { measureLines } from '../../text/simulation/measures.js'
 import { plain } from '../../text/style.js'
 import { foundText, simulatedText } from '../../wire/simulation/simulatedText.js'
@@ -59,7 +60,9 @@ function simulating(
   { protocol, scenario, runs, seed = 1 }: ToolInputs['simulate_protocol'],
   parts: string,
 ): Chosen {
-  const own = notebook.cells.filter(({ text }) => /\bawait\s+simulate\s*\(/.test(text))
+  const own = notebook.cells.filter((cell) =>
+    factsOf(cell).runs.some((run) => run.name === 'simulate' && run.isAwaited),
+  )
   const isOwnMeant = protocol === undefined && scenario === undefined && runs === undefined
   // Prefer the notebook's own simulations, which have the loads and latencies that its author chose.
   if (isOwnMeant && own.length > 0) return { notebook, asked: own }

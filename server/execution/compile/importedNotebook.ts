@@ -3,10 +3,12 @@
  * specifier ends with the names, as in `./raft.protocol.md#server,client`, or with the number of a cell, as in
  * `./raft.protocol.md#3`.
  */
+
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import ts from 'typescript'
 import { readText } from '../../../notebooks/format/index.js'
+import { calledBy } from '../../language/cellFacts.js'
 import { analyseCells, type LinkedCell } from '../../language/cells.js'
 import { codeCellsOf, isNotebook } from '../../language/notebookFile.js'
 import { findImport } from '../../language/project/findImport.js'
@@ -103,14 +105,8 @@ export function nameImports(file: ts.SourceFile, { factory }: ts.TransformationC
 
 /** Leaves out the statements that only show something: `await check(...)`, `show(...)`. */
 export function withoutShows(file: ts.SourceFile, own: ReadonlySet<string>): ts.SourceFile {
-  const shows = (statement: ts.Statement): boolean => {
-    if (!ts.isExpressionStatement(statement)) return false
-    const { expression } = statement
-    const call = ts.isAwaitExpression(expression) ? expression.expression : expression
-    if (!ts.isCallExpression(call) || !ts.isIdentifier(call.expression)) return false
-    const name = call.expression.text
-    return !own.has(name) && cellFunctions.some((each) => each === name)
-  }
+  const shows = (statement: ts.Statement) =>
+    cellFunctions.some((name) => name === calledBy(statement) && !own.has(name))
   return ts.factory.updateSourceFile(
     file,
     file.statements.filter((statement) => !shows(statement)),

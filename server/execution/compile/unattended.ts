@@ -1,8 +1,11 @@
 /** Finds the cells that may run again by themselves after an edit, if the author has asked for that. */
+
+import { factsOf } from '../../language/cellFacts.js'
 import type { LinkedCell } from '../../language/cells.js'
+import { callsAny } from '../../wire/editor/cellFacts.js'
 
 /** Calls that start programs, write files or send requests. Half-typed arguments could do harm there. */
-const effects = /\b(?:drive|cover|fetch)\s*(?:\(|as\b)/
+const effects = ['drive', 'cover', 'fetch']
 const effectModules = /^(?:node:)?(?:fs|child_process|cluster|net|tls|dgram|http[s2]?)(?:\/|$)/
 
 /**
@@ -11,9 +14,10 @@ const effectModules = /^(?:node:)?(?:fs|child_process|cluster|net|tls|dgram|http
  */
 export function unattendedCells(cells: readonly LinkedCell[]): ReadonlySet<string> {
   const found = new Set<string>()
-  for (const { id, text, syntax, imports, uses } of cells) {
+  for (const { id, tree, syntax, imports, uses } of cells) {
     const acts =
-      effects.test(text) || imports.some(({ specifier, typeOnly }) => !typeOnly && effectModules.test(specifier))
+      callsAny(factsOf({ tree }), ...effects) ||
+      imports.some(({ specifier, typeOnly }) => !typeOnly && effectModules.test(specifier))
     if (!acts && syntax.length === 0 && uses.every(({ cell, typeOnly }) => typeOnly || found.has(cell))) found.add(id)
   }
   return found

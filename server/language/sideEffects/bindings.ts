@@ -1,5 +1,7 @@
 /** Finds the declaration that a name means, in cells and in files, without types. */
+
 import ts from 'typescript'
+import { unwrapped } from '../syntax.js'
 
 export class Bindings {
   /** @param cells a cell sees the names of those above it */
@@ -30,8 +32,8 @@ export class Bindings {
    * @returns the specifier, and the name in that module; `undefined` if it does not begin with an imported name
    */
   importOf(value: ts.Expression): { readonly from: string; readonly name: string } | undefined {
-    const root = rootOf(value)
-    const declared = root && this.declarationOf(root)
+    const root = baseOf(value)
+    const declared = ts.isIdentifier(root) ? this.declarationOf(root) : undefined
     const specifier = declared && ts.findAncestor(declared, ts.isImportDeclaration)?.moduleSpecifier
     if (!specifier || !ts.isStringLiteral(specifier)) return undefined
     const imported = ts.isImportSpecifier(declared) ? (declared.propertyName ?? declared.name).text : undefined
@@ -42,28 +44,13 @@ export class Bindings {
 /** The value of a declaration with `const`. */
 export const constantValue = (node: ts.Node): ts.Expression | undefined =>
   ts.isVariableDeclaration(node) && node.parent.flags & ts.NodeFlags.Const && node.initializer
-    ? bare(node.initializer)
+    ? unwrapped(node.initializer)
     : undefined
-
-/** An expression without its parentheses and types: `(x as const)` is `x`. */
-export function bare(node: ts.Expression): ts.Expression {
-  const isAround =
-    ts.isParenthesizedExpression(node) ||
-    ts.isAsExpression(node) ||
-    ts.isSatisfiesExpression(node) ||
-    ts.isNonNullExpression(node)
-  return isAround ? bare(node.expression) : node
-}
 
 /** The expression at the start of a member chain: `a` for `a.b[0]`. */
 export function baseOf(node: ts.Expression): ts.Expression {
-  const value = bare(node)
+  const value = unwrapped(node)
   return ts.isPropertyAccessExpression(value) || ts.isElementAccessExpression(value) ? baseOf(value.expression) : value
-}
-
-function rootOf(node: ts.Expression): ts.Identifier | undefined {
-  const base = baseOf(node)
-  return ts.isIdentifier(base) ? base : undefined
 }
 
 const scopes = new WeakMap<ts.Node, ReadonlyMap<string, ts.Node>>()

@@ -2,12 +2,14 @@
  * Side-effect analysis: finds the cells that can be skipped without affecting other cells. A cell qualifies only if
  * everything that it evaluates is known to be free of side effects.
  */
+
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
 import { isXState } from '../project/xstateCopy.js'
-import { type Bindings, bare, baseOf, constantValue } from './bindings.js'
+import { nodesIn, unwrapped } from '../syntax.js'
+import { type Bindings, baseOf, constantValue } from './bindings.js'
 
-const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
+export const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
 /** Functions of JavaScript that change none of their arguments. */
 const pureGlobal =
@@ -43,7 +45,7 @@ export class Effects {
    */
   constructor(bindings: Bindings, modules: readonly ts.SourceFile[], areComplete: boolean) {
     this.#bindings = bindings
-    const nodes = [...bindings.cells, ...modules].flatMap((file) => nodesOf(file))
+    const nodes = [...bindings.cells, ...modules].flatMap(nodesIn)
     for (const node of nodes) {
       const isMember = ts.isPropertyAssignment(node) || ts.isPropertyDeclaration(node)
       const value = ts.isShorthandPropertyAssignment(node) ? node.name : isMember ? node.initializer : undefined
@@ -64,7 +66,7 @@ export class Effects {
    * makes only for the effect. Unlike {@link mayHave}, this leaves out cells that write files or start programs.
    */
   changesValues(cell: ts.SourceFile): boolean {
-    return nodesOf(cell).some((node) => {
+    return nodesIn(cell).some((node) => {
       if (ts.isImportDeclaration(node)) return !node.importClause
       const change = changedBy(node)
       if (change) return !enclosingFunction(node) && !this.#isOwn(change, cell)
@@ -100,14 +102,14 @@ export class Effects {
   /** @param changesOwn true for a call that is known to change an object of the scope */
   #callActs(call: ts.CallExpression | ts.NewExpression, changesOwn: boolean, scope: ts.Node, seen: Set<ts.Node>) {
     const runs = (value: ts.Expression): boolean => {
-      const called = this.#bindings.functionOf(bare(value))
+      const called = this.#bindings.functionOf(unwrapped(value))
       if (!called) return !this.#isPureGlobal(value)
       if (seen.has(called)) return false
       seen.add(called)
       const own = isWithin(called, scope) ? scope : called
       return ts.forEachChild(called, (child) => this.#acts(child, own, seen)) ?? false
     }
-    const callee = bare(call.expression)
+    const callee = unwrapped(call.expression)
     const given = [...(call.arguments ?? [])]
     const method = ts.isPropertyAccessExpression(callee) ? callee.name.text : undefined
     const imported = this.#bindings.importOf(callee)
@@ -169,10 +171,20 @@ export class Effects {
 
 /** The names whose objects a cell changes outside of its functions: `settings` in `settings.limit = 3`. */
 export const changedNames = (cell: ts.SourceFile): ts.Identifier[] =>
-  nodesOf(cell).flatMap((node) => {
+  nodesIn(cell).flatMap((node) => {
     const change = changedBy(node)
     return change?.isObject && !enclosingFunction(node) ? [baseOf(change.changed)].filter(ts.isIdentifier) : []
   })
+
+/** Does a cell assign to a member of this name, on whatever object? */
+export const assignsMember = (cell: ts.SourceFile, name: string): boolean =>
+  nodesIn(cell)
+    .flatMap((node) => assignedBy(node) ?? [])
+    .some((target) => {
+      const key = ts.isElementAccessExpression(target) ? target.argumentExpression : undefined
+      if (key) return ts.isStringLiteralLike(key) && key.text === name
+      return ts.isPropertyAccessExpression(target) && target.name.text === name
+    })
 
 interface Change {
   readonly changed: ts.Expression
@@ -185,12 +197,12 @@ function changedBy(node: ts.Node): Change | undefined {
     const { expression, name } = node.expression
     const isGlobal = ts.isIdentifier(expression) && changingGlobal.test(`${expression.text}.${name.text}`)
     const object = isGlobal ? node.arguments[0] : changingMethods.has(name.text) ? expression : undefined
-    return object && { changed: bare(object), isObject: true }
+    return object && { changed: unwrapped(object), isObject: true }
   }
   const assigned = assignedBy(node)
-  const target = assigned && bare(assigned)
+  const target = assigned && unwrapped(assigned)
   if (target && (ts.isPropertyAccessExpression(target) || ts.isElementAccessExpression(target)))
-    return { changed: bare(target.expression), isObject: true }
+    return { changed: unwrapped(target.expression), isObject: true }
   return target && { changed: target, isObject: false }
 }
 
@@ -225,9 +237,3 @@ const enclosingFunction = (node: ts.Node): ts.Node | undefined =>
   })
 
 const isWithin = (node: ts.Node, scope: ts.Node): boolean => !!ts.findAncestor(node, (each) => each === scope)
-
-function nodesOf(node: ts.Node, all: ts.Node[] = []): ts.Node[] {
-  all.push(node)
-  ts.forEachChild(node, (child) => void nodesOf(child, all))
-  return all
-}

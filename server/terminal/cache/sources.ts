@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { basename, dirname, relative, resolve, sep } from 'node:path'
 import { isNotebook } from '../../language/notebookFile.js'
-import { type PlainCode, plainCode, verbatim } from '../../language/plainCode.js'
+import { isUnsteady, mayReadItself, type PlainCode, plainCode, verbatim } from '../../language/plainCode.js'
 import { stampOf } from '../../language/project/fileStamp.js'
 import { isCode } from '../../language/project/importGraph.js'
 import { tsconfigOf } from '../../language/project/tsconfigs.js'
@@ -29,20 +29,6 @@ export interface Sources {
   /** True if the code may read its own positions, or the text of its functions. Its comments and spaces count then. */
   readonly readsItself: boolean
 }
-
-/** Code whose outputs differ from run to run, although it depends on nothing else. */
-const unsteady = new RegExp(
-  [
-    // These wait for the user or the clock, or resume an earlier run.
-    String.raw`\b(?:explore|checkpoint|setTimeout|setInterval|AbortSignal)\b`,
-    // These read how long a search takes, or how often it reports progress.
-    String.raw`[.'"\x60]\s*(?:seconds|memoryBytes|statesPerSecond|eventsPerSecond|threads)\b|\bprogress\s*[(:,}]`,
-    String.raw`\bstatistics\b(?!\s*\.)`,
-  ].join('|'),
-)
-
-/** Explicit reads of a source position or of a function's text. The kernel reports implicit conversions. */
-const selfReading = /\b(?:stack|(?:capture|prepare)StackTrace|line|column|endLine|endColumn|toString|String)\b/
 
 export const digest = (content: string | Buffer): string => createHash('sha256').update(content).digest('hex')
 
@@ -75,7 +61,7 @@ export function sourcesOf(file: string, cells: readonly FileCell[]): Sources | u
       plain: isNotebook(path) || /\.[cm]?ts$/.test(path) ? plainCode(text) : verbatim(text),
     })),
   ]
-  if (code.some(({ plain }) => unsteady.test(plain.text))) return undefined
+  if (code.some(({ plain }) => isUnsteady(plain))) return undefined
   const facts = [
     ...imports.map(({ importer, specifier, found }) => [
       ...[nameOf(importer), specifier, nameOf(found.path)],
@@ -87,7 +73,7 @@ export function sourcesOf(file: string, cells: readonly FileCell[]): Sources | u
   return {
     sources: [...code, { name: 'imports', uri: 'imports', text, plain: verbatim(text) }],
     files,
-    readsItself: code.some(({ plain }) => selfReading.test(plain.text)),
+    readsItself: code.some(({ plain }) => mayReadItself(plain)),
   }
 }
 

@@ -13,8 +13,8 @@ import { type FoundFile, findImport } from '../../language/project/findImport.js
 import { isCode } from '../../language/project/importGraph.js'
 import { isInstalled, tsconfigOf } from '../../language/project/tsconfigs.js'
 import { type XStateCopy, xstateAt } from '../../language/project/xstateCopy.js'
+import { type Reach, reachOf, type Unknown } from '../../language/sideEffects/reach.js'
 import { readNotebook } from '../notebookFile.js'
-import { type Reach, reachOf, type Unknown } from './reach.js'
 import { realPathOf } from './realPaths.js'
 
 export interface Dependencies {

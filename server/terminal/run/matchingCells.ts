@@ -1,19 +1,15 @@
 /** Finds the cells that `--grep` asks for. */
+
 import ts from 'typescript'
+import { factsOf, importsRuns, runFunctions } from '../../language/cellFacts.js'
 import { Bindings, baseOf, constantValue } from '../../language/sideEffects/bindings.js'
-import { Effects, isLibrary } from '../../language/sideEffects/effects.js'
+import { assignsMember, isLibrary } from '../../language/sideEffects/effects.js'
+import { withChangingCells } from '../../language/sideEffects/neededCells.js'
+import { calledName, nodesIn } from '../../language/syntax.js'
+import { callsAny } from '../../wire/editor/cellFacts.js'
 import { dependenciesOf } from '../dependencies/dependencies.js'
 import { machineIndexOf } from '../machineIndexOf.js'
 import type { FileCell } from '../notebookFile.js'
-
-/** Functions that run a protocol. */
-const running = ['check', 'doubt', 'frontier', 'conforms', 'replay', 'simulate', 'sweep', 'drive', 'cover']
-/** Matches an import of a function that runs a protocol, such as `check`, or of the whole library. */
-const importOfRun = new RegExp(
-  String.raw`(?:\b(?:${running.join('|')})\b[^{}]*\}|\*(?: as \w+)?)\s*from\s*.protocol-notebook`,
-)
-/** Matches calls and options that may write files. */
-const leavesFiles = /\b(?:drive|cover)\s*\(|\bcheckpoint\s*[:,}]/
 
 /**
  * Cells that run a protocol whose name contains a text, whatever the case of its letters, and the cells above them that
@@ -38,21 +34,23 @@ function matching(file: string, cells: readonly FileCell[], wanted: string, part
   const trees = cells.map(({ id, text }) => files.get(id) ?? parsed('cell.ts', text))
   const bindings = new Bindings(trees)
   // The machine index sees only a protocol's declared name, so it is unreliable if any cell assigns to `.name`.
-  const areNamesFixed = !cells.some(({ text }) => /(?:\.name|\[['"]name['"]\])\s*\+?=(?!=)/.test(text))
+  const areNamesFixed = !trees.some((tree) => assignsMember(tree, 'name'))
   const names = new Map<ts.Node, string | undefined>(
     [...checks, ...replays, ...experiments].map(({ node, protocol }) => [
       node,
       protocol && !mayRunOthers(node, protocol.node) ? protocol.title?.name : undefined,
     ]),
   )
-  const importsRuns = [...modules.values()].some((text) => importOfRun.test(text))
+  const moduleTrees = [...modules].map(([path, text]) => parsed(path, text))
+  const mayModulesRun = moduleTrees.some(importsRuns)
   /** Names of the protocols that a part of the text runs; `undefined` if a name is not known. */
   const namesIn = (node: ts.Node, seen: Set<ts.Node>): (string | undefined)[] => {
     const callee = ts.isCallExpression(node) ? node.expression : undefined
     const imported = callee && bindings.importOf(callee)
-    const isRun = names.has(node) || running.includes(imported?.name ?? callee?.getText() ?? '')
+    const isRun = names.has(node) || runFunctions.includes(imported?.name ?? callee?.getText() ?? '')
     const found = isRun ? [areNamesFixed ? names.get(node) : undefined] : []
-    if (importsRuns && imported && !isLibrary(imported.from) && !/\.with$/.test(callee.getText())) found.push(undefined)
+    const isVariant = ts.isCallExpression(node) && calledName(node) === 'with'
+    if (mayModulesRun && imported && !isLibrary(imported.from) && !isVariant) found.push(undefined)
     const isUsed = ts.isIdentifier(node) && ts.isCallExpression(node.parent)
     if (isPassedRun(node, bindings)) found.push(undefined)
     const called = isUsed ? bindings.functionOf(node) : callee && holderOf(callee, bindings)
@@ -66,14 +64,16 @@ function matching(file: string, cells: readonly FileCell[], wanted: string, part
   const fits = (name: string | undefined) => name === undefined || name.toLowerCase().includes(wanted)
   const matches = trees.map((tree) => namesIn(tree, new Set()).some(fits))
   const last = matches.lastIndexOf(true)
-  const imported = [...modules].map(([path, text]) => parsed(path, text))
-  const effects = new Effects(bindings, imported, !unknowns.has('files'))
   const readsFiles =
-    logs.size > 0 || unknowns.has('files') || cells.some(({ text }, index) => matches[index] && leavesFiles.test(text))
-  return cells.filter(({ text }, index) => {
-    if (matches[index] || index > last) return matches[index]
-    return effects.mayHave(trees[index]) || (readsFiles && leavesFiles.test(text))
-  })
+    logs.size > 0 || unknowns.has('files') || trees.some((tree, index) => matches[index] && leavesFiles(tree))
+  const asked = cells.filter((_, index) => matches[index] || (index < last && readsFiles && leavesFiles(trees[index])))
+  return withChangingCells(cells, asked, { modules: moduleTrees, areComplete: !unknowns.has('files') })
+}
+
+/** Does a cell have a call or an option that may write files? */
+function leavesFiles(tree: ts.SourceFile): boolean {
+  const facts = factsOf({ tree })
+  return callsAny(facts, 'drive', 'cover') || facts.names.includes('checkpoint')
 }
 
 /** True if a call may run a protocol whose name differs from the one in `declaration`. */
@@ -85,9 +85,10 @@ function mayRunOthers(call: ts.Node, declaration: ts.Node): boolean {
   const isOverridden =
     members.findLastIndex(ts.isSpreadAssignment) > members.findIndex(({ name }) => name?.getText() === 'name')
   // Each point of a sweep is `{ protocol, options }`, so a point may substitute another protocol.
-  const points = options?.getText() ?? ''
-  const hasVariants =
-    /\bsweep$/.test(call.expression.getText()) && (/\bprotocol\b/.test(points) || !/\boptions\s*:/.test(points))
+  const points = options && calledName(call) === 'sweep' ? nodesIn(options) : []
+  const namesProtocol = points.some((node) => 'text' in node && node.text === 'protocol')
+  const showsOptions = points.some((node) => ts.isPropertyAssignment(node) && node.name.getText() === 'options')
+  const hasVariants = points.length > 0 && (namesProtocol || !showsOptions)
   return isOverridden || hasVariants || (!!subject && baseOf(subject) !== subject)
 }
 
@@ -98,7 +99,7 @@ function isPassedRun(node: ts.Node, bindings: Bindings): boolean {
   const isName = name === node && !ts.isShorthandPropertyAssignment(node.parent)
   if (isName || ts.isImportSpecifier(node.parent) || (ts.isCallExpression(node.parent) && expression === node))
     return false
-  return running.includes(bindings.importOf(node)?.name ?? '')
+  return runFunctions.includes(bindings.importOf(node)?.name ?? '')
 }
 
 /** The value of `suite` for the callee `suite.run`, or the value of an alias. */

@@ -1,15 +1,15 @@
 /** Runs a notebook from a file, without an editor. */
+import { dirname, resolve } from 'node:path'
+import { withChangingCells } from '../../language/sideEffects/neededCells.js'
 import type { TypeService } from '../../language/types/typeService.js'
 import type { ResultCache } from '../cache/resultCache.js'
 import type { DoubtCommand, ValidateCommand } from '../commands.js'
 import { interruption, type Stop, stopOf, unexpected } from '../ending/ending.js'
 import { type FileCell, readNotebook } from '../notebookFile.js'
 import type { ExitCode, FinishedNotebook } from '../result.js'
+import { doubtingCell, type Simulated, simulatingCells, validatingCell } from './addedCells.js'
 import { type CellsOptions, CellsRun, type RunListener } from './cellsRun.js'
-import { withChangingCells } from './changingCells.js'
 import { CollectedResult } from './collectedResult.js'
-import { doubtingCell, validatingCell } from './protocolCells.js'
-import { type Simulated, simulatingCells } from './simulatingCells.js'
 import { typeErrors } from './typeErrors.js'
 import { type LeftCell, leftCells, leftText } from './unfinished.js'
 
@@ -108,8 +108,9 @@ async function runInto(
       return undefined
     }
   }
+  const folder = dirname(resolve(file))
   // An added or chosen cell runs only together with the cells that it depends on. No other cell has to run.
-  const asked = added.length > 0 ? withChangingCells(run.cells, added) : (chosen ?? cells)
+  const asked = added.length > 0 ? withChangingCells(run.cells, added, { folder }) : (chosen ?? cells)
   const known = added.length === 0 && result.isFaultless ? withCache(() => cache?.runOf(file, cells, asked)) : undefined
   const outputs = withCache(() => known?.outputs(types !== undefined, () => run.prepare()))
   if (outputs) {

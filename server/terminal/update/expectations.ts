@@ -1,6 +1,8 @@
 /** Finds the `expect` options in a cell, and computes the edits that update them. */
+
 import ts from 'typescript'
-import { Bindings, bare } from '../../language/sideEffects/bindings.js'
+import { Bindings } from '../../language/sideEffects/bindings.js'
+import { unwrapped } from '../../language/syntax.js'
 
 /** Result of a property that the cell does not expect. */
 export interface Unexpected {
@@ -108,13 +110,13 @@ class ExpectationWriter {
       if (!last || call.arguments.length < position) return undefined
       return [{ start: last.end, end: last.end, text: `, { expect: ${all} }` }]
     }
-    const options = bare(given)
+    const options = unwrapped(given)
     if (!ts.isObjectLiteralExpression(options)) return undefined
     const expect = lastMember(options, 'expect')
     if (expect === 'unknown') return undefined
     // Do not add `expect` if the call gets its expectations from elsewhere, as in `{ ...common }`.
     if (!expect) return hadExpectations ? undefined : [added(options, `expect: ${all}`)]
-    const expected = bare(expect)
+    const expected = unwrapped(expect)
     if (!ts.isObjectLiteralExpression(expected)) return undefined
     const edits = unexpected.map((each) => {
       const value = lastMember(expected, each.property)

@@ -1,16 +1,25 @@
 /** What runs by itself when a notebook of the gallery opens. */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { openingOf, unchangedOpening } from '../../../extension/gallery/opening.js'
 import { parseNotebook } from '../../../notebooks/format/index.js'
 import { planRun } from '../../../server/execution/freshness.js'
+import { factsOf } from '../../../server/language/cellFacts.js'
 import { analyseCells } from '../../../server/language/cells.js'
 import { fileOf, originals } from '../../notebooks/gallery/notebooks.js'
 import { expectedFile } from '../../notebooks/gallery/results.js'
 
 const textOf = (name: string) => readFileSync(fileOf(name), 'utf8')
 const cellsOf = (text: string) => parseNotebook(text).cells
+const factsIn = (...notebooks: string[]) =>
+  new Map(
+    notebooks
+      .flatMap(cellsOf)
+      .filter(({ kind }) => kind === 'code')
+      .map(({ text }) => [text, factsOf({ id: 'cell', text })]),
+  )
 
 /** Lines of code that leave room for a counterexample on the same screen. */
 const mostLines = 8
@@ -20,7 +29,7 @@ const mostStates = 50_000
 for (const name of originals) {
   test(`${name} opens with a counterexample: soon, below a short cell, and without starting a program`, () => {
     const cells = cellsOf(textOf(name))
-    const opening = openingOf(cells) ?? assert.fail('no check expects a violation')
+    const opening = openingOf(cells, factsIn(textOf(name))) ?? assert.fail('no check expects a violation')
     assert.ok(cells[opening.counterexample].text.split('\n').length <= mostLines)
 
     const code = cells.flatMap(({ kind, text }, index) => (kind === 'code' ? [{ id: `${index}`, text }] : []))
@@ -36,7 +45,7 @@ for (const name of originals) {
 }
 
 const raft = textOf('raft')
-const openingOfCopy = (text: string) => unchangedOpening(cellsOf(text), cellsOf(raft))
+const openingOfCopy = (text: string) => unchangedOpening(cellsOf(text), cellsOf(raft), factsIn(text, raft))
 
 test('Raft opens with its counterexample right below the title, and with its statechart', () => {
   const opening = openingOfCopy(raft)

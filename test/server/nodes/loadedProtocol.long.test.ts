@@ -64,6 +64,19 @@ test('one protocol is found, apart from its variants, and several need a name', 
     declare('first').replace("'The first'", '[before, settings.limit].join()'),
   )
   assert.equal((await loadProtocol(changed, 'first')).protocol.name, '1,2')
+  for (const [index, change] of [
+    'raise()',
+    'const limit = raise()',
+    'const alias = settings; alias.limit++',
+  ].entries()) {
+    const indirect = notebook(
+      `indirect${index}.protocol.md`,
+      `${machine}\nconst settings = { limit: 1 }\nconst raise = () => ++settings.limit`,
+      change,
+      declare('first').replace("'The first'", 'String(settings.limit)'),
+    )
+    assert.equal((await loadProtocol(indirect, 'first')).protocol.name, '2', change)
+  }
 
   await assert.rejects(loadProtocol(notebook('none.protocol.md', 'const a = 1')), /declares no protocol. Add one/)
   await assert.rejects(loadProtocol(notebook('wrong.protocol.md', 'missing.x')), /missing is not defined/)

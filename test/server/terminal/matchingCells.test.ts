@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { withChangingCells } from '../../../server/terminal/run/changingCells.js'
+import { withChangingCells } from '../../../server/language/sideEffects/neededCells.js'
 import { matchingCells } from '../../../server/terminal/run/matchingCells.js'
 
 const parts = join(fileURLToPath(new URL('../../../..', import.meta.url)), 'protocols/library/parts')
@@ -118,7 +118,17 @@ test('a question about one protocol runs the cells above it that change values, 
   const others = ['await check(paxos)', 'const rows = []; rows.push(1)', "import fs from 'node:fs'; fs.rmSync('log')"]
   const all = [start, ...changing, ...others, 'raft', 'settings.limit = 4'].map((text) => ({ id: text, text, line: 0 }))
   assert.deepEqual(
-    withChangingCells(all, all.slice(-2, -1)).map(({ text }) => text),
+    withChangingCells(all, all.slice(-2, -1), { folder: '/' }).map(({ text }) => text),
     [...changing, 'raft'],
+  )
+})
+
+test('it runs a cell that may hide a change, unless that would start a check or touch a file', () => {
+  const hiding = ['const raise = (each) => ++each.limit', 'const raised = raise(settings)']
+  const others = ['const report = await check(paxos)', 'report.verdict', "import fs from 'node:fs'", "fs.rmSync('log')"]
+  const all = [start, ...hiding, ...others, 'raft'].map((text) => ({ id: text, text }))
+  assert.deepEqual(
+    withChangingCells(all, all.slice(-1), { folder: '/' }).map(({ text }) => text),
+    [start, ...hiding, 'raft'],
   )
 })

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { tmpdir } from 'node:os'
 import { test } from 'node:test'
-import { harmlessCells } from '../../../../server/execution/compile/harmless.js'
 import { analyseCells } from '../../../../server/language/cells.js'
+import { harmlessCells } from '../../../../server/language/sideEffects/harmless.js'
 
 const cells: readonly (readonly [text: string, isHarmless: boolean])[] = [
   ['const limit = Math.max(1, 2)', true],

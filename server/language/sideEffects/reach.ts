@@ -1,8 +1,11 @@
 /** Finds what code may access besides its own values and static imports: files, programs, the environment. */
+
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
-import { usesHarmlessNames } from '../../execution/compile/harmless.js'
-import type { LinkedCell } from '../../language/cells.js'
+import { type LinkedCell, tooDeep } from '../cells.js'
+import { calledName } from '../syntax.js'
+import { words } from './effects.js'
+import { usesHarmlessNames } from './harmless.js'
 
 /**
  * Something that results may depend on, and that no list of files covers:
@@ -25,8 +28,6 @@ export interface Reach {
   /** Strings of the code. If it reads files, some of them are probably their names. */
   readonly strings: readonly string[]
 }
-
-const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
 /** Node.js globals that read no external state. */
 const closedGlobals = words(`AbortController AbortSignal Buffer TextDecoder TextEncoder URL URLSearchParams atob btoa
@@ -54,6 +55,8 @@ const reachingMembers = new Map<string, Unknown>([
 
 /** @throws RangeError if the code is nested too deeply */
 export function reachOf(cell: LinkedCell): Reach {
+  if (cell.syntax[0]?.message === tooDeep) throw new RangeError(tooDeep)
+  const file = cell.tree
   const specifiers = cell.imports.map(({ specifier }) => specifier)
   const logs: string[] = []
   const written: string[] = []
@@ -65,8 +68,6 @@ export function reachOf(cell: LinkedCell): Reach {
   const globals = new Map(
     cell.references.flatMap(({ name, typeOnly, start }) => (typeOnly || declared.has(name) ? [] : [[start, name]])),
   )
-  const kind = /\.(?:[cm]?js|[jt]sx)$/.test(cell.id) ? ts.ScriptKind.TSX : ts.ScriptKind.TS
-  const file = ts.createSourceFile('code.ts', cell.text, ts.ScriptTarget.ESNext, true, kind)
 
   /** Notes a module that is loaded while the code runs. */
   const load = (specifier: ts.Expression | undefined): void => {
@@ -95,7 +96,7 @@ export function reachOf(cell: LinkedCell): Reach {
     else if (ts.isStringLiteralLike(node) || ts.isTemplateHead(node)) {
       const { parent } = node
       if (ts.isElementAccessExpression(parent) || node.text === 'constructor') addMember(node.text)
-      if (!ts.isCallExpression(parent) || !writingFunction.test(nameOf(parent.expression))) strings.add(node.text)
+      if (!ts.isCallExpression(parent) || !writingFunction.test(calledName(parent))) strings.add(node.text)
       else if (parent.arguments[0] === node) written.push(node.text)
     } else if (ts.isCallExpression(node)) {
       const { expression } = node
@@ -128,9 +129,6 @@ function importsOnlyWriters(node: ts.ImportDeclaration | ts.ExportDeclaration): 
 
 const isCallee = (node: ts.Node, name: string): boolean =>
   ts.isIdentifier(node) && node.text === name && ts.isCallExpression(node.parent) && node.parent.expression === node
-
-const nameOf = (callee: ts.Expression): string =>
-  ts.isPropertyAccessExpression(callee) ? callee.name.text : ts.isIdentifier(callee) ? callee.text : ''
 
 /** True for a name that is taken from an object or a module: `a.name`, `const { name } = a`, `import { name }`. */
 function isMember(node: ts.Identifier): boolean {

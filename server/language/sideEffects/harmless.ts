@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { analyseCells, type LinkedCell, type ParsedCell, parseCell } from '../../language/cells.js'
-import { codeCellsOf, isNotebook } from '../../language/notebookFile.js'
-import { findImport } from '../../language/project/findImport.js'
-import { isCode } from '../../language/project/importGraph.js'
-import { isXState } from '../../language/project/xstateCopy.js'
+import { analyseCells, type LinkedCell, type ParsedCell, parseCell } from '../cells.js'
+import { codeCellsOf, isNotebook } from '../notebookFile.js'
+import { findImport } from '../project/findImport.js'
+import { isCode } from '../project/importGraph.js'
+import { isXState } from '../project/xstateCopy.js'
 
 /** Globals of JavaScript that only compute, and `console`. */
 const harmlessGlobals = new Set(
