@@ -2,7 +2,7 @@
 import type { AnyStateMachine } from 'xstate'
 import { nodesOf, type Protocol } from '../../protocols/model/index.js'
 import { type KnownProperty, propertiesOf } from '../properties/index.js'
-import { mayHit, pure, stateNodes } from '../semantics/index.js'
+import { mayHit, pure, stateNodes, watchObject } from '../semantics/index.js'
 import type { CheckReport } from '../wire/report.js'
 import { listed, outOf } from '../wire/text/amounts.js'
 import { knownActors } from './actors/knownActors.js'
@@ -40,7 +40,7 @@ function isTrueUnread(demand: Demand): boolean {
     isRead = true
     throw new Error('The state was read.')
   }
-  const argument = () => new Proxy({}, { get: read, has: read, ownKeys: read, getOwnPropertyDescriptor: read }) as never
+  const argument = () => watchObject({}, read) as never
   try {
     return Boolean(pure(() => demand(argument(), argument(), argument()))) && !isRead
   } catch {

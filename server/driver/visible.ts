@@ -2,9 +2,11 @@
  * The protocol as the driver sees it: in some roles a program replaces the machine, and its state cannot be observed.
  * Properties are judged as long as they do not read such a state.
  */
+
 import { type AnyStateMachine, assign, setup } from 'xstate'
 import { type Entry, measuredBy, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { propertiesOf } from '../properties/index.js'
+import { withNodes } from '../semantics/index.js'
 import type { Options } from '../simulator/index.js'
 import { isWorkload, sparingServices } from './maelstrom.js'
 
@@ -178,12 +180,7 @@ export class Visible {
     if (typeof value !== 'object' || value === null || !Array.isArray((value as Record<string, unknown>)[role])) {
       return value
     }
-    return new Proxy(value, {
-      get: (state, key) => {
-        const part = Reflect.get(state, key)
-        return this.#roles.has(key as string) ? (part as object[]).map(closed) : part
-      },
-    })
+    return withNodes(value, (node, role) => (this.#roles.has(role) ? closed(node) : node))
   }
 }
 

@@ -1,13 +1,12 @@
 /** Builds searches from their parts. */
 
-import { type Model, Successors } from '../semantics/index.js'
+import { type Model, RoleViews, Successors } from '../semantics/index.js'
 import { ContentIndex } from './contentRuns/contentIndex.js'
 import { RunChooser, reducedRunTo } from './contentRuns/runChooser.js'
 import { CoreExpander } from './core/coreExpander.js'
 import { CoreJudging } from './core/coreJudging.js'
 import { field, isOutOfMemory } from './core/coreMemory.js'
 import { CoreStore } from './core/coreStore.js'
-import { RoleViews } from './core/roleViews.js'
 import { DirectExpander } from './directExpander.js'
 import { Passes } from './messageSets/passes.js'
 import { SetExpander } from './messageSets/setExpander.js'

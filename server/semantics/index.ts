@@ -103,6 +103,24 @@ export {
   type OperationsProperty,
 } from './observers/recordedHistory.js'
 export { Refinement } from './observers/refinement.js'
+export {
+  contextIdentity,
+  FactViews,
+  type NodeFact,
+  NodeReads,
+  type RoleFact,
+  RoleViews,
+  readTraps,
+  routeNode,
+  watchKeys,
+  watchMessages,
+  watchNode,
+  watchObject,
+  wholeContext,
+  wholeNode,
+  withMessages,
+  withNodes,
+} from './reads.js'
 export { now, pause, Slices, slice } from './realTime.js'
 export { StateFunction } from './stateFunction.js'
 export {

@@ -6,7 +6,7 @@
 import type { AnyStateMachine } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
 import { truthOf } from '../../protocols/model/results.js'
-import { evaluate, type Model, messagesView, Views } from '../semantics/index.js'
+import { evaluate, type Model, messagesView, Views, watchObject } from '../semantics/index.js'
 
 /**
  * A branch on one node's local state, or a leaf with the predicate's value. The index after the last node stands for
@@ -72,13 +72,7 @@ class ReadingViews extends Views {
 
   override node(local: number): NodeView<AnyStateMachine> {
     const { node } = this.model.localStates.all[local]
-    this.#watched[local] ??= new Proxy(super.node(local), {
-      get: (view, key) => {
-        this.read.add(node)
-        return view[key as never]
-      },
-    })
-    return this.#watched[local]
+    return (this.#watched[local] ??= watchObject(super.node(local), () => this.read.add(node)))
   }
 
   override messages(network: Int32Array): EnvelopeView[] {

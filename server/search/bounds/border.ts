@@ -1,7 +1,6 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { propertiesOf, StatePredicate } from '../../properties/index.js'
-import { type Model, OrderMatters, type VectorPair, Views } from '../../semantics/index.js'
-import { RoleViews } from '../core/roleViews.js'
+import { type Model, OrderMatters, RoleViews, type VectorPair, Views } from '../../semantics/index.js'
 import { MessageBound } from './messageBound.js'
 
 interface Invariant {

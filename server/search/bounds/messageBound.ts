@@ -1,7 +1,7 @@
 /** What `within` reads of the messages in flight, and what remains of it without a bound on their number. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
-import { messagesView } from '../../semantics/index.js'
+import { messagesView, withMessages } from '../../semantics/index.js'
 
 type Within = NonNullable<Protocol['within']>
 type State = Parameters<Within>[0]
@@ -35,8 +35,7 @@ export class MessageBound {
         read = what
       },
     )
-    const watched = new Proxy(state, { get: (_, key) => (key === 'messages' ? messages : Reflect.get(state, key)) })
-    const isInside = truthOf(this.within(watched))
+    const isInside = truthOf(this.within(withMessages(state, () => messages)))
     this.hasReadContents ||= read === 'contents'
     return { isInside, read }
   }

@@ -1,5 +1,5 @@
 import type { AnyNode } from 'acorn'
-import { childrenOf, syntaxOf } from '../../semantics/index.js'
+import { childrenOf, syntaxOf, watchMessages } from '../../semantics/index.js'
 
 /**
  * Returns a test for a state without messages that `within` excludes: does its source show that no messages bring the
@@ -30,11 +30,7 @@ export function excludesWithAnyMessages(within: (state: never) => unknown): (sta
 
 function countReads(within: (state: never) => unknown, state: object): number {
   let reads = 0
-  const get = (_: object, key: PropertyKey) => {
-    if (key === 'messages') reads++
-    return Reflect.get(state, key)
-  }
-  within(new Proxy(state, { get }) as never)
+  within(watchMessages(state, () => reads++) as never)
   return reads
 }
 

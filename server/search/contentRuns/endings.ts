@@ -3,12 +3,12 @@ import { Judge } from '../../properties/index.js'
 import {
   type CodedAction,
   type Model,
+  RoleViews,
   type StateVectors,
   Successors,
   TupleTree,
   type VectorPair,
 } from '../../semantics/index.js'
-import { RoleViews } from '../core/roleViews.js'
 import { ContentOrder } from '../leastPaths/contentOrder.js'
 import { faultsOf } from '../leastPaths/leastPaths.js'
 import type { Limits } from '../limits.js'

@@ -1,5 +1,12 @@
 import { type Judge, propertiesOf } from '../../properties/index.js'
-import { type CodedAction, type Model, now, type VectorPair, vectorsAfter } from '../../semantics/index.js'
+import {
+  type CodedAction,
+  type Model,
+  now,
+  type RoleViews,
+  type VectorPair,
+  vectorsAfter,
+} from '../../semantics/index.js'
 import { messagesIn } from '../limits.js'
 import type { Search } from '../search.js'
 import { copyOf } from '../vectorPairs.js'
@@ -7,7 +14,6 @@ import { Conditions } from './conditions/conditions.js'
 import { type CoreImports, type CoreMemory, field, Trap } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'
 import { HarmlessExcerpts } from './harmlessExcerpts.js'
-import type { RoleViews } from './roleViews.js'
 
 /** Facts about a configuration, as bits; see assembly/tables/configurations.ts. */
 const flag = { judged: 1, inside: 2, depends: 4, decidesNothing: 8 } as const

@@ -1,5 +1,5 @@
+import type { RoleViews } from '../../semantics/index.js'
 import type { CoreMemory } from './coreMemory.js'
-import type { RoleViews } from './roleViews.js'
 
 /**
  * Lets the core skip judging a state if, in all roles that predicates read, it equals a state that decided no property.

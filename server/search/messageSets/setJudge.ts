@@ -1,7 +1,7 @@
 import type { EnvelopeView } from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
 import { type KnownProperty, propertiesOf, RefinementJudge } from '../../properties/index.js'
-import { evaluate, type Model, StateFunction, type StateVectors, Views } from '../../semantics/index.js'
+import { evaluate, type Model, StateFunction, type StateVectors, Views, watchObject } from '../../semantics/index.js'
 import { excludesWithAnyMessages } from '../bounds/upperBound.js'
 import { unprepared } from '../incidents.js'
 import type { Search } from '../search.js'
@@ -98,13 +98,9 @@ function testOf(model: Model, views: Views, name: string, property: KnownPropert
     const refinement = new RefinementJudge(name, property, model, views)
     return (before, after) => !refinement.allows(before, after)
   }
-  // Every operation on a proxy looks up a trap in its handler, so this notices all of them.
-  const noticing = {
-    get() {
-      views.networkRead ||= allows.isRunning
-    },
-  }
-  const action = new Proxy({ type: 'heal' }, new Proxy({}, noticing))
+  const action = watchObject({ type: 'heal' }, () => {
+    views.networkRead ||= allows.isRunning
+  })
   const allows = new StateFunction(views, property.predicate, truthOf)
   return (before, after) =>
     !evaluate(name, () =>

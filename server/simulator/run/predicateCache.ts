@@ -5,11 +5,8 @@
  *
  * Reads are recorded for the first level of a node's context (`log`, `term`). Everything else of a node counts as read.
  */
-import type { AnyStateMachine } from 'xstate'
-import type { NodeView } from '../../../protocols/model/index.js'
-import { beyondContext, type Model, TupleTree } from '../../semantics/index.js'
+import { beyondContext, type Model, TupleTree, type InnerNodeView as View, watchKeys } from '../../semantics/index.js'
 
-type View = NodeView<AnyStateMachine>
 type LocalState = Model['localStates']['all'][number]
 
 /** Cached results of a predicate for one set of context keys that it reads. */
@@ -170,42 +167,10 @@ export class PredicateCache {
 
   /** View of a node that records which keys of its context are read. */
   watched(local: number, view: View): View {
-    return (this.#views[local] ??= Object.freeze(
-      // The clock is not copied, because it keeps running.
-      Object.defineProperty(
-        { ...view, context: this.#watchedContext(view.context as object), can: this.#watchedCan(view) },
-        'clock',
-        {
-          get: () => view.clock,
-        },
-      ),
-    ))
+    return (this.#views[local] ??= watchKeys(view, this.#read, this.#keyNumber))
   }
 
-  /** Wraps `can` to mark all context keys as read, because the guards that it evaluates may read any of them. */
-  #watchedCan(view: View): View['can'] {
-    return (event) => {
-      this.#read.fill(true)
-      return view.can(event)
-    }
-  }
-
-  #watchedContext(context: object): never {
-    const watched = {}
-    const read = this.#read
-    for (const [key, value] of Object.entries(context)) {
-      const number = this.#parts.keyNumber(key)
-      read[number] ??= false
-      Object.defineProperty(watched, key, {
-        enumerable: true,
-        get: () => {
-          read[number] = true
-          return value
-        },
-      })
-    }
-    return Object.freeze(watched) as never
-  }
+  readonly #keyNumber = (key: string): number => this.#parts.keyNumber(key)
 }
 
 /** Maximum number of key sets for each predicate. More sets would take more time than they save. */

@@ -4,13 +4,22 @@
  * cone is itself a run with the same outcome. A deadlock or a loop depends on everything that nodes can do, so there
  * `ownRun.ts` finds the unnecessary steps by trial.
  */
+
 import { type KnownProperty, propertyOf } from '../../properties/index.js'
-import { Views } from '../../semantics/index.js'
+import {
+  type InnerNodeView,
+  type NodeFact,
+  Views,
+  watchNode,
+  watchObject,
+  wholeNode,
+  withNodes,
+} from '../../semantics/index.js'
 import { actionTraits } from '../../wire/actionKinds.js'
+import { toJson } from '../../wire/text/json.js'
 import type { Trace, TraceCone, TraceStep } from '../../wire/trace/trace.js'
 import { actingNode, directlyBefore } from './happensBefore.js'
 import { neededSteps } from './ownRun.js'
-import { Reader, type Readings } from './readings.js'
 import type { Replayed } from './replayed.js'
 
 /** The causal cone of a trace (the steps that lead to its outcome), with the indices of those steps. */
@@ -58,9 +67,8 @@ type Reading = Extract<KnownProperty, { decidedBy: 'state' | 'step' }>
 function seedRead(steps: Closure, trace: Trace, property: Reading, replayed: Replayed): readonly string[] | undefined {
   const { model, states } = replayed
   const views = new Views(model)
-  const reader = readAtEnd(property, views, replayed)
-  if (!reader || reader.network) return undefined
-  const read = new Map(reader.nodes)
+  const read = readAtEnd(property, views, replayed)
+  if (!read) return undefined
   const last = trace.steps.length - 1
   const ids = new Set(read.keys())
   if (property.decidedBy === 'step' && last >= 0) {
@@ -74,7 +82,8 @@ function seedRead(steps: Closure, trace: Trace, property: Reading, replayed: Rep
   }
   const isBehind = ([id, readings]: [string, Readings]) => {
     const node = model.nodes.findIndex((other) => other.id === id)
-    return !readings.agree(views.node(states[steps.lastOf(id) + 1].locals[node]))
+    const view = views.node(states[steps.lastOf(id) + 1].locals[node])
+    return [...readings.values()].some(({ fact, text }) => textOf(fact, view) !== text)
   }
   for (;;) {
     const behind = [...read].find(isBehind)
@@ -84,24 +93,44 @@ function seedRead(steps: Closure, trace: Trace, property: Reading, replayed: Rep
   return model.nodes.flatMap(({ id }) => (ids.has(id) ? [id] : []))
 }
 
-/** Records what the property reads at the end of the trace; `undefined` if recording changes its result. */
-function readAtEnd(property: Reading, views: Views, { states, actions }: Replayed): Reader | undefined {
-  const reader = new Reader()
+/** The facts that were read of one node, by their ids, with the first value of each. */
+type Readings = Map<string, { readonly fact: NodeFact; readonly text: string }>
+
+const textOf = (fact: NodeFact, node: InnerNodeView): string => JSON.stringify(toJson(fact.dataIn(node)))
+
+/**
+ * Records what the property reads of each node at the end of the trace.
+ * @returns `undefined` if it reads the network, or if recording changes its result
+ */
+function readAtEnd(property: Reading, views: Views, { states, actions }: Replayed): Map<string, Readings> | undefined {
+  const read = new Map<string, Readings>()
+  let readsNetwork = false
+  const watch = (node: InnerNodeView) => {
+    const note = (fact: NodeFact) => {
+      const readings: Readings = read.get(node.id) ?? new Map()
+      // A spread of the node also reports each field, which is more exact.
+      if (fact === wholeNode || readings.has(fact.id)) return
+      read.set(node.id, readings.set(fact.id, { fact, text: textOf(fact, node) }))
+    }
+    return watchNode(() => node, note)
+  }
   const view = (state: number) => {
     const { locals, network } = states[state]
-    return reader.watched(views.of(locals, network)) as never
+    return watchObject(withNodes(views.of(locals, network), watch), (key) => {
+      readsNetwork ||= key === 'messages' || key === 'stabilised'
+    }) as never
   }
   const last = states.length - 1
   if (!property.judges) {
     property.map(view(last))
     if (last > 0) property.map(view(last - 1))
-    return reader
+    return readsNetwork ? undefined : read
   }
   const value =
     property.judges === 'steps'
       ? property.predicate(view(last - 1), view(last), actions[last - 1])
       : property.predicate(view(last))
-  return Boolean(value) === property.decisive ? reader : undefined
+  return Boolean(value) === property.decisive && !readsNetwork ? read : undefined
 }
 
 /** Adds the steps that a fair loop or a deadlock needs, found by trial replays. All nodes then count as involved. */

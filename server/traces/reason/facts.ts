@@ -1,7 +1,7 @@
 /** Splits the arguments of a predicate into facts, so that each can be recorded, and replaced by another value. */
 import type { EventObject, StateValue } from 'xstate'
 import type { EnvelopeView } from '../../../protocols/model/index.js'
-import type { InnerNodeView } from '../../semantics/index.js'
+import { type InnerNodeView, readTraps, routeNode } from '../../semantics/index.js'
 import { codeText, eventText, stateText } from '../../wire/text/values.js'
 import { isLong } from './words.js'
 
@@ -40,7 +40,8 @@ export const messagesIn = (state: StateView): readonly EnvelopeView[] => state.m
 
 type Children = InnerNodeView['children']
 
-const fields = ['up', 'present', 'value', 'status', 'error', 'children', 'clock'] as const
+/** The fields of a node that a reason may name. */
+const fields = ['up', 'present', 'value', 'status', 'error', 'children', 'clock']
 
 /** Proxies of states that route every read through {@link answer}, so that facts can be recorded or substituted. */
 export class StateProxies {
@@ -128,17 +129,7 @@ export class StateProxies {
         if (isOpen && hasMembers(value)) return members(value, inner)
         return ask('context', pathText(inner), ({ context }) => inner.reduce((part, key) => part?.[key], context))
       }
-      return new Proxy(Array.isArray(object) ? [...object] : { ...object }, {
-        get,
-        has: (copy, key) => {
-          asWhole()
-          return key in copy
-        },
-        ownKeys: (copy) => {
-          asWhole()
-          return Reflect.ownKeys(copy)
-        },
-      })
+      return new Proxy(Array.isArray(object) ? [...object] : { ...object }, { ...readTraps(asWhole), get })
     }
     // A child's description omits its context, so each context key that is read becomes a separate fact.
     const childOf = ([id, child]: [string, Children[string]]) => {
@@ -150,21 +141,14 @@ export class StateProxies {
       }
       return [id, { ...child, context }]
     }
-    const copy = {
-      id: original.id,
-      byzantine: original.byzantine,
-      context: members(original.context, []),
-      matches: (value: StateValue) => ask('matches', stateText(value), (other) => other.matches(value as never)),
-      hasTag: (tag: string) => ask('hasTag', tag, (other) => other.hasTag(tag as never)),
-      can: (event: EventObject) => ask('can', eventText(event), (other) => other.can(event)),
-    }
-    for (const field of fields) {
-      const read = () => ask('field', field, (other) => other[field])
-      const get =
-        field === 'children' ? () => Object.fromEntries(Object.entries(read() as Children).map(childOf)) : read
-      Object.defineProperty(copy, field, { get, enumerable: field !== 'clock' })
-    }
-    return copy
+    return routeNode(original, ({ kind, name, argument: given, valueIn }) => {
+      if (kind === 'matches') return ask(kind, stateText(given as StateValue), valueIn)
+      if (kind === 'can') return ask(kind, eventText(given as EventObject), valueIn)
+      if (kind === 'hasTag') return ask(kind, name, valueIn)
+      if (name === 'context') return members(original.context, [])
+      const value = fields.includes(name) ? ask('field', name, valueIn) : valueIn(original)
+      return name === 'children' ? Object.fromEntries(Object.entries(value as Children).map(childOf)) : value
+    })
   }
 }
 

@@ -1,7 +1,7 @@
 /** Gives a trace its reason: why the property has its value, in the words of the protocol or of its author. */
 import { finished } from '../../../protocols/model/results.js'
 import { type KnownProperty, propertyOf } from '../../properties/index.js'
-import { Causality, pure, type Seen } from '../../semantics/index.js'
+import { Causality, pure, type Seen, watchObject } from '../../semantics/index.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { eventText, valueText } from '../../wire/text/values.js'
 import { sentencesOf } from '../../wire/trace/reason.js'
@@ -97,15 +97,9 @@ function lastStep(story: Story, predicate: Extract<KnownProperty, { kind: 'step'
   const { trace, replayed, states, last } = story
   if (last === 0) return undefined
   let isActionRead = false
-  const action = new Proxy(
-    { ...replayed.actions[last - 1] },
-    {
-      get(copy, key) {
-        isActionRead = true
-        return Reflect.get(copy, key)
-      },
-    },
-  )
+  const action = watchObject(replayed.actions[last - 1], () => {
+    isActionRead = true
+  })
   const judge = (before: never, after: never) => predicate(before, after, action)
   if (judge(states[last - 1] as never, states[last] as never)) return undefined
   const step = isActionRead ? shortened(trace.steps.at(-1)!.text, maxStepChars) : ''

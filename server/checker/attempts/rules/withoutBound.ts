@@ -5,7 +5,9 @@
  * looks at the messages in flight. So a property that holds with the set holds in the protocol without a bound. A
  * violation with the set decides nothing, because the set has more runs.
  */
+
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { watchMessages } from '../../../semantics/index.js'
 import { traitsOf } from '../../../wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { number } from '../../../wire/text/amounts.js'
@@ -87,11 +89,5 @@ const mapped = <T>(record: Readonly<Record<string, T>>, map: (value: T) => T): R
 /** Wraps a function of the state so that reading `messages` calls `onRead`. Returns non-functions unchanged. */
 function watched<T>(part: T, onRead: () => void): T {
   if (typeof part !== 'function') return part
-  const noticing: ProxyHandler<object> = {
-    get(state, key) {
-      if (key === 'messages') onRead()
-      return Reflect.get(state, key)
-    },
-  }
-  return ((state: object) => part(new Proxy(state, noticing))) as T
+  return ((state: object) => part(watchMessages(state, onRead))) as T
 }

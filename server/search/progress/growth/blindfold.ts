@@ -1,5 +1,5 @@
 import type { AnyActorScope, EventObject } from 'xstate'
-import type { CodePath, LocalEvent, Model } from '../../../semantics/index.js'
+import { type CodePath, type LocalEvent, type Model, watchObject } from '../../../semantics/index.js'
 import { codePathOf } from './localEvents.js'
 
 export type AuthorFunction = (given: object, params: undefined) => unknown
@@ -96,18 +96,7 @@ export function isBlind(run: () => boolean): boolean {
 
 /** Proxy of an object that throws if one of `parts` is read, or if its keys are enumerated. */
 export const without = <T extends object>(whole: T, parts: ReadonlySet<string>): T =>
-  new Proxy(whole, {
-    get(target, key) {
-      if (parts.has(String(key))) refuse()
-      return Reflect.get(target, key)
-    },
-    has(target, key) {
-      if (parts.has(String(key))) refuse()
-      return Reflect.has(target, key)
-    },
-    ownKeys: refuse,
-    getOwnPropertyDescriptor: refuse,
-  })
+  watchObject(whole, (key) => (key === undefined || parts.has(String(key))) && refuse())
 
 export const dependent = new Error('The step depends on a part that is hidden.')
 

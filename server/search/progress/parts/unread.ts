@@ -1,8 +1,17 @@
 import type { AnyStateMachine } from 'xstate'
 import { propertiesOf } from '../../../properties/index.js'
-import { type LocalEvent, localEventOf, type Model, pure, Views } from '../../../semantics/index.js'
+import {
+  type LocalEvent,
+  localEventOf,
+  type Model,
+  type NodeFact,
+  pure,
+  Views,
+  watchMessages,
+  watchNode,
+  withNodes,
+} from '../../../semantics/index.js'
 import { Random } from '../../random.js'
-import { watchedNode, withNodes } from '../../reductions/partialOrder/notedViews.js'
 import type { Search } from '../../search.js'
 import { type Assignment, type Hidden, isBlind, MaskedStep, passes, refuse } from '../growth/blindfold.js'
 
@@ -136,10 +145,10 @@ export class Readers {
 
   /** Proxy of a state that throws if the given context key or message field is read. */
   #hiding(state: object, part: PartName): object {
-    if ('field' in part) return withNodes(state, (node) => node, refuse)
-    const hidden = [`context ${part.key}`, 'context', 'all']
-    const onRead = (fact: string) => (hidden.includes(fact) ? refuse() : undefined)
-    return withNodes(state, (node, role) => (role === part.role ? watchedNode(node, onRead) : node))
+    if ('field' in part) return watchMessages(state, refuse)
+    const onRead = ({ withoutGuards: { kind, name } }: NodeFact) =>
+      (kind === 'whole' || (kind === 'key' && name === part.key)) && refuse()
+    return withNodes(state, (node, role) => (role === part.role ? watchNode(() => node, onRead) : node))
   }
 }
 

@@ -3,8 +3,7 @@
  * predicate in all combinations of the local states that the nodes may have. Local states are only told apart if the
  * predicate reads a fact in which they differ, so a few evaluations stand for many combinations.
  */
-import { type Model, Views } from '../../../semantics/index.js'
-import { notedNode, type Read, type View } from './notedViews.js'
+import { type InnerNodeView, type Model, type NodeFact, Views, watchNode } from '../../../semantics/index.js'
 import type { Named } from './propertyReads.js'
 
 /** Possible changes of a node's local state. */
@@ -14,14 +13,14 @@ export interface LocalChange {
 }
 
 /** Largest number of evaluations of one predicate for one change. Beyond it, the change counts as visible. */
-const mostRuns = 300
+const maxRuns = 300
 
 /** Error that ends the evaluation of a predicate which reads the messages in flight. */
 class ReadsMessages extends Error {}
 
 export class PossibleStates {
   readonly #views: Views
-  /** Name of the value of each fact, by the fact's name and the number of the local state. */
+  /** Name of the value of each fact, by the fact's id and the number of the local state. */
   readonly #values = new Map<string, (string | undefined)[]>()
 
   constructor(
@@ -45,18 +44,17 @@ export class PossibleStates {
   #isBlindTo(predicate: Named['predicate'], { node, pairs }: LocalChange, locals: readonly (readonly number[])[]) {
     /** Backtracking stack: for each read that splits the possible local states, the chosen group and group count. */
     const choices: { group: number; readonly groups: number }[] = []
-    for (let runs = 0; runs < mostRuns; runs++) {
+    for (let runs = 0; runs < maxRuns; runs++) {
       const possible = locals.slice()
-      const facts: [name: string, read: Read][] = []
+      const facts: NodeFact[] = []
       let depth = 0
-      const view = this.#view(possible, (at, name, read) => {
-        if (at === node) facts.push([name, read])
-        const groups = this.#groups(possible[at], name, read)
+      const view = this.#view(possible, (at, fact) => {
+        if (at === node) facts.push(fact)
+        const groups = this.#groups(possible[at], fact)
         if (groups.length > 1) {
           choices[depth] ??= { group: 0, groups: groups.length }
           possible[at] = groups[choices[depth++].group]
         }
-        return read(this.#views.node(possible[at][0]) as View)
       })
       try {
         predicate(view)
@@ -66,7 +64,7 @@ export class PossibleStates {
       const isSeen = pairs.some(
         ([before, after]) =>
           possible[node].includes(before) &&
-          facts.some(([name, read]) => this.#valueOf(before, name, read) !== this.#valueOf(after, name, read)),
+          facts.some((fact) => this.#valueOf(before, fact) !== this.#valueOf(after, fact)),
       )
       if (isSeen) return false
       while (choices.length > 0 && choices[choices.length - 1].group + 1 === choices[choices.length - 1].groups)
@@ -77,14 +75,14 @@ export class PossibleStates {
     return false
   }
 
-  #view(possible: readonly (readonly number[])[], report: (node: number, name: string, read: Read) => unknown): object {
+  #view(possible: readonly (readonly number[])[], report: (node: number, fact: NodeFact) => void): object {
     const view: Record<string, unknown> = { stabilised: false }
     this.model.nodes.forEach(({ role }, node) => {
-      const peers = (view[role] ??= []) as View[]
+      const peers = (view[role] ??= []) as InnerNodeView[]
       peers.push(
-        notedNode(
-          () => this.#views.node(possible[node][0]) as View,
-          (name, read) => report(node, name, read),
+        watchNode(
+          () => this.#views.node(possible[node][0]),
+          (fact) => report(node, fact.withoutGuards),
         ),
       )
     })
@@ -96,10 +94,10 @@ export class PossibleStates {
   }
 
   /** Groups of local states in which a fact is the same. */
-  #groups(locals: readonly number[], name: string, read: Read): number[][] {
+  #groups(locals: readonly number[], fact: NodeFact): number[][] {
     const groups = new Map<string, number[]>()
     for (const local of locals) {
-      const value = this.#valueOf(local, name, read)
+      const value = this.#valueOf(local, fact)
       const group = groups.get(value)
       if (group) group.push(local)
       else groups.set(value, [local])
@@ -107,13 +105,13 @@ export class PossibleStates {
     return [...groups.values()]
   }
 
-  #valueOf(local: number, name: string, read: Read): string {
-    let values = this.#values.get(name)
+  #valueOf(local: number, fact: NodeFact): string {
+    let values = this.#values.get(fact.id)
     if (!values) {
       values = []
-      this.#values.set(name, values)
+      this.#values.set(fact.id, values)
     }
-    values[local] ??= this.model.values.of(read(this.#views.node(local) as View)).name
+    values[local] ??= this.model.values.of(fact.dataIn(this.#views.node(local))).name
     return values[local]
   }
 }

@@ -1,9 +1,18 @@
 import { type Finding, propertiesOf } from '../../../properties/index.js'
-import { type Model, Views } from '../../../semantics/index.js'
+import {
+  contextIdentity,
+  type InnerNodeView,
+  type Model,
+  type NodeFact,
+  routeNode,
+  Views,
+  watchMessages,
+  watchNode,
+  wholeContext,
+  withNodes,
+} from '../../../semantics/index.js'
 import { NumberedPairs, NumberedTexts } from '../numbered.js'
 import { ReductionRefused } from '../refusal.js'
-import { comparesContexts } from './comparedContexts.js'
-import { type Read, type View, watchedNode, withNodes } from './notedViews.js'
 
 export interface Named {
   readonly name: string
@@ -19,20 +28,20 @@ export interface Change {
 
 /** Reads of one predicate that are recorded, but take effect only at the next call of `hasGrown`. */
 interface NewReads {
-  /** By the role and the name of the read. */
-  readonly ofNodes: Map<string, { readonly role: string; readonly name: string; readonly read: Read }>
+  /** By the role and the id of the fact. */
+  readonly ofNodes: Map<string, { readonly role: string; readonly fact: NodeFact }>
   ofMessages: boolean
 }
 
 /** Size in bytes at which the cache of evaluated combinations of local states is cleared. */
-const mostBytes = 1 << 24
+const maxBytes = 1 << 24
 /** Number of evaluations that are probed for comparisons of whole contexts, after each new read. */
-const mostProbes = 1000
+const maxProbes = 1000
 
 export class PropertyReads {
   readonly #views: Views
-  /** Recorded reads of each role, by a name for each. */
-  readonly #reads = new Map<string, Map<string, Read>>()
+  /** Recorded reads of each role, by their ids. */
+  readonly #reads = new Map<string, Map<string, NodeFact>>()
   /** Has a predicate read the messages in flight? */
   #sawMessages = false
   /** Predicates whose reads are still recorded. */
@@ -102,7 +111,7 @@ export class PropertyReads {
       else {
         grew ||= ofNodes.size > 0 || (ofMessages && !this.#sawMessages)
         this.#sawMessages ||= ofMessages
-        for (const { role, name, read } of ofNodes.values()) this.#reads.get(role)?.set(name, read)
+        for (const { role, fact } of ofNodes.values()) this.#reads.get(role)?.set(fact.id, fact)
         ofNodes.clear()
       }
     }
@@ -121,7 +130,7 @@ export class PropertyReads {
     if (this.#settled.has(combination)) return false
     this.#isNew = false
     this.#isSettled = true
-    const isProbed = this.#probes++ < mostProbes
+    const isProbed = this.#probes++ < maxProbes
     for (const [{ name, predicate }, reads] of this.#newReads) {
       const view = this.#views.of(configuration, network)
       if (isProbed && comparesContexts(predicate, view)) {
@@ -131,7 +140,7 @@ export class PropertyReads {
         )
       }
       try {
-        predicate(this.#noting(view, reads))
+        predicate(this.#watch(view, reads))
       } catch {
         // The search judges the same state, and reports the error.
       }
@@ -141,7 +150,7 @@ export class PropertyReads {
   }
 
   #combinationOf(configuration: Int32Array): number {
-    if (this.#combinations.bytes > mostBytes) this.#forgetCombinations()
+    if (this.#combinations.bytes > maxBytes) this.#forgetCombinations()
     let number = -1
     for (let node = 0; node < this.model.nodes.length; node++) {
       number = this.#combinations.of(number + 1, this.#signatureOf(configuration[node]))
@@ -168,24 +177,65 @@ export class PropertyReads {
   #makeSignature(local: number): string {
     const view = this.#views.node(local)
     const { role } = this.model.nodes[this.model.localStates.all[local].node]
-    return [...this.#reads.get(role)!.values()].map((read) => this.model.values.of(read(view)).name).join()
+    return [...this.#reads.get(role)!.values()].map((fact) => this.model.values.of(fact.dataIn(view)).name).join()
   }
 
-  #noting(view: object, reads: NewReads): object {
-    const watched = (node: View, role: string) =>
-      watchedNode(node, (name, read) => {
-        if (this.#reads.get(role)?.has(name) !== false) return
-        this.#isSettled = false
-        this.#isNew ||= !reads.ofNodes.has(`${role} ${name}`)
-        reads.ofNodes.set(`${role} ${name}`, { role, name, read })
-      })
-    return withNodes(view, watched, () => {
+  #watch(view: object, reads: NewReads): object {
+    const watched = (node: InnerNodeView, role: string) =>
+      watchNode(
+        () => node,
+        ({ withoutGuards: fact }) => {
+          if (this.#reads.get(role)?.has(fact.id) !== false) return
+          this.#isSettled = false
+          this.#isNew ||= !reads.ofNodes.has(`${role} ${fact.id}`)
+          reads.ofNodes.set(`${role} ${fact.id}`, { role, fact })
+        },
+      )
+    return watchMessages(withNodes(view, watched), () => {
       // The predicate may read something else if the same nodes have other messages.
       this.#isSettled = false
       this.#isNew ||= !reads.ofMessages
       reads.ofMessages = true
     })
   }
+}
+
+/**
+ * Equal contexts are one object, so `===` on two contexts reads all of both. No view can record that. But a context that
+ * a predicate takes and never looks into can only have been compared. It was, if the predicate's reads or its result
+ * change when all such contexts are the same object.
+ */
+function comparesContexts(predicate: Named['predicate'], state: object): boolean {
+  const { reads, unread } = probe(predicate, state, new Set())
+  return unread.size > 1 && probe(predicate, state, unread).reads !== reads
+}
+
+/** @param merged ids of the nodes that get one empty context */
+function probe(predicate: Named['predicate'], state: object, merged: ReadonlySet<string>) {
+  const empty = {}
+  const taken = new Set<string>()
+  const read = new Set<string>()
+  let reads = ''
+  const watch = (node: InnerNodeView) => {
+    const report = (fact: NodeFact) => {
+      reads += `${node.id} ${fact.id},`
+      if (fact.kind === 'key' || fact === wholeContext) read.add(node.id)
+    }
+    const watched = watchNode(() => node, report)
+    return routeNode(node, (fact) => {
+      if (fact !== contextIdentity) return fact.valueIn(watched)
+      report(fact)
+      taken.add(node.id)
+      return merged.has(node.id) ? empty : watched.context
+    })
+  }
+  try {
+    const result = Boolean(predicate(withNodes(state, watch)))
+    reads += result
+  } catch {
+    // The search judges the same state, and reports the error.
+  }
+  return { reads, unread: new Set([...taken].filter((id) => !read.has(id))) }
 }
 
 /** Reasons why a reduction does not preserve the verdict of a property. */

@@ -5,15 +5,13 @@
  */
 
 import type { StatePredicate } from '../../../../properties/index.js'
-import type { Model, VectorPair } from '../../../../semantics/index.js'
-import { type CodedAction, PairMemo } from '../../../../semantics/index.js'
+import { type CodedAction, type Model, PairMemo, RoleViews, type VectorPair } from '../../../../semantics/index.js'
 import type { ReductionReport } from '../../../../wire/report.js'
 import { hashOf } from '../../../contentRuns/valueHashes.js'
 import type { Orbits } from '../../../core/coreJudging.js'
 import type { Renamed } from '../../../core/coreMemory.js'
 import type { Journal } from '../../../core/journal.js'
 import type { MoveLists, StepListener } from '../../../core/moveLists.js'
-import { RoleViews } from '../../../core/roleViews.js'
 import type { Reduction } from '../../../parts.js'
 import { copyOf, pairIn, type StateTest } from '../../../vectorPairs.js'
 import { ReductionRefused } from '../../refusal.js'

@@ -3,9 +3,8 @@
  * the same projection. If two states have the same projection, so have their renamings.
  */
 import type { Action } from '../../../../../protocols/model/index.js'
-import { slot, type VectorPair, type Views } from '../../../../semantics/index.js'
+import { contextIdentity, type RoleFact, slot, type VectorPair, type Views } from '../../../../semantics/index.js'
 import { NumberedPairs, NumberedTexts } from '../../numbered.js'
-import { contextIdentity, type Fact } from './recordingViews.js'
 
 /** Arguments of a predicate: one state, or for a step property two states and the action between them. */
 export interface Subject {
@@ -15,7 +14,7 @@ export interface Subject {
 
 /** What evaluations of a predicate have read. */
 export interface Reads {
-  readonly facts: ReadonlySet<Fact>
+  readonly facts: ReadonlySet<RoleFact>
   /** Were the messages in flight read, if only to count them? `contents` is set if they were inspected, too. */
   readonly network: boolean
   readonly contents: boolean
@@ -36,11 +35,11 @@ export class Projection {
     readonly reads: Reads,
     readonly views: Views,
   ) {
-    const nodesWith = (facts: readonly Fact[]) =>
+    const nodesWith = (facts: readonly RoleFact[]) =>
       views.model.nodes.flatMap(({ role }, node) => (facts.some((fact) => fact.role === role) ? [node] : []))
     const facts = [...reads.facts]
     this.#nodes = nodesWith(facts)
-    this.#withContext = nodesWith(facts.filter(({ read }) => read === contextIdentity))
+    this.#withContext = nodesWith(facts.filter(({ fact }) => fact === contextIdentity))
   }
 
   get bytes(): number {
@@ -105,6 +104,6 @@ export class Projection {
     const { localStates, nodes, values } = this.views.model
     const { role } = nodes[localStates.all[local].node]
     const facts = [...this.reads.facts].filter((fact) => fact.role === role)
-    return JSON.stringify(facts.map(({ read }) => values.of(read(this.views.node(local))).name))
+    return JSON.stringify(facts.map(({ fact }) => values.of(fact.dataIn(this.views.node(local))).name))
   }
 }

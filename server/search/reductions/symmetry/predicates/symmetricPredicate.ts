@@ -7,20 +7,26 @@
  * remembered, so a search without symmetry would need at least as many evaluations.
  */
 import type { Action } from '../../../../../protocols/model/index.js'
-import { blockedLinks, inAnyOrder, OrderMatters, slot, type VectorPair } from '../../../../semantics/index.js'
+import {
+  blockedLinks,
+  type FactViews,
+  inAnyOrder,
+  OrderMatters,
+  slot,
+  type VectorPair,
+  watchObject,
+} from '../../../../semantics/index.js'
 import { number } from '../../../../wire/text/amounts.js'
-import { examination } from '../../partialOrder/notedViews.js'
 import { ReductionRefused } from '../../refusal.js'
 import { arrange, countArrangements } from '../arrangements.js'
 import type { Canonical } from '../canonical.js'
 import { moved, type Permutation } from '../symmetricNodes.js'
 import { Projection, type Reads, type Subject } from './projection.js'
-import type { RecordingViews } from './recordingViews.js'
 
 /** Largest number of evaluations for one state. They take a few seconds, in which the check cannot be interrupted. */
-const mostArrangements = 500_000
+const maxArrangements = 500_000
 /** Limits on the remembered projections. They only save evaluations. */
-const mostRemembered = { projections: 64, bytes: 64 * 2 ** 20 }
+const maxRemembered = { projections: 64, bytes: 64 * 2 ** 20 }
 
 export class SymmetricPredicate {
   /** For each projection, the verified keys: in all their renamings the predicate agrees, and reads nothing more. */
@@ -33,7 +39,7 @@ export class SymmetricPredicate {
     readonly name: string,
     readonly predicate: (...subject: never[]) => unknown,
     readonly canonical: Canonical,
-    readonly views: RecordingViews,
+    readonly views: FactViews,
   ) {
     const { configuration, network } = canonical
     this.#renamed = [0, 1].map(() => ({ configuration: configuration.slice(), network: network.slice() }))
@@ -51,7 +57,7 @@ export class SymmetricPredicate {
    */
   verify(subject: Subject): Reads {
     for (const [projection, keys] of this.#verified) if (keys.has(projection.keyOf(subject))) return projection.reads
-    if (this.#verified.size > mostRemembered.projections || this.bytes > mostRemembered.bytes) this.#verified.clear()
+    if (this.#verified.size > maxRemembered.projections || this.bytes > maxRemembered.bytes) this.#verified.clear()
     const { value, reads } = this.#evaluate(subject)
     let wanted = new Projection({ ...reads, facts: new Set(reads.facts) }, this.views.plain)
     for (;;) {
@@ -69,7 +75,7 @@ export class SymmetricPredicate {
     const key = projection.keyOf(subject)
     const sets = this.#setsOf(subject, projection, key)
     const count = countArrangements(sets)
-    if (count > mostArrangements) this.#refuseCount(count)
+    if (count > maxArrangements) this.#refuseCount(count)
     const keys = new Set([key])
     let more: Reads | undefined
     arrange(nodes, sets, (to) => {
@@ -137,19 +143,11 @@ export class SymmetricPredicate {
     const note = () => {
       isActionRead = true
     }
-    const recorded = action && [
-      new Proxy(action, {
-        get: (target, key) => {
-          note()
-          return Reflect.get(target, key)
-        },
-        ...examination(note),
-      }),
-    ]
+    const recorded = action ? [watchObject(action, note)] : []
     views.forget()
     const value = outcomeOf(() => {
       const seen = states.map(({ configuration, network }) => views.of(configuration, network))
-      return this.predicate(...([...seen, ...(recorded ?? [])] as never[]))
+      return this.predicate(...([...seen, ...recorded] as never[]))
     })
     const reads = { facts: views.read, network: views.networkRead, contents: views.contentsRead, action: isActionRead }
     return { value, reads }
@@ -169,7 +167,7 @@ export class SymmetricPredicate {
     throw new ReductionRefused(
       'symmetry',
       `to establish that ${this.name} treats all nodes alike, it would have to be evaluated in ${number(count)} ` +
-        `renamings of one state; the limit is ${number(mostArrangements)}. Use fewer nodes, let it read less of each node, ` +
+        `renamings of one state; the limit is ${number(maxArrangements)}. Use fewer nodes, let it read less of each node, ` +
         'or check without `symmetry`.',
     )
   }

@@ -5,11 +5,10 @@
  */
 
 import { propertiesOf } from '../../../../properties/index.js'
-import { actionOf, type CodedAction, continuesStep, type VectorPair } from '../../../../semantics/index.js'
+import { actionOf, type CodedAction, continuesStep, FactViews, type VectorPair } from '../../../../semantics/index.js'
 import { ReductionRefused } from '../../refusal.js'
 import type { Canonical } from '../canonical.js'
 import type { Reads } from './projection.js'
-import { RecordingViews } from './recordingViews.js'
 import { SymmetricPredicate } from './symmetricPredicate.js'
 
 export class SymmetricProperties {
@@ -21,7 +20,7 @@ export class SymmetricProperties {
   /** @throws ReductionRefused if symmetry does not preserve the verdict of a property */
   constructor(readonly canonical: Canonical) {
     const { model, renaming } = canonical
-    const views = new RecordingViews(model, (text) => renaming.numberOf(text) !== undefined)
+    const views = new FactViews(model, (text) => renaming.numberOf(text) !== undefined)
     const { within } = model.protocol
     const add = (name: string, predicate: (state: never) => unknown) =>
       this.#predicates.push({ symmetric: new SymmetricPredicate(name, predicate, canonical, views), settled: [] })
