@@ -158,6 +158,7 @@ export {
   keysIn,
   OrderMatters,
   type OrderRead,
+  runOnProxies,
   watchNatives,
 } from './values/orders.js'
 export { BlockedEffect, guarded, ImpureError, pure, replaceIds, unguarded } from './values/purity.js'

@@ -341,11 +341,11 @@ export function watchNatives(): void {
     ['structuredClone'],
     (clone) =>
       (...args) =>
-        isRunning ? copied(args[0], false) : clone(...args),
+        isRunning || hasProxies ? copied(args[0], false) : clone(...args),
   )
   const serializing = (write: Method): Method =>
     function (value) {
-      return write.call(this, isRunning ? copied(value, true) : value)
+      return write.call(this, isRunning || hasProxies ? copied(value, true) : value)
     }
   replace(Serializer.prototype, ['writeValue'], serializing)
 }
@@ -383,6 +383,23 @@ const copyingWith = <C extends typeof Set | typeof Map>(global: C): C => {
     length: { value: global.length },
     prototype: { value: global.prototype },
   }) as unknown as C
+}
+
+/** True during {@link runOnProxies}. */
+let hasProxies = false
+
+/**
+ * Runs a user function whose arguments record their reads, in one order only. The native `structuredClone` would throw
+ * on such a proxy, and all reads after that would be missed.
+ */
+export function runOnProxies<T>(run: () => T): T {
+  const before = hasProxies
+  hasProxies = true
+  try {
+    return run()
+  } finally {
+    hasProxies = before
+  }
 }
 
 /**

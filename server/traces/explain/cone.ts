@@ -9,6 +9,7 @@ import { type KnownProperty, propertyOf } from '../../properties/index.js'
 import {
   type InnerNodeView,
   type NodeFact,
+  runOnProxies,
   Views,
   watchNode,
   watchObject,
@@ -67,7 +68,7 @@ type Reading = Extract<KnownProperty, { decidedBy: 'state' | 'step' }>
 function seedRead(steps: Closure, trace: Trace, property: Reading, replayed: Replayed): readonly string[] | undefined {
   const { model, states } = replayed
   const views = new Views(model)
-  const read = readAtEnd(property, views, replayed)
+  const read = runOnProxies(() => readAtEnd(property, views, replayed))
   if (!read) return undefined
   const last = trace.steps.length - 1
   const ids = new Set(read.keys())

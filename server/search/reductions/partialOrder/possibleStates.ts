@@ -3,7 +3,14 @@
  * predicate in all combinations of the local states that the nodes may have. Local states are only told apart if the
  * predicate reads a fact in which they differ, so a few evaluations stand for many combinations.
  */
-import { type InnerNodeView, type Model, type NodeFact, Views, watchNode } from '../../../semantics/index.js'
+import {
+  type InnerNodeView,
+  type Model,
+  type NodeFact,
+  runOnProxies,
+  Views,
+  watchNode,
+} from '../../../semantics/index.js'
 import type { Named } from './propertyReads.js'
 
 /** Possible changes of a node's local state. */
@@ -57,7 +64,7 @@ export class PossibleStates {
         }
       })
       try {
-        predicate(view)
+        runOnProxies(() => predicate(view))
       } catch {
         return false
       }

@@ -5,6 +5,7 @@ import {
   type Model,
   type NodeFact,
   routeNode,
+  runOnProxies,
   Views,
   watchMessages,
   watchNode,
@@ -140,7 +141,7 @@ export class PropertyReads {
         )
       }
       try {
-        predicate(this.#watch(view, reads))
+        runOnProxies(() => predicate(this.#watch(view, reads)))
       } catch {
         // The search judges the same state, and reports the error.
       }
@@ -230,7 +231,7 @@ function probe(predicate: Named['predicate'], state: object, merged: ReadonlySet
     })
   }
   try {
-    const result = Boolean(predicate(withNodes(state, watch)))
+    const result = Boolean(runOnProxies(() => predicate(withNodes(state, watch))))
     reads += result
   } catch {
     // The search judges the same state, and reports the error.
