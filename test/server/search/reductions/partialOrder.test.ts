@@ -294,7 +294,10 @@ test('messages that a property or a bound looks at are not put off', async () =>
   assert.deepEqual(await verdicts(), ['holds', 'violated', 'holds'])
   type State = { messages: readonly unknown[]; client: readonly { matches(state: string): boolean }[] }
   const one = (({ messages }: State) => messages.length < 2) as never
-  assert.deepEqual(await verdicts(one), ['unknown', 'holds', 'holds'])
+  // A mere number of messages excuses no run.
+  assert.deepEqual(await verdicts(one), ['unknown', 'violated', 'holds'])
+  const noSecond = (({ messages }: State) => messages[1] === undefined) as never
+  assert.deepEqual(await verdicts(noSecond), ['unknown', 'holds', 'holds'])
   const inTurn = (({ client }: State) => client.filter((node) => node.matches('waiting')).length < 2) as never
   assert.deepEqual(await verdicts(inTurn), ['unknown', 'holds', 'holds'])
   // Steps that the bound does not depend on are still postponed.
