@@ -3,4 +3,4 @@ import { testLaw } from './testLaw.js'
 
 testLaw('neutralOptions', 100, { compared: 49, refused: 21, skipped: 13, timeLimited: 17 })
 testLaw('remembered', 10, { compared: 7, refused: 3 })
-testLaw('messageSets', 50, { compared: 28, refused: 3, skipped: 19 })
+testLaw('messageSets', 50, { compared: 36, refused: 3, skipped: 11 })

@@ -28,7 +28,7 @@ const budgets = {
   onlyNetwork: { min: 10_000_000, share: 8 },
   growing: { min: 1_000_000, share: 1 },
   /** The network grows, but `within` reads it, and may end that. */
-  boundedGrowth: { min: 1_000_000, share: 0.25 },
+  boundedGrowth: { min: 100_000, share: 0.25 },
   large: { min: 30_000_000, share: 0.25 },
   bounded: { min: 100_000, share: 2 },
 }
