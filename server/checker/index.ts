@@ -4,6 +4,7 @@ export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index
 export { ImpureError } from '../semantics/index.js'
 export { actorAssumptions } from './actors/assumptions.js'
 export { withoutEffects } from './actors/withoutEffects.js'
+export { SizeAdvisor } from './advice/sizeAdvisor.js'
 export { assumptionsOf } from './assumptions.js'
 export { protocolCard } from './card.js'
 export { type CheckOptions, check, checkWith } from './check.js'

@@ -2,7 +2,7 @@
 
 import type { Protocol } from '../../protocols/model/index.js'
 import { propertiesOf, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
-import { Progress } from '../search/index.js'
+import { type Advisor, Progress } from '../search/index.js'
 import { Model, now, pause, pure, Slices, slice, substitutionsOf, transitionId } from '../semantics/index.js'
 import { lanesOf, Replay, traceOf as traceOfFinding } from '../traces/index.js'
 import type { Assumption } from '../wire/assumptions.js'
@@ -19,6 +19,7 @@ interface SearchOptions {
   readonly states: number
   readonly signal: AbortSignal | undefined
   readonly progress: ((progress: CheckProgress) => void) | undefined
+  readonly advisor: Advisor
 }
 
 /** Traces that a search has found. */
@@ -81,9 +82,9 @@ export class Covering {
    * @param goals what the traces have to show
    * @throws the reason with which the signal was aborted
    */
-  async find(goals: readonly Goal[], { states, signal, progress }: SearchOptions): Promise<Found> {
+  async find(goals: readonly Goal[], { states, signal, progress, advisor }: SearchOptions): Promise<Found> {
     const search = pure(() => coveringSearch(this.#model, this.roles, states))
-    const reports = new Progress(progress)
+    const reports = new Progress(progress, advisor)
     while (!pure(() => search.run(now, now() + slice))) {
       await pause()
       signal?.throwIfAborted()

@@ -2,6 +2,7 @@
 import type { Machines, Protocol } from '../../protocols/model/index.js'
 import { call, limit, listOf, nameOf, signal, text } from '../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
+import { SizeAdvisor } from '../checker/index.js'
 import { Covering, type Goal } from '../covering/index.js'
 import { slug } from '../exchange/formats.js'
 import type { CheckProgress, CheckReport } from '../wire/report.js'
@@ -59,7 +60,8 @@ export async function cover<R extends Machines, P extends string>(
   for (const trace of kept) traces.set(trace.name, await again(trace))
   const isStale = [...traces.values()].some(({ verdict }) => verdict !== 'holds')
   const rest = isStale ? [] : missingIn(covering, [...traces.values()], kept.map(titleOf))
-  const found = rest.length > 0 ? await covering.find(rest, { states, signal: stop, progress }) : undefined
+  const searchOptions = { states, signal: stop, progress, advisor: new SizeAdvisor() }
+  const found = rest.length > 0 ? await covering.find(rest, searchOptions) : undefined
   let warning: string | undefined
   for (const { goal, shows, trace } of found?.traces ?? []) {
     const name = freeName(goal, traces)

@@ -13,7 +13,7 @@ import { assertPrepared } from './incidents.js'
 import { defaultMemory, type Ended, endlessSeconds, secondsOf, worthThreads } from './options.js'
 import { isUnlimited } from './optionTable.js'
 import { type Plan, planOf, type SearchOptions } from './plan.js'
-import { Progress } from './progress/progress.js'
+import { type Advisor, Progress } from './progress/progress.js'
 import { ReductionRefused, SavesTooLittle } from './reductions/refusal.js'
 import type { Search } from './search.js'
 import { collectGarbage } from './storage/tableStore.js'
@@ -46,11 +46,12 @@ export class SearchDriver {
     readonly plan: Plan,
     readonly options: SearchOptions,
     readonly started: number,
+    advisor: Advisor | undefined,
   ) {
     this.search = searchOf(model, options, plan)
     if (plan.disk === 'at once') for (const _ of this.search.compact('asked'));
     this.checkpoint = options.checkpoint === undefined ? undefined : new Checkpoint(this.search, options)
-    this.progress = new Progress(options.progress, !this.checkpoint)
+    this.progress = new Progress(options.progress, advisor)
   }
 
   /**
@@ -66,10 +67,11 @@ export class SearchDriver {
     forgotten: ForgottenOrders | undefined,
     datesMatter: boolean,
     started: number,
+    advisor?: Advisor,
   ): Promise<SearchDriver> {
     const model = pure(() => new Model(protocol, undefined, forgotten))
     model.datesMatter = datesMatter
-    const driver = pure(() => new SearchDriver(model, planOf(model, options), options, started))
+    const driver = pure(() => new SearchDriver(model, planOf(model, options), options, started, advisor))
     driver.#earlierSeconds = await driver.checkpoint?.load().catch((error) => {
       driver.close()
       throw error
@@ -275,7 +277,7 @@ export class SearchDriver {
       search.expander.startThreads?.(threads)
     if (isConsistent && this.#isTimeUp) return 'seconds'
     const isOverdue = this.seconds - this.#resumedAt >= endlessSeconds && isUnlimited(search, options)
-    if (isConsistent && isOverdue && progress.growing(search)) return 'endless'
+    if (isConsistent && isOverdue && progress.advisor?.findGrowth(search)) return 'endless'
     await pause()
     // A checkpoint cannot hold a deferred error.
     const isDue = checkpoint && this.seconds >= this.#savedAt + checkpoint.intervalSeconds

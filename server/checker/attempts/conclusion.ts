@@ -4,19 +4,22 @@ import { clockOf } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport } from '../../wire/report.js'
-import { growingWithPlace, largeWithPlaces } from '../growthPlaces.js'
+import type { SizeAdvisor } from '../advice/sizeAdvisor.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../runs/shownRuns.js'
 import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
 
 /** @returns `isFinished`: is nothing left that another check could continue? */
-export async function concludeSearch(driver: SearchDriver, ended: Ended | undefined, attempt: Attempt) {
-  const { search, options, progress } = driver
+export async function concludeSearch(
+  driver: SearchDriver,
+  ended: Ended | undefined,
+  attempt: Attempt,
+  advisor: SizeAdvisor,
+) {
+  const { search, options } = driver
   const isUnseen = options.untilViolation || attempt.purpose === 'symmetryGain'
-  const isBrief = isUnseen || driver.isSuperseded
-  const growing = isBrief ? undefined : growingWithPlace(search, progress.growingAtEnd(search))
-  const large = isBrief ? undefined : largeWithPlaces(search, progress.largeParts(search, growing))
+  const advice = isUnseen || driver.isSuperseded ? undefined : advisor.conclude(search)
   const liveness = new Liveness(search)
   // Save first: the liveness check and finer ticks take as long as the search, which an interruption must not lose.
   const hasPaths = liveness.isNeeded && search.store.isIndexed
@@ -24,7 +27,7 @@ export async function concludeSearch(driver: SearchDriver, ended: Ended | undefi
   const cut = ended === 'cancelled' ? ended : await judgePaths(driver, liveness)
   const { seconds } = driver
   const runs = isUnseen ? new Map() : await shownRuns(driver)
-  const early = { search: ended, paths: cut, growing, large, isDiskFull: search.store.files.folder.isFull }
+  const early = { search: ended, paths: cut, ...advice, isDiskFull: search.store.files.folder.isFull }
   const report = reportOf(search, liveness, runs, options, early, seconds)
   await gatherEvidence(attempt.evidence, driver, report)
   return { report: withPremises(report, attempt, search.isRelative), isFinished: !ended && !(cut && hasPaths) }

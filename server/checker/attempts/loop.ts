@@ -2,6 +2,7 @@
 import { defaultMemory, optionsFor, planOf, SearchDriver, type SearchOptions } from '../../search/index.js'
 import { Model, now, pure, Slices } from '../../semantics/index.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
+import { SizeAdvisor } from '../advice/sizeAdvisor.js'
 import { checkOnCluster } from '../cluster/clusterCheck.js'
 import { forgottenOf } from '../cluster/identity.js'
 import type { Cluster } from '../cluster/tasks.js'
@@ -151,7 +152,8 @@ export class AttemptLoop {
       const report = await checkOnCluster(cluster, protocol, options, forgotten, started, evidence, warnings)
       return withPremises(report, attempt)
     }
-    const driver = await SearchDriver.begin(protocol, options, forgotten, premises.datesMatter, started)
+    const advisor = new SizeAdvisor(options.checkpoint === undefined)
+    const driver = await SearchDriver.begin(protocol, options, forgotten, premises.datesMatter, started, advisor)
     try {
       if (driver.checkpoint) driver.checkpoint.orderRead = premises.orderRead
       const nextPause = () => Math.min(...followUps.flatMap((followUp) => followUp.pauseAbove?.(attempt) ?? []))
@@ -163,7 +165,7 @@ export class AttemptLoop {
         ended = await (isSuperseded ? driver.supersede() : driver.run(nextPause()))
       }
       open.resumingSeconds = driver.resumingSeconds
-      const { report, isFinished } = await concludeSearch(driver, ended, attempt)
+      const { report, isFinished } = await concludeSearch(driver, ended, attempt, advisor)
       if (isFinished && driver.search.model.clock && driver.search.done) this.#keptCheckpoint ??= driver.checkpoint
       else if (isFinished) await driver.checkpoint?.remove()
       return report

@@ -1,7 +1,8 @@
-import { estimateOf, Growth } from '../../search/index.js'
+import { estimateOf } from '../../search/index.js'
 import { type Model, now } from '../../semantics/index.js'
 import type { Growing } from '../../wire/estimate.js'
 import type { CheckProgress } from '../../wire/report.js'
+import { Growth } from '../advice/growth/growth.js'
 import type { Levels } from './levels.js'
 import type { TaskProgress } from './tasks.js'
 

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Message, protocol, send } from '../../../../protocols/model/index.js'
+import { largePartsOf } from '../../../../server/checker/advice/parts/largeParts.js'
 import { SearchDriver } from '../../../../server/search/driver.js'
-import { largePartsOf } from '../../../../server/search/progress/parts/largeParts.js'
 import type { LargeParts } from '../../../../server/wire/largeParts.js'
 
 /** Counters that go round, each in a role of its own. */

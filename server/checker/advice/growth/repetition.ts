@@ -3,10 +3,10 @@
  * longer lists, or more messages. If no function reads these values, except to make them larger, the steps can be
  * repeated for ever (Karp, Miller, "Parallel program schemata", 1969).
  */
+
+import { actionBetween, envelopesIn, type Search } from '../../../search/index.js'
 import { ActionKind, localEventOf, type Model, pure, type VectorPair } from '../../../semantics/index.js'
 import type { Growing } from '../../../wire/estimate.js'
-import type { Search } from '../../search.js'
-import { actionBetween, envelopesIn } from '../../vectorPairs.js'
 import { isIndependent } from './independence.js'
 import { statesUpTo } from './localEvents.js'
 

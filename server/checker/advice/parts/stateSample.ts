@@ -1,8 +1,5 @@
+import { CoreStore, copyInto, pairIn, Random, type Search } from '../../../search/index.js'
 import { type Model, TupleTree } from '../../../semantics/index.js'
-import { CoreStore } from '../../core/coreStore.js'
-import { Random } from '../../random.js'
-import type { Search } from '../../search.js'
-import { copyInto, pairIn } from '../../vectorPairs.js'
 import type { Rest } from './rest.js'
 
 const mostMeasured = 50_000

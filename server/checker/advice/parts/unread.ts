@@ -1,5 +1,6 @@
 import type { AnyStateMachine } from 'xstate'
 import { propertiesOf } from '../../../properties/index.js'
+import { Random, type Search } from '../../../search/index.js'
 import {
   type LocalEvent,
   localEventOf,
@@ -11,8 +12,6 @@ import {
   watchNode,
   withNodes,
 } from '../../../semantics/index.js'
-import { Random } from '../../random.js'
-import type { Search } from '../../search.js'
 import { type Assignment, type Hidden, isBlind, MaskedStep, passes, refuse } from '../growth/blindfold.js'
 
 /** Number of states whose steps are run, and largest number of these steps. */

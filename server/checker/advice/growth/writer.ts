@@ -1,8 +1,7 @@
 /** Finds the author's function that writes a key of the context. */
 
+import { actionBetween, type Search } from '../../../search/index.js'
 import { localEventOf, pure } from '../../../semantics/index.js'
-import type { Search } from '../../search.js'
-import { actionBetween } from '../../vectorPairs.js'
 import { codePathOf, statesUpTo } from './localEvents.js'
 
 type AuthorFunction = (given: object) => unknown

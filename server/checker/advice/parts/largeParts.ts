@@ -1,7 +1,7 @@
+import type { Search } from '../../../search/index.js'
 import { faultBudgets, type Model, slot } from '../../../semantics/index.js'
 import type { Growing } from '../../../wire/estimate.js'
 import type { LargePart, LargeParts, Size } from '../../../wire/largeParts.js'
-import type { Search } from '../../search.js'
 import { type Rest, Rests } from './rest.js'
 import { type Factor, StateSample } from './stateSample.js'
 import { type PartName, partNames, Readers, valuesOf } from './unread.js'

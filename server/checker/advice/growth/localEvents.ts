@@ -1,6 +1,7 @@
 /** The functions of the author that a node's step runs. */
 
 import type { AnyStateMachine } from 'xstate'
+import { pairOf, pathTo, type Search } from '../../../search/index.js'
 import {
   type CodePath,
   CodePathRecorder,
@@ -8,8 +9,6 @@ import {
   type Model,
   type VectorPair,
 } from '../../../semantics/index.js'
-import type { Search } from '../../search.js'
-import { pairOf, pathTo } from '../../vectorPairs.js'
 
 const known = new WeakMap<AnyStateMachine, CodePathRecorder>()
 

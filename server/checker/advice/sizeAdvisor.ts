@@ -1,0 +1,133 @@
+/** Says what makes a search large, and where that is in the source: a value that grows, or parts that multiply the states. */
+import { type Advisor, isNetworkCut, type Search } from '../../search/index.js'
+import { now } from '../../semantics/index.js'
+import { placeOf } from '../../traces/index.js'
+import type { Growing } from '../../wire/estimate.js'
+import type { LargeParts } from '../../wire/largeParts.js'
+import { Growth } from './growth/growth.js'
+import { endlessGrowthIn } from './growth/repetition.js'
+import { writerOf } from './growth/writer.js'
+import { largePartsOf } from './parts/largeParts.js'
+import { Readers } from './parts/unread.js'
+
+/** Milliseconds until the parts that multiply the states are first measured; again whenever the time has doubled. */
+const largeAfterMs = 10_000
+/** State counts above which a report names the parts that multiply the states: for a cut search, and a complete one. */
+const large = { cut: 10_000, complete: 5_000_000 }
+/**
+ * Time of a search above which its report measures all parts, in milliseconds. After a shorter search that would take a
+ * good part of the whole time, so only the budgets are measured.
+ */
+const thoroughAfterMs = 3000
+
+export class SizeAdvisor implements Advisor {
+  readonly #startedAt = now()
+  #growth: Growth | undefined
+  #endless: Growing | undefined
+  /** Has a proof of unbounded growth been attempted? That happens when a value is first seen to grow. */
+  #wasTried = false
+  #large: LargeParts | undefined
+  #largeAt = largeAfterMs
+
+  /** @param mayProbe may machines be run mid-search? That numbers new values, which a checkpoint could not replay. */
+  constructor(readonly mayProbe = true) {}
+
+  get latest() {
+    return { growing: this.#growth?.found, large: this.#large }
+  }
+
+  measureIfDue(search: Search, growing: Growing | undefined): void {
+    if (!this.mayProbe || !search.isConsistent || now() - this.#startedAt < this.#largeAt) return
+    this.#largeAt = 2 * (now() - this.#startedAt)
+    this.#measure(search, growing)
+  }
+
+  /** Advice for the report of a search that has ended. */
+  conclude(search: Search): Advisor['latest'] {
+    const growing = growingWithPlace(search, this.#growingAtEnd(search))
+    return { growing, large: largeWithPlaces(search, this.#largeParts(search, growing)) }
+  }
+
+  findGrowth(search: Search): Growing | undefined {
+    const { model } = search
+    // A search with fingerprints that replaces another search may have a new model.
+    if (this.#growth?.model !== model) this.#growth = new Growth(model)
+    this.#growth.measure()
+    const { found } = this.#growth
+    if (found && this.mayProbe && !this.#wasTried && search.isConsistent) {
+      this.#wasTried = true
+      this.#endless = endlessGrowthIn(search)
+    }
+    return (
+      found && (this.#endless ? { ...this.#endless, largest: Math.max(this.#endless.largest, found.largest) } : found)
+    )
+  }
+
+  /** As {@link findGrowth}, for a search that a limit has ended. */
+  #growingAtEnd(search: Search): Growing | undefined {
+    const { done, isConsistent, cutByDepth, cuts } = search
+    if (done && !cutByDepth && !isNetworkCut(cuts)) return undefined
+    const growing = done ? undefined : this.findGrowth(search)
+    if (!isConsistent) return growing
+    const found = growing?.endless ? growing : (endlessGrowthIn(search) ?? growing)
+    return found && isUnread(search, found) ? { ...found, isUnread: true } : found
+  }
+
+  /** Parts of the protocol that multiply the states of a search that has ended; `undefined` if it was short. */
+  #largeParts(search: Search, growing: Growing | undefined): LargeParts | undefined {
+    const { states, done, cutByDepth, cuts, result } = search
+    const isCut = !done || cutByDepth > 0 || isNetworkCut(cuts)
+    if (result.endedInLevel || states.size <= (isCut ? large.cut : large.complete)) return undefined
+    return this.#measure(search, growing, now() - this.#startedAt < thoroughAfterMs)
+  }
+
+  /** Measures the parts that multiply the states. Returns the previous result if the states cannot be read now. */
+  #measure(search: Search, growing: Growing | undefined, isQuick = false): LargeParts | undefined {
+    if (search.isConsistent && search.store.isIndexed) this.#large = largePartsOf(search, growing, isQuick)
+    return this.#large
+  }
+}
+
+/** Is the growing context key never read? */
+function isUnread(search: Search, { of, unit }: Growing): boolean {
+  // A path such as `log.entries` leads to a part of the key `log`.
+  const [, key, role] = /^([^.[]+).* of (.*)$/s.exec(of) ?? []
+  if (unit === 'messages' || key === undefined || !search.store.isIndexed || search.reductions || search.model.relative)
+    return false
+  return !new Readers(search).reads({ role, key })
+}
+
+function growingWithPlace(search: Search, growing: Growing | undefined): Growing | undefined {
+  if (!growing?.site?.path) return growing
+  // A path such as `log.entries` leads to a part of the key `log`.
+  const [key] = growing.site.path.split(/[.[]/)
+  return { ...growing, ...placeIn(search, growing.site.role, key) }
+}
+
+function largeWithPlaces(search: Search, large: LargeParts | undefined): LargeParts | undefined {
+  const parts = large?.parts.map((part) =>
+    part.kind === 'context' ? { ...part, ...placeIn(search, part.role!, part.name) } : part,
+  )
+  return large && { ...large, parts: parts! }
+}
+
+function placeIn(search: Search, role: string, key: string): Pick<Growing, 'place' | 'at'> {
+  const writer = writerOf(search, role, key)
+  const place = writer && placeOf(stackIn(writer))
+  return place ? { place: place.text, ...(place.at && { at: place.at }) } : {}
+}
+
+/** Captures a stack trace inside an author's function, by passing it an argument that throws when it is read. */
+function stackIn(author: (given: object) => unknown): string | undefined {
+  const fault = new Error()
+  const read = () => {
+    Error.captureStackTrace(fault, read)
+    throw fault
+  }
+  try {
+    author(new Proxy({}, { get: read }))
+  } catch {
+    return fault.stack
+  }
+  return undefined
+}
