@@ -10,13 +10,22 @@ const allowed = {
   'server/threads': ['server/wire'],
   'server/charts': ['server/threads', 'server/wire'],
   'server/debugger': ['server/wire'],
-  'server/semantics': ['protocols/model', 'server/wire'],
+  'server/code': ['protocols/model'],
+  'server/semantics': ['server/code', 'protocols/model', 'server/wire'],
   'server/history': ['server/semantics', 'protocols/model', 'server/wire'],
-  'server/properties': ['server/semantics', 'server/history', 'protocols/model', 'server/wire'],
-  'server/search': ['server/properties', 'server/semantics', 'protocols/model', 'server/wire'],
-  'server/traces': ['server/search', 'server/properties', 'server/semantics', 'protocols/model', 'server/wire'],
+  'server/properties': ['server/code', 'server/semantics', 'server/history', 'protocols/model', 'server/wire'],
+  'server/search': ['server/code', 'server/properties', 'server/semantics', 'protocols/model', 'server/wire'],
+  'server/traces': [
+    'server/code',
+    'server/search',
+    'server/properties',
+    'server/semantics',
+    'protocols/model',
+    'server/wire',
+  ],
   'server/checker': [
     'server/threads',
+    'server/code',
     'server/traces',
     'server/search',
     'server/properties',
@@ -43,6 +52,7 @@ const allowed = {
   ],
   'server/doubt': [
     'server/threads',
+    'server/code',
     'server/checker',
     'server/conformance',
     'server/traces',
@@ -63,6 +73,7 @@ const allowed = {
   // A simulated counterexample is followed, judged and made smaller by those who do so for a check.
   'server/simulator': [
     'server/threads',
+    'server/code',
     'server/checker',
     'server/conformance',
     'server/traces',
@@ -212,10 +223,16 @@ module.exports = {
       to: { path: '^vscode$' },
     },
     {
+      name: 'only-code-reads-functions',
+      severity: 'error',
+      from: { pathNot: folder('server/code') },
+      to: { path: '(^|node_modules/)acorn(/|$)|^(node:)?inspector(/|$)' },
+    },
+    {
       name: 'engines-know-no-files',
       severity: 'error',
       from: {
-        path: engines.map(folder),
+        path: [...engines, 'server/code'].map(folder),
         pathNot:
           '^server/(driver/|semantics/effects/worldGuard.ts$|search/(checkpoint/(checkpoint|fileFormat).ts|storage/(recordFiles|temporaryFiles).ts|core/threads.ts|core/assembly/build.mjs)$)',
       },
@@ -226,7 +243,7 @@ module.exports = {
     doNotFollow: { path: 'node_modules' },
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },
-    exclude: { path: ['^out/', '^dist/', 'node_modules/(?!xstate)'] },
+    exclude: { path: ['^out/', '^dist/', 'node_modules/(?!xstate|acorn/)'] },
     enhancedResolveOptions: { extensions: ['.ts', '.tsx', '.js', '.mjs', '.cjs'] },
   },
 }

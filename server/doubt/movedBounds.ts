@@ -2,11 +2,10 @@
  * Widens `within`. The syntax does not tell which way a constant has to move, because the comparison may be negated
  * anywhere. So it moves both ways, and the search shows which of them admits more states.
  */
-import type { AnyNode } from 'acorn'
 import type { Protocol } from '../../protocols/model/index.js'
+import { type AnyNode, descendantsOf } from '../code/syntax.js'
 import { copyOf, opaque, type Rewrite, writtenText } from './code/copy.js'
 import { type Code, CodeGraph } from './code/graph.js'
-import { descendantsOf } from './code/syntax.js'
 
 type Within = NonNullable<Protocol['within']>
 

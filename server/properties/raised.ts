@@ -1,19 +1,21 @@
 /** Finds events that machines raise for themselves, or send as children. Otherwise they look like messages that no node sends. */
 import type { AnyStateMachine } from 'xstate'
+import { isFunction, nodesIn } from '../code/functions.js'
+import { type AnyNode, childrenOf, nameOf, stringOf } from '../code/syntax.js'
 import { type AnyStateNode, stateNodes, transitionsOf } from '../semantics/index.js'
 
 /** Types of the events that a machine raises, as far as the source text of its actions shows them. */
-export const raisedBy = (machine: AnyStateMachine): Set<string> => typesIn(machine, 'xstate.raise', 'raise')
+export const raisedBy = (machine: AnyStateMachine): Set<string> => typesIn(machine, 'xstate.raise', ['raise'])
 
 /** Types of the events that a machine sends to its parent or another actor, as far as its source shows. */
 export const sentBy = (machine: AnyStateMachine): Set<string> =>
-  typesIn(machine, 'xstate.sendTo', '(?:sendParent|sendTo)')
+  typesIn(machine, 'xstate.sendTo', ['sendParent', 'sendTo'])
 
 /**
  * @param creator `type` of the built-in actions to look for, such as `xstate.raise`
- * @param call regular expression for their method name inside `enqueueActions`
+ * @param calls their names inside `enqueueActions`
  */
-function typesIn({ root, implementations }: AnyStateMachine, creator: string, call: string): Set<string> {
+function typesIn({ root, implementations }: AnyStateMachine, creator: string, calls: readonly string[]): Set<string> {
   const nodes = stateNodes(root)
   const written = nodes.flatMap((node: AnyStateNode) => [
     ...node.entry,
@@ -21,7 +23,7 @@ function typesIn({ root, implementations }: AnyStateMachine, creator: string, ca
     ...transitionsOf(node).flatMap(({ actions }) => actions),
   ])
   const named = Object.values(implementations.actions ?? {})
-  return new Set([...written, ...named].flatMap((action) => typesOf(action, creator, call)))
+  return new Set([...written, ...named].flatMap((action) => typesOf(action, creator, calls)))
 }
 
 /** Fields that XState's creators set on their actions. */
@@ -32,19 +34,16 @@ interface Created {
   readonly collect?: unknown
 }
 
-function typesOf(action: unknown, creator: string, call: string): string[] {
+function typesOf(action: unknown, creator: string, calls: readonly string[]): string[] {
   if (typeof action !== 'function') return []
   const { type, event, collect } = action as Created
-  if (type !== creator) {
-    if (collect === undefined) return []
-    return matches(
-      new RegExp(String.raw`\b${call}\((?:[^{}()]*,)?\s*\{[^}]*?\btype:\s*(['"\x60])(.+?)\1`, 'g'),
-      collect,
-    )
-  }
-  if (typeof event === 'function') return matches(/\btype:\s*(['"`])(.+?)\1/g, event)
-  return [(event as { type: string }).type]
+  if (type === creator) return isFunction(event) ? nodesIn(event).flatMap(typeIn) : [(event as { type: string }).type]
+  return (isFunction(collect) ? nodesIn(collect) : [])
+    .flatMap((node) => (node.type === 'CallExpression' && calls.includes(nameOf(node.callee)) ? node.arguments : []))
+    .flatMap(childrenOf)
+    .flatMap(typeIn)
 }
 
-const matches = (pattern: RegExp, text: unknown): string[] =>
-  [...String(text).matchAll(pattern)].map((match) => match[2]!)
+/** The string in `type: 'vote'`. */
+const typeIn = (node: AnyNode): string | never[] =>
+  node.type === 'Property' && nameOf(node) === 'type' ? (stringOf(node.value) ?? []) : []

@@ -53,9 +53,6 @@ export { type Displacement, MovableNumbers } from './displacement/movableNumbers
 export { MovedParts, type VectorPair } from './displacement/movedParts.js'
 export type { Relative } from './displacement/relative.js'
 export { asSimulated } from './effects/effectRules.js'
-export { creators, mutators } from './effects/reading/builtins.js'
-export { cellModules, cellScripts } from './effects/reading/cells.js'
-export { childrenOf, declaredIn, namesOf, syntaxOf, textOf, variablesIn } from './effects/reading/syntax.js'
 export { isSkipped } from './effects/skipped.js'
 export { skippedWarnings } from './effects/skippedWarnings.js'
 export { inputsOf } from './environment/inputs.js'
@@ -162,6 +159,5 @@ export {
   watchNatives,
 } from './values/orders.js'
 export { BlockedEffect, guarded, ImpureError, pure, replaceIds, unguarded } from './values/purity.js'
-export { type AnyFunction, exportOf, isModule, type Scopes, sourceOf, withScopes } from './values/scopes.js'
 export { CanonicalValues, NotPlainError } from './values/values.js'
 export { type InnerNodeView, Views } from './view.js'

@@ -1,5 +1,5 @@
 /** Fingerprints the inputs of a simulation, which must be identical in all threads. */
-import { digestOf } from '../search/index.js'
+import { digestOf } from '../code/digest.js'
 
 /**
  * Digest of the arguments of a simulation or a hunt, down to the values that their functions use. An equal first run is

@@ -1,6 +1,6 @@
 /** `simulate` and `sweep`: run a protocol in virtual time, judge its properties and measure it. */
 
-export { cellModules, cellScripts } from '../semantics/index.js'
+export { cellModules, cellScripts } from '../code/scripts.js'
 export { distantRunner, serveRunner, threadPoolOf } from './campaign/distantRunner.js'
 export type { OtherMachines, ThreadPool } from './campaign/runner.js'
 export type { Result } from './campaign/work.js'

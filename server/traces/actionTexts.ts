@@ -2,20 +2,12 @@
  * Labels of a machine's actions in its statechart: `assign`, `send post`, `restartTimer`. They match the labels that
  * the editor derives from the source (`machineOutline`). No function is called: its source and closure are inspected.
  */
-import type { AnyNode, CallExpression } from 'acorn'
 import { originOf } from '../../protocols/model/actions/action.js'
-import {
-  type AnyFunction,
-  childrenOf,
-  creators,
-  exportOf,
-  isModule,
-  namesOf,
-  sourceOf,
-  syntaxOf,
-  textOf,
-  withScopes,
-} from '../semantics/index.js'
+import { creators } from '../code/effects/builtins.js'
+import { type AnyFunction, isFunction, referencesOf, syntaxOf } from '../code/functions.js'
+import { closureOf, scopeWith } from '../code/inspector.js'
+import { exportOf, isModule } from '../code/objects.js'
+import { type AnyNode, type CallExpression, childrenOf, textOf } from '../code/syntax.js'
 
 /** An expression in a function. */
 class Code {
@@ -153,8 +145,8 @@ function returnsIn(node: AnyNode): AnyNode[] {
 function functionOf(given: unknown, depth: number): Code | undefined {
   if (depth > maxCallDepth) return undefined
   if (given instanceof Code) return given.node.type.includes('Function') ? given : functionOf(valueAt(given), depth)
-  const node = typeof given === 'function' ? syntaxOf(sourceOf(given as AnyFunction)) : undefined
-  return node && new Code(node as AnyNode, given as AnyFunction)
+  const node = isFunction(given) ? syntaxOf(given) : undefined
+  return node && new Code(node, given as AnyFunction)
 }
 
 function alternativesOf(code: Code): Code[] {
@@ -171,15 +163,8 @@ function valueAt(code: Code): unknown {
   if (node.type === 'MemberExpression' && !node.computed) {
     return dataOf(valueAt(code.at(node.object)!), textOf(node.property))
   }
-  if (node.type !== 'Identifier' || declaresName(syntaxOf(sourceOf(within)) as AnyNode, node.name)) return undefined
-  const { variables } = withScopes((scopes) => scopes.of(within))
-  return variables.find((scope) => Object.hasOwn(scope, node.name))?.[node.name]
-}
-
-/** Does a parameter or a variable anywhere in a function have this name? If so, it may shadow an outer variable. */
-function declaresName(node: AnyNode, name: string): boolean {
-  const patterns = 'params' in node ? node.params : node.type === 'VariableDeclarator' ? [node.id] : []
-  return patterns.flatMap(namesOf).includes(name) || childrenOf(node).some((child) => declaresName(child, name))
+  const name = referencesOf(within).find((each) => each.node === node)?.name
+  return name && scopeWith(name, closureOf(within).scopes)?.[name]
 }
 
 /** Reads a property without running getters, except those that implement a module's exports. */

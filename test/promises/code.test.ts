@@ -4,9 +4,9 @@ import path from 'node:path'
 import { test } from 'node:test'
 import { compileFunction } from 'node:vm'
 import * as xstate from 'xstate'
-import { protocol, send } from '../../protocols/model/index.js'
+import { type Protocol, protocol, send } from '../../protocols/model/index.js'
+import { portableDigestOf } from '../../server/code/digest.js'
 import { Mutator } from '../../server/doubt/mutants/mutator.js'
-import { portableDigestOf } from '../../server/search/checkpoint/closures.js'
 
 /** The code is given as text, so that no compiler formats it. */
 const evaluate = (code: string) =>
@@ -54,7 +54,8 @@ for (const [name, [digest, code]] of Object.entries(digests)) {
 }
 
 test('the names of mutants stay, and their order', () => {
-  const { mutants } = new Mutator(protocol({ name: 'Counter', nodes: { p: { machine: evaluate(counter) } } }))
+  const model = protocol({ name: 'Counter', nodes: { p: { machine: evaluate(counter) } } })
+  const { mutants } = new Mutator(model as unknown as Protocol)
   assert.deepEqual(
     mutants.map(({ name }) => name),
     [

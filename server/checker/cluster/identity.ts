@@ -1,6 +1,7 @@
 /** What must be the same on all machines of a check, and in a check that goes on from its checkpoint. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { type CheckOptions, decidingParts, digestOf, optionsFor, portableDigestOf } from '../../search/index.js'
+import { digestOf, portableDigestOf } from '../../code/digest.js'
+import { type CheckOptions, decidingParts, optionsFor } from '../../search/index.js'
 import { ForgottenOrders } from '../../semantics/index.js'
 import type { Orders } from './tasks.js'
 

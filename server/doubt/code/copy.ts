@@ -1,10 +1,9 @@
 /** Copies code with changes. The original stays as it is, so a property that shares a helper with a machine keeps its meaning. */
 import { compileFunction } from 'node:vm'
-import type { AnyNode } from 'acorn'
 import type { AnyStateMachine } from 'xstate'
-import { childrenOf, exportOf } from '../../semantics/index.js'
-import { type Code, type CodeGraph, isMachine } from './graph.js'
-import { descendantsOf } from './syntax.js'
+import { exportOf, isMachine } from '../../code/objects.js'
+import { type AnyNode, childrenOf, descendantsOf } from '../../code/syntax.js'
+import type { Code, CodeGraph } from './graph.js'
 
 /** New source text for a node. @param print gives the text of a node inside it */
 export type Rewrite = (print: (node: AnyNode) => string) => string

@@ -3,23 +3,13 @@
  * so cells, imported files and Node programs are all alike.
  */
 import { types } from 'node:util'
-import type { AnyNode, Function as FunctionNode } from 'acorn'
-import type { AnyStateMachine } from 'xstate'
-import {
-  type AnyFunction,
-  childrenOf,
-  declaredIn,
-  exportOf,
-  isModule,
-  type Scopes,
-  sourceOf,
-  syntaxOf,
-  variablesIn,
-  withScopes,
-} from '../../semantics/index.js'
-import { changedBy } from './changed.js'
-import { isAuthors, type ScriptPosition } from './places.js'
-import { descendantsOf } from './syntax.js'
+import { type AnyFunction, isFunction, nodesIn, referencesOf, sourceOf, syntaxOf } from '../../code/functions.js'
+import { closureOf, scopeWith, urlOf } from '../../code/inspector.js'
+import { exportOf, isActorLogic, isMachine, isModule } from '../../code/objects.js'
+import type { ScriptPosition } from '../../code/scripts.js'
+import { type AnyNode, descendantsOf, type FunctionNode, memberOf, targetsOf } from '../../code/syntax.js'
+import { type Follow, walk } from '../../code/walk.js'
+import { isAuthors } from './places.js'
 
 /** A function that can be compiled again. */
 export interface Code {
@@ -40,8 +30,7 @@ export interface Part {
   members?: Set<string>
 }
 
-export const isMachine = (value: unknown): value is AnyStateMachine =>
-  typeof value === 'object' && value !== null && 'root' in value && 'implementations' in value && 'config' in value
+type AddChild = (key: string, child: unknown, parent?: Part) => Part | undefined
 
 const prototypes = new Set<unknown>([null, ...[Object, Array, Map, Set, WeakMap].map(({ prototype }) => prototype)])
 
@@ -52,9 +41,7 @@ export class CodeGraph {
 
   constructor(root: object) {
     this.#add(root, [])
-    withScopes((scopes) => {
-      for (const [value, part] of this.parts) if (!part.members) this.#read(value, part, scopes)
-    })
+    walk(this.parts.keys(), (value, follow) => this.#read(value, follow))
     for (const value of changedBy(this.parts)) this.copied.add(value)
     for (let known = 0; known < this.copied.size; ) {
       known = this.copied.size
@@ -65,9 +52,10 @@ export class CodeGraph {
 
   /** The author's functions that a value leads to, nearest first. */
   codeIn(value: unknown): Code[] {
-    const reached = new Set([value as object])
-    for (const each of reached) for (const child of this.parts.get(each)?.children ?? []) reached.add(child)
-    return [...reached].flatMap((each) => this.parts.get(each)?.code ?? []).filter(({ position }) => position)
+    const reached = walk([value], (each, follow) => {
+      for (const child of this.parts.get(each)?.children ?? []) follow(child)
+    })
+    return reached.flatMap((each) => this.parts.get(each)?.code ?? []).filter(({ position }) => position)
   }
 
   #add(value: unknown, path: readonly string[], parent?: Part): Part | undefined {
@@ -80,49 +68,53 @@ export class CodeGraph {
     return part
   }
 
-  #read(value: object, part: Part, scopes: Scopes): void {
-    const add = (key: unknown, child: unknown) => this.#add(child, [...part.path, String(key)], part)
+  #read(value: object, follow: Follow): void {
+    const part = this.parts.get(value)!
+    if (part.members || isActorLogic(value)) return
+    const add: AddChild = (key, child, parent = part) => {
+      const added = this.#add(child, [...part.path, key], parent)
+      if (added) follow(child)
+      return added
+    }
     if (isMachine(value)) {
       const { guards, actions, delays, actors } = value.implementations
       this.copied.add(value)
       for (const entry of Object.entries({ guards, actions, delays, actors, config: value.config })) add(...entry)
       return
     }
-    // The bodies of promises and callbacks never run in a check.
-    if ('getInitialSnapshot' in value) return
-    if (typeof value === 'function' && !this.#readFunction(value as AnyFunction, part, scopes)) return
+    if (isFunction(value) && !this.#readFunction(value, part, add)) return
     if (value instanceof Map || value instanceof WeakMap) this.copied.add(value)
     if (value instanceof Map) for (const [key, item] of value) add(typeof key === 'string' ? key : '', item)
     for (const key of Object.keys(value)) add(key, Object.getOwnPropertyDescriptor(value, key)!.value)
   }
 
   /** @returns false if the function cannot be compiled apart from its surroundings */
-  #readFunction(value: AnyFunction, part: Part, scopes: Scopes): boolean {
+  #readFunction(value: AnyFunction, part: Part, add: AddChild): boolean {
     const source = sourceOf(value)
-    const node = syntaxOf(source) as AnyNode | undefined
+    const node = syntaxOf(value)
     if (!node || !('params' in node)) return false
-    const all = descendantsOf(node)
+    const all = nodesIn(value)
     if (all.some(({ type }) => /^(Super|PrivateIdentifier|MetaProperty)$/.test(type))) return false
     if (node.type === 'ArrowFunctionExpression' && all.some(({ type }) => type === 'ThisExpression')) return false
-    const { variables: around, script, line, column } = scopes.of(value)
-    const position = { script: script!, url: scopes.urlOf(script!), line, column }
+    const { scopes, script, line, column } = closureOf(value)
+    const position = { script: script!, url: urlOf(script!), line, column }
     const isOwn = isAuthors(position)
     const variables = new Map<string, unknown>()
-    for (const name of freeNames(node)) {
-      const scope = around.find((each) => Object.hasOwn(each, name))
+    const references = referencesOf(value).filter(({ name }) => name !== node.id?.name && name !== 'arguments')
+    for (const name of new Set(references.map(({ name }) => name))) {
+      const scope = scopeWith(name, scopes)
       if (!scope) continue
       const found = scope[name]
       variables.set(name, found)
       // A library holds the author's functions in its closures, never at its top level.
-      if (!isOwn && (scope === around.at(-1) || 'scopeOfThisProgram' in scope)) continue
-      const child = this.#add(found, [...part.path, `$${name}`], part)
+      if (!isOwn && (scope === scopes.at(-1) || 'scopeOfThisProgram' in scope)) continue
+      const child = add(`$${name}`, found)
       if (!child || !isOwn) continue
       if (typeof found === 'function' || !isModule(name, found)) continue
       child.members ??= new Set()
-      for (const member of all.flatMap((each) => memberOf(each, name) ?? [])) {
-        const exported = exportOf(found, member)
+      for (const { member } of references.filter((each) => each.name === name && each.member)) {
         child.members.add(member)
-        this.#add(exported, [...part.path, `$${member}`], child)
+        add(`$${member}`, exportOf(found, member), child)
       }
     }
     const text = node.start === 1 ? `(${source})` : `({${source}})`
@@ -132,18 +124,61 @@ export class CodeGraph {
   }
 }
 
-/** The `member` of `object.member`. */
-function memberOf(node: AnyNode, object: string): string | undefined {
-  if (node.type !== 'MemberExpression' || node.computed || node.property.type !== 'Identifier') return undefined
-  return node.object.type === 'Identifier' && node.object.name === object ? node.property.name : undefined
-}
-
-function freeNames(node: AnyNode): string[] {
-  if (node.type === 'Identifier') return [node.name]
-  if (node.type === 'MemberExpression' && !node.computed) return freeNames(node.object)
-  if (node.type === 'Property' && !node.computed) return freeNames(node.value)
-  const declared = 'params' in node ? [...variablesIn(node), node.id?.name] : declaredIn(node).map(([name]) => name)
-  return [...new Set(childrenOf(node).flatMap(freeNames))].filter(
-    (name) => !declared.includes(name) && name !== 'arguments',
-  )
+/**
+ * Finds the data that the author's functions change, such as caches. Constants are left alone, because their identity
+ * may matter. It follows a value through members, local variables, arguments and `this`.
+ */
+function changedBy(parts: ReadonlyMap<unknown, Part>): Set<object> {
+  const changed = new Set<object>()
+  /** The values that each name in a function may have. */
+  const scopes = new Map<Code, Map<string, Set<unknown>>>()
+  for (const { code } of parts.values())
+    if (code?.position) scopes.set(code, new Map([...code.variables].map(([name, value]) => [name, new Set([value])])))
+  const inside = (value: unknown, key = ''): unknown[] => {
+    const part = parts.get(value)
+    if (!part || !key) return [...(part?.children ?? [])]
+    return [part.members ? exportOf(value as never, key) : Object.getOwnPropertyDescriptor(value, key)?.value]
+  }
+  const valuesOf = (node: AnyNode, code: Code): unknown[] => {
+    if (node.type === 'MemberExpression')
+      return valuesOf(node.object, code).flatMap((each) => inside(each, memberOf(node)))
+    if (node.type === 'SequenceExpression') return valuesOf(node.expressions.at(-1)!, code)
+    if (node.type === 'LogicalExpression' || node.type === 'AssignmentExpression')
+      return [node.left, node.right].flatMap((side) => valuesOf(side, code))
+    if (node.type === 'CallExpression' && memberOf(node.callee) === 'get')
+      return ownersOf(node.callee, code).flatMap((each) => inside(each))
+    return [...(scopes.get(code)!.get(node.type === 'ThisExpression' ? 'this' : Object(node).name) ?? [])]
+  }
+  const ownersOf = (node: AnyNode, code: Code) => (node.type === 'MemberExpression' ? valuesOf(node.object, code) : [])
+  const open = new Set(scopes.keys())
+  const bind = (code: Code, target: AnyNode | 'this' | undefined, values: readonly unknown[]): void => {
+    if (target !== 'this' && target?.type === 'ObjectPattern')
+      for (const each of target.properties)
+        if (each.type === 'Property')
+          bind(
+            code,
+            each.value,
+            values.flatMap((value) => inside(value, Object(each.key).name)),
+          )
+    const [scope, name] = [scopes.get(code), target === 'this' ? target : Object(target).name]
+    const added = values.filter((value) => parts.has(value) && !scope?.get(name)?.has(value))
+    if (!scope || !name || added.length === 0) return
+    scope.set(name, new Set([...(scope.get(name) ?? []), ...added]))
+    open.add(code)
+  }
+  for (const code of open) {
+    open.delete(code)
+    for (const node of descendantsOf(code.node)) {
+      for (const owner of targetsOf(node).flatMap((target) => ownersOf(target, code)))
+        if (parts.has(owner)) changed.add(owner as object)
+      if (node.type === 'VariableDeclarator' && node.init) bind(code, node.id, valuesOf(node.init, code))
+      if (node.type !== 'CallExpression') continue
+      for (const callee of valuesOf(node.callee, code).flatMap((each) => parts.get(each)?.code ?? [])) {
+        bind(callee, 'this', ownersOf(node.callee, code))
+        for (const [i, argument] of node.arguments.entries())
+          bind(callee, callee.node.params[i], valuesOf(argument, code))
+      }
+    }
+  }
+  return changed
 }

@@ -1,7 +1,8 @@
 /** Finds where a part of a configuration is written. Names and objects, unlike functions, do not know their positions. */
-import { type AnyNode, parse } from 'acorn'
-import { childrenOf, withScopes } from '../../semantics/index.js'
-import { after, type Place, placeAt, type ScriptPosition } from './places.js'
+import { sourceOfScript } from '../../code/inspector.js'
+import { after, parseScript, type ScriptPosition } from '../../code/scripts.js'
+import { type AnyNode, childrenOf } from '../../code/syntax.js'
+import { type Place, placeAt } from './places.js'
 
 /** A value in an object or array literal. `path` has the keys, indices and variable names around it. */
 interface Written {
@@ -36,7 +37,7 @@ export class Literals {
   #in({ script, url }: ScriptPosition): readonly Written[] {
     const known = this.#byScript.get(script)
     if (known) return known
-    const source = withScopes((scopes) => scopes.sourceOfScript(script))
+    const source = sourceOfScript(script) ?? ''
     const found: Written[] = []
     const add = (node: AnyNode, path: readonly string[]) => {
       const position = () => after({ script, url, line: 0, column: 0 }, source.slice(0, node.start))
@@ -51,12 +52,8 @@ export class Literals {
         for (const [i, item] of childrenOf(node).entries()) add(item, [...path, String(i)])
       else for (const child of childrenOf(node)) visit(child, path)
     }
-    try {
-      visit(parse(source, { ecmaVersion: 'latest', sourceType: 'module', allowReturnOutsideFunction: true }), [])
-    } catch (error) {
-      // A script in sloppy mode may not parse as a module. Its sites are placed at their functions.
-      if (!(error instanceof SyntaxError)) throw error
-    }
+    const root = parseScript(source)
+    if (root) visit(root, [])
     this.#byScript.set(script, found)
     return found
   }

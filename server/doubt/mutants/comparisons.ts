@@ -1,10 +1,9 @@
 /** Mutants of the comparisons inside functions. */
-import type { AnyNode, BinaryExpression } from 'acorn'
-import { childrenOf } from '../../semantics/index.js'
+import { after } from '../../code/scripts.js'
+import { type AnyNode, type BinaryExpression, childrenOf, descendantsOf } from '../../code/syntax.js'
 import { writtenText } from '../code/copy.js'
 import type { Code } from '../code/graph.js'
-import { after, placeAt } from '../code/places.js'
-import { descendantsOf } from '../code/syntax.js'
+import { placeAt } from '../code/places.js'
 import type { ComparisonMutant } from './mutant.js'
 
 export const operators: Readonly<Record<string, (a: number, b: number) => boolean>> = {

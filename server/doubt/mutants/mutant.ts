@@ -1,5 +1,5 @@
-import type { BinaryExpression } from 'acorn'
 import type { AnyStateMachine } from 'xstate'
+import type { BinaryExpression } from '../../code/syntax.js'
 import type { MutantReport } from '../../wire/doubt/doubt.js'
 import type { Place } from '../code/places.js'
 

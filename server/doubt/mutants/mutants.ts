@@ -1,7 +1,8 @@
 /** Lists the mutants of a protocol, in the same order in every thread. */
 import type { Protocol } from '../../../protocols/model/index.js'
+import { isMachine } from '../../code/objects.js'
 import { placeOf } from '../../traces/index.js'
-import { type Code, type CodeGraph, isMachine } from '../code/graph.js'
+import type { Code, CodeGraph } from '../code/graph.js'
 import { Literals } from '../code/literals.js'
 import { placeAt } from '../code/places.js'
 import { comparisonsIn } from './comparisons.js'

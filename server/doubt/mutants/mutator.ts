@@ -1,8 +1,8 @@
 /** Builds the protocols that have a mutant in them, and the one that probes for all mutants at once. */
-import type { AnyNode } from 'acorn'
 import { type AnyStateMachine, and, assign, or } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { withActions } from '../../../protocols/model/roles/actionNames.js'
+import type { AnyNode } from '../../code/syntax.js'
 import { type Changes, copyOf, opaque, type Rewrite } from '../code/copy.js'
 import { CodeGraph } from '../code/graph.js'
 import { operators } from './comparisons.js'

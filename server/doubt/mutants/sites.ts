@@ -2,7 +2,8 @@
 import type { AnyStateMachine } from 'xstate'
 import { originOf } from '../../../protocols/model/actions/action.js'
 import { isSync } from '../../../protocols/model/index.js'
-import { type AnyFunction, guardText, sourceOf, syntaxOf } from '../../semantics/index.js'
+import { type AnyFunction, sourceOf, syntaxOf } from '../../code/functions.js'
+import { guardText } from '../../semantics/index.js'
 import { actorTrigger, siteText } from '../../wire/text/transitions.js'
 import type { TransitionId } from '../../wire/trace/trace.js'
 import type { SiteMutant } from './mutant.js'
@@ -90,7 +91,7 @@ export function sitesOf({ config, implementations }: AnyStateMachine, hasMeaning
 function isInert(action: AnyFunction): boolean {
   if (isSync(action)) return false
   if ('resolve' in action) return /^(log|invoke|respond|measure)$/.test(creatorOf(action))
-  const body = syntaxOf(sourceOf(action))?.body
+  const body = syntaxOf(action)?.body
   return body?.type === 'BlockStatement' && body.body.length === 0
 }
 
@@ -103,6 +104,7 @@ function actionText(action: AnyFunction): string {
   if (!('resolve' in action)) return /^(|actions|entry|exit)$/.test(action.name) ? 'its action' : action.name
   const { assignment = {}, event } = Object(action)
   const message = originOf(action)?.message ?? event
+  // The syntax would show more types, but users keep the names of mutants in `expect`.
   const type = typeof message === 'function' ? /\btype: ['"](.*?)['"]/.exec(sourceOf(message))?.[1] : message?.type
   return `${creatorOf(action)} ${type ?? Object.keys(assignment).join(', ')}`.trim()
 }

@@ -1,5 +1,6 @@
-import type { AnyNode } from 'acorn'
-import { childrenOf, syntaxOf, watchMessages } from '../../semantics/index.js'
+import { syntaxOf } from '../../code/functions.js'
+import { type AnyNode, childrenOf } from '../../code/syntax.js'
+import { watchMessages } from '../../semantics/index.js'
 
 /**
  * Returns a test for a state without messages that `within` excludes: does its source show that no messages bring the
@@ -7,7 +8,7 @@ import { childrenOf, syntaxOf, watchMessages } from '../../semantics/index.js'
  * join these only by `&&`, `||` and the `every` or `some` of other arrays.
  */
 export function excludesWithAnyMessages(within: (state: never) => unknown): (state: object) => boolean {
-  const syntax = syntaxOf(Function.prototype.toString.call(within))
+  const syntax = syntaxOf(within)
   if (!syntax || !('params' in syntax) || syntax.params.length !== 1) return () => false
   const [parameter] = syntax.params
   if (parameter.type === 'Identifier') {

@@ -2,10 +2,10 @@
  * File with the state of a search, so that the search can continue after an interruption, a limit, or the end of the
  * process. Each write creates a new file and then renames it, so that the file is complete whenever the process dies.
  */
-
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { portableDigestOf } from '../../code/digest.js'
 import { haveMadeIds, OrderMatters, type OrderRead, pure } from '../../semantics/index.js'
 import type { CoreSearch } from '../assemble.js'
 import { OtherSteps } from '../core/journal.js'
@@ -17,7 +17,6 @@ import { SavesTooLittle } from '../reductions/refusal.js'
 import { DatesMatter } from '../relative/invariance.js'
 import type { Search } from '../search.js'
 import { markTemporary } from '../storage/temporaryFiles.js'
-import { portableDigestOf } from './closures.js'
 import { CoreImage } from './coreImage.js'
 import { decidingParts } from './decidingParts.js'
 import { ExpansionLog } from './expansionLog.js'

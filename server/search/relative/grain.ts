@@ -7,6 +7,7 @@
  *   with a constant.
  */
 import type { Action } from '../../../protocols/model/index.js'
+import { numbersIn } from '../../code/digest.js'
 import {
   actionOf,
   beyondContext,
@@ -26,7 +27,6 @@ import {
   Views,
 } from '../../semantics/index.js'
 import { isTime } from '../../wire/text/times.js'
-import { numbersIn } from '../checkpoint/closures.js'
 import type { Search } from '../search.js'
 import { Occasions } from './occasions.js'
 import { statesOnGrain } from './statesOnGrain.js'

@@ -5,9 +5,9 @@
  * added.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
+import { numbersIn } from '../../code/digest.js'
 import { blocksOf, type Displacement, type Model } from '../../semantics/index.js'
 import { clockStart } from '../../wire/text/times.js'
-import { numbersIn } from '../checkpoint/closures.js'
 import { Random } from '../random.js'
 
 const hour = 3_600_000

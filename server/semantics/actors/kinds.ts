@@ -3,6 +3,7 @@
  * runs.
  */
 import type { AnyActorLogic, AnyStateMachine } from 'xstate'
+import { isMachine } from '../../code/objects.js'
 import { stateNodes } from '../coverage.js'
 import type { ActorKind } from './tree.js'
 
@@ -23,8 +24,6 @@ export function missingActors({ root, implementations }: AnyStateMachine): Recor
   const isAwaited = (name: unknown) => missing.some(({ src, onDone }) => src === name && onDone !== undefined)
   return Object.fromEntries(missing.map(({ src }) => [src, placeholder(isAwaited(src) ? 'promise' : 'callback')]))
 }
-
-export const isMachine = (logic: object): logic is AnyStateMachine => 'root' in logic && 'implementations' in logic
 
 export function kindOf(logic: AnyActorLogic): ActorKind {
   if (!kinds.has(logic)) kinds.set(logic, probe(logic))

@@ -1,12 +1,12 @@
 /** The logics of a role's actors: their kinds, their names, and what the protocol declares about them. */
-
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine } from 'xstate'
 import type { ActorOptions } from '../../../protocols/model/index.js'
+import { isMachine } from '../../code/objects.js'
 import { stateNodes } from '../coverage.js'
 import { checkAfter } from '../machine/delays.js'
 import { given } from '../values/instances/opaque.js'
 import { ImpureError } from '../values/purity.js'
-import { isMachine, kindOf } from './kinds.js'
+import { kindOf } from './kinds.js'
 import { type ActorKind, namesOfMachines } from './tree.js'
 
 /** An actor logic at one position in the actor tree. */

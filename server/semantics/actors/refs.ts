@@ -1,7 +1,8 @@
 /** Finds and replaces actor refs inside values. */
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { isPlainObject } from '../../code/objects.js'
 import { isOpaque } from '../../wire/text/instances.js'
-import { isPlainObject, partsOf, withParts } from '../values/identity/parts.js'
+import { partsOf, withParts } from '../values/identity/parts.js'
 import { fieldsOf } from '../values/instances/classes.js'
 import { isActor } from '../values/instances/opaque.js'
 import { isStoredRef } from './tree.js'

@@ -2,8 +2,8 @@
  * Finds and shifts the numbers in a value of which only differences matter: clock times, or `growing` numbers such as
  * terms.
  */
+import { isPlainObject } from '../../code/objects.js'
 import { type Fields, isOpaque } from '../../wire/text/instances.js'
-import { isPlainObject } from '../values/identity/parts.js'
 import { fieldsOf, withFields } from '../values/instances/classes.js'
 import { entriesIn, itemsIn, keysIn } from '../values/orders.js'
 

@@ -1,9 +1,9 @@
 /** Native addons reach the world without Node's functions, so each call into one is intercepted. */
 import { createRequire } from 'node:module'
 import { types } from 'node:util'
-import { type AnyFunction, sourceOf } from '../values/scopes.js'
-import { builtinName, knownGlobals } from './reading/builtins.js'
-import { isObject, propertyOf } from './reading/objects.js'
+import { builtinName, knownGlobals } from '../../code/effects/builtins.js'
+import { type AnyFunction, isFunction, isNative } from '../../code/functions.js'
+import { isObject, propertyOf } from '../../code/objects.js'
 
 /**
  * Calls `check` before each later call into an addon. Of an addon that is already loaded, this misses the functions
@@ -51,13 +51,13 @@ class Addon {
 
   /** Intercepts a function, a class or a namespace. @returns the value to use in its place */
   exported(value: unknown): unknown {
-    if (!isNative(value) && !isNamespace(value)) return value
+    if (!isOfAddon(value) && !isNamespace(value)) return value
     const known = this.#intercepted.get(value)
     if (known) return known
     const members = Object.getOwnPropertyDescriptors(value)
     // Read-only members cannot be replaced, so their owner is copied.
     const isLocked = Object.values(members).some(({ writable, configurable }) => !writable && !configurable)
-    const result = isNative(value) ? this.#function(value) : isLocked ? {} : value
+    const result = isOfAddon(value) ? this.#function(value) : isLocked ? {} : value
     this.#intercepted.set(value, result).set(result, result)
     for (const [key, member] of Object.entries(members)) {
       if (key === 'prototype') this.#interceptMethods(member.value)
@@ -92,7 +92,7 @@ class Addon {
       // Shadow the methods that cannot be replaced.
       for (const key of this.#interceptMethods(at)) {
         const method = propertyOf(value, key)?.value
-        if (isNative(method)) Reflect.defineProperty(value, key, { value: this.exported(method), configurable: true })
+        if (isOfAddon(method)) Reflect.defineProperty(value, key, { value: this.exported(method), configurable: true })
       }
     }
     return value
@@ -106,16 +106,16 @@ class Addon {
     const locked: string[] = []
     this.#lockedMethods.set(owner, locked)
     for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
-      if (isNative(value) && !Reflect.defineProperty(owner, key, { value: this.exported(value) })) locked.push(key)
+      if (isOfAddon(value) && !Reflect.defineProperty(owner, key, { value: this.exported(value) })) locked.push(key)
     }
     return locked
   }
 }
 
-const isNative = (value: unknown): value is AnyFunction =>
-  typeof value === 'function' &&
+const isOfAddon = (value: unknown): value is AnyFunction =>
+  isFunction(value) &&
   !types.isProxy(value) &&
-  sourceOf(value as AnyFunction).endsWith('{ [native code] }') &&
+  isNative(value) &&
   !String(value.name).startsWith('bound ') &&
   builtinName(value) === undefined
 

@@ -1,12 +1,14 @@
 /** Decides what a plain action would do, given the actual values of its arguments. */
+import { isBuiltinMethod } from '../../code/effects/builtins.js'
+import { type Reading, readMethod } from '../../code/effects/reader.js'
+import { anyKey, type Key, type Path, pathText, type Use } from '../../code/effects/things.js'
+import type { AnyFunction } from '../../code/functions.js'
+import { hasBuiltinMethods, isActorOf, isData, isObject, itemsOf, propertyOf } from '../../code/objects.js'
+import { mutators } from '../../code/syntax.js'
 import { instanceOf, isOpaque } from '../../wire/text/instances.js'
 import { fieldsOf } from '../values/instances/classes.js'
 import { mayChangeState } from '../values/instances/hiddenState.js'
-import type { AnyFunction } from '../values/scopes.js'
-import { isBuiltinMethod, mutators } from './reading/builtins.js'
-import { hasBuiltinMethods, isActorOf, isData, isObject, itemsOf, propertyOf } from './reading/objects.js'
-import { type Reading, readMethod } from './reading/reader.js'
-import { anyKey, type Key, type Path, pathText, type Use } from './reading/things.js'
+import { unguarded } from '../values/purity.js'
 
 export interface Info {
   readonly context: object
@@ -110,7 +112,7 @@ class Uses {
 
   #read(method: AnyFunction, owner: Path): Reading {
     const byOwner = methods.get(method) ?? new Map<string, Reading>()
-    const reading = byOwner.get(pathText(owner)) ?? readMethod(method, owner, this.system)
+    const reading = byOwner.get(pathText(owner)) ?? unguarded(() => readMethod(method, owner, this.system))
     methods.set(method, byOwner.set(pathText(owner), reading))
     this.add(reading)
     return reading

@@ -6,14 +6,12 @@
 import { type AnyStateMachine, enqueueActions } from 'xstate'
 import { isSync, type Machines, type Protocol, type Role } from '../../../protocols/model/index.js'
 import { anonymous, type WrittenAction, withActions } from '../../../protocols/model/roles/actionNames.js'
-import { isMachine } from '../actors/kinds.js'
+import { type Reading, readAction } from '../../code/effects/reader.js'
+import type { AnyFunction } from '../../code/functions.js'
+import { isMachine } from '../../code/objects.js'
 import { ImpureError, unguarded } from '../values/purity.js'
-import type { AnyFunction } from '../values/scopes.js'
 import { conductOf, type Info } from './conduct.js'
 import { DryRuns } from './dryRun/dryRun.js'
-import { isObject } from './reading/objects.js'
-import type { Reading } from './reading/reader.js'
-import { Readings } from './readings.js'
 import { consultedBy, decidersOf, type Read, readBy } from './sharedState.js'
 import { type Skipped, skipped } from './skipped.js'
 
@@ -199,10 +197,7 @@ export class EffectRules {
     const { nodes, properties } = (this.protocol as Simulated).simulationOf as Protocol<Machines>
     const matters = (each: AnyFunction) => 'resolve' in each || affectsStep(this.#ownReadings!.of(each, info))
     const parts = Object.values<object>(properties).flatMap(Object.values)
-    const machines = [
-      ...Object.values(nodes).map(({ machine }) => machine),
-      ...parts.filter((part) => isObject(part) && isMachine(part)),
-    ]
+    const machines = [...Object.values(nodes).map(({ machine }) => machine), ...parts.filter(isMachine)]
     const deciders = () => [
       ...machines.flatMap((machine) => [...decidersOf(machine, matters)]),
       ...parts.filter((part) => typeof part === 'function'),
@@ -251,6 +246,27 @@ export class EffectRules {
     return new ImpureError(
       `The action "${name}" ${touches}, so it is not run. But it may also ${might}, and skipping that could hide a violation. ${advice}`,
     )
+  }
+}
+
+/** Caches the analyses of actions, which are slow. */
+class Readings {
+  /** Analyses of enqueued functions, by source text: each step creates new closures. */
+  readonly #general = new Map<string, Reading>()
+
+  /** @param allowsOwn see {@link readAction} */
+  constructor(
+    readonly allowsOwn: boolean,
+    readonly known = new WeakMap<AnyFunction, Reading>(),
+  ) {}
+
+  of(action: AnyFunction, { system }: Info, isEnqueued = false): Reading {
+    const known = (isEnqueued && this.#general.get(action.toString())) || this.known.get(action)
+    if (known) return known
+    const reading = unguarded(() => readAction(action, system, this.allowsOwn))
+    this.known.set(action, reading)
+    if (isEnqueued && reading.isGeneral) this.#general.set(action.toString(), reading)
+    return reading
   }
 }
 

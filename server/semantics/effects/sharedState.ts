@@ -1,16 +1,24 @@
 /** Finds mutable state outside a machine that one of its functions writes and another reads. */
 import { types } from 'node:util'
-import type { AnyNode } from 'acorn'
 import type { AnyStateMachine } from 'xstate'
-import { isMachine } from '../actors/kinds.js'
+import { type AnyFunction, isFunction, mayContain, nodesIn, sourceOf, syntaxOf, wordsIn } from '../../code/functions.js'
+import { closureOf, type NamedValue, privateFieldsOf, urlOf } from '../../code/inspector.js'
+import {
+  isBuiltIn,
+  isCollection,
+  isData,
+  isMachine,
+  isModule,
+  isObject,
+  itemsOf,
+  propertyOf,
+} from '../../code/objects.js'
+import { type AnyNode, childrenOf, memoize, nameOf, targetsOf } from '../../code/syntax.js'
+import { capturedBy, type Follow, walk } from '../../code/walk.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
-import { type AnyFunction, isModule, type Scopes, sourceOf, withScopes } from '../values/scopes.js'
-import { mutators } from './reading/builtins.js'
-import { isCollection, isData, isObject, itemsOf, propertyOf } from './reading/objects.js'
-import { childrenOf, syntaxOf } from './reading/syntax.js'
 
 /** Limits on the walk, which may lead into a large package. */
-const most = { functions: 400, objects: 1000 }
+const maxWalked = { functions: 400, objects: 1000 }
 
 /** What a set of functions reads, including through their helpers. */
 export interface Read {
@@ -30,7 +38,7 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
   const meet = (value: unknown): void => {
     if (typeof value !== 'function') {
       if (isObject(value) && 'params' in value) meet(value.params)
-    } else if (!('resolve' in value || 'check' in value)) functions.add(value as AnyFunction)
+    } else if (!isBuiltIn(value)) functions.add(value as AnyFunction)
     else {
       const { assignment, collect, event, to, delay, guards = [] } = value as unknown as Record<string, object>
       for (const part of [assignment, collect, event, to, delay, ...Object.values({ ...assignment, ...guards })])
@@ -54,7 +62,7 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
     for (const { guard } of transitions) meet(guard)
     const invoked = states.flatMap(({ config }) => [config.invoke ?? []].flat().map(({ src }) => src))
     for (const logic of [...Object.values(implementations.actors), ...invoked])
-      if (isObject(logic) && isMachine(logic)) machines.add(logic)
+      if (isMachine(logic)) machines.add(logic)
   }
   return functions
 }
@@ -63,81 +71,63 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
  * Finds the outside state that some functions read.
  * @param apart source text to exclude; functions that contain it are skipped
  */
-export const readBy = (functions: Iterable<AnyFunction>, apart?: string): Read =>
-  withScopes((scopes) => new Walk(scopes, apart).from(functions))
+export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrites = false): Read {
+  const state = new Map<string | object, string>()
+  const functions: AnyFunction[] = []
+  /** @param owner of a method: the object on which it was found, and the variable that leads there */
+  const visit = (value: object, follow: Follow<NamedValue>, owner?: NamedValue): void => {
+    if (!isFunction(value) || (apart !== undefined && sourceOf(value).includes(apart))) return
+    functions.push(value)
+    if (ignoresWrites && isOfNode(value)) return
+    const ignored = ignoresWrites ? onlyWrittenIn(value) : []
+    const variables = owner ? [owner] : []
+    const captured = capturedBy(value)
+    for (const [name, part] of captured) {
+      const variable = name.replace(/^(exports|\w+_\d+)\./, '') || value.name
+      if (ignored.includes(variable) && isData(part)) continue
+      if (name) state.set(variable, variable)
+      // The target of a bound function is a method of its `this`.
+      if (isFunction(part)) follow(part, name ? undefined : [variable, captured[1][1]])
+      variables.push([variable, part])
+    }
+    for (const [variable, root] of variables) {
+      const objects = objectsReadIn(root, membersIn(value), (method, owner) => follow(method, [variable, owner]))
+      for (const object of objects) state.set(object, variable)
+    }
+  }
+  walk(roots, visit, maxWalked.functions)
+  const words = new Set(functions.flatMap((each) => wordsIn(each)))
+  if (!functions.some((each) => mayContain(each, isCallInContext))) words.delete('context')
+  return { state, words }
+}
 
 /** Like {@link readBy}, but without the variables that the functions only write to, as in `samples.push(level)`. */
-export const consultedBy = (functions: Iterable<AnyFunction>, apart?: string): Read =>
-  withScopes((scopes) => new Walk(scopes, apart, true).from(functions))
+export const consultedBy = (functions: Iterable<AnyFunction>, apart?: string): Read => readBy(functions, apart, true)
 
-/** An object that a function can reach, and the variable that leads to it. */
-type Reached = readonly [value: unknown, variable: string]
+const isCallInContext = (node: AnyNode): boolean =>
+  'callee' in node && node.callee.type === 'MemberExpression' && nameOf(node.callee.object) === 'context'
 
-class Walk {
-  readonly #state = new Map<string | object, string>()
-  /** Functions seen so far. A method maps to the objects on which it was found. */
-  readonly #functions = new Map<AnyFunction, Reached[]>()
+/** Functions of Node.js, such as `assert`, read none of the user's variables, and take seconds to walk. */
+function isOfNode(value: AnyFunction): boolean {
+  const { script } = closureOf(value)
+  return script !== undefined && urlOf(script).startsWith('node:')
+}
 
-  constructor(
-    readonly scopes: Scopes,
-    readonly apart: string | undefined,
-    readonly ignoresWrites = false,
-  ) {}
-
-  from(functions: Iterable<AnyFunction>): Read {
-    for (const each of functions) this.#meet(each)
-    for (const [each, reached] of this.#functions) {
-      if (this.ignoresWrites && this.#isOfNode(each)) continue
-      const inside = this.scopes.inside(each)
-      const ignored = this.ignoresWrites ? onlyWrittenIn(each) : []
-      for (let i = inside.length % 2; i < inside.length; i += 2) {
-        const [name, value] = [inside[i], inside[i + 1]]
-        const variable = typeof name === 'string' ? name.replace(/^(exports|\w+_\d+)\./, '') : each.name
-        if (ignored.includes(variable) && isData(value)) continue
-        if (typeof name === 'string') this.#state.set(variable, variable)
-        if (typeof value === 'function') this.#meet(value as AnyFunction)
-        reached.push([value, variable])
-      }
-      if (reached.length > 0) this.#follow(reached, membersIn(each))
+/** The objects that a function can reach from one, following only the members that it names and collection items. */
+function objectsReadIn(root: unknown, members: readonly string[], followMethod: Follow<object>): object[] {
+  const isPrivate = members.some((name) => name.startsWith('#'))
+  const visit = (object: object, follow: Follow): void => {
+    if (types.isProxy(object) || isModule('', object)) return
+    const hidden = new Map(isPrivate ? privateFieldsOf(object) : [])
+    for (const name of members) {
+      const { get, value = get } = propertyOf(object, name) ?? {}
+      const part = hidden.get(name) ?? value
+      if (isFunction(part)) followMethod(part, object)
+      else follow(part)
     }
-    const code = [...this.#functions.keys()].map(sourceOf).join('\n')
-    const words = new Set(code.match(/[\w$]+/g))
-    if (!/\bcontext\.[\w$]+(\?\.)?\(/.test(code)) words.delete('context')
-    return { state: this.#state, words }
+    if (isCollection(object) || members.includes(computed)) for (const item of itemsOf(object)) follow(item)
   }
-
-  /** Functions of Node.js, such as `assert`, read none of the user's variables, and take seconds to walk. */
-  #isOfNode(value: AnyFunction): boolean {
-    const { script } = this.scopes.of(value)
-    return script !== undefined && this.scopes.urlOf(script).startsWith('node:')
-  }
-
-  #meet(value: AnyFunction, owner?: Reached): void {
-    if (this.#functions.size >= most.functions || this.#functions.has(value)) return
-    if (this.apart === undefined || !sourceOf(value).includes(this.apart))
-      this.#functions.set(value, owner ? [owner] : [])
-  }
-
-  /** Walks the objects that a function can reach, following only the members that it names and collection items. */
-  #follow(reached: Reached[], members: ReadonlySet<string>): void {
-    const seen = new Set<object>()
-    const isPrivate = [...members].some((name) => name.startsWith('#'))
-    for (const [object, variable] of reached) {
-      if (!isObject(object) || seen.has(object) || seen.size >= most.objects) continue
-      seen.add(object)
-      this.#state.set(object, variable)
-      if (types.isProxy(object) || isModule('', object)) continue
-      const hidden = isPrivate ? this.scopes.privateFields(object) : []
-      for (const name of members) {
-        const { get, value = get } = propertyOf(object, name) ?? {}
-        const part = hidden.includes(name) ? hidden[hidden.indexOf(name) + 1] : value
-        if (typeof part === 'function') this.#meet(part as AnyFunction, [object, variable])
-        else reached.push([part, variable])
-      }
-      if (isCollection(object) || members.has(computed))
-        for (const item of itemsOf(object).slice(0, most.objects)) reached.push([item, variable])
-    }
-  }
+  return walk([root], visit, maxWalked.objects)
 }
 
 /** Names that occur in a function only in the targets of statements that write. */
@@ -145,43 +135,29 @@ function onlyWrittenIn(value: AnyFunction): string[] {
   const written = new Set<string>()
   const read = new Set<string>()
   const targets = new Set<AnyNode | undefined>()
-  const visit = (node: AnyNode): void => {
-    if (node.type === 'ExpressionStatement') targets.add(targetOf(node.expression))
-    else if (node.type === 'UnaryExpression' && node.operator === 'void') targets.add(targetOf(node.argument))
+  for (const node of nodesIn(value)) {
+    if (node.type === 'ExpressionStatement') targets.add(targetsOf(node.expression)[0])
+    else if (node.type === 'UnaryExpression' && node.operator === 'void') targets.add(targetsOf(node.argument)[0])
     else if (node.type === 'MemberExpression' && targets.has(node)) {
       targets.add(node.object)
       if (!node.computed) targets.add(node.property)
     } else if (node.type === 'Identifier') (targets.has(node) ? written : read).add(node.name)
-    for (const child of childrenOf(node)) visit(child)
   }
-  const syntax = syntaxOf(sourceOf(value))
-  if (syntax) visit(syntax as AnyNode)
   return [...written].filter((name) => !read.has(name))
-}
-
-/** What an expression changes, if it is an assignment or a call such as `list.push(item)`. */
-function targetOf(node: AnyNode): AnyNode | undefined {
-  if (node.type === 'AssignmentExpression') return node.left
-  if (node.type === 'UpdateExpression') return node.argument
-  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return undefined
-  const { object, property } = node.callee
-  return property.type === 'Identifier' && mutators.has(property.name) ? object : undefined
 }
 
 /** Stands for a member whose name is computed. */
 const computed = '[]'
 
 /** Names of the members that a function reads. Methods whose result is discarded, such as a logger's, do not count. */
-function membersIn(value: AnyFunction): Set<string> {
+const membersIn = memoize((value: AnyFunction): string[] => {
   const names = new Set<string>()
   const visit = (node: AnyNode): void => {
     const call = node.type === 'ExpressionStatement' && node.expression.type === 'CallExpression' && node.expression
-    const key = node.type === 'MemberExpression' ? node.property : node.type === 'Property' ? node.key : undefined
-    if (key && 'computed' in node && node.computed) names.add(computed)
-    else if (key && 'name' in key) names.add(key.type === 'PrivateIdentifier' ? `#${key.name}` : String(key.name))
+    if (node.type === 'MemberExpression' || node.type === 'Property') names.add(node.computed ? computed : nameOf(node))
     for (const child of call ? call.arguments : childrenOf(node)) visit(child)
   }
-  const syntax = syntaxOf(sourceOf(value))
-  if (syntax) visit(syntax as AnyNode)
-  return names
-}
+  const syntax = syntaxOf(value)
+  if (syntax) visit(syntax)
+  return [...names]
+})

@@ -1,6 +1,6 @@
 /** The observation that records a skipped action. */
 import type { EventObject } from 'xstate'
-import { isPlainObject } from '../values/identity/parts.js'
+import { isPlainObject } from '../../code/objects.js'
 
 const prefix = 'effect.'
 

@@ -1,6 +1,6 @@
+import { isPlainObject } from '../../code/objects.js'
 import { isOpaque } from '../../wire/text/instances.js'
 import type { LastingObjects } from './identity/lasting.js'
-import { isPlainObject } from './identity/parts.js'
 import { entriesIn, itemsIn, keysIn } from './orders.js'
 
 /**

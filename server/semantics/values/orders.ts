@@ -9,13 +9,12 @@
  * begins again with orders as part of the state. Code that only counts, sorts, sums or copies needs no other orders: see
  * reruns/uses.ts.
  */
-
 import { Serializer } from 'node:v8'
-import { callersOf, expressionAt } from './reruns/callSites.js'
+import type { AnyFunction } from '../../code/functions.js'
+import { callersOf, expressionAt } from '../../code/scripts.js'
 import { arranged, Choices, type Trail } from './reruns/choices.js'
 import { mayListUnnoticed } from './reruns/hiddenListing.js'
 import { ordered, type Use, useOfIterator, useOfResult } from './reruns/uses.js'
-import type { AnyFunction } from './scopes.js'
 
 /** The read of an order that makes a search keep orders. */
 export interface OrderRead {

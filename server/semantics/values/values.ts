@@ -8,7 +8,7 @@
  * parts are representatives already. New parts are found by a hash of the hashes of their own parts. Texts are not used
  * for this, because the texts of long logs are long.
  */
-
+import { isPlainObject } from '../../code/objects.js'
 import { classNameOf, instanceOf, isOpaque } from '../../wire/text/instances.js'
 import { imul, mix } from '../interning/hash.js'
 import {
@@ -26,7 +26,6 @@ import {
 } from './canonical.js'
 import type { NewObjects } from './identity/aliases.js'
 import type { LastingObjects } from './identity/lasting.js'
-import { isPlainObject } from './identity/parts.js'
 import { fieldsOf, isAlwaysValue, withFields } from './instances/classes.js'
 import { HiddenState } from './instances/hiddenState.js'
 import { isConstant, meet } from './instances/opaque.js'

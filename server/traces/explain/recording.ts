@@ -2,7 +2,7 @@
  * Runs the instrumented copy of a function, and records the values of its expressions and of those in the functions
  * that it calls.
  */
-
+import { isFunction, isNative } from '../../code/functions.js'
 import { type Instrumented, instrumentedOf, type SubExpression, type ValueReporter } from './instrumented.js'
 import { labelOf, shownValue } from './shownValue.js'
 
@@ -88,7 +88,7 @@ export class Recording {
       const instrumented = this.#depth < maxCallDepth ? instrumentedOf(called) : undefined
       if (!instrumented) {
         const { text, kind } = this.rows[row]
-        const isOwn = typeof called === 'function' && !isNative(called)
+        const isOwn = isFunction(called) && !isNative(called)
         if (isOwn) this.unfollowed.add(kind === 'call' ? text : `${called.name || 'a function'} in ${text}`)
         return (called as (...given: readonly unknown[]) => unknown)(...given)
       }
@@ -143,5 +143,3 @@ const recorded = (value: unknown): Recorded => ({
   truth: Boolean(value),
   isTruth: typeof value === 'boolean',
 })
-
-const isNative = (called: object): boolean => Function.prototype.toString.call(called).endsWith('{ [native code] }')

@@ -30,6 +30,7 @@ export function endlessGrowthIn(search: Search): Growing | undefined {
   const { model, reductions, storage, states } = search
   // `within` may exclude the larger states, and a relative state stands for several values.
   if (model.protocol.within || model.relative || model.queues || reductions || storage) return undefined
+  const independent = new Map<string, boolean>()
   return pure(() => {
     for (let way = 0; way < ways; way++) {
       const end = states.size - 1 - Math.floor((way * states.size) / 10)
@@ -38,7 +39,7 @@ export function endlessGrowthIn(search: Search): Growing | undefined {
       for (let to = last; to > Math.max(0, last - mostCompared); to--) {
         for (let from = to - 1; from >= Math.max(0, to - mostSteps); from--) {
           const larger = largerIn(past, from, to)
-          const growing = larger && repeated(past, from, to, larger)
+          const growing = larger && repeated(past, from, to, larger, independent)
           if (growing) return growing
         }
       }
@@ -100,8 +101,17 @@ function includes({ mailboxes, clock }: Model, mailbox: number, other: number): 
 /** Actions that happen outside of machines, and that are possible again in a larger state. */
 const outside: readonly number[] = [ActionKind.lose, ActionKind.tick, ActionKind.byzantine]
 
-/** The growing value, if the steps between two states can be repeated. */
-function repeated(past: PastStates, from: number, to: number, { keys, mailbox }: Larger): Growing | undefined {
+/**
+ * The growing value, if the steps between two states can be repeated.
+ * @param independent the steps that were tested, each of which lies between many pairs of states
+ */
+function repeated(
+  past: PastStates,
+  from: number,
+  to: number,
+  { keys, mailbox }: Larger,
+  independent: Map<string, boolean>,
+): Growing | undefined {
   const { model, states } = past
   let found: Growing | undefined
   for (let at = from; at < to; at++) {
@@ -117,7 +127,9 @@ function repeated(past: PastStates, from: number, to: number, { keys, mailbox }:
     if (action.kind === ActionKind.input && model.hasConditions) return undefined
     const { node } = event
     const own = keys.get(node)
-    if (own && !isIndependent(model, locals[node], event, own)) return undefined
+    const step = [locals[node], action.kind, action.a, action.b, ...(own ?? [])].join()
+    if (own && !independent.has(step)) independent.set(step, isIndependent(model, locals[node], event, own))
+    if (own && !independent.get(step)) return undefined
     const [key] = own ? [...own].filter((each) => growthOf(past, at, node, each) > 0) : []
     if (key !== undefined) {
       const by = growthOf(past, at, node, key)

@@ -1,4 +1,7 @@
 import type { AnyStateMachine } from 'xstate'
+import { type AnyFunction, isFunction, nodesIn, sourceOf, wordsIn } from '../../../code/functions.js'
+import type { AnyNode } from '../../../code/syntax.js'
+import { walk } from '../../../code/walk.js'
 import { propertiesOf } from '../../../properties/index.js'
 import { Random, type Search } from '../../../search/index.js'
 import {
@@ -63,8 +66,7 @@ export class Readers {
   readonly #states: { readonly configuration: Int32Array; readonly network: Int32Array }[] = []
   readonly #steps: SampledStep[] = []
   readonly #predicates: readonly Predicate[]
-  /** Texts of all functions that can be found in the protocol, with the keys that each of them writes. */
-  readonly #texts: readonly { readonly text: string; readonly writes: string | undefined }[]
+  readonly #functions: readonly DeclaredFunction[]
 
   constructor(readonly search: Search) {
     this.#model = search.model
@@ -75,13 +77,13 @@ export class Readers {
       ...[within, initially, picture, ...inputs.map(({ when }) => when)],
       ...propertiesOf(protocol).flatMap(([, property]) => Object.values(property)),
     ].filter((each) => typeof each === 'function') as Predicate[]
-    this.#texts = textsIn(protocol)
+    this.#functions = functionsIn(protocol)
   }
 
   /** Does the source text of any function mention the context key or message field? A cheap test. */
   isNamed(part: PartName): boolean {
     const name = nameOf(part)
-    return this.#texts.some(({ text, writes }) => writes !== name && isNamedIn(text, name))
+    return this.#functions.some(({ code, writes }) => writes !== name && isNamedIn(code, name))
   }
 
   /** Does anything read the context key or message field? */
@@ -176,28 +178,30 @@ function examine(value: unknown, depth = 0): void {
   for (const part of Object.values(value)) examine(part, depth + 1)
 }
 
-function textsIn({ nodes, ...others }: Model['protocol']): { text: string; writes: string | undefined }[] {
-  const found: { text: string; writes: string | undefined }[] = []
-  const known = new Set<unknown>()
-  const visit = (value: unknown, writes?: string) => {
-    if ((typeof value !== 'object' && typeof value !== 'function') || value === null || known.has(value)) return
-    known.add(value)
-    if (typeof value === 'function') found.push({ text: value.toString(), writes })
-    for (const [key, part] of Object.entries(value)) {
-      if (key !== 'assignment' || typeof part === 'function') visit(part)
-      else for (const [name, writer] of Object.entries(part as object)) visit(writer, name)
-    }
-  }
-  for (const { machine, ...role } of Object.values(nodes)) {
-    visit(role)
+/** A function in a protocol, and the key of the context that it writes. */
+type DeclaredFunction = { readonly code: AnyFunction; readonly writes: string | undefined }
+
+function functionsIn({ nodes, ...others }: Model['protocol']): DeclaredFunction[] {
+  const found: DeclaredFunction[] = []
+  const roles = Object.values(nodes).map(({ machine, ...role }) => {
     const { config, implementations } = machine as AnyStateMachine
-    visit(config.context ? { ...config, context: undefined } : config)
-    visit(implementations)
-  }
-  visit(others)
+    return [role, { ...config, context: undefined }, implementations]
+  })
+  walk<string>([roles, others], (value, follow, writes) => {
+    if (isFunction(value)) found.push({ code: value, writes })
+    for (const [key, part] of Object.entries(value)) {
+      if (key !== 'assignment' || isFunction(part)) follow(part)
+      else for (const [name, writer] of Object.entries(part as object)) follow(writer, name)
+    }
+  })
   return found
 }
 
-/** Does the text name a part, apart from places where it gives the part a value? */
-const isNamedIn = (text: string, name: string): boolean =>
-  text.includes(name) && new RegExp(`(?<![\\w$])${name.replaceAll('$', '\\$')}(?![\\w$]| ?:)`).test(text)
+/** Does the function name a part, apart from places where it gives the part a value? */
+function isNamedIn(code: AnyFunction, name: string): boolean {
+  if (!sourceOf(code).includes(name)) return false
+  const fields = nodesIn(code).flatMap((node) => (node.type === 'ObjectExpression' ? node.properties : []))
+  const keys = new Set<AnyNode>(fields.flatMap((field) => ('key' in field && !field.computed ? [field.key] : [])))
+  const others = nodesIn(code).filter((node) => !keys.has(node))
+  return wordsIn(code, others).includes(name)
+}

@@ -1,11 +1,19 @@
 /** The expressions and patterns of a dry run. It gives up at syntax that is not listed. */
-import type { AnyNode, CallExpression, MemberExpression, NewExpression, ObjectExpression, ObjectPattern } from 'acorn'
 import { assertEvent } from 'xstate'
-import { isBuiltinMethod } from '../reading/builtins.js'
-import { childrenOf, textOf } from '../reading/syntax.js'
-import type { Definitions } from './definitions.js'
+import { isBuiltinMethod } from '../../../code/effects/builtins.js'
+import { type AnyFunction, isFunction } from '../../../code/functions.js'
+import {
+  type AnyNode,
+  type CallExpression,
+  descendantsOf,
+  type MemberExpression,
+  type NewExpression,
+  type ObjectExpression,
+  type ObjectPattern,
+  textOf,
+} from '../../../code/syntax.js'
 import { binaryOperators, callGlobal, isHarmless, methodCall } from './natives.js'
-import { Scope } from './scope.js'
+import { type Definition, Scope } from './scope.js'
 import { Statements } from './statements.js'
 import { giveUp, isPrimitive, isUnknown, unknown, type Values } from './values.js'
 
@@ -17,7 +25,7 @@ export class Expressions {
 
   constructor(
     readonly values: Values,
-    readonly definitions: Definitions,
+    readonly definitionOf: (value: AnyFunction) => Definition | undefined,
   ) {}
 
   evaluate(node: AnyNode, scope: Scope): unknown {
@@ -203,7 +211,7 @@ export class Expressions {
         return values.isData(result) ? values.ownDeeply(result) : unknown
       }
       if (here === assertEvent) return this.#assertEvent(args, node, scope)
-      const helper = isNew ? undefined : this.definitions.of(here)
+      const helper = !isNew && isFunction(here) && this.definitionOf(here)
       if (helper) return statements.call(helper.node, new Scope(helper), owner ?? unknown, args)
     } else if (typeof value === 'function' && !isNew) {
       if (values.isOwn(value)) return value(...args)
@@ -252,8 +260,7 @@ function binary(operator: string, left: unknown, right: unknown, node: AnyNode, 
   return native(() => operate(left, right), node, scope)
 }
 
-const contains = (node: AnyNode, types: RegExp): boolean =>
-  types.test(node.type) || childrenOf(node).some((child) => contains(child, types))
+const contains = (node: AnyNode, types: RegExp): boolean => descendantsOf(node).some(({ type }) => types.test(type))
 
 const usesThis = (node: AnyNode): boolean => node.type !== 'ArrowFunctionExpression' && contains(node, /^This/)
 

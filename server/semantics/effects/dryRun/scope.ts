@@ -1,6 +1,17 @@
-import type { Node } from 'acorn'
-import { type Definition, stackFrameAt } from './definitions.js'
+// biome-ignore lint/style/noRestrictedImports: the inspector has made this URL from a path of this machine
+import { fileURLToPath } from 'node:url'
+import { type AnyFunction, sourceOf } from '../../../code/functions.js'
+import { type Closure, scopeWith, urlOf } from '../../../code/inspector.js'
+import { after, cellScripts, stackFrameAt } from '../../../code/scripts.js'
+import type { FunctionNode, Node } from '../../../code/syntax.js'
+import { unguarded } from '../../values/purity.js'
 import { giveUp, Thrown, Unknown } from './values.js'
+
+/** The syntax, closure and location of a function of the user. */
+export interface Definition extends Closure {
+  readonly node: FunctionNode
+  readonly value: AnyFunction
+}
 
 /** The local variables of a block or a call in a dry run. */
 export class Scope {
@@ -22,7 +33,7 @@ export class Scope {
   get(name: string): unknown {
     if (this.#variables.has(name)) return this.#variables.get(name)
     if (this.parent) return this.parent.get(name)
-    const outer = this.definition.variables.find((each) => Object.hasOwn(each, name))
+    const outer = scopeWith(name, this.definition.scopes)
     if (outer) return new Unknown(outer[name])
     return name === 'undefined' ? undefined : new Unknown(undefined, name)
   }
@@ -39,7 +50,17 @@ export class Scope {
   }
 
   placed(error: Error, node: Node): Error {
-    error.stack = `${error.name}: ${error.message}\n${stackFrameAt(node, this.definition)}`
+    if (!frames.has(node)) frames.set(node, frameOf(node, this.definition))
+    error.stack = `${error.name}: ${error.message}\n${frames.get(node)}`
     return error
   }
+}
+
+const frames = new WeakMap<Node, string>()
+
+/** The line of a stack trace that points to `node`. */
+function frameOf(node: Node, { script = '', value, line, column }: Definition): string {
+  const address = unguarded(() => urlOf(script))
+  const url = address.startsWith('file:') && !cellScripts.has(address) ? fileURLToPath(address) : address
+  return stackFrameAt(after({ script, url, line, column }, sourceOf(value).slice(0, node.start - 1)))
 }

@@ -1,6 +1,12 @@
 /** The control flow of a dry run. It gives up at a branch on an unknown value, and at syntax that is not listed. */
-import type { AnyNode, Function as FunctionNode, SwitchStatement, TryStatement } from 'acorn'
-import { declaredIn, variablesIn } from '../reading/syntax.js'
+import {
+  type AnyNode,
+  declaredIn,
+  type FunctionNode,
+  type SwitchStatement,
+  type TryStatement,
+  variablesIn,
+} from '../../../code/syntax.js'
 import type { Scope } from './scope.js'
 import { giveUp, isPrimitive, known, Thrown, unknown } from './values.js'
 
@@ -14,7 +20,7 @@ interface Evaluator {
 }
 
 /** Limits that end endless loops and recursion. */
-const most = { statements: 10_000, callDepth: 50 }
+const max = { statements: 10_000, callDepth: 50 }
 
 export class Statements {
   /** Number of calls that were passed over. Each may have been an effect. */
@@ -33,7 +39,7 @@ export class Statements {
 
   call(node: FunctionNode, around: Scope, self: unknown, args: unknown[]): unknown {
     // The error of an asynchronous function rejects its promise, and does not reach the actor.
-    if (node.async || node.generator || this.#depth >= most.callDepth) giveUp()
+    if (node.async || node.generator || this.#depth >= max.callDepth) giveUp()
     const { evaluator } = this
     const scope = around.inner()
     if (node.type !== 'ArrowFunctionExpression') scope.declare('this', self)
@@ -50,7 +56,7 @@ export class Statements {
   }
 
   #run(node: AnyNode, around: Scope): Completion {
-    if (++this.#count > most.statements) giveUp()
+    if (++this.#count > max.statements) giveUp()
     const scope = this.#scopeOf(node, around)
     const evaluate = (part: AnyNode) => this.evaluator.evaluate(part, scope)
     switch (node.type) {

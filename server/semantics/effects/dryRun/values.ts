@@ -1,10 +1,8 @@
 /** The values of a dry run. It knows the data that the model gives to an action, and what it computes from that. */
 import { types } from 'node:util'
+import { exportOf, isCollection, isObject, isPlainObject, propertyOf } from '../../../code/objects.js'
 import { isOpaque } from '../../../wire/text/instances.js'
-import { isPlainObject } from '../../values/identity/parts.js'
 import { isWatchedForOrder, keysIn } from '../../values/orders.js'
-import { exportOf } from '../../values/scopes.js'
-import { isCollection, isObject, propertyOf } from '../reading/objects.js'
 
 /** A value from outside the model. The application may have another one, so it never causes an error. */
 export class Unknown {

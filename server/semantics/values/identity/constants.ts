@@ -1,13 +1,14 @@
 /** Objects outside a machine or a property that its functions can name, and so compare with a part of a state. */
-
 import type { AnyStateMachine } from 'xstate'
 import * as xstate from 'xstate'
 import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
+import { type AnyFunction, isFunction, mayContain } from '../../../code/functions.js'
+import { argumentsOfBuiltIn, isBuiltIn, isPlainObject } from '../../../code/objects.js'
+import { capturedBy, type Follow, walk } from '../../../code/walk.js'
 import type { Canonical } from '../canonical.js'
 import { isAlwaysValue } from '../instances/classes.js'
-import { type AnyFunction, names, type Scopes, sourceOf, withScopes } from '../scopes.js'
 import { CanonicalValues, NotPlainError } from '../values.js'
-import { isObject, isPlainObject, partsOf } from './parts.js'
+import { isObject, partsOf } from './parts.js'
 
 /** Limits on the walk, which may lead into a large package. The nearest functions and objects come first. */
 export const maxWalked = { functions: 1000, objects: 100_000 }
@@ -33,7 +34,7 @@ export class Constants {
   }
 
   get #all(): ReadonlySet<object> {
-    this.#named ??= withScopes((scopes) => namedIn(this.declaration, scopes).named)
+    this.#named ??= new Set(namedIn(this.declaration).filter(isConstant).slice(0, maxWalked.objects))
     return this.#named
   }
 
@@ -81,42 +82,33 @@ export const constantsOfFunction = (value: AnyFunction): Constants => new Consta
 
 /** Is an `async` function among those that a function can call? */
 export const usesAsync = (value: AnyFunction): boolean =>
-  [...withScopes((scopes) => namedIn([[value]], scopes).functions)].some((each) => /\basync\b/.test(sourceOf(each)))
+  namedIn([[value]]).some((each) => isAuthors(each) && mayContain(each, (node) => 'async' in node && node.async))
 
-/** The objects and functions that the declared functions close over or receive as `params`, transitively. */
-function namedIn(declaration: readonly object[], scopes: Scopes): { named: Set<object>; functions: Set<AnyFunction> } {
-  const named = new Set<object>()
-  const declared = new Set(declaration)
-  const functions = new Set<AnyFunction>()
-  const meet = (value: unknown, among: Set<object>): void => {
-    if (typeof value === 'function') {
-      if (functions.size < maxWalked.functions && !library.has(value)) functions.add(value as AnyFunction)
-    } else if (isData(value) && !among.has(value) && named.size < maxWalked.objects) {
-      among.add(value)
-      for (const part of partsOf(value)) meet(part, among)
-      if ('params' in value) meet(value.params, named)
-    } else if (isObject(value) && isAlwaysValue(value)) among.add(value)
+/** The declared functions, and what they close over or receive as `params`, transitively. */
+function namedIn(declaration: readonly object[]): object[] {
+  let functions = 0
+  let objects = 0
+  const visit = (value: object, follow: Follow): void => {
+    if (isData(value) && objects++ < maxWalked.objects) for (const part of partsOf(value)) follow(part)
+    else if (!isAuthors(value) || functions++ >= maxWalked.functions) return
+    else if (isBuiltIn(value)) for (const part of rootsIn([value])) follow(part)
+    else for (const [, captured] of capturedBy(value)) follow(captured)
   }
-  for (const part of [...declared].flatMap(partsOf)) meet(part, declared)
-  for (const each of functions) {
-    // XState's built-in actions and guards, such as `assign(...)`, keep the user's functions in properties.
-    if ('resolve' in each || 'check' in each) {
-      for (const [key, member] of Object.entries(each)) if (!ofXState.has(key)) meet(member, declared)
-    } else if (mayNameVariables(each)) for (const value of scopes.inside(each)) meet(value, named)
-  }
-  return { named, functions }
+  return walk(rootsIn(declaration), visit)
 }
+
+/** The functions and the `params` in a declaration. */
+const rootsIn = (declaration: readonly object[]): unknown[] =>
+  walk(declaration, (value, follow) => {
+    if (isBuiltIn(value)) for (const [, part] of argumentsOfBuiltIn(value)) follow(part)
+    else if (isData(value)) for (const part of partsOf(value)) follow(part)
+  }).flatMap((value) => (isFunction(value) ? [value] : isData(value) && 'params' in value ? [value.params] : []))
 
 const library = new Set<unknown>(Object.values(xstate))
-const ofXState = new Set(['resolve', 'retryResolve', 'execute', 'check'])
 
-const isData = (value: unknown): value is object =>
+const isAuthors = (value: unknown): value is AnyFunction => isFunction(value) && !library.has(value)
+
+const isConstant = (value: object): boolean => isData(value) || (isObject(value) && isAlwaysValue(value))
+
+const isData = (value: unknown): boolean =>
   isObject(value) && (Array.isArray(value) || value instanceof Set || value instanceof Map || isPlainObject(value))
-
-const usual = new Set('context event params true false null undefined return const if else new Set Map Math'.split(' '))
-
-/** Might the function use a captured variable? Many only read their arguments, which saves a slow inspector call. */
-function mayNameVariables(value: AnyFunction): boolean {
-  const withoutKeys = sourceOf(value).replace(/([{,]\s*)[\w$]+\s*:/g, '$1')
-  return [...withoutKeys.matchAll(names)].some(([, name]) => !usual.has(name))
-}

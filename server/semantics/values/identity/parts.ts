@@ -11,12 +11,6 @@ import { entriesIn, itemsIn, keysIn } from '../orders.js'
 export const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isOpaque(value)
 
-/** Is this an object without a class? Objects of other realms, which have another `Object.prototype`, count too. */
-export function isPlainObject(value: object): boolean {
-  const prototype = Object.getPrototypeOf(value)
-  return prototype === null || Object.getPrototypeOf(prototype) === null
-}
-
 const none: readonly unknown[] = []
 
 /** Parts of a value; none of a primitive one. Keys and values of a Map alternate. */

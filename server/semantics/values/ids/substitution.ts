@@ -1,6 +1,7 @@
 /** Finds and replaces ids in values: whole or cut short, in either case, with or without dashes. */
+import { isPlainObject } from '../../../code/objects.js'
 import { isContainer } from '../../actors/refs.js'
-import { isPlainObject, partsOf, withParts } from '../identity/parts.js'
+import { partsOf, withParts } from '../identity/parts.js'
 import { engineName } from '../instances/opaque.js'
 import { keysIn } from '../orders.js'
 

@@ -1,5 +1,6 @@
 /** Copies that a machine may change. */
-import { changeableWith, isPlainObject } from '../identity/parts.js'
+import { isPlainObject } from '../../../code/objects.js'
+import { changeableWith } from '../identity/parts.js'
 import { changeable, fieldsOf, isBytes } from '../instances/classes.js'
 import { isData } from './places.js'
 

@@ -1,5 +1,6 @@
 /** Lists the objects inside a context, each with its path and an id that equal objects share. */
-import { isObject, isPlainObject } from '../identity/parts.js'
+import { isPlainObject } from '../../../code/objects.js'
+import { isObject } from '../identity/parts.js'
 import { fieldsOf } from '../instances/classes.js'
 import { isActor, isCollection } from '../instances/opaque.js'
 import { entriesIn, itemsIn, keysIn } from '../orders.js'

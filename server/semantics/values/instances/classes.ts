@@ -1,6 +1,8 @@
 /** Classes whose instances are only data: how to take an instance apart, and how to make an equal one. */
 import { getEventListeners } from 'node:events'
 import { types } from 'node:util'
+import { type AnyFunction, isFunction, isNative, mayContain } from '../../../code/functions.js'
+import { type AnyNode, memberOf, memoize, nameOf } from '../../../code/syntax.js'
 import { classNameOf, type Fields, instanceOf, noteInstance } from '../../../wire/text/instances.js'
 
 interface DataClass<T extends object = object> {
@@ -135,8 +137,14 @@ const ofHost = new Map<unknown, DataClass<never>>([
 /** Web API classes, keyed by name rather than by prototype, because Node loads them lazily. */
 const ofWeb = { URL: url, URLSearchParams: query, AbortController: controller, DOMException: exception }
 
-/** Matches private fields, also as compilers write them for older engines. */
-const hiddenState = /\.#[\w$]|[pP]rivate\w*\(this\b|\.set\(this\b(?!\.)/
+/** Is it the use of a private field, also as compilers write it for older engines? */
+function isPrivateAccess(node: AnyNode): boolean {
+  if (node.type !== 'CallExpression') return node.type === 'MemberExpression' && nameOf(node).startsWith('#')
+  return (
+    node.arguments[0]?.type === 'ThisExpression' &&
+    (memberOf(node.callee) === 'set' || /[pP]rivate/.test(nameOf(node.callee)))
+  )
+}
 
 const known = new WeakMap<object, DataClass | undefined>()
 
@@ -154,33 +162,31 @@ function findClass(instance: object, prototype: object): unknown {
     if (classNameOf(instance) === name && Reflect.get(globalThis, name).prototype === prototype) return found
   if (instance instanceof Error) return instance instanceof DOMException || hidesState(prototype) ? undefined : record
   // Host objects have a `toStringTag`, and internal state that no property exposes.
-  const isOfHost = Object.prototype.toString.call(instance) !== '[object Object]' && isNative(prototype)
+  const isOfHost = Object.prototype.toString.call(instance) !== '[object Object]' && isOfHostClass(prototype)
   return isOfHost || hidesState(prototype) || Object.getPrototypeOf(prototype) === null ? undefined : record
 }
 
-const constructorsOf = (prototype: object | null): AnyClass[] =>
+/** The class of a prototype, and those that it extends. */
+export const constructorsOf = (prototype: object | null): AnyFunction[] =>
   prototype === null || Object.getPrototypeOf(prototype) === null
     ? []
     : [
-        ...(Object.hasOwn(prototype, 'constructor') ? [prototype.constructor as AnyClass] : []),
+        ...(Object.hasOwn(prototype, 'constructor') ? [prototype.constructor as unknown].filter(isFunction) : []),
         ...constructorsOf(Object.getPrototypeOf(prototype)),
       ]
 
-type AnyClass = { readonly name: string }
-
 /** Is this the prototype of a class of the host, or of an iterator? */
-function isNative(prototype: object): boolean {
+function isOfHostClass(prototype: object): boolean {
   const classes = constructorsOf(prototype)
   return (
     (classes.length === 0 && 'next' in prototype) ||
-    classes.some((each) => Reflect.get(globalThis, each.name) === each || String(each).includes('[native code]'))
+    classes.some((each) => Reflect.get(globalThis, each.name) === each || isNative(each))
   )
 }
 
-/** Source text of a class and of those that it extends. */
-export const sourceOfClass = (prototype: object | null): string => constructorsOf(prototype).join('\n')
+export const hidesState = (prototype: object | null): boolean => constructorsOf(prototype).some(usesPrivateFields)
 
-const hidesState = (prototype: object): boolean => hiddenState.test(sourceOfClass(prototype))
+const usesPrivateFields = memoize((value: AnyFunction) => mayContain(value, isPrivateAccess))
 
 /** Fields of a data-only instance; `undefined` for other instances, plain objects and collections. */
 export const fieldsOf = (instance: object): Fields | undefined =>

@@ -2,7 +2,8 @@
  * A `context` function, or one that lists an actor's outcomes, may create new closures and clients on each call. Steps
  * must be repeatable, so later calls reuse those of the first equivalent call.
  */
-import { changeableWith, isObject, isPlainObject, partsOf } from '../identity/parts.js'
+import { isPlainObject } from '../../../code/objects.js'
+import { changeableWith, isObject, partsOf } from '../identity/parts.js'
 import { CanonicalValues } from '../values.js'
 import { objectsIn } from './hiddenState.js'
 import { given, isCollection, isConstant, isOnlyData, meet, uniquesIn } from './opaque.js'

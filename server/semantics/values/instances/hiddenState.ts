@@ -5,10 +5,13 @@
  */
 import { Stream } from 'node:stream'
 import { inspect, types } from 'node:util'
+import { type AnyFunction, isFunction, mayContain } from '../../../code/functions.js'
+import { type NamedValue, privateFieldsOf } from '../../../code/inspector.js'
+import { type AnyNode, assignedBy, memberOf, nameOf, textOf } from '../../../code/syntax.js'
+import { capturedBy, type Follow, walk } from '../../../code/walk.js'
 import { opaqueName } from '../../../wire/text/instances.js'
 import { entriesIn, itemsIn } from '../orders.js'
-import { type AnyFunction, type Scopes, withScopes } from '../scopes.js'
-import { isBytes, sourceOfClass } from './classes.js'
+import { constructorsOf, hidesState, isBytes } from './classes.js'
 import { engineName } from './opaque.js'
 
 /** Limits on the walk through one constant, which may lead into a large package. The nearest parts come first. */
@@ -17,10 +20,11 @@ const maxWalked = { closures: 2, functions: 100, parts: 20_000 }
 const maxInspected = 5000
 
 /** Contents of one object, and how to read them again. */
-type Reading = { readonly parts: readonly unknown[] } & (
-  | { readonly read: () => readonly unknown[] }
-  | { readonly inspect: (scopes: Scopes) => readonly unknown[] }
-)
+interface Reading {
+  readonly parts: readonly unknown[]
+  readonly read: () => readonly unknown[]
+  readonly needsInspector: boolean
+}
 
 export class HiddenState {
   readonly #constants: { readonly name: string; readonly readings: readonly Reading[] }[] = []
@@ -36,10 +40,8 @@ export class HiddenState {
   check(): void {
     if (this.#constants.length === 0) return
     const inspects = this.#steps++ < maxInspected || this.#steps % 16 === 0
-    const isAsBefore = (reading: Reading) =>
-      'read' in reading
-        ? areSame(reading.read(), reading.parts)
-        : !inspects || areSame(withScopes(reading.inspect), reading.parts)
+    const isAsBefore = ({ parts, read, needsInspector }: Reading) =>
+      (needsInspector && !inspects) || areSame(read(), parts)
     const changed = this.#constants.find(({ readings }) => !readings.every(isAsBefore))
     if (!changed) return
     throw new Error(
@@ -52,23 +54,31 @@ export class HiddenState {
 /** All objects reachable from the given constants. */
 export function objectsIn(constants: readonly unknown[]): ReadonlySet<object> {
   const seen = new Set<object>()
-  if (constants.length > 0) readingsOf(constants, seen)
+  readingsOf(constants, seen)
   return seen
 }
 
-/** Matches a change of a member of `this`, and a call that changes a collection. */
-const changes =
-  /\bthis\.[\w$#.[\]]+\s*(\+\+|--|[-+*/|&?]*=(?![=>]))|(\+\+|--)this\b|\.(push|pop|shift|unshift|splice|set|add|delete|clear)\(/
+const isOfThis = (node: AnyNode): boolean =>
+  node.type === 'MemberExpression' ? isOfThis(node.object) : node.type === 'ThisExpression'
+
+/** `sort` and the like are missing, because they mostly work on a copy. */
+const resizers = new Set('push pop shift unshift splice set add delete clear'.split(' '))
+
+/** Is it a change of a member of `this`, or a call that changes a collection? */
+const isChange = (node: AnyNode): boolean =>
+  node.type === 'CallExpression' ? resizers.has(memberOf(node.callee)) : assignedBy(node).some(isOfThis)
+
+const isOwnCall = (node: AnyNode): boolean =>
+  node.type === 'CallExpression' && textOf(node.callee) === `this.${nameOf(node.callee)}`
 
 const changing = new WeakMap<AnyFunction, boolean>()
 
 /** May a call of this method change what its owner holds, as far as its source shows? */
 export function mayChangeState(method: AnyFunction, owner: object): boolean {
   if (!changing.has(method)) {
-    const source = Function.prototype.toString.call(method)
-    const others = /\bthis\.#?[\w$]+\(/.test(source) ? sourceOfClass(Object.getPrototypeOf(owner)) : ''
-    const setsVariables = () => withScopes((scopes) => variablesOf(method, scopes).inspect !== undefined)
-    changing.set(method, changes.test(source + others) || setsVariables())
+    const others = mayContain(method, isOwnCall) ? constructorsOf(Object.getPrototypeOf(owner)) : []
+    const changes = [method, ...others].some((each) => mayContain(each, isChange))
+    changing.set(method, changes || mayAssign(method, capturedBy(method)))
   }
   return changing.get(method) as boolean
 }
@@ -79,29 +89,27 @@ const areSame = (one: readonly unknown[], other: readonly unknown[]): boolean =>
 /** @param seen objects to skip. The visited ones are added to it. */
 function readingsOf(constants: readonly unknown[], seen: Set<object>): Reading[] {
   const readings: Reading[] = []
-  /** Objects still to visit, each with the number of closures crossed to reach it. */
-  const waiting = constants.map((constant): [unknown, number] => [constant, 0])
   let functions = 0
-  const hiddenIn = (object: object, closures: number, scopes: Scopes): Hidden | undefined => {
-    if (typeof object !== 'function') return fieldsOf(object, scopes)
-    const isNear = closures < maxWalked.closures && functions++ < maxWalked.functions
-    return isNear ? variablesOf(object as AnyFunction, scopes) : undefined
+  let followed = constants.length
+  /** @param closures number of closures that were crossed to reach the object */
+  const visit = (object: object, follow: Follow<number>, closures = 0): void => {
+    if (!isWalked(object) || seen.has(object)) return
+    seen.add(object)
+    const parts = contentsOf(object)
+    // Skip objects whose contents differ from read to read, as a Proxy's may.
+    if (!areSame(parts, contentsOf(object))) return
+    readings.push({ parts, read: () => contentsOf(object), needsInspector: false })
+    for (const part of parts) if (followed++ < maxWalked.parts) follow(part, closures)
+    if (isFunction(object) && (closures >= maxWalked.closures || functions++ >= maxWalked.functions)) return
+    const hidden = hiddenIn(object)
+    for (const part of hidden.flat())
+      if (followed++ < maxWalked.parts) follow(part, closures + Number(isFunction(object)))
+    // The inspector is slow, so it is asked again only about what the code assigns.
+    const code = isFunction(object) ? [object] : constructorsOf(Object.getPrototypeOf(object))
+    if (code.some((each) => mayAssign(each, hidden)))
+      readings.push({ parts: hidden.flat(), read: () => hiddenIn(object).flat(), needsInspector: true })
   }
-  withScopes((scopes) => {
-    for (let at = 0; at < Math.min(waiting.length, maxWalked.parts); at++) {
-      const [object, closures] = waiting[at]
-      if (!isWalked(object) || seen.has(object)) continue
-      seen.add(object)
-      const parts = contentsOf(object)
-      // Skip objects whose contents differ from read to read, as a Proxy's may.
-      if (!areSame(parts, contentsOf(object))) continue
-      readings.push({ parts, read: () => contentsOf(object) })
-      const hidden = hiddenIn(object, closures, scopes)
-      if (hidden?.inspect) readings.push({ parts: hidden.parts, inspect: hidden.inspect })
-      for (const part of parts) waiting.push([part, closures])
-      for (const part of hidden?.parts ?? []) waiting.push([part, closures + Number(typeof object === 'function')])
-    }
-  })
+  walk(constants, visit)
   return readings
 }
 
@@ -111,8 +119,7 @@ const isOfMachine = (value: object): boolean =>
   (Object.hasOwn(value, 'machine') && Object.hasOwn(value, 'transitions') && Object.hasOwn(value, 'config'))
 
 /** Skips objects that the engine or the host changes by itself, for example when a machine prints. */
-const isWalked = (value: unknown): value is object =>
-  (typeof value === 'function' || (typeof value === 'object' && value !== null)) &&
+const isWalked = (value: object): boolean =>
   !Object.hasOwn(value, engineName) &&
   !(value instanceof Stream) &&
   !isOfMachine(value) &&
@@ -134,29 +141,12 @@ function contentsOf(object: object): unknown[] {
   return parts
 }
 
-/**
- * Private fields and captured variables, which only V8's inspector sees. It is slow, so `inspect` is set only if the
- * code assigns to one of them.
- */
-interface Hidden {
-  readonly parts: readonly unknown[]
-  readonly inspect: ((scopes: Scopes) => readonly unknown[]) | undefined
+/** Captured variables or private fields, which only V8's inspector sees. */
+function hiddenIn(object: object): NamedValue[] {
+  if (isFunction(object)) return capturedBy(object)
+  return hidesState(Object.getPrototypeOf(object)) ? privateFieldsOf(object) : []
 }
 
-function hiddenBy(inspect: (scopes: Scopes) => readonly unknown[], source: string, scopes: Scopes): Hidden {
-  const parts = inspect(scopes)
-  const assigned = new Set(Array.from(source.matchAll(assignments), ([, before, after]) => before ?? after))
-  return { parts, inspect: parts.some((part) => assigned.has(part as string)) ? inspect : undefined }
-}
-
-/** Matches `name =`, `name += `, `name++` and `++name`, also of `this.#name`. */
-const assignments =
-  /(#?[\w$]+)\s*(?:\+\+|--|(?:[-+*/%&|^]|\*\*|&&|\|\||\?\?|<<|>>>?)?=(?![=>]))|(?:\+\+|--)\s*(?:this\.)?(#?[\w$]+)/g
-
-const variablesOf = (value: AnyFunction, scopes: Scopes): Hidden =>
-  hiddenBy((scopes) => scopes.inside(value), Function.prototype.toString.call(value), scopes)
-
-function fieldsOf(object: object, scopes: Scopes): Hidden | undefined {
-  const source = sourceOfClass(Object.getPrototypeOf(object))
-  return source.includes('.#') ? hiddenBy((scopes) => scopes.privateFields(object), source, scopes) : undefined
-}
+const mayAssign = (code: AnyFunction, hidden: readonly NamedValue[]): boolean =>
+  hidden.length > 0 &&
+  mayContain(code, (node) => assignedBy(node).some((target) => hidden.some(([name]) => name === nameOf(target))))

@@ -3,8 +3,9 @@
  * those that exist before a step: the user gives them in options, or they come out of two runs of one step. Anything
  * that a step creates must be plain data, or every state would be distinct.
  */
+import { isPlainObject } from '../../../code/objects.js'
 import { classNameOf, instanceOf, isOpaque, noteOpaque } from '../../../wire/text/instances.js'
-import { isPlainObject, partsOf } from '../identity/parts.js'
+import { partsOf } from '../identity/parts.js'
 import { fieldsOf, isAlwaysValue } from './classes.js'
 
 /** Property key under which engine-provided objects, such as `self`, carry their display name. */

@@ -1,6 +1,6 @@
 /** Enumerates combinations of orders. Each read of an order is a choice, and a function runs once per combination. */
-import type { AnyNode } from 'acorn'
-import type { AnyFunction } from '../scopes.js'
+import type { AnyFunction } from '../../../code/functions.js'
+import type { AnyNode } from '../../../code/syntax.js'
 import { ordered, type Use } from './uses.js'
 
 /** Limit on the orders that are tried: all orders of seven items. */

@@ -3,12 +3,13 @@
  * `Object.entries` or `JSON.stringify` list the keys of the copy. This file looks for code that has another way.
  */
 import { types } from 'node:util'
-import type { AnyNode } from 'acorn'
 import { isProtocol } from '../../../../protocols/model/index.js'
-import { exportedName } from '../../effects/reading/builtins.js'
-import { syntaxOf } from '../../effects/reading/syntax.js'
-import { type AnyFunction, type Scopes, sourceOf, withScopes } from '../scopes.js'
-import { memberOf, operandsOf } from './formulas.js'
+import { exportedName } from '../../../code/effects/builtins.js'
+import { isFunction, syntaxOf } from '../../../code/functions.js'
+import { privateFieldsOf } from '../../../code/inspector.js'
+import { isMachine, xstateMembers } from '../../../code/objects.js'
+import { type AnyNode, memberOf, operandsOf } from '../../../code/syntax.js'
+import { capturedBy, type Follow, walk } from '../../../code/walk.js'
 
 const maxValues = 20_000
 const maxFunctions = 500
@@ -41,49 +42,42 @@ const builtins = new Set<unknown>([
   ...Object.getOwnPropertyNames(Math).map((name) => Reflect.get(Math, name)),
   Object.getPrototypeOf(async () => {}),
 ])
-/** Members of XState's actions and guards that hold its own code. */
-const ofXState = new Set<unknown>(['resolve', 'retryResolve', 'execute', 'check'])
 
 /**
  * Might any function reachable from the protocol iterate over an object's keys in a way that the checker cannot
  * intercept? Only `false` is conclusive.
  */
-export const mayListUnnoticed = (protocol: object): boolean =>
-  withScopes((scopes) => {
-    const met = new Set([protocol])
-    let functions = 0
-    for (const value of met) {
-      if (met.size > maxValues || types.isProxy(value)) return true
-      if (typeof value === 'function') {
-        if (exportedName(value as AnyFunction)) continue
-        const node = syntaxOf(sourceOf(value as AnyFunction))
-        if (!node || functions++ > maxFunctions || mayList(node as AnyNode)) return true
-      }
-      for (const part of partsOf(value, scopes))
-        if (Object(part) === part && !builtins.has(part)) met.add(part as object)
-    }
-    return false
-  })
+export function mayListUnnoticed(protocol: object): boolean {
+  let functions = 0
+  let isFound = false
+  const visit = (value: object, follow: Follow): void => {
+    if (builtins.has(value) || (isFunction(value) && exportedName(value))) return
+    isFound ||= types.isProxy(value) || (isFunction(value) && (functions++ > maxFunctions || mayList(syntaxOf(value))))
+    if (!isFound) for (const part of partsOf(value)) follow(part)
+  }
+  return walk([protocol], visit, maxValues).length === maxValues || isFound
+}
 
-function partsOf(value: object, scopes: Scopes): unknown[] {
+function partsOf(value: object): unknown[] {
   // A search calls neither of these two.
   if (isProtocol(value)) return Object.values({ ...value, with: undefined, picture: undefined })
-  if ('implementations' in value && 'root' in value && 'config' in value) return [value.config, value.implementations]
+  if (isMachine(value)) return [value.config, value.implementations]
   const isOfXState = typeof value === 'function' && ('check' in value || ('resolve' in value && 'type' in value))
   const prototype = Object.getPrototypeOf(value)
   const members = Reflect.ownKeys(value).flatMap((key) =>
-    isOfXState && ofXState.has(key) ? [] : Object.values(Object.getOwnPropertyDescriptor(value, key)!),
+    isOfXState && xstateMembers.has(key) ? [] : Object.values(Object.getOwnPropertyDescriptor(value, key)!),
   )
   return [
     prototype,
     ...members,
     ...(value instanceof Set || value instanceof Map ? value : []),
-    ...(typeof value === 'function' ? scopes.inside(value as AnyFunction) : []),
-    ...(builtins.has(prototype) ? [] : scopes.privateFields(value)),
+    ...(isFunction(value) ? capturedBy(value).flat() : []),
+    ...(builtins.has(prototype) ? [] : privateFieldsOf(value).flat()),
   ]
 }
 
-function mayList(node: AnyNode): boolean {
+function mayList(node: AnyNode | undefined): boolean {
+  if (!node) return true
   // `Object.assign` calls setters in the order of the keys.
   if (node.type === 'ForInStatement' || ('kind' in node && node.kind === 'set')) return true
   // `object.constructor` leads to `Object` without naming it.

@@ -2,9 +2,16 @@
  * Follows the items of a collection through the expression that lists them, to show that their order cannot matter:
  * they are counted, sorted, summed, or put into another collection. Whatever is not recognised may see the order.
  */
-import type { AnyNode, CallExpression, ForOfStatement } from 'acorn'
-import { codeOf, expressionAt, type Path, pathsIn } from './callSites.js'
-import { callbackOf, type Formula, formulaOf, memberOf, variablesOf } from './formulas.js'
+import { codeOf, expressionAt, type Path, pathsIn } from '../../../code/scripts.js'
+import {
+  type AnyNode,
+  type CallExpression,
+  childrenOf,
+  type ForOfStatement,
+  memberOf,
+  namesOf,
+  operandsOf,
+} from '../../../code/syntax.js'
 
 export type Use =
   | { readonly kind: 'ordered' | 'unordered' }
@@ -229,4 +236,48 @@ function isExactSum(start: AnyNode | null | undefined, term: Formula['run'], { i
   if (!terms || isMixed || start?.type !== 'Literal') return false
   const all = [start.value, ...terms] as number[]
   return all.every(Number.isInteger) && Number.isSafeInteger(all.reduce((sum, each) => sum + Math.abs(each), 0))
+}
+
+/** An expression without side effects, such as most callbacks of `map` and `filter`. The order of its calls is free. */
+interface Formula {
+  /** Variables that it reads, apart from its parameters. */
+  readonly free: readonly string[]
+  /** Evaluates it; `undefined` if it has free variables. */
+  readonly run: ((...args: unknown[]) => unknown) | undefined
+}
+
+const formulas = new WeakMap<AnyNode, Formula | undefined>()
+
+/** @returns `undefined` if `body` may have a side effect */
+function formulaOf(params: readonly AnyNode[], body: AnyNode): Formula | undefined {
+  if (!formulas.has(body)) formulas.set(body, [...params, body].every(isPure) ? compile(params, body) : undefined)
+  return formulas.get(body)
+}
+
+/** The parts of an inline callback. @param count limit on parameters, because the next one would be the index */
+function callbackOf(node: AnyNode | undefined, count: number): [AnyNode[], AnyNode] | undefined {
+  const isPlain = node?.type === 'ArrowFunctionExpression' && !node.async && node.params.length <= count
+  return isPlain ? [node.params, node.body] : undefined
+}
+
+function compile(params: readonly AnyNode[], body: AnyNode): Formula {
+  const own = params.flatMap(namesOf)
+  const free = [...params, body].flatMap(variablesOf).filter((name) => !own.includes(name))
+  const run = free.length > 0 ? undefined : new Function(...params.map(codeOf), `return (${codeOf(body)})`)
+  return { free, run: run as Formula['run'] }
+}
+
+/** The names that occur in a node, apart from those of properties. */
+const variablesOf = (node: AnyNode): string[] =>
+  node.type === 'Identifier' ? [node.name] : operandsOf(node).flatMap(variablesOf)
+
+const pureSyntax =
+  /^(Identifier|Literal|Property|Template\w+|(Array|Object)Pattern|(Array|Object|Member|Chain|Binary|Logical|Conditional)Expression)$/
+/** `get` is missing, because that of a cache changes the cache. */
+const queries = ['has', 'includes', 'startsWith', 'endsWith', 'localeCompare']
+
+function isPure(node: AnyNode): boolean {
+  if (!childrenOf(node).every(isPure)) return false
+  if (node.type === 'CallExpression') return queries.includes(memberOf(node.callee))
+  return node.type === 'UnaryExpression' ? node.operator !== 'delete' : pureSyntax.test(node.type)
 }

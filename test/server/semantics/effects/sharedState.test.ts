@@ -34,6 +34,7 @@ const refused: Record<string, Parameters<typeof machineOf>> = {
   'a plain action that sends reads it': [open, { actions: pingIfOpen }],
   'the parameters of a guard read it': [open, { guard: { type: 'is', params: () => isOpen } }],
   'a method reads it': [open, { guard: () => door.isOpen() }],
+  'a bound function reads it': [open, { guard: door.isOpen.bind(door) }],
   'a child reads it': [open, tell, childWith({ go: { guard: () => isOpen } })],
   'a child changes it': [[], { ...tell, guard: () => !isOpen }, childWith({ go: { actions: open } })],
   'an enqueued action changes it': [enqueueActions(({ enqueue }) => enqueue(open)), { guard: () => isOpen }],

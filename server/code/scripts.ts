@@ -1,12 +1,41 @@
-/** Finds the expressions that are being evaluated, from V8's call sites and the source text of their scripts. */
+/** The scripts that run in this thread: their syntax, positions in them, and the expressions being evaluated. */
+import { Script } from 'node:vm'
 import { type AnyNode, parse } from 'acorn'
-import { childrenOf } from '../../effects/reading/syntax.js'
-import { type AnyFunction, withScopes } from '../scopes.js'
+import type { AnyFunction } from './functions.js'
+import { sourceOfScript } from './inspector.js'
+import { childrenOf } from './syntax.js'
+
+/** URLs of the cells' scripts, which tell the notebook's own code from imported code. Empty in a Node program. */
+export const cellScripts = new Set<string>()
+
+/** The module objects through which cells reach their own variables, and those of other cells. */
+export const cellModules = new WeakSet<object>()
+
+/** Lines and columns count from 0. */
+export interface ScriptPosition {
+  readonly script: string
+  readonly url: string
+  readonly line: number
+  readonly column: number
+}
+
+/** The position after a text that begins at `start`. */
+export function after(start: ScriptPosition, text: string): ScriptPosition {
+  const lines = text.split('\n')
+  const column = lines.at(-1)!.length + (lines.length === 1 ? start.column : 0)
+  return { ...start, line: start.line + lines.length - 1, column }
+}
+
+/** The line of a stack trace for a position. Whatever maps stack traces to sources maps it, too. */
+export function stackFrameAt({ url, line, column }: Omit<ScriptPosition, 'script'>): string {
+  const script = new Script('new Error().stack', { filename: url, lineOffset: line, columnOffset: column })
+  return String(script.runInThisContext()).split('\n')[1] ?? ''
+}
 
 /** A node of a syntax tree, with the nodes around it. */
 export interface Path {
   readonly node: AnyNode
-  readonly parent: Path | undefined
+  readonly parent?: Path
 }
 
 export const pathsIn = (parent: Path): Path[] => childrenOf(parent.node).map((node) => ({ node, parent }))
@@ -30,26 +59,30 @@ export function callersOf(entry: AnyFunction, count: number): readonly NodeJS.Ca
 }
 
 /** By the hash of their text. */
-const scripts = new Map<string, { readonly root: Path | undefined; readonly found: Map<number, Path> }>()
+const scripts = new Map<string, { readonly root: AnyNode | undefined; readonly found: Map<number, Path> }>()
 
 /** The expression that a frame evaluates; `undefined` for a built-in, or if the source is not available. */
 export function expressionAt(site: NodeJS.CallSite | undefined): Path | undefined {
   const hash = site?.getScriptHash()
   if (!site || !hash) return undefined
-  if (!scripts.has(hash)) scripts.set(hash, { root: parsed(hash), found: new Map() })
+  if (!scripts.has(hash)) {
+    const source = sourceOfScript(hash)
+    scripts.set(hash, {
+      root: source && source.length <= maxScriptLength ? parseScript(source) : undefined,
+      found: new Map(),
+    })
+  }
   const { root, found } = scripts.get(hash)!
   const position = site.getPosition()
-  if (root && !found.has(position)) found.set(position, widened(innermost(root, position)))
+  if (root && !found.has(position)) found.set(position, widened(innermost({ node: root }, position)))
   return found.get(position)
 }
 
-function parsed(hash: string): Path | undefined {
-  const source = withScopes((scopes) => scopes.scriptWith(hash))
-  if (source === undefined || source.length > maxScriptLength) return undefined
+export function parseScript(source: string): AnyNode | undefined {
   for (const sourceType of ['module', 'script'] as const) {
     try {
       const options = { sourceType, allowReturnOutsideFunction: true, directSourceFile: source }
-      return { node: parse(source, { ...options, ecmaVersion: 'latest' }), parent: undefined }
+      return parse(source, { ...options, ecmaVersion: 'latest' })
     } catch {}
   }
   return undefined

@@ -4,11 +4,11 @@ import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { and, assign, createActor, createMachine, not, setup, stateIn } from 'xstate'
-import { send } from '../../../../protocols/model/index.js'
-import { digestOf, numbersIn } from '../../../../server/search/checkpoint/closures.js'
-import { longTest, test } from '../../../effort.js'
+import { send } from '../../../protocols/model/index.js'
+import { digestOf, numbersIn } from '../../../server/code/digest.js'
+import { longTest, test } from '../../effort.js'
 
-const closures = new URL('../../../../server/search/checkpoint/closures.js', import.meta.url).href
+const closures = new URL('../../../server/code/digest.js', import.meta.url).href
 
 /** Digest that a script prints in another process. */
 function digestIn(script: string, argument: string): string {
@@ -136,7 +136,7 @@ test("variables that change in Node's modules make no difference", () => {
 })
 
 longTest('another process comes to the same', () => {
-  const model = new URL('../../../bench/raft.js', import.meta.url).href
+  const model = new URL('../../bench/raft.js', import.meta.url).href
   const script = `
     const { raft } = await import(${JSON.stringify(model)})
     const { digestOf } = await import(${JSON.stringify(closures)})

@@ -1,6 +1,6 @@
 /** What the functions of JavaScript, Node.js, XState and the library do, as far as it matters to a check. */
 import * as xstate from 'xstate'
-import * as kit from '../../../../protocols/model/index.js'
+import * as kit from '../../../protocols/model/index.js'
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
@@ -24,12 +24,6 @@ export const isVarying = (name: string): boolean =>
 /** Functions that change their first argument. */
 export const isWriting = (name: string): boolean =>
   /^(Object|Reflect)\.(assign|set|definePropert(y|ies)|deleteProperty|setPrototypeOf)$/.test(name)
-
-/** Methods that change their collection or date. */
-export const mutators = new Set([
-  ...words('push pop shift unshift splice sort reverse fill copyWithin add set delete clear'),
-  ...Object.getOwnPropertyNames(Date.prototype).filter((name) => name.startsWith('set')),
-])
 
 /** Methods that call a function for each item. */
 export const iterators = words(`forEach map flatMap filter find findLast findIndex findLastIndex some every reduce
@@ -78,10 +72,7 @@ let table: { readonly names: Map<unknown, string>; readonly methods: Set<string>
 const lazy = words('process performance crypto globalThis global DOMException Buffer')
 
 function tableOfBuiltins(): NonNullable<typeof table> {
-  const names = new Map<unknown, string>([
-    [globalThis, 'globalThis'],
-    [process, 'process'],
-  ])
+  const names = new Map<unknown, string>([...(table?.names ?? []), [globalThis, 'globalThis'], [process, 'process']])
   const methods = new Set(['next', 'toArray'])
   for (const name of knownGlobals) {
     const owner = lazy.has(name) ? undefined : (globalThis as Record<string, unknown>)[name]
@@ -104,7 +95,8 @@ function tableOfBuiltins(): NonNullable<typeof table> {
 
 /** Name of a global or of one of its functions: `Array.prototype.map`. */
 export function builtinName(value: unknown): string | undefined {
-  table ??= tableOfBuiltins()
+  // The first check replaces the methods of collections, and an addon may have asked for the table before.
+  if (!table?.names.has(Map.prototype.keys)) table = tableOfBuiltins()
   return table.names.get(value)
 }
 

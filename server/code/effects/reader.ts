@@ -3,13 +3,12 @@
  * methods and packages, getting the values of closures from V8's inspector.
  */
 import { EventEmitter } from 'node:events'
-import type { Class, Function as FunctionNode } from 'acorn'
-import { unguarded } from '../../values/purity.js'
-import { type AnyFunction, type Scopes, withScopes } from '../../values/scopes.js'
+import { type AnyFunction, referencesOf } from '../functions.js'
+import { hasBuiltinMethods, hasSetter, isActorOf, isData, isObject, propertyOf } from '../objects.js'
+import type { Class, FunctionNode } from '../syntax.js'
 import { continuations, creators, isBuiltinMethod, isOfHost, isVarying, iterators } from './builtins.js'
 import { throughFunction, throughMethod } from './flows.js'
 import { Members } from './members.js'
-import { hasBuiltinMethods, hasSetter, isActorOf, isData, isObject, propertyOf } from './objects.js'
 import { Origins } from './origins.js'
 import {
   actor,
@@ -43,7 +42,7 @@ import { type Meaning, Walker } from './walker.js'
  * Limits on one analysis: syntax nodes in total, syntax nodes once a side effect is found, and depth of calls into
  * packages whose result is used.
  */
-const most = { nodes: 200_000, nodesOfEffect: 1000, computing: 4 }
+const max = { nodes: 200_000, nodesOfEffect: 1000, computing: 4 }
 
 const engine: Frame = { isOfPackage: false, isEntry: false, isUsed: false, computing: 0, result: nothing }
 
@@ -67,7 +66,7 @@ export const readMethod = (method: AnyFunction, owner: Path, system: unknown): R
 
 function read(system: unknown, allowsOwn: boolean, work: (reader: Reader) => Reading): Reading {
   try {
-    return unguarded(() => withScopes((scopes) => work(new Reader(scopes, system, allowsOwn))))
+    return work(new Reader(system, allowsOwn))
   } catch (error) {
     // For example, a module's getter threw. That is not the machine's error, but the function may then do anything.
     return { ...noFindings(), touches: `cannot be read (${String(error)})`, sends: true, isGeneral: false }
@@ -78,7 +77,7 @@ class Reader implements Meaning {
   readonly #found = noFindings()
   readonly #members: Members
   readonly #walker = new Walker(this)
-  readonly #origins: Origins
+  readonly #origins = new Origins()
   /** Stack of the calls being analysed, each with its function arguments. */
   readonly #stack: { readonly node: object; readonly callbacks: readonly unknown[] }[] = []
   /** The top-level call in the action through which the analysis got here. */
@@ -92,17 +91,15 @@ class Reader implements Meaning {
   #readsClock = false
 
   constructor(
-    scopes: Scopes,
     readonly system: unknown,
     readonly allowsOwn: boolean,
   ) {
-    this.#members = new Members(scopes, system)
-    this.#origins = new Origins(scopes)
+    this.#members = new Members(system)
   }
 
   action(action: AnyFunction): Reading {
     const members = this.#members
-    const variables = this.#origins.begin(action)
+    const scopes = this.#origins.begin(action)
     const [context, event, params] = ['context', 'event', 'params'].map((name) => members.given([name]))
     const info = [made(Object.entries({ context, event, self: actor, system: actor }))]
     this.call(members.of(action), {
@@ -114,11 +111,11 @@ class Reader implements Meaning {
     })
     // A sample may have a timestamp: the node's clock shows the virtual time.
     this.#found.varies ||= this.#readsClock && this.#found.written.size === 0
-    const words = new Set(action.toString().split(/[^\p{ID_Continue}$]+/u))
+    const used = new Set(referencesOf(action).map(({ name }) => name))
     const isAlike = (value: unknown) =>
       isActorOf(this.system, value) || (value != null && isData(value) && !(isObject(value) && this.#isParticular))
-    const captured = variables?.slice(0, -1).flatMap(Object.entries)
-    const isGeneral = captured?.every(([name, value]) => !words.has(name) || isAlike(value)) ?? false
+    const captured = scopes?.slice(0, -1).flatMap(Object.entries)
+    const isGeneral = captured?.every(([name, value]) => !used.has(name) || isAlike(value)) ?? false
     return { ...this.#found, isGeneral }
   }
 
@@ -366,14 +363,14 @@ class Reader implements Meaning {
         this.#handOver(argumentsOf(call).filter(isFunction), call.from)
         return nothing
     }
-    const { node, variables, script } = origin
+    const { node, scopes, script } = origin
     const isOfPackage = origin.kind === 'package'
     this.#isParticular ||= this.#depth > 0
     // After the first side effect, the only open question is whether the action also sends. For that it is enough to
     // analyse user code that may receive an actor.
-    const isFar = this.#walker.visited > most.nodesOfEffect && !mayHoldActor(union(call.self, argumentsOf(call)))
+    const isFar = this.#walker.visited > max.nodesOfEffect && !mayHoldActor(union(call.self, argumentsOf(call)))
     if (this.#found.touches && (isOfPackage || isFar)) return this.#unread(call)
-    const around = this.#members.around(variables)
+    const around = this.#members.around(scopes)
     const isConstructed = call.isNew === true
     const self = isConstructed ? [made([], this.#members.of(callee.prototype))] : call.self
     const base = this.#members.of(Object.getPrototypeOf(callee))
@@ -407,7 +404,7 @@ class Reader implements Meaning {
     const { from, isUsed } = call
     const inherited = Math.max(from.computing, typeof parent === 'function' ? 0 : Math.min(1, parent.frame.computing))
     const computing = isOfPackage ? inherited + Number(isUsed) : 0
-    if (computing > most.computing) return this.#unread(call)
+    if (computing > max.computing) return this.#unread(call)
     const callbacks = argumentsOf(call)
       .filter(isFunction)
       .map((each) => (each.kind === 'closure' ? each.node : each))
@@ -415,7 +412,7 @@ class Reader implements Meaning {
       return nothing
     const isClosure = typeof parent !== 'function'
     // Callbacks get a larger budget, because they show whether the action sends.
-    if (this.#walker.visited > (isClosure ? 2 : 1) * most.nodes) {
+    if (this.#walker.visited > (isClosure ? 2 : 1) * max.nodes) {
       if (computing === 0) this.#touch(`calls ${call.text}, which is too large to read`, from)
       this.#found.sends ||= isClosure && !isOfPackage
       return isClosure ? unknown : this.#unread(call)

@@ -2,8 +2,18 @@
  * Walks the syntax of a function, and follows values through its variables. Every branch counts, and a variable may
  * hold whatever was assigned to it so far.
  */
-import type { AnyNode, CallExpression, Class, Function as FunctionNode, NewExpression, Pattern } from 'acorn'
-import { childrenOf, declaredIn, textOf, variablesIn } from './syntax.js'
+import {
+  type AnyNode,
+  type CallExpression,
+  type Class,
+  childrenOf,
+  declaredIn,
+  type FunctionNode,
+  type NewExpression,
+  type Pattern,
+  textOf,
+  variablesIn,
+} from '../syntax.js'
 import {
   anyKey,
   argumentsOf,

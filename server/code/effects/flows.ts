@@ -1,5 +1,6 @@
 /** Data flow through JavaScript's built-in functions and methods. */
-import { isWriting, iterators, mutators, pickers } from './builtins.js'
+import { mutators } from '../syntax.js'
+import { isWriting, iterators, pickers } from './builtins.js'
 import { anyKey, argumentsOf, type Call, listOf, made, nothing, type Things, union } from './things.js'
 import type { Meaning } from './walker.js'
 

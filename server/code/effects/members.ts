@@ -1,9 +1,10 @@
 /** Resolves variables and member accesses on abstract values (see things.ts). */
 import { types } from 'node:util'
-import { type AnyFunction, isModule, type Scopes } from '../../values/scopes.js'
+import type { AnyFunction } from '../functions.js'
+import { privateFieldsOf, privateMethodsOf, scopeWith, type Variables } from '../inspector.js'
+import { isActorOf, isData, isModule, isObject, itemsOf, propertyOf } from '../objects.js'
+import { cellModules } from '../scripts.js'
 import { builtinName, knownGlobals } from './builtins.js'
-import { cellModules } from './cells.js'
-import { isActorOf, isData, isObject, itemsOf, propertyOf } from './objects.js'
 import {
   actor,
   anyKey,
@@ -21,7 +22,7 @@ import {
 } from './things.js'
 
 /** Maximum depth to which property paths into an action's arguments are tracked. */
-const longestPath = 8
+const maxPathLength = 8
 /** Maximum number of items of one collection that are analysed. */
 const maxItems = 200
 
@@ -32,10 +33,7 @@ export class Members {
   readonly #imported = new Set<Thing>()
 
   /** @param system the `system` that the action gets */
-  constructor(
-    readonly scopes: Scopes,
-    readonly system: unknown,
-  ) {}
+  constructor(readonly system: unknown) {}
 
   of(value: unknown): Things {
     if (typeof value !== 'string' && !isObject(value)) return nothing
@@ -53,7 +51,7 @@ export class Members {
   }
 
   given(path: Path): Things {
-    return path.length > longestPath ? nothing : this.#once(`given ${pathText(path)}`, { kind: 'given', path })
+    return path.length > maxPathLength ? nothing : this.#once(`given ${pathText(path)}`, { kind: 'given', path })
   }
 
   /** What `getSnapshot()` of an actor returns. */
@@ -62,9 +60,9 @@ export class Members {
   }
 
   /** The variables that a function closes over, and the globals. */
-  around(scopes: readonly Readonly<Record<string, unknown>>[]): (name: string) => Things {
+  around(scopes: readonly Variables[]): (name: string) => Things {
     return (name) => {
-      const scope = scopes.find((each) => Object.hasOwn(each, name))
+      const scope = scopeWith(name, scopes)
       if (!scope) return this.#global(name)
       // A captured variable that is still unset is assumed to be set by the real application at startup.
       return scope[name] === undefined || scope[name] === null ? world(name) : this.of(scope[name])
@@ -120,8 +118,9 @@ export class Members {
       return union(...followed.slice(0, maxItems).map((item) => this.of(item)))
     }
     if (key.startsWith('#')) {
-      const fields = [...this.scopes.privateFields(object), ...this.scopes.privateMethods(object)]
-      return fields.includes(key) ? this.of(fields[fields.indexOf(key) + 1]) : world(key)
+      const fields = [...privateFieldsOf(object), ...privateMethodsOf(object)]
+      const field = fields.find(([name]) => name === key)
+      return field ? this.of(field[1]) : world(key)
     }
     const property = propertyOf(object, key)
     if (!property?.get) return property && property.value == null ? world(key) : this.of(property?.value)

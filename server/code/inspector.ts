@@ -1,0 +1,129 @@
+/** Closures, private members and scripts. Only V8 knows them, so they are read as a debugger does. */
+import { type Debugger, type Runtime, Session } from 'node:inspector'
+import type { AnyFunction } from './functions.js'
+
+/** Those variables of a scope that some function uses, with the values that they had when it was read. */
+export type Variables = Readonly<Record<string, unknown>>
+
+/** What a function consists of, apart from its source. */
+export interface Closure {
+  /** The scopes around it, the innermost first, without the global one. */
+  readonly scopes: readonly Variables[]
+  readonly bound: readonly [target: unknown, self: unknown, args: readonly unknown[]] | undefined
+  /** Id of its script; `undefined` for a native or bound function. */
+  readonly script: string | undefined
+  /** Position of its parameters in the script, from 0. */
+  readonly line: number
+  readonly column: number
+}
+
+/** Takes about half a millisecond. The result is not cached, because variables change. */
+export const closureOf = (value: AnyFunction): Closure =>
+  readSlots(value, ({ internalProperties = [] }, fetch) => {
+    const slot = <T>(key: string) => fetch(internalProperties.find(({ name }) => name === `[[${key}]]`)?.value) as T
+    const scopes = Array.from(slot<{ description: string; object: Variables }[]>('Scopes') ?? [])
+    const target = slot('TargetFunction')
+    const location = slot<Debugger.Location | undefined>('FunctionLocation')
+    return {
+      scopes: scopes.filter(({ description }) => description !== 'Global').map(({ object }) => object),
+      bound: target ? [target, slot('BoundThis'), slot('BoundArgs')] : undefined,
+      script: location?.scriptId,
+      line: location?.lineNumber ?? 0,
+      column: location?.columnNumber ?? 0,
+    }
+  })
+
+/** The innermost of the scopes that declare a variable. */
+export const scopeWith = (name: string, scopes: readonly Variables[]): Variables | undefined =>
+  scopes.find((scope) => Object.hasOwn(scope, name))
+
+/** A variable that identifies our own top-level scope in the bundle. */
+const scopeOfThisProgram = Symbol()
+
+export const isOurBundle = (scope: Variables): boolean => scope.scopeOfThisProgram === scopeOfThisProgram
+
+export type NamedValue = readonly [name: string, value: unknown]
+
+export const privateFieldsOf = (object: object): NamedValue[] =>
+  readSlots(object, ({ privateProperties = [] }, fetch) =>
+    privateProperties.filter(({ value }) => value).map(({ name, value }) => [name, fetch(value)]),
+  )
+
+export const privateMethodsOf = (object: object): NamedValue[] =>
+  readSlots(object, ({ internalProperties = [] }, fetch) => {
+    const methods = fetch(internalProperties.find(({ name }) => name === '[[PrivateMethods]]')?.value) ?? []
+    return Array.from(methods as { name: string; value: unknown }[], ({ name, value }) => [name, value])
+  })
+
+/** URLs of this thread's scripts, by script id. */
+const urls = new Map<string, string>()
+
+/** URL of a script, with `/` between folders. The first call takes some tens of milliseconds. */
+export function urlOf(script: string): string {
+  if (!urls.has(script)) {
+    urls.set(script, '')
+    for (const { scriptId, url } of withSession(listScripts)) urls.set(scriptId, url.replaceAll('\\', '/'))
+  }
+  return urls.get(script)!
+}
+
+/** @param script its id, or the hash of its text */
+export const sourceOfScript = (script: string): string | undefined =>
+  withSession((session) => {
+    const { scriptId } = listScripts(session).find(({ scriptId, hash }) => scriptId === script || hash === script) ?? {}
+    return scriptId && post<{ scriptSource: string }>(session, 'Debugger.getScriptSource', { scriptId }).scriptSource
+  })
+
+function listScripts(session: Session): Debugger.ScriptParsedEventDataType[] {
+  const scripts: Debugger.ScriptParsedEventDataType[] = []
+  session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params))
+  post(session, 'Debugger.enable', {})
+  return scripts
+}
+
+/** Global property through which objects pass between this code and the session. */
+const hook = Symbol.for('protocol-notebook.closures')
+const hookExpression = `globalThis[Symbol.for('${hook.description}')]`
+
+/** Node's type declarations lack the private fields. */
+type Slots = Partial<Record<'internalProperties' | 'privateProperties', Runtime.InternalPropertyDescriptor[]>>
+
+/** @param read gets the object's hidden slots, and a function that fetches the value of one */
+function readSlots<T>(object: object, read: (slots: Slots, fetch: (slot?: Runtime.RemoteObject) => unknown) => T): T {
+  return withSession((session) => {
+    const fetch = (slot?: Runtime.RemoteObject): unknown => {
+      if (!slot?.objectId) return slot?.unserializableValue ?? slot?.value
+      const functionDeclaration = `function () { ${hookExpression} = this }`
+      post(session, 'Runtime.callFunctionOn', { objectId: slot.objectId, functionDeclaration })
+      return Reflect.get(globalThis, hook)
+    }
+    Reflect.set(globalThis, hook, object)
+    try {
+      const { result } = post<Runtime.EvaluateReturnType>(session, 'Runtime.evaluate', { expression: hookExpression })
+      return read(post(session, 'Runtime.getProperties', { objectId: result.objectId, ownProperties: true }), fetch)
+    } finally {
+      Reflect.deleteProperty(globalThis, hook)
+    }
+  })
+}
+
+/** The end of a session releases its objects, and turns its debugger off. */
+function withSession<T>(work: (session: Session) => T): T {
+  const session = new Session()
+  session.connect()
+  try {
+    return work(session)
+  } finally {
+    session.disconnect()
+  }
+}
+
+/** Sends a command and returns its result. A session that is connected to its own thread answers at once. */
+function post<R>(session: Session, method: string, parameters: object): R {
+  let answer: R | undefined
+  session.post(method, parameters, (error: Error | null, result?: object) => {
+    if (error) throw error
+    answer = result as R
+  })
+  return answer as R
+}
