@@ -56,6 +56,7 @@ export function* searchAssumptions({ model, result, stepFacts, isRelative }: Sea
   const isAtDepthLimit = result.counts.cutByDepth > 0 && !result.endedInLevel
   const { localSteps } = isAtDepthLimit ? stepFacts : result.counts
   yield* substitutionsOf(model.nodes, isAtDepthLimit || result.endedInLevel ? localSteps : undefined)
+  if (result.counts.outside > 0 && model.coverage.excesses.size > 0) yield { kind: 'childBound' }
   const { twice } = model.localStates.runs
   if (localSteps > twice) yield { kind: 'sampledReruns', after: twice }
   if (model.clock?.timing.skew !== undefined && !isRelative) yield { kind: 'startDate', start: clockStart }

@@ -9,6 +9,7 @@ import { AttemptLoop, type Helpers } from './attempts/loop.js'
 import type { Cluster } from './cluster/tasks.js'
 import { withWarnings } from './report.js'
 import { forCheck, ignoredByCheck } from './sharedOptions.js'
+import { vacuityWarnings } from './vacuityWarnings.js'
 
 export type { CheckOptions }
 
@@ -57,6 +58,9 @@ export async function checkWith<R extends Machines, P extends string>(
   } finally {
     await cluster?.close().catch(({ message }) => warnings.add(`The queue could not be cleaned up: ${message}`))
   }
+  // These come last: other warnings may name their cause.
+  const vacuous = untilViolation ? [] : vacuityWarnings(declared, checked)
+  if (vacuous.length > 0) checked = { ...checked, warnings: [...(checked.warnings ?? []), ...vacuous] }
   return withWarnings(checked, warnings) as CheckReport<P>
 }
 

@@ -106,8 +106,8 @@ export function reportOf(
         ...(roles && { transitions: neverTaken(roles) }),
         antecedents: idle.map(({ property, text }) => `${property}: ${text}`),
       }
-  // List the bound on children as an assumption only if some state was excluded.
-  const assumed = counts.outside > 0 ? protocol : { ...protocol, within: unprepared(protocol).within }
+  // The bound on children has its own record, and only if some state was excluded.
+  const assumed = { ...protocol, within: unprepared(protocol).within }
   const warnings = [...actorWarnings(model, complete ? vacuity.unsentMessages : []), ...timerWarnings(model)]
   return {
     type: 'check',

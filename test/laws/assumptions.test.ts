@@ -103,6 +103,13 @@ test('a date that is probed or fixed is recorded', async () => {
   assert.ok((await kindsWith(() => Date.now() % 7)).includes('startDate'))
 })
 
+test('a search for errors that ends at the last witness is recorded', async () => {
+  const model = entering({}, { count: 2 }).with({
+    properties: ({ reachable }) => ({ starts: reachable(({ messages }) => messages.length === 0) }),
+  })
+  assert.deepEqual(await addedKinds(model), ['partialErrorSearch'])
+})
+
 test('a frontier has the records of its checks', async () => {
   const model = entering({ entry: upload }, { count: 2 }).with({
     properties: ({ always }) => ({ quiet: always(({ messages }) => messages.length === 0) }),

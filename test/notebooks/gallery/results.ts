@@ -33,6 +33,10 @@ export async function resultsOf(names: readonly string[]): Promise<(name: string
   return (name) => {
     const notebook = notebooks[names.indexOf(name)]
     assert.deepEqual(notebook.errors, [], stderr)
+    assert.doesNotMatch(
+      notebook.checks.flatMap(({ warnings = [] }) => warnings).join('\n'),
+      /reads nothing|never entered/,
+    )
     const text = readFileSync(fileOf(name), 'utf8')
     const lines = [
       ...notebook.checks.map(checkLine),

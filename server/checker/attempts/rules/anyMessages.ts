@@ -2,6 +2,7 @@
  * Decides safety with any number of messages. Either search may be endless where the other is not, so the search of
  * message sets takes turns with the search of all states, and gets a share of the work that this one has done.
  */
+
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
 import {
@@ -15,6 +16,7 @@ import {
   workOf,
 } from '../../../search/index.js'
 import { pure } from '../../../semantics/index.js'
+import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { alsoHoldsText, moreMessagesText } from '../../sentences.js'
 import { type Attempt, type FollowUp, only, type Proposal, type Proposals, type Rule } from '../attempt.js'
@@ -233,6 +235,7 @@ class AnyMessages implements FollowUp {
           : found.text
       properties[name] = { ...found, text, ...((isBeyond || !found.trace) && { anyMessages: true }) }
     }
-    return mergeVerdicts(this.#isReplaced ? { ...this.#report!, limits: [], properties } : report, properties)
+    const shown = this.#isReplaced ? { ...this.#report!, limits: [], properties } : report
+    return mergeVerdicts(withAssumptions(shown, foundAssumptions(this.#report ?? report)), properties)
   }
 }

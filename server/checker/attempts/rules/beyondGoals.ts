@@ -1,5 +1,7 @@
 import { impliedName, withImpliedProperty } from '../../../properties/index.js'
 import { prepared } from '../../../search/index.js'
+import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
+import type { CheckReport } from '../../../wire/report.js'
 import { knownActors } from '../../actors/knownActors.js'
 import { only, propose, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
@@ -17,12 +19,17 @@ export const seekErrorsBeyondGoals: Rule = ({ declared, options: { states = maxS
   *onReport(report) {
     const name = impliedName(declared)
     if (name === undefined || report.verdict !== 'holds' || report.statistics.complete) return report
-    if (knownActors(declared).every(({ logics }) => logics.length === 0)) return report
+    if (knownActors(declared).every(({ logics }) => logics.length === 0)) return withPartialSearch(report, report)
     const ofErrors = only(withImpliedProperty(declared), [name])
     const protocol = prepared(ofErrors, ofErrors, [])
     const options = { states: Math.min(states, maxStates), threads: 1 }
     const evidence = noEvidence(protocol)
     const second = yield* propose({ purpose: 'beyondGoals', declared: ofErrors, protocol, options, evidence })
-    return second.verdict === 'violated' ? mergeVerdicts(report, second.properties) : report
+    const joined = withAssumptions(report, foundAssumptions(second))
+    if (second.verdict === 'violated') return mergeVerdicts(joined, second.properties)
+    return second.verdict === 'holds' ? joined : withPartialSearch(joined, second)
   },
 })
+
+const withPartialSearch = (report: CheckReport, searched: CheckReport): CheckReport =>
+  withAssumptions(report, [{ kind: 'partialErrorSearch', states: searched.statistics.distinct }])

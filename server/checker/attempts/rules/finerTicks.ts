@@ -11,7 +11,7 @@
  */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { clockOf, withLooseTies, withTick } from '../../../semantics/index.js'
-import { type Assumption, withAssumptions } from '../../../wire/assumptions.js'
+import { type Assumption, foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../../../wire/report.js'
 import { probedText } from '../../sentences.js'
 import { betweenTicksText, finerTickText, foundWithTickText, looseTiesText } from '../../tickSentences.js'
@@ -68,8 +68,8 @@ class TickRefinement {
   readonly #verdicts: Record<string, PropertyReport> = {}
   /** Complete searches, the finest first. */
   readonly #levels: Level[]
-  /** Ticks of the searches that have decided properties. */
-  readonly #decisive = new Set<number>()
+  /** What the searches with finer ticks have assumed. */
+  readonly #assumed: Assumption[] = []
 
   /** @param report report of the search with the protocol's own `tick` */
   constructor(
@@ -95,6 +95,8 @@ class TickRefinement {
       const known = report.properties[name]
       const isGoal = known.kind === 'reachable'
       if (isSettled && !tied.includes(name)) {
+        if (evidence.grain && tick > 1) this.#assumed.push({ kind: 'probedTick', tick })
+        else if (tick < this.tick) this.#assumed.push({ kind: 'finerTick', tick })
         const added = [
           evidence.hasTies && looseTiesText,
           evidence.grain && finerTickText(tick, tick < this.tick ? states : undefined),
@@ -106,8 +108,10 @@ class TickRefinement {
         limits = cut?.limits ?? []
       }
     }
-    const notes = [...this.#decisive].map((finer): Assumption => ({ kind: 'finerTick', tick: finer }))
-    return withAssumptions(mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#verdicts), notes)
+    return withAssumptions(
+      mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#verdicts),
+      this.#assumed,
+    )
   }
 
   *#search(variant: Protocol, names: readonly string[], grain: number | undefined, maxStates?: number) {
@@ -144,12 +148,13 @@ class TickRefinement {
       const states = isNeeded ? undefined : 2 * fewStates
       const [finer, evidence] = yield* this.#search(withTick(this.attempt.protocol, tick), wanted, grain, states)
       if (finer instanceof ProtocolError) return { fault: finer.message }
+      this.#assumed.push(...foundAssumptions(finer))
       const found = wanted.filter((name) => finer.properties[name].trace)
       for (const name of found) {
         const shown = finer.properties[name]
         const text = `${shown.text} ${foundWithTickText(tick)}`
         this.#verdicts[name] = { ...shown, text, trace: { ...shown.trace!, tick } }
-        this.#decisive.add(tick)
+        this.#assumed.push({ kind: 'finerTick', tick })
       }
       this.#open = this.#open.filter((name) => !found.includes(name))
       if (exhaustive(finer).length + found.length < wanted.length) return { limits: finer.limits }

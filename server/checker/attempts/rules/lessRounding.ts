@@ -4,7 +4,7 @@
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { clockOf, withTick } from '../../../semantics/index.js'
-import { withAssumptions } from '../../../wire/assumptions.js'
+import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import { roundedAwayText } from '../../tickSentences.js'
 import { catchProtocolError, only, propose, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
@@ -30,7 +30,10 @@ export const roundLess: Rule = (attempt) => ({
       if (found instanceof ProtocolError) break
       for (const name of exhaustive(found)) {
         const refuted = { ...found.properties[name], text: `${found.properties[name].text} ${roundedAwayText(tick)}` }
-        report = withAssumptions(mergeVerdicts(report, { [name]: refuted }), [{ kind: 'finerTick', tick }])
+        report = withAssumptions(mergeVerdicts(report, { [name]: refuted }), [
+          ...foundAssumptions(found),
+          { kind: 'finerTick', tick },
+        ])
       }
       open = evidence.isRounded ? Object.keys(shownByRun(found)) : []
     }

@@ -8,6 +8,7 @@
 
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { watchMessages } from '../../../semantics/index.js'
+import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import { traitsOf } from '../../../wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { number } from '../../../wire/text/amounts.js'
@@ -44,7 +45,7 @@ function* decideWithSet(protocol: Protocol, report: CheckReport): Proposals {
     const text = `${promise}. This is so without \`within\`, too: all ${number(unbounded.statistics.distinct)} states of a network that may repeat messages were visited.`
     return [name, { kind: report.properties[name].kind, verdict: 'holds', text }] as const
   })
-  return mergeVerdicts(report, Object.fromEntries(verdicts))
+  return mergeVerdicts(withAssumptions(report, foundAssumptions(unbounded)), Object.fromEntries(verdicts))
 }
 
 /**

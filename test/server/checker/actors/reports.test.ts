@@ -44,7 +44,7 @@ longTest('a state with too many children is outside the bound, and the verdicts 
     `All 3 reachable states were visited; ${option} stopped the search at 1 place.`,
   )
   assert.equal(report.properties.three.verdict, 'unknown')
-  assert.ok(report.assumptions.includes('only states within the declared bound'))
+  assert.ok(report.assumptions.includes('only states within the `max` of spawned actors'))
   assert.ok(reportText(report, { ...plainLayout, width: 300 }).includes(`1 beyond ${option}`))
   assert.equal((await check(pool, { reductions: 'verify' })).properties.few.verdict, 'holds')
   const machines = new NearMachines()
@@ -122,7 +122,8 @@ test('the report says what it assumes of actors', async () => {
 
 test('a silent callback and an option without an actor are warned of', async () => {
   const report = await check(shopWith({ prize: { hangs: true } }))
-  assert.equal(report.warnings?.length, 2)
+  assert.equal(report.warnings?.length, 3)
+  assert.match(report.warnings[2], /^shop\.spare never entered/)
   assert.match(report.warnings[0], /options for "prize".* Did you mean "price"\?$/)
   assert.match(report.warnings[1], /^shop waits for "closed", which.*socket: \{ sends: \[\{ type: 'closed' \}\]/)
   assert.match(reportText(report), /Warning: `actors` of shop/)

@@ -155,7 +155,7 @@ test('dates count if a machine does more than compare times', async () => {
   })
   const { properties, assumptions } = await check(slots)
   assert.equal(properties['its slot comes'].verdict, 'holds')
-  assert.match(assumptions.at(-1) ?? '', /^states also differ in the time since the start/)
+  assert.match(assumptions.join('\n'), /^states also differ in the time since the start/m)
 })
 
 test('a horizon that is too short is noticed', async () => {
