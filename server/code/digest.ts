@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto'
 import { builtinModules, createRequire } from 'node:module'
 import * as xstate from 'xstate'
 import { originOf } from '../../protocols/model/actions/action.js'
-import { type AnyFunction, isFunction, scanReferences } from './functions.js'
+import { type AnyFunction, isFunction, isNative, scanReferences } from './functions.js'
 import { closureOf, isOurBundle, privateFieldsOf } from './inspector.js'
 import {
   argumentsOfBuiltIn,
@@ -88,10 +88,8 @@ function serialise(values: readonly unknown[], isPortable: boolean, write: Write
     const source = String(value)
     write('function', source)
     visitEntries(value)
-    for (const [name, captured] of capturedBy(value, scanReferences(value))) {
-      if (name) visit(name)
-      visit(captured)
-    }
+    const bound = isNative(value) ? closureOf(value).bound : undefined
+    for (const part of bound ?? capturedBy(value, scanReferences(value)).flat()) visit(part)
     if (source.startsWith('class')) [...privateFieldsOf(value).flat(), Object.getPrototypeOf(value)].forEach(visit)
     for (const [, name] of source.matchAll(environment)) visit(process.env[name])
   }

@@ -5,13 +5,13 @@ import { exportOf, isModule, isObject, neverRuns } from './objects.js'
 
 /**
  * The variables that a function uses from its closure. Of a module, these are the exports that it names, such as
- * `module.member`. A bound function has three without names: its target, its `this` and the list of its arguments.
+ * `module.member`. A bound function has its target, its `this` and its arguments, without names.
  */
 export function capturedBy(value: AnyFunction, references = referencesOf(value)): NamedValue[] {
   // Many functions only read their arguments, which saves a slow call of the inspector.
   if (references.length === 0 && !isNative(value)) return []
   const { scopes, bound } = closureOf(value)
-  if (bound) return bound.map((part) => ['', part])
+  if (bound) return [bound[0], bound[1], ...bound[2]].map((part) => ['', part])
   const captured = new Map<string, unknown>()
   // The variables of our own bundle change while a check runs.
   const ofAuthor = scopes.filter((scope) => !isOurBundle(scope))

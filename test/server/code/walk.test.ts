@@ -5,7 +5,7 @@ import { compileFunction } from 'node:vm'
 import { createMachine, fromCallback, fromPromise, fromTransition } from 'xstate'
 import { digestOf } from '../../../server/code/digest.js'
 import { capturedBy } from '../../../server/code/walk.js'
-import { constantsOf } from '../../../server/semantics/values/identity/constants.js'
+import { constantsOf, constantsOfFunction } from '../../../server/semantics/values/identity/constants.js'
 
 const captures: Readonly<Record<string, string>> = {
   '(a) => ({ b: a.b, c: "b" }) ': '',
@@ -44,4 +44,10 @@ test('only the bodies that run have constants', () => {
 test('threads do not compare the variables of a body that never runs', () => {
   const digestWith = (token: number) => digestOf([fromPromise(async () => token)])
   assert.equal(digestWith(1), digestWith(2))
+})
+
+test('the arguments of a bound function are constants, but their list is none', () => {
+  const list = [1]
+  assert.ok(constantsOfFunction(Object.is.bind(undefined, list)).has(list))
+  assert.ok(constantsOfFunction(Object.is.bind(undefined)).isEmpty)
 })

@@ -42,7 +42,7 @@ class SizeMask extends MaskedStep {
  *
  * @param author a function in an `assign`: for this key, or for several
  */
-export function alwaysGrows(author: AuthorFunction, key: string): boolean {
+function alwaysGrows(author: AuthorFunction, key: string): boolean {
   const node = syntaxOf(author)
   if (node?.type !== 'ArrowFunctionExpression' || node.params[0]?.type !== 'ObjectPattern') return false
   const { params, body } = node
