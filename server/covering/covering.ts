@@ -2,7 +2,7 @@
 
 import type { Protocol } from '../../protocols/model/index.js'
 import { propertiesOf, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
-import { type Advisor, Progress } from '../search/index.js'
+import { type Advisor, Progress, pathTo } from '../search/index.js'
 import { Model, now, pause, pure, Slices, slice, substitutionsOf, transitionId } from '../semantics/index.js'
 import { lanesOf, Replay, traceOf as traceOfFinding } from '../traces/index.js'
 import type { Assumption } from '../wire/assumptions.js'
@@ -110,7 +110,7 @@ const keyOf = (role: string, { state, on, order, actor }: TransitionId): string 
 
 function traceOf(search: CoveringSearch, { goal, steps }: CoveringRun): Trace {
   const replay = new Replay(search, goal.words)
-  const initial = replay.initial(replay.chainTo(steps[0].from)[0])
+  const initial = replay.initial(pathTo(replay.search.states, steps[0].from)[0])
   return {
     purpose: 'witness',
     property: goal.words,

@@ -1,6 +1,6 @@
 /** Chooses a few short runs that together show all goals. */
-import type { CodedStep } from '../search/index.js'
-import { ActionKind, actorOf, findStep, type Step } from '../semantics/index.js'
+import { type CodedStep, pairOf, pathTo } from '../search/index.js'
+import { ActionKind, actorOf, anyStep, findStep, type Step } from '../semantics/index.js'
 import type { CoveringSearch } from './coveringSearch.js'
 import type { Goal } from './goals.js'
 import { type Twins, tells } from './twins.js'
@@ -29,7 +29,7 @@ export function* coveringRuns(goals: readonly Goal[], twins: Twins): Generator<v
     const taken = told ? undefined : search.steps.find((each) => isTaken(goal, each.step))
     if (taken) untold.add(goal)
     const last = told ?? (taken && [{ from: taken.state, action: taken.action }])
-    if (last) found.push({ goal, steps: [...pathTo(search, last[0].from), ...last] })
+    if (last) found.push({ goal, steps: [...stepsTo(search, last[0].from), ...last] })
   }
   const runs = found.map((run): CoveringRun => ({ ...run, shows: shownBy(run, goals, twins, untold) }))
   // Choose greedily, longest first: a long run usually covers the goals of shorter ones.
@@ -51,21 +51,12 @@ export const isTaken = (goal: Goal, { transitions }: Step): boolean =>
   goal.type === 'transition' && transitions.includes(goal.transition)
 
 /** The steps by which the search reached a state. */
-function pathTo(search: CoveringSearch, state: number): readonly CodedStep[] {
-  const path: CodedStep[] = []
-  for (let after = state; search.states.predecessor(after) >= 0; ) {
-    const from = search.states.predecessor(after)
-    search.load(from)
-    search.successors.expand({
-      successor: (kind, a, b) => {
-        const isFound = search.find() === after
-        if (isFound) path.unshift({ from, action: { kind, a, b } })
-        return !isFound
-      },
-    })
-    after = from
-  }
-  return path
+function stepsTo(search: CoveringSearch, state: number): readonly CodedStep[] {
+  const path = pathTo(search.states, state)
+  return path.slice(0, -1).map((from, at) => ({
+    from,
+    action: anyStep(search.successors, pairOf(search, from), () => search.find() === path[at + 1])!.action,
+  }))
 }
 
 /** @param untold transitions that no message reveals, so that taking them is enough */
@@ -81,18 +72,14 @@ function shownBy(
   for (const { from, action } of steps) {
     twins.search.load(from)
     const before = successors.configuration.slice()
-    let taken: Step | undefined
-    findStep(model, successors, action, (step) => {
-      taken = step
-    })
+    const step = findStep(successors, action, (taken) => taken)
     const node = actorOf(model, action.kind, action.a)
     // Drop all twins at a tick, because their clocks do not advance, and a node's twins when it crashes.
     if (action.kind === ActionKind.tick) open = []
-    if (!taken) {
+    if (!step) {
       if (action.kind !== ActionKind.lose) open = open.filter((each) => each.node !== node)
       continue
     }
-    const step = taken
     open = open.flatMap((each) => {
       if (each.node !== node) return [each]
       const other = twins.step(each.twin, before[node], action, step)

@@ -158,12 +158,8 @@ export class Twins {
   /** Number of the state after an action. */
   #after(state: number, action: CodedAction): number {
     const { search } = this
-    let after = -1
     search.load(state)
-    findStep(search.model, search.successors, action, () => {
-      after = search.find()
-    })
-    return after
+    return findStep(search.successors, action, () => search.find()) ?? -1
   }
 
   #depth(state: number): number {

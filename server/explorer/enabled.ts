@@ -43,9 +43,8 @@ export function enabledIn(states: StateSpace, state: number): Enabled[] {
   return found
 }
 
-/** Is a state a deadlock? In a deadlock, nothing can happen except faults. */
+/** Is a state a deadlock? */
 export function isStuck(states: StateSpace, state: number): boolean {
   states.load(state)
-  states.successors.expand({ successor: () => !states.successors.progress })
-  return !states.successors.progress
+  return states.successors.isStuck()
 }

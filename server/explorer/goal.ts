@@ -1,7 +1,7 @@
 /** Goal of a search for a state. */
 
 import { propertyOf } from '../properties/index.js'
-import { evaluate, type Model, type StateVectors, Successors, Views } from '../semantics/index.js'
+import { copyInto, evaluate, type Model, type StateVectors, Successors, Views } from '../semantics/index.js'
 import { type Moved, PropertyValues } from './propertyValues.js'
 
 /** Condition on a global state, in the form that properties receive. */
@@ -30,10 +30,8 @@ export function goalOf(description: GoalDescription, model: Model): Goal {
   const properties = new PropertyValues(model)
   const successors = new Successors(model)
   const isStuck = ({ locals, network }: StateVectors) => {
-    successors.configuration.set(locals)
-    successors.network.set(network)
-    successors.expand({ successor: () => !successors.progress })
-    return !successors.progress
+    copyInto(successors, { configuration: locals, network })
+    return successors.isStuck()
   }
   return {
     ofSteps: propertyOf(model.protocol, description.violated)!.decidedBy === 'step',

@@ -3,6 +3,7 @@
 import { StatePredicate } from '../properties/index.js'
 import {
   actionOf,
+  anyStep,
   type CodedAction,
   isFault,
   type Model,
@@ -144,15 +145,10 @@ export class Reach {
       this.start = before
       this.#configurations.read(this.#states.configuration(before), successors.configuration)
       this.#networks.read(this.#states.network(before), successors.network)
-      successors.expand({
-        successor: (kind, a, b) => {
-          if (!this.faults && isFault(kind)) return true
-          const configuration = this.#configurations.intern(successors.configuration)
-          const found = this.#states.find(configuration, this.#networks.intern(successors.network)) === after
-          if (found) path.unshift({ kind, a, b })
-          return !found
-        },
-      })
+      const { configuration, network } = successors
+      const arrives = () =>
+        this.#states.find(this.#configurations.intern(configuration), this.#networks.intern(network)) === after
+      path.unshift(anyStep(successors, successors, ({ kind }) => (this.faults || !isFault(kind)) && arrives())!.action)
     }
     return path
   }

@@ -1,6 +1,16 @@
 import type { ProtocolError } from '../../protocols/model/index.js'
 import { type Finding, JudgedStates, propertyOf } from '../properties/index.js'
-import type { CodedAction, States, StateVectors, Successors, VectorPair, Vectors, Views } from '../semantics/index.js'
+import {
+  type CodedAction,
+  copyInto,
+  copyOf,
+  type States,
+  type StateVectors,
+  type Successors,
+  type VectorPair,
+  type Vectors,
+  type Views,
+} from '../semantics/index.js'
 import type { ReductionReport, StorageReport } from '../wire/report.js'
 import { Border } from './bounds/border.js'
 import { runOf, runThroughOrbits } from './contentRuns/runs.js'
@@ -8,7 +18,7 @@ import { type Limits, noCuts } from './limits.js'
 import type { Counts, Expander, Reduction, Schedule, ShownRun, StateStore } from './parts.js'
 import { type StepFacts, stepFactsOf } from './stepFacts.js'
 import { fingerprintBits, missProbability } from './storage/fingerprints.js'
-import { copyInto, copyOf, pairOf, pathTo } from './vectorPairs.js'
+import { pairOf, pathTo } from './vectorPairs.js'
 
 /** What a search is made of. Parts that work for the search are created by it, in this order. */
 export interface Parts<Store, E, S> {

@@ -2,8 +2,10 @@
 
 import type { ReplayableStates } from '../properties/index.js'
 import {
-  areEqual,
+  anyStep,
   type CodedAction,
+  copyOf,
+  isSameState,
   type Model,
   type States,
   type Successors,
@@ -11,11 +13,6 @@ import {
 } from '../semantics/index.js'
 
 export type StateTest = (state: VectorPair) => boolean
-
-export const copyOf = ({ configuration, network }: VectorPair): VectorPair => ({
-  configuration: configuration.slice(),
-  network: network.slice(),
-})
 
 /** Vectors of a stored state. */
 export function pairOf(search: Pick<ReplayableStates, 'load' | 'successors'>, state: number): VectorPair {
@@ -25,19 +22,10 @@ export function pairOf(search: Pick<ReplayableStates, 'load' | 'successors'>, st
 
 /** Returns a test: is a state equal to one of `states`? */
 export function isOneOf(states: readonly VectorPair[]): StateTest {
-  if (states.length === 1) {
-    const [only] = states
-    return ({ configuration, network }) =>
-      areEqual(configuration, only.configuration) && areEqual(network, only.network)
-  }
+  if (states.length === 1) return (state) => isSameState(state, states[0])
   const textOf = ({ configuration, network }: VectorPair) => `${configuration} ${network}`
   const texts = new Set(states.map(textOf))
   return (state) => texts.has(textOf(state))
-}
-
-export function copyInto(target: VectorPair, { configuration, network }: VectorPair): void {
-  target.configuration.set(configuration)
-  target.network.set(network)
 }
 
 /** Views of a configuration and a network that are stored back to back in `words`, from index `at`. */
@@ -53,35 +41,8 @@ export function pathTo(states: Pick<States, 'predecessor'>, state: number): numb
   return path.reverse()
 }
 
-/** An action, and the state to which it leads. */
-export interface Successor extends VectorPair {
-  readonly action: CodedAction
-}
-
-/** A test of an action. The vectors of `successors` hold the state after it. */
-export type StepTest = (action: CodedAction) => boolean
-
-/** The first `most` steps out of a state that pass a test. */
-export function stepsFrom(
-  successors: Successors,
-  state: VectorPair,
-  isWanted: StepTest,
-  most = Number.POSITIVE_INFINITY,
-): Successor[] {
-  const found: Successor[] = []
-  copyInto(successors, state)
-  successors.expand({
-    successor: (kind, a, b) =>
-      !isWanted({ kind, a, b }) || found.push({ action: { kind, a, b }, ...copyOf(successors) }) < most,
-  })
-  return found
-}
-
-export const anyStep = (successors: Successors, state: VectorPair, isWanted: StepTest): Successor | undefined =>
-  stepsFrom(successors, state, isWanted, 1)[0]
-
 export const actionBetween = (successors: Successors, before: VectorPair, after: VectorPair): CodedAction | undefined =>
-  anyStep(successors, before, () => isOneOf([after])(successors))?.action
+  anyStep(successors, before, () => isSameState(successors, after))?.action
 
 export const envelopesIn = ({ mailboxes }: Model, mailbox: number): number[] =>
   Array.from({ length: mailboxes.count(mailbox) }, (_, position) => mailboxes.at(mailbox, position))

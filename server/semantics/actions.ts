@@ -5,7 +5,16 @@ import type { Action, NodeId } from '../../protocols/model/index.js'
 import { type ActionName, type ActionTraits, actionKinds, actionNames } from '../wire/actionKinds.js'
 import { indexIn } from './choices/operands.js'
 import type { Model } from './model.js'
-import type { CodedAction } from './stateSpace.js'
+
+/** An action as numbers. `SuccessorSink` explains `a` and `b`. */
+export interface CodedAction {
+  readonly kind: number
+  readonly a: number
+  readonly b: number
+}
+
+export const isSameAction = (one: CodedAction, other: CodedAction): boolean =>
+  one.kind === other.kind && one.a === other.a && one.b === other.b
 
 /** Kinds of actions, as numbers for the inner loop of the search. */
 export const ActionKind = Object.fromEntries(actionNames.map((name) => [name, actionKinds[name].number])) as {

@@ -5,11 +5,13 @@ export {
   actionOf,
   actorOf,
   blockedLinks,
+  type CodedAction,
   isAboutMessage,
   isAboutNode,
   isDelivery,
   isFault,
   isRejection,
+  isSameAction,
   kindsWith,
   type LocalEvent,
   localEventOf,
@@ -61,7 +63,18 @@ export { continuesStep, heldIn, isNameOfHeld, midStepOf, withMidStep } from './e
 export { emptyMailbox, nowhere } from './environment/network.js'
 export { faultBudgets, slot } from './environment/surroundings.js'
 export { mayHit, Topology } from './environment/topology.js'
-export { findStep } from './findStep.js'
+export {
+  anyStep,
+  copyInto,
+  copyOf,
+  findStep,
+  follow,
+  isLike,
+  isSameState,
+  type StepTest,
+  type Successor,
+  stepsFrom,
+} from './follow.js'
 export { areEqual, grown, imul, mix, mixPair } from './interning/hash.js'
 export { NumberSet } from './interning/numberSet.js'
 export { PairMemo } from './interning/pairMemo.js'
@@ -121,8 +134,6 @@ export {
 export { now, pause, Slices, slice } from './realTime.js'
 export { StateFunction } from './stateFunction.js'
 export {
-  type CodedAction,
-  isSameAction,
   loadedVectors,
   type States,
   type StateVectors,
@@ -141,7 +152,7 @@ export { blocksOf } from './timers/relativeTimes.js'
 export { withLooseTies } from './timers/ties.js'
 export { budgetedTimers } from './timers/timerBudgets.js'
 export { timerIdentity } from './timers/timerName.js'
-export { areRivals, follow, isOwed, noChange, type TimerChange } from './timers/timers.js'
+export { areRivals, changeTimers, isOwed, noChange, type TimerChange } from './timers/timers.js'
 export { evaluate } from './values/evaluate.js'
 export type { IdFormat } from './values/ids/formats.js'
 export { hasNumberedIds, mayHoldNumberedIds, withNumberedIds } from './values/ids/numbered.js'

@@ -105,7 +105,7 @@ export class LoadedState {
   }
 
   /** Applies the effects of a step outside its node: puts its messages into the network, and moves the observers. */
-  protected effects({ sent, observations }: Step): void {
+  effects({ sent, observations }: Step): void {
     const { mailboxes, envelopes, observers } = this.model
     for (let i = 0; i < sent.length; i++) {
       const { to } = envelopes.all[sent[i]]

@@ -91,6 +91,12 @@ export class NodeActions extends LoadedState {
     return this.#own(sink, node, node + 1)
   }
 
+  /** Like `Successors.expand`, but only what happens to one node as a whole, such as its crash. */
+  expandPresence(node: number, sink: SuccessorSink): boolean {
+    this.save()
+    return this.#presence(sink, node, node + 1)
+  }
+
   /** Like `Successors.expand`, but only an input that {@link SuccessorSink.conditional} got, as if it were allowed. */
   expandInput(node: number, input: number, sink: SuccessorSink): boolean {
     this.save()

@@ -1,17 +1,10 @@
 /**
  * States that a search, a walk or a replay has found. A state's id stands for its configuration and network vectors.
  */
+
+import type { CodedAction } from './actions.js'
+import { findStep } from './follow.js'
 import type { Successors } from './successors.js'
-
-/** An action as numbers. `SuccessorSink` explains `a` and `b`. */
-export interface CodedAction {
-  readonly kind: number
-  readonly a: number
-  readonly b: number
-}
-
-export const isSameAction = (one: CodedAction, other: CodedAction): boolean =>
-  one.kind === other.kind && one.a === other.a && one.b === other.b
 
 /** Distinct vectors, each with an id. */
 export interface Vectors {
@@ -57,15 +50,7 @@ export function vectorsOf(space: LoadableStates, state: number): StateVectors {
 /** The vectors of the state to which an action leads. @param state id of the state before the action */
 export function vectorsAfter(space: LoadableStates, state: number, action: CodedAction): StateVectors {
   space.load(state)
-  let after = loadedVectors(space)
-  space.successors.expand({
-    successor: (kind, a, b) => {
-      if (kind !== action.kind || a !== action.a || b !== action.b) return true
-      after = loadedVectors(space)
-      return false
-    },
-  })
-  return after
+  return findStep(space.successors, action, () => loadedVectors(space)) ?? loadedVectors(space)
 }
 
 /** Copy of the state that the vectors of `successors` hold. */

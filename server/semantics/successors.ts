@@ -42,6 +42,12 @@ export class Successors extends NodeActions {
     return this.ofNodes(sink, 0, this.nodeCount) && this.#partitions(sink) && this.#time(sink)
   }
 
+  /** Is the loaded state a deadlock? In a deadlock, nothing can happen except faults. */
+  isStuck(): boolean {
+    this.expand({ successor: () => !this.progress })
+    return !this.progress
+  }
+
   /** Completes unfinished steps in the loaded state: sends all messages that are held back for a mid-step crash. */
   finishStep(node: number): void {
     const { localStates } = this.model

@@ -1,6 +1,7 @@
 /** `simulate` and `sweep`: run a protocol in virtual time, judge its properties and measure it. */
 
 export { cellModules, cellScripts } from '../code/scripts.js'
+export { shorterLists } from '../search/index.js'
 export { distantRunner, serveRunner, threadPoolOf } from './campaign/distantRunner.js'
 export type { OtherMachines, ThreadPool } from './campaign/runner.js'
 export type { Result } from './campaign/work.js'
@@ -11,6 +12,5 @@ export { Directed, type MessageInFlight } from './run/directed.js'
 export type { Run } from './run/run.js'
 export { startingWith } from './run/start.js'
 export type { Options } from './setting.js'
-export { minimised } from './shrinking/minimised.js'
 export { type EmbeddingOptions, type RecordedRun, type Simulation, simulate } from './simulate.js'
 export { pointOf, type SweepOptions, sweep } from './sweep.js'

@@ -5,11 +5,12 @@
 import type { ReplayableStates } from '../properties/index.js'
 import {
   ActionKind,
-  areEqual,
+  anyStep,
   type CodedAction,
   findStep,
   indexIn,
   isAboutMessage,
+  isSameState,
   type Model,
   type StateVectors,
   type VectorPair,
@@ -30,28 +31,16 @@ export function datedStep(
 ): CodedAction {
   const { relative } = model
   const state = { configuration: now.locals, network: now.network }
-  if (!relative || isSame(successors, state) || !isSame(relative.normal(successors), relative.normal(state)))
+  if (!relative || isSameState(successors, state) || !isSameState(relative.normal(successors), relative.normal(state)))
     return action
   const subject = subjectOf(model, successors, action)
-  let wanted: VectorPair | undefined
-  findStep(model, successors, action, () => {
-    wanted = relative.normal(successors)
-  })
-  successors.configuration.set(now.locals)
-  successors.network.set(now.network)
-  let dated = action
-  successors.expand({
-    successor: (kind, a, b) => {
-      const isWanted =
-        kind === action.kind &&
-        wanted !== undefined &&
-        isSame(relative.normal(successors), wanted) &&
-        subjectOf(model, state, { kind, a, b }) === subject
-      if (isWanted) dated = { kind, a, b }
-      return !isWanted
-    },
-  })
-  return dated
+  const wanted = findStep(successors, action, () => relative.normal(successors))
+  const isWanted = (other: CodedAction) =>
+    other.kind === action.kind &&
+    wanted !== undefined &&
+    isSameState(relative.normal(successors), wanted) &&
+    subjectOf(model, state, other) === subject
+  return anyStep(successors, state, isWanted)?.action ?? action
 }
 
 /**
@@ -68,6 +57,3 @@ function subjectOf(model: Model, state: VectorPair, { kind, a, b }: CodedAction)
   const { id, event } = localStates.all[state.configuration[a]].timers[indexIn(b)]
   return `${a} ${id} ${normal(event)}`
 }
-
-const isSame = (one: VectorPair, other: VectorPair): boolean =>
-  areEqual(one.configuration, other.configuration) && areEqual(one.network, other.network)

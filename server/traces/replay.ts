@@ -11,6 +11,7 @@ import {
   type FairViolation,
   type Finding,
   isNetworkCut,
+  pathTo,
   type Search,
   type ShownRun,
 } from '../search/index.js'
@@ -83,7 +84,7 @@ export function traceOfRun(shown: ShownRun, purpose: Trace['purpose'], text: str
   const minimal = isMinimal(shown) ? shown : undefined
   const replay = new Replay(search, finding.property)
   return pure(() => {
-    const initial = replay.initial(minimal?.steps[0].from ?? replay.chainTo(finding.state)[0])
+    const initial = replay.initial(minimal?.steps[0].from ?? pathTo(search.states, finding.state)[0])
     const steps = minimal ? minimal.steps.map(({ from, action }) => replay.step(from, action)) : replay.upTo(finding)
     const judged = judgedHistory(search.model, finding.property, replay.observed)
     const trace = explained(replay, {
@@ -250,15 +251,8 @@ export class Replay implements Replayed {
 
   /** The steps by which the search reached a finding. */
   upTo({ state, last }: Finding): TraceStep[] {
-    const steps = this.along(this.chainTo(state))
+    const steps = this.along(pathTo(this.search.states, state))
     return last ? [...steps, this.step(state, last)] : steps
-  }
-
-  /** The states by which the search reached a state, beginning with an initial one. */
-  chainTo(state: number): number[] {
-    const chain: number[] = []
-    for (let at = state; at >= 0; at = this.search.states.predecessor(at)) chain.push(at)
-    return chain.reverse()
   }
 
   /** The steps along a path from an initial state. */
@@ -306,12 +300,8 @@ export class Replay implements Replayed {
     search.load(before)
     const coded = datedStep(search, this.states[this.states.length - 1], stored)
     const vectorsBefore = loadedVectors(search)
-    let vectorsAfter = vectorsBefore
-    let step: Step | undefined
-    findStep(model, search.successors, coded, (taken) => {
-      vectorsAfter = loadedVectors(search)
-      step = taken
-    })
+    const taken = findStep(search.successors, coded, (step) => ({ step, vectorsAfter: loadedVectors(search) }))
+    const { step, vectorsAfter = vectorsBefore } = taken ?? {}
     const was = vectorsBefore.locals
     const became = vectorsAfter.locals
     if (after !== undefined) {

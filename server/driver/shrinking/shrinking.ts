@@ -4,7 +4,7 @@
  */
 import { mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
-import { minimised, PacedRuns, type Run } from '../../simulator/index.js'
+import { PacedRuns, type Run, shorterLists } from '../../simulator/index.js'
 import type { Cause } from '../../wire/simulation/campaign.js'
 import { messagesOf } from '../../wire/trace/actions.js'
 import type { Trace, TraceStep } from '../../wire/trace/trace.js'
@@ -107,26 +107,25 @@ class Attempts {
     for (const kind of new Set(this.#needed?.map(kindOf))) {
       if (!isOver()) await this.#try((this.#needed ?? []).filter((step) => kindOf(step) !== kind))
     }
-    const shrinking = minimised(this.#needed ?? [])
-    let next = shrinking.next()
-    while (!next.done && !isOver()) next = shrinking.next((await this.#try(next.value)) ? this.#needed : undefined)
+    for (const rest of shorterLists(() => this.#needed ?? [], 'thorough')) {
+      if (isOver()) break
+      await this.#try(rest)
+    }
   }
 
-  /** Drives the programs with some of the needed steps. @returns whether they fail again */
-  async #try(some: readonly TraceStep[]): Promise<boolean> {
+  /** Drives the programs with some of the needed steps. If they fail again, that is the smallest run. */
+  async #try(some: readonly TraceStep[]): Promise<void> {
     const steps = this.#possible(some)
     const name = steps.map((step) => this.#steps.indexOf(step)).join()
-    if (steps.length === 0 || this.#tried.has(name)) return false
+    if (steps.length === 0 || this.#tried.has(name)) return
     this.#tried.add(name)
     this.#runs++
     const repeating = new Repeating(this.visible, steps, this.#messages)
     const found = await this.again(repeating)
-    if (!found || lastSent(found) !== lastSent(this.smallest) || found.steps.length > this.smallest.steps.length)
-      return false
+    if (!found || lastSent(found) !== lastSent(this.smallest) || found.steps.length > this.smallest.steps.length) return
     this.smallest = found
     // Steps after the violation are not needed.
     this.#needed = repeating.taken.slice(0, found.steps.filter(isRepeated).length)
-    return true
   }
 
   /** The steps that can still happen; empty if the last step, which causes the violation, cannot. */

@@ -5,7 +5,10 @@ import {
   type Model,
   RoleViews,
   type StateVectors,
+  type StepTest,
+  type Successor,
   Successors,
+  stepsFrom,
   TupleTree,
   type VectorPair,
 } from '../../semantics/index.js'
@@ -13,7 +16,6 @@ import { ContentOrder } from '../leastPaths/contentOrder.js'
 import { faultsOf } from '../leastPaths/leastPaths.js'
 import type { Limits } from '../limits.js'
 import { exceededLimit } from '../limits.js'
-import { type StepTest, type Successor, stepsFrom } from '../vectorPairs.js'
 import { PropertyTest } from './propertyTest.js'
 
 /** End of a run that decides a property: its last step, or no step if the last state is stuck. */

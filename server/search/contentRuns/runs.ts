@@ -2,11 +2,11 @@
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { type Finding, Judge } from '../../properties/index.js'
-import { type Model, Successors, type VectorPair } from '../../semantics/index.js'
+import { anyStep, copyOf, type Model, Successors, type VectorPair } from '../../semantics/index.js'
 import type { Limits } from '../limits.js'
 import type { Run, ShownRun } from '../parts.js'
 import { TableStore } from '../storage/tableStore.js'
-import { anyStep, copyOf, type StateTest } from '../vectorPairs.js'
+import type { StateTest } from '../vectorPairs.js'
 import { Endings, firstStep } from './endings.js'
 
 interface Searched extends Pick<Run, 'model' | 'shortest'> {

@@ -1,6 +1,7 @@
 import { type Judge, propertiesOf } from '../../properties/index.js'
 import {
   type CodedAction,
+  copyOf,
   type Model,
   now,
   type RoleViews,
@@ -9,7 +10,6 @@ import {
 } from '../../semantics/index.js'
 import { messagesIn } from '../limits.js'
 import type { Search } from '../search.js'
-import { copyOf } from '../vectorPairs.js'
 import { Conditions } from './conditions/conditions.js'
 import { type CoreImports, type CoreMemory, field, Trap } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'

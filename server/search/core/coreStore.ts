@@ -1,6 +1,5 @@
-import { type Successors, TupleTree, type VectorPair, type Vectors } from '../../semantics/index.js'
+import { copyOf, type Successors, TupleTree, type VectorPair, type Vectors } from '../../semantics/index.js'
 import type { StateStore } from '../parts.js'
-import { copyOf } from '../vectorPairs.js'
 import { Components } from './components.js'
 import { CoreMemory, field } from './coreMemory.js'
 import { MoveLists } from './moveLists.js'

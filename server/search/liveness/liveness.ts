@@ -2,9 +2,8 @@
 
 import type { Fairness } from '../../../protocols/model/index.js'
 import { fairnessFor, propertiesOf, type StatePredicate, type StateValue } from '../../properties/index.js'
-import { ActionKind, type CodedAction } from '../../semantics/index.js'
+import { ActionKind, type CodedAction, copyOf } from '../../semantics/index.js'
 import type { Search } from '../search.js'
-import { copyOf } from '../vectorPairs.js'
 import { FairPaths } from './fairPaths.js'
 import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'
 import type { Lasso } from './lasso.js'

@@ -8,8 +8,8 @@ import {
   ActionKind,
   actorOf,
   type CodedAction,
+  changeTimers,
   findStep,
-  follow,
   indexIn,
   type Step,
   type SuccessorSink,
@@ -176,11 +176,7 @@ export class Obligations implements SuccessorSink {
   }
 
   #findEnded(action: CodedAction, node: number): readonly number[] {
-    let ended = none
-    findStep(this.successors.model, this.successors, action, (step) => {
-      if (step) ended = this.#timersEndedBy(step, node)
-    })
-    return ended
+    return findStep(this.successors, action, (step) => step && this.#timersEndedBy(step, node)) ?? none
   }
 
   /** Labels of the timers that a step removes, or whose id it gives to a newer timer. */
@@ -192,7 +188,7 @@ export class Obligations implements SuccessorSink {
     const { all } = this.successors.model.localStates
     const [before, after] = [all[this.#configuration[node]].timers, all[step.next].timers]
     const origins = [...before.keys()]
-    follow(origins, step.timers, () => -1)
+    changeTimers(origins, step.timers, () => -1)
     const ended = before.flatMap((timer, place) => {
       const later = after[origins.indexOf(place)]
       return later && later.forgotten === timer.forgotten ? [] : this.labels.ofTimer(node, timer, this.#unshift)

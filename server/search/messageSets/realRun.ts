@@ -1,11 +1,11 @@
 /** Turns a path through message sets into a run of the declared network, where each delivery needs a copy of its own. */
 import { codeOf } from '../../properties/index.js'
-import { ActionKind, areEqual } from '../../semantics/index.js'
+import { ActionKind, anyStep, areEqual } from '../../semantics/index.js'
 import { Endings } from '../contentRuns/endings.js'
 import { runOf } from '../contentRuns/runs.js'
 import type { ShownRun } from '../parts.js'
 import type { Search } from '../search.js'
-import { anyStep, envelopesIn } from '../vectorPairs.js'
+import { envelopesIn } from '../vectorPairs.js'
 import type { NodeMove, NodeMoves } from './nodeMoves.js'
 import type { Stage, StagedPath } from './stages.js'
 

@@ -1,7 +1,6 @@
-import { emptyMailbox, type Model, TupleTree, type VectorPair } from '../../semantics/index.js'
+import { copyOf, emptyMailbox, type Model, TupleTree, type VectorPair } from '../../semantics/index.js'
 import type { StateStore } from '../parts.js'
 import { RecordFiles } from '../storage/recordFiles.js'
-import { copyOf } from '../vectorPairs.js'
 import { Rows } from './rows.js'
 
 /** `next`: the next kept state of the same configuration plus 1, or {@link covered}. */

@@ -1,6 +1,8 @@
 import {
   actionOf,
   type CodedAction,
+  copyInto,
+  copyOf,
   type Step,
   type SuccessorSink,
   TupleTree,
@@ -8,7 +10,6 @@ import {
 } from '../../semantics/index.js'
 import type { Reduction } from '../parts.js'
 import type { Search } from '../search.js'
-import { copyInto, copyOf } from '../vectorPairs.js'
 import { Invariance } from './invariance.js'
 
 /**

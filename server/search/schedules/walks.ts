@@ -57,7 +57,7 @@ export class Walks implements Schedule {
     const chosen = this.#choose(candidates)
     if (!chosen || search.stopped) return
     search.load(from)
-    findStep(search.model, search.successors, chosen, () => {
+    findStep(search.successors, chosen, () => {
       if (expander.admit(chosen.kind, chosen.a, chosen.b)) this.#state = expander.store.selectedNumber
     })
     this.depth = Math.max(this.depth, ++this.#steps + 1)

@@ -1,5 +1,12 @@
-import { differences, mixPair, type Relative, StateTable, TupleTree, type VectorPair } from '../../semantics/index.js'
-import { copyOf } from '../vectorPairs.js'
+import {
+  copyOf,
+  differences,
+  mixPair,
+  type Relative,
+  StateTable,
+  TupleTree,
+  type VectorPair,
+} from '../../semantics/index.js'
 
 const recentConfigurations = 1 << 15
 

@@ -1,8 +1,14 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { type Relative, StateTable, type Successors, TupleTree, type VectorPair } from '../../semantics/index.js'
+import {
+  copyOf,
+  type Relative,
+  StateTable,
+  type Successors,
+  TupleTree,
+  type VectorPair,
+} from '../../semantics/index.js'
 import type { StateStore } from '../parts.js'
-import { copyOf } from '../vectorPairs.js'
 import { Fingerprint, FingerprintSet } from './fingerprints.js'
 import { NormalForms } from './normalForms.js'
 import { RecordFiles } from './recordFiles.js'

@@ -122,7 +122,7 @@ function drawnDelay(after: readonly Pending[], place: number): number {
  * @param set makes the item of a new timer. It is called in the order in which the timers were set.
  * @returns items of the removed timers
  */
-export function follow<T>(list: T[], { taken, put }: TimerChange, set: (delay: number) => T): T[] {
+export function changeTimers<T>(list: T[], { taken, put }: TimerChange, set: (delay: number) => T): T[] {
   if (taken.length === 1 && put.length === 1 && put[0].from < 0) {
     // Fast path for a periodic timer: one timer is removed, and one is new.
     const [{ place, delay }] = put

@@ -3,23 +3,23 @@
  * fire and a message may arrive at any moment. The result may be impossible in the simulated world.
  */
 
+import { shorterLists } from '../../search/index.js'
+import { isAboutMessage } from '../../semantics/index.js'
 import { kindsWithNode } from '../../wire/actionKinds.js'
 import type { Happening } from '../record/eventLog.js'
 import type { Effort } from './effort.js'
-import { minimised } from './minimised.js'
 import type { Schedule, Taken } from './schedule.js'
 
 /** Leaves out all faults or inputs of a kind, then all actions of a node, then single actions. */
 export function* withFewerActions(schedule: Schedule, all: Taken, effort: Effort): Generator<undefined, Taken> {
   let best = all
   effort.found(all.actions.length)
-  const attempt = (actions: readonly Happening[]): boolean => {
+  const attempt = (actions: readonly Happening[]): void => {
     effort.spend(actions.length)
     const found = schedule.violating(actions)
-    if (!found || found.actions.length > best.actions.length) return false
+    if (!found || found.actions.length > best.actions.length) return
     best = found
     effort.found(found.actions.length)
-    return true
   }
   const nodes = schedule.model.nodes.map((_, node) => node)
   const has = (node: number) => best.actions.some((action) => nodeOf(action) === node)
@@ -35,10 +35,9 @@ export function* withFewerActions(schedule: Schedule, all: Taken, effort: Effort
     if (rest.length < best.actions.length) attempt(rest)
     yield
   }
-  const shrinking = minimised(best.actions)
-  let next = shrinking.next()
-  while (!effort.isHopeless && !next.done) {
-    next = shrinking.next(attempt(next.value) ? best.actions : undefined)
+  for (const rest of shorterLists(() => best.actions, 'thorough')) {
+    if (effort.isHopeless) break
+    attempt(rest)
     yield
   }
   // Fall back to the last action's causal past: in a long run, that removes far more than the budget allows one by one.
@@ -59,23 +58,15 @@ function pastOf(schedule: Schedule, actions: readonly Happening[]): readonly Hap
   const before: (readonly number[])[] = []
   const last = new Map<number, number>()
   const sent = new Map<number, number>()
-  const { envelopes } = schedule.model
-  schedule.follow(
-    actions,
-    {
-      stepped: (_, step) => {
-        for (const envelope of step.sent) sent.set(envelope, before.length - 1)
-      },
-    },
-    (place, { a }) => {
-      const action = actions[place]
-      const node = nodeOf(action)
-      const earlier = [last.get(node) ?? -1]
-      if ('message' in action && action.type !== 'lie' && envelopes.all[a]) earlier.push(sent.get(a) ?? -1)
-      before.push(earlier.filter((each) => each >= 0))
-      last.set(node, place)
-    },
-  )
+  schedule.start()
+  for (const [place, action] of actions.entries()) {
+    const { coded, step } = schedule.take(action)!
+    const node = nodeOf(action)
+    const earlier = [last.get(node), isAboutMessage(coded.kind) ? sent.get(coded.a) : undefined]
+    before.push(earlier.filter((each) => each !== undefined))
+    last.set(node, place)
+    for (const envelope of step?.sent ?? []) sent.set(envelope, place)
+  }
   const past = new Set<number>()
   const open = [actions.length - 1]
   for (let next = open.pop(); next !== undefined; next = open.pop()) {

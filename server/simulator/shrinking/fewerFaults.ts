@@ -4,6 +4,7 @@
  * without parts of the timeline. Each attempt is a complete run in virtual time.
  */
 import type { Chaos, TimedFault } from '../../../protocols/model/index.js'
+import { shorterLists } from '../../search/index.js'
 import { toMillis } from '../run/time.js'
 import { type Options, Setting } from '../setting.js'
 import type { Effort } from './effort.js'
@@ -35,13 +36,10 @@ export function* withFewerFaults(
   if (!(yield* attempt(chances, timeline))) return first
   const chaos = Object.keys(chances).length > 0 && (yield* attempt({}, timeline)) ? {} : chances
   if (timeline.length === 0 || effort.isOver || (yield* attempt(chaos, []))) return best
-  let faults = timeline
-  for (let size = Math.ceil(faults.length / 2); size >= 1; size = Math.floor(size / 2)) {
-    for (let end = faults.length; end > 0; end -= size) {
-      if (effort.isOver) return best
-      const rest = [...faults.slice(0, Math.max(0, end - size)), ...faults.slice(end)]
-      if (rest.length > 0 && (yield* attempt(chaos, rest))) faults = rest
-    }
+  let faults: readonly TimedFault[] = timeline
+  for (const rest of shorterLists(() => faults, 'backward')) {
+    if (effort.isOver) break
+    if (rest.length > 0 && (yield* attempt(chaos, rest))) faults = rest
   }
   return best
 }

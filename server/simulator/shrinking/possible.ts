@@ -6,7 +6,7 @@
  */
 import type { EventObject } from 'xstate'
 import type { ClosedWorkload, Distribution, OpenWorkload, Workload } from '../../../protocols/model/index.js'
-import { ActionKind, anyTime, follow, indexIn, type Step } from '../../semantics/index.js'
+import { ActionKind, actorOf, anyTime, changeTimers, indexIn, type Step } from '../../semantics/index.js'
 import { type Span, spanOf } from '../chance/sampling.js'
 import { maxDown } from '../faults/chaos.js'
 import type { Happening } from '../record/eventLog.js'
@@ -112,20 +112,19 @@ class Claim {
 
   moments(): readonly number[] {
     const { schedule, actions } = this
-    const isTaken = schedule.follow(
-      actions,
-      { stepped: (node, step) => this.#stepped(node, step) },
-      (place, { kind, a, b }) => {
-        this.#at = place + 1
-        if (this.#sending.size === 0) this.#times.atLeast(place, this.#at, 1)
-        else {
-          demand((kind === ActionKind.timer || kind === ActionKind.crash) && this.#sending.has(a))
-          this.#within(place, this.#at, { least: 0, most: 0 })
-        }
-        this.#act(actions[place], kind, a, indexIn(b))
-      },
-    )
-    demand(isTaken)
+    for (const [node, step] of schedule.start().entries()) this.#stepped(node, step)
+    for (const [place, action] of actions.entries()) {
+      const { coded, step } = clear(schedule.take(action))
+      const { kind, a, b } = coded
+      this.#at = place + 1
+      if (this.#sending.size === 0) this.#times.atLeast(place, this.#at, 1)
+      else {
+        demand((kind === ActionKind.timer || kind === ActionKind.crash) && this.#sending.has(a))
+        this.#within(place, this.#at, { least: 0, most: 0 })
+      }
+      this.#act(action, kind, a, indexIn(b))
+      if (step) this.#stepped(actorOf(schedule.model, kind, a), step)
+    }
     this.#end()
     return clear(this.#times.earliest()).slice(1)
   }
@@ -193,7 +192,7 @@ class Claim {
 
   #stepped(node: number, { next, timers, sent, observed }: Step): void {
     const { drift = 0 } = this.setting.nodeOptions(this.schedule.model.nodes[node]).clock ?? {}
-    const removed = follow(this.#timers[node], timers, (delay) => {
+    const removed = changeTimers(this.#timers[node], timers, (delay) => {
       const { least, most } = microsOf(this.setting.delayRule(delay))
       const rate = 1 + (drift as number)
       return { since: this.#at, span: { least: Math.round(least / rate), most: Math.round(most / rate) } }

@@ -8,8 +8,10 @@ import { codeOf, Judge } from '../../properties/index.js'
 import {
   ActionKind,
   actionOf,
+  actorOf,
   asSimulated,
   type CodedAction,
+  follow,
   Model,
   midStepOf,
   pickerOf,
@@ -28,10 +30,10 @@ export interface Taken {
   readonly coded: readonly CodedAction[]
 }
 
-/** Receives the effects of actions. */
-export interface Effects {
-  /** Called when a node has taken a step. */
-  stepped(node: number, step: Step): void
+/** An action in the checker's encoding, and the step that a machine takes in it. */
+interface Applied {
+  readonly coded: CodedAction
+  readonly step?: Step
 }
 
 /**
@@ -75,7 +77,6 @@ export class Schedule {
   readonly #judge: Judge
   readonly #configurations: TupleTree
   readonly #successors: Successors
-  #effects: Effects | undefined
 
   /**
    * @param protocol result of {@link relaxed}
@@ -99,7 +100,7 @@ export class Schedule {
   violating(wanted: readonly Happening[]): Taken | undefined {
     const judge = this.#judge
     judge.restart()
-    this.#successors.initialise()
+    this.start()
     const actions: Happening[] = []
     const coded: CodedAction[] = []
     let before = this.#state()
@@ -107,7 +108,7 @@ export class Schedule {
       return { actions, coded }
     }
     for (const action of wanted) {
-      const taken = this.#take(action)
+      const taken = this.take(action)?.coded
       if (!taken) continue
       actions.push(action)
       coded.push(taken)
@@ -127,32 +128,16 @@ export class Schedule {
     return undefined
   }
 
-  /**
-   * Takes all of the actions.
-   *
-   * @param before called before the effects of each action, with the action's index
-   * @returns `false` if one of the actions cannot be taken
-   */
-  follow(wanted: readonly Happening[], effects: Effects, before: (place: number, coded: CodedAction) => void): boolean {
-    const started = this.#successors.initialise()
-    for (const [node, step] of started.entries()) effects.stepped(node, step)
-    return wanted.every((action, place) => {
-      const steps: (readonly [number, Step])[] = []
-      this.#effects = { stepped: (node, step) => steps.push([node, step]) }
-      const coded = this.#take(action)
-      this.#effects = undefined
-      if (!coded) return false
-      before(place, coded)
-      for (const [node, step] of steps) effects.stepped(node, step)
-      return true
-    })
+  /** Returns to the initial state. @returns the first step of each node */
+  start(): readonly Step[] {
+    return this.#successors.initialise()
   }
 
   /** Takes the actions that can be taken, and leaves out the others. */
   taken(wanted: readonly Happening[]): Taken {
-    this.#successors.initialise()
+    this.start()
     const found = wanted.flatMap((action) => {
-      const coded = this.#take(action)
+      const coded = this.take(action)?.coded
       return coded ? [{ action, coded }] : []
     })
     return { actions: found.map(({ action }) => action), coded: found.map(({ coded }) => coded) }
@@ -163,8 +148,11 @@ export class Schedule {
     return { configuration: this.#configurations.intern(locals), locals, network: this.#successors.network.slice() }
   }
 
-  /** Takes an action if it is possible in the current configuration. @returns the encoded action */
-  #take(action: Happening): CodedAction | undefined {
+  /**
+   * Takes an action if it is possible in the current state. Messages, timers and inputs are looked up directly, because
+   * expanding their node would run its machine for all the others, too.
+   */
+  take(action: Happening): Applied | undefined {
     const { localStates } = this.model
     const { configuration } = this.#successors
     switch (action.type) {
@@ -189,28 +177,15 @@ export class Schedule {
       case 'crash': {
         const { node } = action
         if (!localStates.all[configuration[node]].up) return undefined
-        const after = localStates.crashes(configuration[node])
-        const which = Math.min(action.survives, after.length - 1)
-        configuration[node] = after[which]
-        return { kind: ActionKind.crash, a: node, b: which }
+        const which = Math.min(action.survives, localStates.crashes(configuration[node]).length - 1)
+        return this.#follow({ kind: ActionKind.crash, a: node, b: which })
       }
-      case 'restart': {
-        const { node } = action
-        const { up, isAbsent } = localStates.all[configuration[node]]
-        if (up || isAbsent) return undefined
-        return this.#own(ActionKind.restart, action, 0, localStates.restart(configuration[node]))
-      }
+      case 'restart':
       case 'join': {
-        const { node } = action
-        if (!localStates.all[configuration[node]].isAbsent) return undefined
-        return this.#own(ActionKind.join, action, 0, localStates.restart(configuration[node]))
-      }
-      case 'leave': {
-        const { node } = action
-        const { isAbsent, isSending } = localStates.all[configuration[node]]
-        if (isAbsent || isSending) return undefined
-        configuration[node] = localStates.left(configuration[node])
-        return { kind: ActionKind.leave, a: node, b: 0 }
+        const { type, node } = action
+        const { up, isAbsent } = localStates.all[configuration[node]]
+        if (up || isAbsent !== (type === 'join')) return undefined
+        return this.#own(ActionKind[type], action, 0, localStates.restart(configuration[node]))
       }
       case 'lie': {
         const lie = this.model.lies.findIndex(
@@ -218,22 +193,27 @@ export class Schedule {
             node === action.node && to === action.to && same(this.model.envelopes.all[envelope].sent, action.message),
         )
         if (lie < 0) return undefined
-        this.#apply(action.node, this.model.lies[lie].step)
-        return { kind: ActionKind.byzantine, a: action.node, b: lie }
+        return this.#apply({ kind: ActionKind.byzantine, a: action.node, b: lie }, this.model.lies[lie].step)
       }
       case 'world':
       case 'partition':
         // Without time, any message may be delayed forever, so a cut link or a slow node adds no behaviour.
         return undefined
+      default:
+        return this.#follow({ kind: ActionKind[action.type], a: action.node, b: 0 })
     }
+  }
+
+  #follow(coded: CodedAction): Applied | undefined {
+    const [next] = follow(this.#successors, this.#successors, [coded])
+    return next && { coded }
   }
 
   /** Takes a step that needs no message. @param index index among the node's timers, or in `Model.inputs` */
   #own(kind: number, action: Happening & { readonly node: number }, index: number, found: Step) {
     const { step, outcome } = outcomeFor(found, action.picks)
     if (kind === ActionKind.input && step.silent && !step.handled) return undefined
-    this.#apply(action.node, step)
-    return { kind, a: action.node, b: withOutcome(index, outcome) }
+    return this.#apply({ kind, a: action.node, b: withOutcome(index, outcome) }, step)
   }
 
   /** Delivers, duplicates or loses the recorded message or, if it is not in flight, one of the same type and link. */
@@ -256,7 +236,7 @@ export class Schedule {
     const envelope = mailboxes.at(mailbox, position)
     if (type === 'lose') {
       network[to] = mailboxes.without(mailbox, position)
-      return { kind: ActionKind.lose, a: envelope, b: position }
+      return { coded: { kind: ActionKind.lose, a: envelope, b: position } }
     }
     const { isReachable, isSending } = localStates.all[configuration[to]]
     if (isSending || (!isReachable && !envelopes.all[envelope].order)) return undefined
@@ -266,25 +246,13 @@ export class Schedule {
     )
     if (step.silent && protocol.network.unhandled === 'keep') return undefined
     if (type === 'deliver') network[to] = mailboxes.afterDelivery(mailbox, position)
-    this.#apply(to, step)
-    return {
-      kind: type === 'deliver' ? ActionKind.deliver : ActionKind.duplicate,
-      a: envelope,
-      b: withOutcome(position, outcome),
-    }
+    return this.#apply({ kind: ActionKind[type], a: envelope, b: withOutcome(position, outcome) }, step)
   }
 
-  #apply(node: number, step: Step): void {
-    const { next, sent, observations } = step
-    this.#effects?.stepped(node, step)
-    const { mailboxes, envelopes, observers } = this.model
-    const { configuration, network } = this.#successors
-    configuration[node] = next
-    for (const envelope of sent) {
-      const { to } = envelopes.all[envelope]
-      network[to] = mailboxes.with(network[to], envelope)
-    }
-    if (observations !== 0) observers.move(configuration, observations)
+  #apply(coded: CodedAction, step: Step): Applied {
+    this.#successors.configuration[actorOf(this.model, coded.kind, coded.a)] = step.next
+    this.#successors.effects(step)
+    return { coded, step }
   }
 }
 

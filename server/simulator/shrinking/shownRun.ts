@@ -5,7 +5,8 @@
 import type { Deadline } from '../../../protocols/model/index.js'
 import { type TakenStep, traceSteps } from '../../conformance/index.js'
 import { StateSpace } from '../../properties/index.js'
-import { findStep, type Model, vectorsOf } from '../../semantics/index.js'
+import { pairOf } from '../../search/index.js'
+import { follow, type Model, vectorsOf } from '../../semantics/index.js'
 import { shownPartition, withDeadlineReason } from '../../traces/index.js'
 import { actionTraits } from '../../wire/actionKinds.js'
 import type { Trace, TraceStep } from '../../wire/trace/trace.js'
@@ -32,15 +33,10 @@ export function* shownRun(
   const states = new StateSpace(model)
   const taken: TakenStep[] = []
   let from = 0
-  for (const action of coded) {
-    let to = from
-    states.load(from)
-    const isPossible = findStep(model, states.successors, action, () => {
-      to = states.add(from)
-    })
-    if (!isPossible) return undefined
-    taken.push({ from, action })
-    from = to
+  for (const next of follow(states.successors, pairOf(states, from), coded)) {
+    if (!next) return undefined
+    taken.push({ from, action: next.action })
+    from = states.add(from)
     yield
   }
   let trace = yield* traceSteps(states, taken, { purpose: 'violation', property, text })

@@ -5,18 +5,12 @@
  */
 import { fairnessFor, type KnownProperty, propertyOf, StateValue } from '../../properties/index.js'
 import { FairLabels, forbiddenBy, isOneValue, Level, Obligations } from '../../search/index.js'
-import { areEqual, type CodedAction, isAboutMessage, outcomeIn, Successors, Views } from '../../semantics/index.js'
+import { copyInto, follow, isLike, isSameState, Successors, type VectorPair, Views } from '../../semantics/index.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import type { Replayed } from './replayed.js'
 
 /** Budget of replayed steps, over all attempts. */
 const mostReplayedSteps = 20_000
-
-/** Vectors of a state on the path. */
-interface Passed {
-  readonly locals: Int32Array
-  readonly network: Int32Array
-}
 
 /**
  * @param before for each step, the steps directly before it
@@ -71,11 +65,13 @@ class OwnRun {
     try {
       const path = this.#path(steps)
       if (!path?.every((state) => this.#isInside(state))) return false
-      if (loop === undefined) return this.#isStuck() && this.#violates(path, 0)
+      if (loop === undefined) return this.#successors.isStuck() && this.#violates(path, 0)
       const start = steps.filter((step) => step < loop).length
       if (start === steps.length && loop < replayed.coded.length) return false
       return (
-        isSame(path[start], path[path.length - 1]) && this.#isFair(steps, path, start) && this.#violates(path, start)
+        isSameState(path[start], path[path.length - 1]) &&
+        this.#isFair(steps, path, start) &&
+        this.#violates(path, start)
       )
     } catch {
       // A machine or predicate threw in a state that only the shortened run reaches, so reject that run.
@@ -84,55 +80,28 @@ class OwnRun {
   }
 
   /** The states on the path; `undefined` if a step cannot be taken. */
-  #path(steps: readonly number[]): Passed[] | undefined {
-    this.#load(this.replayed.states[0])
-    const path = [this.#now()]
-    for (const step of steps) {
-      const next = this.#taken(this.replayed.coded[step])
+  #path(steps: readonly number[]): VectorPair[] | undefined {
+    const { states, coded } = this.replayed
+    const path = [{ configuration: states[0].locals, network: states[0].network }]
+    const actions = steps.map((step) => coded[step])
+    for (const next of follow(this.#successors, path[0], actions)) {
       if (!next) return undefined
-      this.#load(next)
       path.push(next)
     }
     return path
   }
 
-  #now(): Passed {
-    return { locals: this.#successors.configuration.slice(), network: this.#successors.network.slice() }
-  }
-
-  #load({ locals, network }: Passed): void {
-    this.#successors.configuration.set(locals)
-    this.#successors.network.set(network)
-  }
-
-  #taken(wanted: CodedAction): Passed | undefined {
-    let next: Passed | undefined
-    this.#successors.expand({
-      successor: (kind, a, b) => {
-        if (isLike({ kind, a, b }, wanted)) next = this.#now()
-        return next === undefined
-      },
-    })
-    return next
-  }
-
-  #isInside({ locals, network }: Passed): boolean {
+  #isInside({ configuration, network }: VectorPair): boolean {
     const { within } = this.replayed.model.protocol
-    return within === undefined || Boolean(within(this.#views.of(locals, network) as never))
+    return within === undefined || Boolean(within(this.#views.of(configuration, network) as never))
   }
 
-  /** Is the last state a deadlock? */
-  #isStuck(): boolean {
-    this.#successors.expand({ successor: () => true })
-    return !this.#successors.progress
-  }
-
-  #isFair(steps: readonly number[], path: readonly Passed[], start: number): boolean {
+  #isFair(steps: readonly number[], path: readonly VectorPair[], start: number): boolean {
     const obligations = this.#obligations
     const settled = new Set<number>()
     const owed: (readonly number[])[] = []
     for (let at = start; at < Math.max(start + 1, steps.length); at++) {
-      this.#load(path[at])
+      copyInto(this.#successors, path[at])
       let wanted = at < steps.length ? this.replayed.coded[steps[at]] : undefined
       obligations.expand((kind, a, b, labels) => {
         if (!wanted || !isLike({ kind, a, b }, wanted)) return
@@ -147,10 +116,10 @@ class OwnRun {
   }
 
   /** @param start index of the state from which the path repeats */
-  #violates(path: readonly Passed[], start: number): boolean {
+  #violates(path: readonly VectorPair[], start: number): boolean {
     const property = this.#property
     const holds = (predicate: (state: never) => boolean) => (state: number) =>
-      Boolean(predicate(this.#views.of(path[state].locals, path[state].network) as never))
+      Boolean(predicate(this.#views.of(path[state].configuration, path[state].network) as never))
     if (!property.demand) {
       if (property.decidedBy !== 'deadlock') return false
       return !property.judges || !holds(property.predicate)(path.length - 1)
@@ -158,13 +127,13 @@ class OwnRun {
     const { replayed } = this
     const { observers } = replayed.model
     const observed = {
-      isPending: (state: number) => observers.pending(this.#observer, path[state].locals),
-      mistake: (state: number) => observers.mistake(this.#observer, path[state].locals),
+      isPending: (state: number) => observers.pending(this.#observer, path[state].configuration),
+      mistake: (state: number) => observers.mistake(this.#observer, path[state].configuration),
     }
     const numberOf = (value: (state: never) => unknown) => {
       const values = new StateValue(replayed.property, this.#views, value)
       // Configurations are not interned here, so the state's index serves as the cache key.
-      return (state: number) => values.at(state, path[state].locals, path[state].network)
+      return (state: number) => values.at(state, path[state].configuration, path[state].network)
     }
     const {
       among,
@@ -180,13 +149,4 @@ class OwnRun {
   }
 }
 
-/** Compares two actions, ignoring a message's position in its mailbox, which depends on the other messages. */
-const isLike = ({ kind, a, b }: CodedAction, other: CodedAction): boolean =>
-  kind === other.kind &&
-  a === other.a &&
-  (isAboutMessage(kind) ? b < 0 === other.b < 0 && outcomeIn(b) === outcomeIn(other.b) : b === other.b)
-
 const any = () => true
-
-const isSame = (one: Passed, other: Passed): boolean =>
-  areEqual(one.locals, other.locals) && areEqual(one.network, other.network)

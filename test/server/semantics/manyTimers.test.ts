@@ -7,7 +7,7 @@ import fc from 'fast-check'
 import { assign, raise, setup } from 'xstate'
 import { protocol, synchronous } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
-import { follow, type Pending, type Timer, timerChange } from '../../../server/semantics/timers/timers.js'
+import { changeTimers, type Pending, type Timer, timerChange } from '../../../server/semantics/timers/timers.js'
 import { effort, scaledTest, test } from '../../effort.js'
 import { seedOr } from '../../seeded.js'
 
@@ -58,7 +58,11 @@ scaledTest('what a step says of its timers leads from the list before it to the 
       })
       const list = Array.from({ length: before }, (_, place) => `old ${place}`)
       const inOrder: number[] = []
-      const gone = follow(list, timerChange(before, after), (delay) => `set to ${inOrder[inOrder.push(delay) - 1]}`)
+      const gone = changeTimers(
+        list,
+        timerChange(before, after),
+        (delay) => `set to ${inOrder[inOrder.push(delay) - 1]}`,
+      )
       const expected = after.map(({ from, timer }) => (from < 0 ? `set to ${timer.delay}` : `old ${from}`))
       assert.deepEqual(list, expected)
       assert.deepEqual(inOrder, set)

@@ -1,5 +1,5 @@
-import { CoreStore, copyInto, pairIn, Random, type Search } from '../../../search/index.js'
-import { type Model, TupleTree } from '../../../semantics/index.js'
+import { CoreStore, pairIn, Random, type Search } from '../../../search/index.js'
+import { copyInto, type Model, TupleTree } from '../../../semantics/index.js'
 import type { Rest } from './rest.js'
 
 const mostMeasured = 50_000

@@ -1,10 +1,9 @@
 import type { StatePredicate } from '../../../properties/index.js'
-import { grown, type VectorPair } from '../../../semantics/index.js'
+import { copyOf, grown, type VectorPair } from '../../../semantics/index.js'
 import type { HuntMilestone } from '../../../wire/hunt.js'
 import type { CheckOptions } from '../../options.js'
 import type { Random } from '../../random.js'
 import type { Search } from '../../search.js'
-import { copyOf } from '../../vectorPairs.js'
 
 /** Tracks how many of the author's milestones the runs of a hunt have passed in turn, and lets runs begin there. */
 export class Milestones {

@@ -1,11 +1,19 @@
-import { codeOf, type Finding } from '../../../properties/index.js'
-import type { CodedAction, VectorPair } from '../../../semantics/index.js'
+import type { Finding } from '../../../properties/index.js'
+import {
+  type CodedAction,
+  follow,
+  isLike,
+  type Successor,
+  stepsFrom,
+  type VectorPair,
+} from '../../../semantics/index.js'
 import { Endings } from '../../contentRuns/endings.js'
 import { runOf } from '../../contentRuns/runs.js'
 import type { ShownRun } from '../../parts.js'
 import type { Search } from '../../search.js'
+import { shorterLists } from '../../shorterLists.js'
 import { TableStore } from '../../storage/tableStore.js'
-import { actionBetween, pairOf, pathTo, stepsFrom } from '../../vectorPairs.js'
+import { actionBetween, pairOf, pathTo } from '../../vectorPairs.js'
 
 /** Largest number of states that the breadth-first search visits. */
 const mostStates = 20_000
@@ -28,41 +36,40 @@ export function* shorterRun(search: Search, finding: Finding): Generator<void, S
   const endings = new Endings(model, limits, finding.property)
   const isEnd = ({ state, decides }: Path) =>
     endings.test.isOfStuckStates ? endings.from(state) !== undefined : decides
-  const codesOf = (path: Path) => prefixesOf(path).flatMap(({ action }) => (action ? [codeOf(model, action)] : []))
 
-  /** All extensions of a path by one action whose code is in `codes`. */
-  function extended(before: Path, codes: readonly number[]): Path[] {
-    const from = endings.numbered(before.state)
-    return stepsFrom(successors, before.state, (action) => codes.includes(codeOf(model, action))).flatMap((state) => {
-      const judged = endings.judge(from, state.action, state)
-      return judged ? [{ state, action: state.action, before, decides: judged === 'decides' }] : []
-    })
+  /** The path with one more step; `undefined` if a bound excludes it. */
+  function extend(before: Path, state: Successor): Path | undefined {
+    const judged = endings.judge(endings.numbered(before.state), state.action, state)
+    return judged && { state, action: state.action, before, decides: judged === 'decides' }
   }
 
   /** Takes the actions in order, skipping those that are not enabled. @returns the path up to a finding */
-  function follow(codes: readonly number[]): Path | undefined {
+  function attempt(actions: readonly CodedAction[]): Path | undefined {
     let path = start
-    for (const code of codes) if (!isEnd(path)) path = extended(path, [code])[0] ?? path
-    return isEnd(path) ? path : undefined
+    const steps = follow(successors, start.state, actions, (next) => {
+      path = extend(path, next) ?? path
+      return path.state === next
+    })
+    while (!isEnd(path)) if (steps.next().done) return undefined
+    return path
   }
 
   const found = search.runTo(finding)
   const states = pathTo(found.run.states, found.finding.state).map((state) => pairOf(found.run, state))
   const start: Path = { state: states[0] }
   const actions = states.slice(1).map((state, at) => actionBetween(successors, states[at], state)!)
-  let codes = actions.concat(found.finding.last ?? []).map((action) => codeOf(model, action))
+  let needed = actions.concat(found.finding.last ?? [])
   let best: Path | undefined
-  for (let part = Math.ceil(codes.length / 2); part >= 1; part = part === 1 ? 0 : Math.ceil(part / 2)) {
-    for (let from = 0; from < codes.length; yield) {
-      const shorter = follow([...codes.slice(0, from), ...codes.slice(from + part)])
-      if (shorter) [best, codes] = [shorter, codesOf(shorter)]
-      else from += part
-    }
+  for (const rest of shorterLists(() => needed, 'forward')) {
+    const shorter = attempt(rest)
+    if (shorter) [best, needed] = [shorter, prefixesOf(shorter).flatMap(({ action }) => action ?? [])]
+    yield
   }
+  const isNeeded = (action: CodedAction) => needed.some((each) => isLike(action, each))
   const [visited, queue] = [new TableStore(successors), [start]]
   visited.add(start.state)
   for (const path of queue) {
-    const longer = extended(path, codes)
+    const longer = stepsFrom(successors, path.state, isNeeded).flatMap((next) => extend(path, next) ?? [])
     const end = longer.find(isEnd)
     best = end ?? best
     if (end || queue.length >= mostStates) break

@@ -1,5 +1,5 @@
 /** The nodes' clocks, and the timers that run on them. */
-import { anyTime, follow, noChange, type TimerChange } from '../../../semantics/index.js'
+import { anyTime, changeTimers, noChange, type TimerChange } from '../../../semantics/index.js'
 import { clockStart } from '../../../wire/text/times.js'
 import { toMicros } from '../time.js'
 import type { World } from '../world.js'
@@ -35,7 +35,7 @@ export class Timers {
     if (change === noChange) return
     this.#pending[node] ??= []
     // Timers that are due at the same time fire in the order in which they were set.
-    const removed = follow(this.#pending[node], change, (given) => this.#set(node, this.delay(node, given), now))
+    const removed = changeTimers(this.#pending[node], change, (given) => this.#set(node, this.delay(node, given), now))
     for (const record of removed) this.#remove(record)
   }
 

@@ -5,7 +5,14 @@
  */
 
 import type { StatePredicate } from '../../../../properties/index.js'
-import { type CodedAction, type Model, PairMemo, RoleViews, type VectorPair } from '../../../../semantics/index.js'
+import {
+  type CodedAction,
+  copyOf,
+  type Model,
+  PairMemo,
+  RoleViews,
+  type VectorPair,
+} from '../../../../semantics/index.js'
 import type { ReductionReport } from '../../../../wire/report.js'
 import { hashOf } from '../../../contentRuns/valueHashes.js'
 import type { Orbits } from '../../../core/coreJudging.js'
@@ -13,7 +20,7 @@ import type { Renamed } from '../../../core/coreMemory.js'
 import type { Journal } from '../../../core/journal.js'
 import type { MoveLists, StepListener } from '../../../core/moveLists.js'
 import type { Reduction } from '../../../parts.js'
-import { copyOf, pairIn, type StateTest } from '../../../vectorPairs.js'
+import { pairIn, type StateTest } from '../../../vectorPairs.js'
 import { ReductionRefused } from '../../refusal.js'
 import type { Reads } from '../predicates/projection.js'
 import { erasedKey } from '../renamedValues.js'
