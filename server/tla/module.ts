@@ -2,7 +2,7 @@
  * Writes a protocol as a TLA+ module. The module has the steps of each single node as tables. TLC finds out by itself
  * which of them are possible when, and so visits the global states independently of this checker.
  */
-import { type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
+import { type Faults, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { budgetedTimers, inputsOf } from '../semantics/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { Actions } from './actions.js'
@@ -132,11 +132,16 @@ function isJudged({ kind }: Property<never>): boolean {
 /** Features of a protocol that the module cannot express, named as the user wrote them. */
 function partsWithoutTla(protocol: Protocol): string[] {
   const { timing, faults, membership, capacity, growing } = protocol
-  const crash = faults.crash as { midStep?: boolean } | undefined
+  const ofFaults: Record<keyof Faults, string | false | undefined> = {
+    byzantine: faults.byzantine && 'byzantine nodes',
+    crash: faults.crash?.midStep && 'crashes in the middle of a step',
+    partition: false,
+    storage: false,
+    clockSkew: false,
+  }
   return [
     ...(timing.kind === 'asynchronous' ? [] : ['its `timing`']),
-    ...(faults.byzantine ? ['byzantine nodes'] : []),
-    ...(crash?.midStep ? ['crashes in the middle of a step'] : []),
+    ...Object.values(ofFaults).flatMap((part) => part || []),
     ...(membership ? ['`membership`'] : []),
     ...(capacity && Object.keys(capacity).length > 0 ? ['`capacity`'] : []),
     ...(budgetedTimers(protocol).length > 0 ? ['the budgets in `timers`'] : []),

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../protocols/model/index.js'
+import type { Faults, Protocol } from '../../../protocols/model/index.js'
 import { type BorderFacts, Grain, readsOnTicksOnly, type SearchDriver } from '../../search/index.js'
 import { coarsestTick, type Model } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
@@ -84,14 +84,19 @@ export async function gatherEvidence(
 /** Can a step happen between two ticks in real time? Not if only exact timers and instant messages cause steps. */
 function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates }: Model): boolean {
   const { crash, partition, byzantine } = protocol.faults
+  const causesSteps: Record<keyof Faults, unknown> = {
+    crash: crash?.max && crash.restart !== false,
+    partition: partition?.max,
+    byzantine,
+    storage: false,
+    clockSkew: false,
+  }
   return Boolean(
     protocol.timing.kind !== 'synchronous' ||
       localStates.table.timerLists.ties.hasInexact ||
       (clock!.delta > 0 && envelopes.all.length > 0) ||
       inputs.length > 0 ||
-      (crash?.max && crash.restart !== false) ||
-      partition?.max ||
-      byzantine ||
+      Object.values(causesSteps).some(Boolean) ||
       protocol.membership,
   )
 }

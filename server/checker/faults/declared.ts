@@ -1,6 +1,7 @@
 /** Faults that a protocol declares, but that its declaration already rules out. */
 import {
   type Budget,
+  type Faults,
   type NodeOfRole,
   nodesOf,
   type PartitionShape,
@@ -9,7 +10,7 @@ import {
 import { mayHit, Topology } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 
-type Fault = ImpossibleFault['fault']
+type Fault = ImpossibleFault['fault'] | keyof Faults
 
 /** Reasons why faults cannot happen. `false` and `undefined` stand for no reason. */
 export type Reasons = { readonly [F in Exclude<Fault, 'partition'>]?: string | false | undefined }

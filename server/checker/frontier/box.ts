@@ -1,7 +1,9 @@
 /** The *box* of a frontier: all combinations of budgets (*points*), from no fault to the largest (the *corner*). */
 import { type Budget, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { actionTraits } from '../../wire/actionKinds.js'
 import { type Budgets, budgetEntries, budgetText } from '../../wire/frontier.js'
 import { number } from '../../wire/text/amounts.js'
+import { actionName } from '../../wire/trace/actions.js'
 import type { Trace, TraceAction } from '../../wire/trace/trace.js'
 
 /** One budget for each kind of fault, input or timer, in the order of the box's `#kinds`. */
@@ -150,7 +152,7 @@ export class Box {
     const roles = new Map(nodes.map(({ id, role }) => [id, role]))
     const isOf = (kind: Kind, action: TraceAction) =>
       'fault' in kind
-        ? action.type === actionOfFault[kind.fault] && !isFree(action)
+        ? spends(action, kind.fault)
         : 'timer' in kind
           ? action.type === 'timer' && action.timer === kind.timer && !action.isOutcome
           : action.type === 'input' &&
@@ -174,16 +176,10 @@ export class Box {
   }
 }
 
-/** Does the action use no budget? A node leaves by itself, or turns a message away because its queue is full. */
-const isFree = (action: TraceAction): boolean =>
-  (action.type === 'crash' && action.leaves === true) || (action.type === 'lose' && 'node' in action)
-
-const actionOfFault: Record<FaultKind, TraceAction['type']> = {
-  crash: 'crash',
-  loss: 'lose',
-  duplication: 'duplicate',
-  partition: 'partition',
-  byzantine: 'byzantine',
+/** Does an action spend the budget of a fault? Turning a message away from a full queue spends none. */
+function spends(action: TraceAction, fault: FaultKind): boolean {
+  const { budget, option } = actionTraits(actionName(action))
+  return budget !== undefined && option?.[1] === fault && !(action.type === 'lose' && 'node' in action)
 }
 
 const total = (point: Point): number => point.reduce((sum, amount) => sum + amount, 0)

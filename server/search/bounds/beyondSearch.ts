@@ -2,11 +2,13 @@ import { ProtocolError } from '../../../protocols/model/index.js'
 import { Judge, type StatePredicate } from '../../properties/index.js'
 import {
   type CodedAction,
+  copyOf,
   exceedsDeclaredMax,
   type Model,
   OrderMatters,
   type StateVectors,
   Successors,
+  stepsFrom,
   type VectorPair,
   Views,
 } from '../../semantics/index.js'
@@ -16,7 +18,7 @@ import { unprepared } from '../incidents.js'
 import { ContentOrder } from '../leastPaths/contentOrder.js'
 import type { ShownRun } from '../parts.js'
 import { TableStore } from '../storage/tableStore.js'
-import { copyOf, pairOf, pathTo, stepsFrom } from '../vectorPairs.js'
+import { pairOf, pathTo } from '../vectorPairs.js'
 import { MessageBound } from './messageBound.js'
 
 /** Limit on the steps of a run beyond the bound, where each step may make the states larger and slower. */

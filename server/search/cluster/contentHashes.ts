@@ -10,7 +10,7 @@ export function componentHash(model: Model, component: number, value: number): n
   if (component > nodes.length) return 0
   let hash = component
   if (component === nodes.length) {
-    for (let at = 0; at < surroundings.width; at++) hash = mixPair(hash, surroundings.at(value, at))
+    for (const each of surroundings.contentOf(value)) hash = mixPair(hash, each)
   } else {
     const { chart, context, timers } = localStates.all[value]
     hash = mixPair(mixPair(hash, values.of(chart ? statesText(chart._nodes) : '').a), values.of(context).a)

@@ -9,7 +9,6 @@ import { ValueHashes } from './valueHashes.js'
 
 /** Number of values between two yields. */
 const stride = 256
-const budgetsOfFaults: readonly number[] = faultBudgets.map((budget) => budget.slot)
 
 export class ValueFacts {
   /** For each component, four words for each value; see core/assembly/order/catalogue.ts. */
@@ -63,8 +62,8 @@ export class ValueFacts {
     const hash = this.#hashes.of(component, value)
     if (component < nodes) return [value, ...hash, this.#untimedHash(value)]
     if (component >= width) return [value, ...hash, this.#messageBits(value)]
-    const budgets = this.#hashes.budgetsOf(value)
-    return [this.classOf(value), ...hash, budgetsOfFaults.reduce((sum, at) => sum + budgets[at], 0)]
+    const faultsLeft = faultBudgets.reduce((sum, budget) => sum + this.model.surroundings.at(value, budget.slot), 0)
+    return [this.classOf(value), ...hash, faultsLeft]
   }
 
   /**
@@ -73,8 +72,8 @@ export class ValueFacts {
    */
   classOf(surroundings: number): number {
     this.#classOf[surroundings] ??= this.#classes.of(
-      this.#hashes
-        .budgetsOf(surroundings)
+      this.model.surroundings
+        .contentOf(surroundings)
         .map((left, at) => (at === slot.partition ? left : Math.sign(left)))
         .join(),
     )

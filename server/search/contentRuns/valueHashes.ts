@@ -16,7 +16,7 @@ export class ValueHashes {
   of(component: number, value: number): Hash {
     const { length } = this.model.nodes
     if (component > length) return this.#ofMailbox(value)
-    return hashOf(component === length ? this.budgetsOf(value) : this.#contentOf(value))
+    return hashOf(component === length ? this.model.surroundings.contentOf(value) : this.#contentOf(value))
   }
 
   ofEnvelope(envelope: number): Hash {
@@ -26,11 +26,6 @@ export class ValueHashes {
       this.#envelopes[envelope] = hashOf([to, a, b, ...(left === undefined && !arrived ? [] : [left, arrived])])
     }
     return this.#envelopes[envelope]
-  }
-
-  budgetsOf(surroundings: number): number[] {
-    const { surroundings: all } = this.model
-    return Array.from({ length: all.width }, (_, at) => all.at(surroundings, at))
   }
 
   #contentOf(local: number): unknown {

@@ -62,9 +62,9 @@ export class Surroundings {
     this.initial = this.#intern(Int32Array.from(budgets, (max) => (max > largestBudget ? unbounded : max)))
   }
 
-  /** Number of components. */
-  get width(): number {
-    return this.#all[this.initial].length
+  /** All components. Their hash assigns states to the machines of a cluster, and chooses among equally short runs. */
+  contentOf(surroundings: number): number[] {
+    return [...this.#all[surroundings]]
   }
 
   /** Value of a component: a remaining budget (0: none is left), or the number of the partition in force (0: none). */

@@ -18,6 +18,8 @@
  * A set begins with one action. {@link Reach} follows all others. If one of them is in conflict with the set, the
  * action that has to come before this conflict joins the set, and all is followed again.
  */
+
+import type { Faults } from '../../../../protocols/model/index.js'
 import { ActionKind, type Model, mayHit, slot } from '../../../semantics/index.js'
 import { ReductionRefused } from '../refusal.js'
 import { LocalActions } from './localActions.js'
@@ -144,13 +146,22 @@ export class PersistentSets {
   }
 }
 
+/** Why a fault rules out the reduction; `false` if persistent sets allow for it. */
+const refusedFaults: Record<keyof Faults, string | false> = {
+  crash: false,
+  partition: false,
+  storage: false,
+  clockSkew: false,
+  byzantine: 'byzantine nodes may send at any time and to anyone, so no node is independent.',
+}
+
 function refuseUnknown({ protocol, clock, nodes, mailboxes }: Model): void {
   const refuse = (why: string): never => {
     throw new ReductionRefused('partialOrder', why)
   }
   if (clock) refuse('in a protocol with timing, a tick of the clock depends on every node and every message.')
-  if (protocol.faults.byzantine)
-    refuse('byzantine nodes may send at any time and to anyone, so no node is independent.')
+  for (const [fault, why] of Object.entries(refusedFaults))
+    if (why && protocol.faults[fault as keyof Faults]) refuse(why)
   if (protocol.membership) refuse('nodes join and leave, and share the limits on that.')
   if (mailboxes.marksArrivals)
     refuse("with `duplication: 'unbounded'`, a deadlock or a fair path depends on the order of sending and delivering.")

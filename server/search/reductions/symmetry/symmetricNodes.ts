@@ -1,5 +1,5 @@
 /** Nodes that can be exchanged with each other: the nodes of each symmetric role. */
-import type { Protocol } from '../../../../protocols/model/index.js'
+import type { Faults, Protocol } from '../../../../protocols/model/index.js'
 import type { Model } from '../../../semantics/index.js'
 import { ReductionRefused } from '../refusal.js'
 
@@ -97,15 +97,16 @@ export class SymmetricNodes {
   #refuseUnknown(): void {
     const { faults, network, membership } = this.model.protocol
     const ids = this.classes.flat().map((node) => this.model.nodes[node].id)
-    for (const fault of ['crash', 'partition', 'storage', 'clockSkew', 'byzantine'] as const) {
-      const named = (faults[fault]?.nodes ?? []).find((target) => ids.includes(target as never))
-      if (named !== undefined)
-        refuse(`faults.${fault}.nodes names ${named}, so it differs from the others of its role.`)
-    }
-    for (const move of ['join', 'leave'] as const) {
-      const named = membership?.[move]?.nodes?.find((target) => ids.includes(target as never))
-      if (named !== undefined)
-        refuse(`membership.${move}.nodes names ${named}, so it differs from the others of its role.`)
+    const { crash, partition, storage, clockSkew, byzantine } = faults
+    // A fault belongs here only if a renaming covers all that it stores about nodes.
+    const renamed = { crash, partition, storage, clockSkew, byzantine } satisfies Record<keyof Faults, unknown>
+    const groups = { faults: renamed, membership: { join: membership?.join, leave: membership?.leave } }
+    for (const [group, options] of Object.entries(groups)) {
+      for (const [name, option] of Object.entries<{ nodes?: readonly string[] } | undefined>(options)) {
+        const named = option?.nodes?.find((target) => ids.includes(target))
+        if (named !== undefined)
+          refuse(`${group}.${name}.nodes names ${named}, so it differs from the others of its role.`)
+      }
     }
     const linked = (network.links ?? []).flatMap(({ from, to }) => [from, to]).find((end) => ids.includes(end as never))
     if (linked !== undefined) refuse(`network.links names ${linked}, so it differs from the others of its role.`)
