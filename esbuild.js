@@ -150,7 +150,7 @@ const quickerTypeScript = {
 
 /**
  * Node.js 20 refuses `import()` in code that starts from V8's code cache. So the import of a fixed name becomes
- * `require`, and that of a computed name fails the build: use server/execution/bundles/importerIn.ts.
+ * `require`, and that of a computed name fails the build: use server/execution/bundles.ts.
  */
 const withoutDynamicImports = {
   supported: { 'dynamic-import': false },
@@ -229,7 +229,7 @@ function writeEntries() {
 
 /** For *Insert Snippet*. Without a prefix they stay out of the completion list, where the language server offers them. */
 async function writeSnippets() {
-  const { snippets } = await importSource('server/language/snippets/snippets.ts')
+  const { snippets } = await importSource('server/language/snippets.ts')
   const entries = snippets.map(({ name, description, body }) => [name, { description, body }])
   writeFileSync(join(root, 'dist/snippets.json'), JSON.stringify(Object.fromEntries(entries)))
 }

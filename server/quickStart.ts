@@ -8,8 +8,7 @@ import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import { cachedDataVersionTag } from 'node:v8'
 import { constants, Script } from 'node:vm'
-import { makeFolder } from './execution/files/makeFolder.js'
-import { writeWhole } from './execution/files/writeWhole.js'
+import { makeFolder, writeWhole } from './execution/files.js'
 import { userCacheFolder } from './terminal/cache/cacheFolder.js'
 
 /** Delay before the code cache is written, in milliseconds. By then V8 has compiled most of the startup code. */

@@ -1,9 +1,8 @@
 /** The command `mcp`: serves assistants until their client ends. */
-import { importerIn } from '../execution/bundles/importerIn.js'
+import { importerIn } from '../execution/bundles.js'
 import type { TypeService } from '../language/types/typeService.js'
 import { startTypeService } from '../language/types/typeServiceThread.js'
-import type { CommandLineOptions } from '../terminal/commandLineOptions.js'
-import type { McpCommand } from '../terminal/commands.js'
+import type { CommandLineOptions, McpCommand } from '../terminal/commands.js'
 
 /** Files that only this command needs. */
 interface Places {

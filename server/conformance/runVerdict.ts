@@ -1,14 +1,21 @@
 /** Verdict on a written run or a log itself: can it happen? */
+
+import type { RunStep } from '../../protocols/model/index.js'
+import { pure } from '../semantics/index.js'
+import { Replay } from '../traces/index.js'
 import type { PropertyReport } from '../wire/report.js'
-import { number, plural } from '../wire/text/amounts.js'
-import type { Trace } from '../wire/trace/trace.js'
+import { capital, number, plural } from '../wire/text/amounts.js'
+import { toJson } from '../wire/text/json.js'
+import { nodeOf, stepText } from '../wire/text/steps.js'
+import { shownValue, stateText, valueText } from '../wire/text/values.js'
+import type { Trace, TraceStep } from '../wire/trace/trace.js'
 import type { Written } from './claims.js'
-import type { FollowedRun } from './followed.js'
+import type { Followed, FollowedRun, Possible } from './followed.js'
 import type { Furthest } from './log/furthest.js'
 import type { LoggedStep } from './log/logSteps.js'
 import type { SomeOrder } from './log/someOrder.js'
 import { traceInSlices } from './runTrace.js'
-import { whyNot } from './whyNot.js'
+import { inSlices } from './slices.js'
 
 export async function verdictOf(
   written: Written,
@@ -76,4 +83,86 @@ function orderText(steps: FollowedRun['steps'], entries: readonly LoggedStep[]):
     return `, though not in the order in which they are written: ${entries[due].place} has to wait for ${entries[last].place}`
   }
   return entries.length > 1 ? ' one after the other' : ''
+}
+
+// Says in words why a written run cannot go on: which entry is stuck, and what could have happened there.
+
+/** Sentence that says why no run continues with an entry. */
+async function whyNot({ file, signal }: Written, runs: Followed, { step: entry, place }: LoggedStep): Promise<string> {
+  const fault = file
+    ? `${capital(place)} of ${file} is the first entry that the model does not allow: ${writtenStepText(entry)}.`
+    : `${capital(place)} cannot happen: ${writtenStepText(entry)}.`
+  if ('seen' in entry) return `${fault} In the model ${entry.seen} is ${placesText(runs, entry.seen)} there.`
+  if ('timer' in entry && runs.isOverdrawn(entry.timer, entry.at))
+    return `${fault} The budget of this timer is spent: raise it in \`timers\`.`
+  const almost = runs.almost(entry)
+  const instead = almost.length > 0 ? almost : runs.possible(nodeOf(entry))
+  const others = instead.length > 0 ? instead : runs.possible(undefined)
+  const after = new AfterRun(runs, signal)
+  const texts: string[] = []
+  for (const other of others) texts.push(await after.textOf(other))
+  const different = [...new Set(texts)]
+  const some = different.slice(0, 6).join('; ')
+  const more = different.length > 6 ? `; and ${different.length - 6} more` : ''
+  if (different.length === 0) return `${fault} Nothing can happen there any more.`
+  return `${fault} Possible instead: ${some}${more}.`
+}
+
+/** Text of the states in which a node can be after the entries so far. */
+function placesText(runs: Followed, node: string): string {
+  const texts = runs.localStates(node).map((local) => {
+    const { up, snapshot, context } = runs.model.localStates.all[local]
+    return up ? `${stateText(snapshot?.value)} ${valueText(toJson(context))}` : 'down'
+  })
+  const different = [...new Set(texts)]
+  return different.length > 4 ? `${different.slice(0, 4).join(', or ')}, or in another state` : different.join(', or ')
+}
+
+/** Describes steps that could follow the runs so far. The run to each place is replayed once. */
+class AfterRun {
+  readonly #at = new Map<number, Replay>()
+
+  constructor(
+    readonly runs: Followed,
+    readonly signal?: AbortSignal,
+  ) {}
+
+  async textOf({ at, from, action }: Possible): Promise<string> {
+    const before = this.#at.get(at) ?? (await this.#replay(at))
+    this.#at.set(at, before)
+    const { states } = this.runs
+    const { text, changes } = pure(() => new Replay(states, '', before).step(from, action))
+    return `${text}${changesText(changes)}`
+  }
+
+  async #replay(at: number): Promise<Replay> {
+    const replay = new Replay(this.runs.states, '')
+    // Replay the earlier steps first, because message ids depend on them.
+    const { steps, start } = this.runs.run(at)
+    pure(() => (this.runs.states.isInitial(start) ? replay.initial(start) : replay.resume(start)))
+    const replayed = function* () {
+      for (const { from, action } of steps) yield replay.step(from, action)
+    }
+    await inSlices(replayed(), this.signal)
+    return replay
+  }
+}
+
+function changesText(changes: TraceStep['changes']): string {
+  const texts = Object.values(changes).flatMap((changed) =>
+    changed.map(({ path, after }) => `${path.replace(/^context\./, '')} ${valueText(shownValue(path, after))}`),
+  )
+  return texts.length > 0 ? ` (${texts.slice(0, 4).join(', ')})` : ''
+}
+
+/** Text of a written step, in one line. */
+export function writtenStepText(step: RunStep): string {
+  const after = [
+    ...(step.chosen === undefined ? [] : [`chosen ${valueText(step.chosen)}`]),
+    ...(step.state === undefined ? [] : [stateText(step.state)]),
+    ...Object.entries(step.context ?? {}).map(([key, value]) => `${key} ${valueText(value)}`),
+  ]
+  // Lower-case the first word, because the text is embedded in a sentence.
+  const text = stepText(step).replace(/^(?:The network|Time) /, (start) => start.toLowerCase())
+  return `${text}${after.length > 0 ? ` (${after.join(', ')})` : ''}`
 }

@@ -20,8 +20,7 @@ import {
 } from './breakpoints.js'
 import type { Run } from './run.js'
 import { entersState, placeAt, reasonAt } from './sourcePlaces.js'
-import { isSame, partAt } from './values.js'
-import type { Watched } from './variables.js'
+import { isSame, partAt, type Watched } from './variables.js'
 
 /** Breakpoints without a place in the source. The editor shows them as exception filters. */
 export const exceptionFilters = (): DebugProtocol.ExceptionBreakpointsFilter[] => [

@@ -1,18 +1,50 @@
 /** Checks one changed protocol at a time. Tasks and results are plain data, so that any thread can take them. */
 import { type Protocol, ProtocolError, type RunStep } from '../../protocols/model/index.js'
 import { type CheckOptions, checkWith } from '../checker/index.js'
-import { ImpureError, now, showsBug } from '../semantics/index.js'
+import { Followed, hiddenStepsOf } from '../conformance/index.js'
+import { ImpureError, Model, now, pure, showsBug } from '../semantics/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckReport } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
-import type { Trace } from '../wire/trace/trace.js'
+import { messagesOf, writtenStep } from '../wire/trace/actions.js'
+import type { JsonValue, Trace } from '../wire/trace/trace.js'
 import { Leash } from './code/leash.js'
-import { firstViolated } from './firstViolated.js'
 import { joined } from './movedBounds.js'
 import { Mutator } from './mutants/mutator.js'
-import { allStatesIn } from './plan.js'
-import { runOf } from './runs.js'
+import { allStatesIn } from './options.js'
 import { type Variation, variationsOf, withOnlyFault } from './variations.js'
+
+const bound = '(within)'
+
+/**
+ * Follows each run as far as the protocol allows, without making traces. Runs that leave `within` do not count.
+ * @returns the first of the named properties that a run violates
+ */
+function firstViolated(
+  protocol: Protocol,
+  names: readonly string[],
+  runs: readonly (readonly RunStep[])[],
+): string | undefined {
+  const judged = names.filter((name) => !traitsOf(protocol.properties[name].kind).isGoal)
+  const properties = {
+    ...Object.fromEntries(judged.map((name) => [name, protocol.properties[name]])),
+    ...(protocol.within && { [bound]: { kind: 'always', predicate: protocol.within } }),
+  } as Protocol['properties']
+  return pure(() => {
+    const model = new Model({ ...protocol, within: undefined, properties })
+    for (const run of runs) {
+      const entries = run.map((step) => ({ step, place: '' }))
+      const how = { hidden: hiddenStepsOf(model, [], entries), ignoresCopies: false, states: 2000 }
+      const followed = new Followed(model, entries, how)
+      for (const _ of followed.follow(entries.length));
+      const { start, steps, ends } = followed.run()
+      followed.states.judgeRun(start, steps, ends)
+      const found = followed.states.findings.map(({ property }) => property)
+      if (found.length > 0 && !found.includes(bound) && model.coverage.excesses.size === 0) return found[0]
+    }
+    return undefined
+  })
+}
 
 export interface Task {
   /** Index of a mutant; or the machines with probes; or a copy of them without a change. Default: the originals. */
@@ -165,4 +197,16 @@ function resultOf(report: CheckReport): Result {
     ? 'The bound leaves a property unknown.'
     : `No violation in the first ${plural(distinct, 'state')}.`
   return { outcome: 'undecided', text, distinct }
+}
+
+/** Numbers and strings tell events apart. Other fields stay open, so that the run fits other mutants, too. */
+const patternOf = (event: JsonValue): JsonValue =>
+  Object.fromEntries(
+    Object.entries(Object(event)).filter(([, value]) => /number|string/.test(typeof value)),
+  ) as JsonValue
+
+/** The steps of a counterexample; `undefined` if it has a loop. */
+export function runOf(trace: Trace): RunStep[] | undefined {
+  if (trace.loop !== undefined) return undefined
+  return trace.steps.map((step) => writtenStep(step, messagesOf(trace), patternOf) as unknown as RunStep)
 }

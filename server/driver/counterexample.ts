@@ -7,8 +7,8 @@ import type { Judgement } from '../wire/simulation/simulation.js'
 import { plural } from '../wire/text/amounts.js'
 import { clockStart } from '../wire/text/times.js'
 import { isRepeatable, type Trace } from '../wire/trace/trace.js'
+import { wordOf } from './bodies.js'
 import type { Difference } from './comparison.js'
-import { wordOf } from './messages/bodies.js'
 import type { Following } from './pace/following.js'
 
 /** Name of the verdict on programs that follow a counterexample. */

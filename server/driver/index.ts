@@ -1,7 +1,7 @@
 /** `drive`: real programs as nodes of a protocol. The `cluster` command starts programs in the same way. */
 
+export { plainBody } from './bodies.js'
 export { drive } from './drive.js'
-export { plainBody } from './messages/bodies.js'
 export type { DriveOptions } from './options.js'
 export { jsonText, parseJson } from './processes/exactJson.js'
 export { Keeper } from './processes/keeper.js'

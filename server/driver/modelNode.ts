@@ -6,7 +6,7 @@
 import type { EventObject } from 'xstate'
 import { type Model, outcomesOf, type Step } from '../semantics/index.js'
 import { eventText } from '../wire/text/values.js'
-import { wordOf, wordsOf } from './messages/bodies.js'
+import { wordOf, wordsOf } from './bodies.js'
 
 /** An event at the node of a program. */
 export type NodeEvent =

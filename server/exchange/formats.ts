@@ -6,9 +6,9 @@ import type { Trace } from '../wire/trace/trace.js'
 import { type TextFormat, type TraceFormat, traceFormats } from '../wire/trace/traceFormats.js'
 import { type DrawnMachines, htmlOf } from './html.js'
 import { itfOf } from './itf.js'
-import { jsonlOf } from './jsonl.js'
 import { mermaidOf } from './mermaid.js'
 import { otlpOf } from './otlp.js'
+import { jsonlOf } from './recorded.js'
 import { shivizOf } from './shiviz.js'
 
 /** A trace, with the check that found it. */

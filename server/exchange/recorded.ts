@@ -31,3 +31,13 @@ export function recordedSteps(trace: Trace): Recorded[] {
 }
 
 const after = ({ value, context }: NodeState): Recorded => ({ state: value, context })
+
+/** Traces as JSON lines, with one log entry in each line, which `openLog` reads and `conforms` understands. */
+export function jsonlOf(trace: Trace): string {
+  const starts = trace.nodes.map(({ id }) => recordedStart(id, trace.initial.nodes[id]))
+  const steps = recordedSteps(trace).map((entry, index) => {
+    const { time } = trace.steps[index]
+    return time === undefined ? entry : { ...entry, time }
+  })
+  return `${[...starts, ...steps].map((entry) => JSON.stringify(entry)).join('\n')}\n`
+}

@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import type { LinkedCell } from '../language/cells.js'
+import { modifiedTime } from './files.js'
 import type { ReadFile } from './kernel/kernelMessages.js'
-import { modifiedTime } from './modifiedTime.js'
 
 /** A cell that another cell needs, and the needed names, sorted. */
 export interface Needed {

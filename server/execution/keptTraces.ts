@@ -16,8 +16,7 @@ import { fromJson } from '../wire/text/json.js'
 import { stepText } from '../wire/text/steps.js'
 import { eventText } from '../wire/text/values.js'
 import type { Trace, TraceStep } from '../wire/trace/trace.js'
-import { makeFolder } from './files/makeFolder.js'
-import { writeNew } from './files/writeWhole.js'
+import { makeFolder, writeNew } from './files.js'
 
 const ending = '.jsonl'
 

@@ -11,9 +11,8 @@ import { fileAddress } from '../wire/editor/fileAddress.js'
 import { type Reported, tracesOfReport } from '../wire/outputTraces.js'
 import type { PaletteName } from '../wire/text/palettes.js'
 import type { TextFormat } from '../wire/trace/traceFormats.js'
-import { importerIn } from './bundles/importerIn.js'
-import { makeFolder } from './files/makeFolder.js'
-import { writeWhole } from './files/writeWhole.js'
+import { importerIn } from './bundles.js'
+import { makeFolder, writeWhole } from './files.js'
 import { chartsOf, type LayoutChart } from './machineCharts.js'
 
 /** Code that draws traces and charts. */

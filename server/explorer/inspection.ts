@@ -1,4 +1,6 @@
 /** Inspects a run: the values of expressions and properties in its states, and the actions that were possible there. */
+
+import type { EventObject } from 'xstate'
 import { type Action, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { faultBudgets, pure, slot, Views } from '../semantics/index.js'
 import { partsAlong, type Replayed } from '../traces/index.js'
@@ -8,12 +10,13 @@ import type {
   Inspected,
   InspectedMoment,
   Possibility,
+  ShownMember,
   ShownValue,
 } from '../wire/exploring/inspection.js'
-import { eventText, nodeChangesTexts } from '../wire/text/values.js'
+import { instanceOf, isOpaque } from '../wire/text/instances.js'
+import { codeText, eventText, nodeChangesTexts, stateText } from '../wire/text/values.js'
 import type { ExplainedExpression } from '../wire/trace/explanation.js'
 import type { NodeId, Trace, TraceStep } from '../wire/trace/trace.js'
-import { shownTree } from './shownTree.js'
 import { Walk } from './walk.js'
 
 /** Names that an expression can use, with their values in one state. */
@@ -173,3 +176,56 @@ function consequences({ changes, sent }: TraceStep): string {
   const sends = sent.map(({ event, to }) => `sends ${eventText(event)} to ${to}`)
   return [...nodeChangesTexts(changes), ...sends].join(' · ') || 'no node changes'
 }
+
+/** Maximum number of members of one value that are shown. */
+const maxMembers = 500
+const maxDepth = 12
+
+/** Shows any value in the form that a debugger needs: a line of text, and a tree of members. */
+function shownTree(value: unknown, depth = 0): ShownValue {
+  const members = depth < maxDepth ? membersOf(value, depth + 1) : []
+  return { text: textOf(value), type: typeOf(value), ...(members.length > 0 && { members }) }
+}
+
+const textOf = (value: unknown): string => codeText(value, nameOf)
+
+/** Label of a value whose contents are not shown. */
+function nameOf(value: object, depth: number): string | undefined {
+  if (depth > maxDepth) return '…'
+  if (isOpaque(value)) return undefined
+  if (isNode(value)) return `${value.id}: ${value.up ? stateText(value.value) || 'up' : 'down'}`
+  if (isEnvelope(value)) return `${eventText(value.message)} from ${value.from} to ${value.to}`
+  return value instanceof Error && !instanceOf(value) ? String(value) : undefined
+}
+
+function typeOf(value: unknown): string {
+  if (value === null) return 'null'
+  if (isNode(value)) return 'node'
+  if (Array.isArray(value)) return 'array'
+  if (value instanceof Set) return 'set'
+  if (value instanceof Map) return 'map'
+  return typeof value
+}
+
+function membersOf(value: unknown, depth: number): ShownMember[] {
+  if (typeof value !== 'object' || value === null || isOpaque(value)) return []
+  const member = (name: string, item: unknown) => ({ name, ...shownTree(item, depth) })
+  const few = <T>(items: Iterable<T>) => [...items].slice(0, maxMembers)
+  if (Array.isArray(value) || value instanceof Set) return few(value).map((item, index) => member(String(index), item))
+  if (value instanceof Map) return few(value).map(([key, item]) => member(textOf(key), item))
+  return few(Object.entries(instanceOf(value)?.fields ?? value)).flatMap(([name, item]) =>
+    typeof item === 'function' ? [] : [member(name, item)],
+  )
+}
+
+interface ShownNode {
+  readonly id: string
+  readonly up: boolean
+  readonly value: unknown
+}
+
+const isNode = (value: unknown): value is ShownNode =>
+  typeof value === 'object' && value !== null && 'id' in value && 'up' in value && 'matches' in value
+
+const isEnvelope = (value: unknown): value is { from: string; to: string; message: EventObject } =>
+  typeof value === 'object' && value !== null && 'from' in value && 'to' in value && 'message' in value

@@ -3,12 +3,12 @@
  * All other work comes first.
  */
 import { LookAhead } from '../execution/lookAhead.js'
+import type { TypedReports } from './lastReports.js'
 import type { Machines } from './machines.js'
 import type { OpenNotebooks } from './notebooks.js'
 import type { DiagnosticPublisher } from './publisher.js'
 import type { RunOptions } from './run.js'
 import type { Settings } from './settings.js'
-import type { TypedReports } from './typedReports.js'
 import { violationsIn } from './violations.js'
 
 /** Pause in typing before a check starts. Longer than the pause for type checking, which has priority. */

@@ -27,7 +27,7 @@ interface ActionOrigin {
   readonly later: LaterAction
 }
 
-export function register(
+export function registerCodeActions(
   connection: Connection,
   asker: Asker,
   edits: WorkspaceEdits,

@@ -19,7 +19,7 @@ export const completionCapabilities = {
   completionProvider: { triggerCharacters: ['.', '"', "'", '`', '/', '@', '<', '#'], resolveProvider: true },
 }
 
-export function register(
+export function registerCompletion(
   connection: Connection,
   asker: Asker,
   settings: Settings,

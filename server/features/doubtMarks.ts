@@ -1,6 +1,6 @@
 /** Shows the findings of `doubt` as diagnostics, for as long as its report is about the present text. */
 import { type Diagnostic, DiagnosticSeverity, type Location, uinteger } from 'vscode-languageserver/node'
-import { reportedProtocol } from '../language/machines/reported/reportedProtocol.js'
+import { reportedProtocol } from '../language/machines/reportedProtocol.js'
 import type { DoubtReport } from '../wire/doubt/doubt.js'
 import { type DoubtFinding, doubtFindings, isFlaw } from '../wire/doubt/findings.js'
 import type { LastReport, LastReports } from './lastReports.js'

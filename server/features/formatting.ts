@@ -4,13 +4,7 @@ import { type Asker, spanIn } from './ask.js'
 import { textEdits } from './edits.js'
 import type { Settings } from './settings.js'
 
-export const formattingCapabilities = {
-  documentFormattingProvider: true,
-  documentRangeFormattingProvider: true,
-  documentOnTypeFormattingProvider: { firstTriggerCharacter: ';', moreTriggerCharacter: ['}', '\n'] },
-}
-
-export function register(connection: Connection, asker: Asker, settings: Settings): void {
+export function registerFormatting(connection: Connection, asker: Asker, settings: Settings): void {
   connection.onDocumentFormatting(async ({ textDocument, options }, token) => {
     const style = await settings.style(options)
     return textEdits((await asker.askOfText('format', textDocument, () => ({ style }), token)) ?? [])

@@ -4,9 +4,7 @@ import { type Asker, at } from './ask.js'
 import { type Contributor, firstAnswer } from './contributor.js'
 import { unlessRefused, type WorkspaceEdits } from './edits.js'
 
-export const renameCapabilities = { renameProvider: { prepareProvider: true } }
-
-export function register(
+export function registerRename(
   connection: Connection,
   asker: Asker,
   edits: WorkspaceEdits,

@@ -35,7 +35,7 @@ export const semanticTokensCapabilities = {
   },
 }
 
-export function register(connection: Connection, asker: Asker): void {
+export function registerSemanticTokens(connection: Connection, asker: Asker): void {
   const tokensIn = async (textDocument: TextDocumentIdentifier, range: Range | undefined, token: CancellationToken) => {
     const document = asker.notebooks.findCell(textDocument.uri)?.document
     const found = await asker.askOfText(

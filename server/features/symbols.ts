@@ -1,17 +1,17 @@
-/** Outline of cells and of the notebook, and search for symbols in all open notebooks. */
+/** Structure of cells and of the notebook: outline, folding, selection, and search for symbols in all open notebooks. */
 import {
   type Connection,
   type DocumentSymbol,
+  type FoldingRange,
+  type SelectionRange,
   SymbolKind,
   SymbolTag,
   type WorkspaceSymbol,
 } from 'vscode-languageserver/node'
-import type { OutlineEntry } from '../language/questions.js'
+import type { OutlineEntry, PositionRange } from '../language/questions.js'
 import type { Asker } from './ask.js'
 
-export const symbolCapabilities = { documentSymbolProvider: true, workspaceSymbolProvider: true }
-
-export function register(connection: Connection, asker: Asker): void {
+export function registerSymbols(connection: Connection, asker: Asker): void {
   connection.onDocumentSymbol(async ({ textDocument }, token) => {
     const found = await asker.ask('outline', textDocument, () => ({}), token)
     return found ? found.map(documentSymbol) : null
@@ -61,4 +61,29 @@ const kinds: { readonly [kind: string]: SymbolKind | undefined } = {
   setter: SymbolKind.Property,
   type: SymbolKind.Interface,
   'type parameter': SymbolKind.TypeParameter,
+}
+
+/** Folding ranges and selection ranges. */
+export function registerStructure(connection: Connection, asker: Asker): void {
+  connection.onFoldingRanges(async ({ textDocument }, token) => {
+    const found = await asker.ask('folding', textDocument, () => ({}), token)
+    return found ? found.map((part): FoldingRange => ({ ...part })) : null
+  })
+  connection.onSelectionRanges(async ({ textDocument, positions }, token) => {
+    const found = await asker.ask(
+      'selection',
+      textDocument,
+      (document) => ({ offsets: positions.map((position) => document.offsetAt(position)) }),
+      token,
+    )
+    return found ? found.flatMap((ranges) => nested(ranges) ?? []) : null
+  })
+}
+
+/** The innermost range, linked to the ranges around it. */
+function nested(ranges: readonly PositionRange[]): SelectionRange | undefined {
+  return ranges.reduceRight<SelectionRange | undefined>(
+    (parent, range) => ({ range, ...(parent && { parent }) }),
+    undefined,
+  )
 }

@@ -3,8 +3,8 @@
  * trace.
  */
 import type { Connection } from 'vscode-languageserver/node'
-import { reportedProtocol } from '../language/machines/reported/reportedProtocol.js'
-import { placesOfStep } from '../language/machines/reported/stepPlaces.js'
+import { reportedProtocol } from '../language/machines/reportedProtocol.js'
+import { placesOfStep } from '../language/machines/stepPlaces.js'
 import { placesOfTrace } from '../wire/editor/messages.js'
 import type { StepPlace, TraceInCell, TracePlaces } from '../wire/editor/places.js'
 import type { Machines } from './machines.js'

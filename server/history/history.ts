@@ -2,8 +2,7 @@ import type { SequentialSpec } from '../../protocols/model/index.js'
 import { CanonicalValues, Sequential, tooManyOrders } from '../semantics/index.js'
 import { conflictText, demandOf, explain } from './explain.js'
 import { Linearization } from './linearize.js'
-import { type HistoryEvent, type Operation, operationsOf, shortestFailing } from './operations.js'
-import { UnjudgedOperations } from './unjudged.js'
+import { type HistoryEvent, type Operation, operationsOf, shortestFailing, UnjudgedOperations } from './operations.js'
 
 /** Result of {@link checkHistory}. */
 export type HistoryReport =

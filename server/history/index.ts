@@ -2,7 +2,12 @@
 
 export { disagreementOf } from './disagreement.js'
 export { checkHistory, type HistoryReport } from './history.js'
-export { checkEventType, failedOperationsOf, type HistoryEvent, type Operation, operationsOf } from './operations.js'
-export { UnjudgedOperations } from './unjudged.js'
-export { type Violation, violationOf } from './violation.js'
-export { violationIn } from './violationIn.js'
+export {
+  checkEventType,
+  failedOperationsOf,
+  type HistoryEvent,
+  type Operation,
+  operationsOf,
+  UnjudgedOperations,
+} from './operations.js'
+export { type Violation, violationIn, violationOf } from './violation.js'

@@ -113,3 +113,6 @@ const upTo = (operations: readonly Operation[], event: number): Operation[] =>
     .map(({ responded, result, ...began }) =>
       responded !== undefined && responded <= event ? { ...began, responded, result } : began,
     )
+
+/** Error for operations that cannot be judged because they have too many possible orders. */
+export class UnjudgedOperations extends ProtocolError {}

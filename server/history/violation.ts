@@ -1,11 +1,13 @@
-import type { IsolationLevel, WeakPromise } from '../../protocols/model/index.js'
+import type { IsolationLevel, SequentialSpec, WeakPromise } from '../../protocols/model/index.js'
 import {
   breaksCausality,
+  CanonicalValues,
   isIsolationLevel,
   judges,
   mostWork,
   type Recorded,
   type Sequential,
+  sequentialOf,
   singleOf,
   tooManyOrders,
   type Work,
@@ -15,10 +17,9 @@ import { valueText } from '../wire/text/values.js'
 import type { TraceCycle } from '../wire/trace/trace.js'
 import { removeRanges } from './explain.js'
 import { judge as judgeLinearizable } from './history.js'
-import { type Operation, shortestFailing } from './operations.js'
+import { type Operation, shortestFailing, UnjudgedOperations } from './operations.js'
 import { type Anomaly, anomalyOf, type CycleEdge } from './transactions/anomalies.js'
 import { judgeIsolation } from './transactions/isolation.js'
-import { UnjudgedOperations } from './unjudged.js'
 
 /** Why a history violates a consistency model. */
 export interface Violation {
@@ -168,3 +169,11 @@ function textOf(promise: WeakPromise | IsolationLevel, sequential: Sequential, c
   ]
   return `${start}, although ${reasons.join('; ')}. ${demands[promise]}`
 }
+
+/** {@link violationOf} for a specification that nothing else has used. */
+export const violationIn = (
+  kind: Parameters<typeof violationOf>[0],
+  spec: SequentialSpec,
+  operations: readonly Operation[],
+  failed: readonly Operation[],
+): Violation | undefined => violationOf(kind, sequentialOf({ kind, spec }, new CanonicalValues()), operations, failed)

@@ -5,7 +5,7 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
-import { makeFolder } from '../execution/files/makeFolder.js'
+import { makeFolder } from '../execution/files.js'
 import type { Disk } from '../semantics/index.js'
 
 export class DiskFile {

@@ -4,7 +4,7 @@ import type { Axis, Curve, CurvePlot } from '../wire/simulation/plot.js'
 import type { SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
 import { capital } from '../wire/text/amounts.js'
 import { type AxisOptions, axis, commonName, type PlotOptions, sideOf } from './axes.js'
-import type { BarsOptions, NumbersByName } from './options.js'
+import { type BarsOptions, barsOptions, type NumbersByName, plotOptions } from './options.js'
 import {
   drawnIntervals,
   intervalOf,
@@ -17,7 +17,6 @@ import {
   violationsTitle,
 } from './points.js'
 import { missing, type Named, namedReports, oneUnit, PlotError, sourceText } from './sources.js'
-import { barsOptions, plotOptions } from './validation.js'
 
 /** A metric with the name of its bar. */
 interface Bar {

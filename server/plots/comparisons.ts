@@ -5,7 +5,7 @@ import type { Axis, Curve, CurvePlot } from '../wire/simulation/plot.js'
 import type { SimulationReport, SweepPoint, SweepReport } from '../wire/simulation/simulation.js'
 import { capital } from '../wire/text/amounts.js'
 import { axis, commonName, type PlotOptions } from './axes.js'
-import type { TradeOff } from './options.js'
+import { plotOptions, type TradeOff, tradeOff } from './options.js'
 import {
   drawnIntervals,
   intervalOf,
@@ -17,7 +17,6 @@ import {
   violationsTitle,
 } from './points.js'
 import { type Named, namedReports, oneUnit, PlotError, sourceText } from './sources.js'
-import { plotOptions, tradeOff } from './validation.js'
 
 /**
  * Plots how metrics depend on the parameter of a sweep, with their 95% confidence intervals over the seeds.

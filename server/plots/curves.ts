@@ -3,9 +3,8 @@
 import type { Curve, CurvePlot } from '../wire/simulation/plot.js'
 import { number } from '../wire/text/amounts.js'
 import { type AxisOptions, axis, sideOf } from './axes.js'
-import type { CurvesOptions } from './options.js'
+import { type CurvesOptions, curvesOptions } from './options.js'
 import { PlotError } from './sources.js'
-import { curvesOptions } from './validation.js'
 
 /** Maximum number of points in all curves together, because no screen shows more. */
 const mostPoints = 50_000

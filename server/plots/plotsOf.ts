@@ -5,8 +5,34 @@ import type { CurvePlot, Plot } from '../wire/simulation/plot.js'
 import type { SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
 import type { StateSpan } from '../wire/simulation/spans.js'
 import { isOverTime } from './axes.js'
-import { plot } from './plot.js'
+import { bars } from './bars.js'
+import { scaling, scatter, sweepCurves } from './comparisons.js'
+import { curves } from './curves.js'
+import { cdf, heat, percentiles, traffic } from './distributions.js'
 import { hasEnough } from './points.js'
+import { series, states } from './series.js'
+
+// `plot`: functions with which a cell plots the results of simulations and sweeps.
+
+/**
+ * Makes plots. If the last expression of a cell is a plot or a list of plots, it is drawn below the cell. `show` draws
+ * plots at any place in a cell.
+ *
+ * @example
+ * const result = await simulate(raft, { scenario: cutOff, runs: 20 })
+ * show([plot.series(result, 'operations answered'), plot.cdf(result, 'latency')])
+ */
+export const plot = {
+  ...{ series, states, heat, cdf, percentiles, traffic },
+  ...{ sweep: sweepCurves, scaling, scatter, bars, curves },
+} as const
+
+/** Is this value a plot? */
+export const isPlot = (value: unknown): value is Plot =>
+  typeof value === 'object' &&
+  value !== null &&
+  (value as Partial<Plot>).type === 'plot' &&
+  (value as Partial<Plot>).version === 1
 
 /** Maximum number of lanes in a readable plot. */
 const mostLanes = 16

@@ -6,9 +6,8 @@ import type { Curve, CurvePlot, LanePlot } from '../wire/simulation/plot.js'
 import type { RunRecord, Series, SimulationReport } from '../wire/simulation/simulation.js'
 import { capital } from '../wire/text/amounts.js'
 import { axis, commonName, type PlotOptions, timeAxis, unitOfSeries } from './axes.js'
-import type { SeriesOptions } from './options.js'
+import { plotOptions, type SeriesOptions, seriesOptions } from './options.js'
 import { missing, type Named, namedReports, oneUnit, perSecond, sourceText } from './sources.js'
-import { plotOptions, seriesOptions } from './validation.js'
 
 /**
  * Plots time series of the run that the report has in full, with the faults of that run in the background.

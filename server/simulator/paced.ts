@@ -9,12 +9,11 @@ import type { RunRecord, SimulationProgress, SimulationReport } from '../wire/si
 import { Coverage } from './campaign/coverage.js'
 import { RunCoverage } from './campaign/runCoverage.js'
 import { Tally } from './campaign/tally.js'
-import { mergedOptions } from './mergedOptions.js'
 import { numbersOf, recordOf, summaryOf } from './record/record.js'
 import { reportOf } from './report.js'
 import { Run, type RunData } from './run/run.js'
 import { toMillis } from './run/time.js'
-import { type Options, Setting } from './setting.js'
+import { mergedOptions, type Options, Setting } from './setting.js'
 import { validateNames, validateSimulation } from './validation.js'
 
 /** Maximum number of recent events that a progress report includes for playback. */

@@ -11,9 +11,8 @@ import { placed, withStackOf } from '../semantics/index.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../wire/simulation/simulation.js'
 import { Campaign } from './campaign/campaign.js'
 import type { OtherMachines, ThreadPool } from './campaign/runner.js'
-import { mergedOptions } from './mergedOptions.js'
 import { OptionError } from './optionError.js'
-import type { Options } from './setting.js'
+import { mergedOptions, type Options } from './setting.js'
 import { validateSimulation } from './validation.js'
 
 /** The result of `simulate(...)`: its properties, metrics, plots and one run in full. */

@@ -4,8 +4,7 @@ import { type Machines, type Protocol, ProtocolError, type SimulationOptions } f
 import { traitsOf } from '../wire/propertyKinds.js'
 import { metricOf } from '../wire/simulation/metrics.js'
 import type { SweepPoint, SweepReport } from '../wire/simulation/simulation.js'
-import { overridden } from './mergedOptions.js'
-import type { Options } from './setting.js'
+import { type Options, overridden } from './setting.js'
 import { campaignOf, type EmbeddingOptions } from './simulate.js'
 import { validateSweep } from './validation.js'
 

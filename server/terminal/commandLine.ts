@@ -2,7 +2,7 @@
 import { printable } from '../wire/text/printable.js'
 import { help } from './arguments/help.js'
 import { parseCommandLine } from './arguments/parse.js'
-import type { CommandLineOptions } from './commandLineOptions.js'
+import type { CommandLineOptions } from './commands.js'
 import type { ExitCode } from './result.js'
 
 /**
@@ -33,10 +33,10 @@ export async function commandLine(options: CommandLineOptions): Promise<ExitCode
       await options.serveAssistants(command, options)
       return 0
     case 'merge':
-      return (await import('./merge/mergeCommand.js')).merge(command, options)
+      return (await import('./mergeCommand.js')).merge(command, options)
     case 'lint':
     case 'types':
-      return (await import('./problems/problemsCommand.js')).findProblems(command, options)
+      return (await import('./problemsCommand.js')).findProblems(command, options)
     case 'node':
       return (await import('../nodes/nodeCommand.js')).runNode(command, { signal })
     case 'cluster':

@@ -1,7 +1,7 @@
 /** `protocol-notebook init FILE`: writes a notebook that checks a machine of the file. */
 import { statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { writeNew } from '../execution/files/writeWhole.js'
+import { writeNew } from '../execution/files.js'
 import { tooDeep } from '../language/cells.js'
 import { askFirstNotebook } from '../language/init/askFirstNotebook.js'
 import { startTypeService } from '../language/types/typeServiceThread.js'
@@ -9,8 +9,7 @@ import { fault } from '../nodes/commandEnd.js'
 import type { FileMachine } from '../wire/editor/firstNotebook.js'
 import { listed } from '../wire/text/amounts.js'
 import { printable, printableLines } from '../wire/text/printable.js'
-import type { CommandLineOptions } from './commandLineOptions.js'
-import type { InitCommand } from './commands.js'
+import type { CommandLineOptions, InitCommand } from './commands.js'
 import { isTooDeep } from './machineIndexOf.js'
 
 /** @returns the exit code */

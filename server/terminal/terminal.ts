@@ -11,7 +11,7 @@ import { bytes, number, plural } from '../wire/text/amounts.js'
 import { printable, printableLines, printablePieces } from '../wire/text/printable.js'
 import type { Finding } from './reporters/finding.js'
 import { codeOfReport, documented, type ErrorResult, type NotebookResult, type ReportLists } from './result.js'
-import type { Update } from './update/updateNotebook.js'
+import type { Update } from './updateNotebook.js'
 
 /** Stream that the CLI prints to. */
 export interface Output {

@@ -1,14 +1,12 @@
 /** `protocol-notebook tla FILE`: writes a protocol as a TLA+ module, for a second opinion by TLC. */
 import { join } from 'node:path'
-import { makeFolder } from '../execution/files/makeFolder.js'
-import { writeWhole } from '../execution/files/writeWhole.js'
+import { makeFolder, writeWhole } from '../execution/files.js'
 import { fault } from '../nodes/commandEnd.js'
 import { loadProtocol } from '../nodes/loadedProtocol.js'
 import { tlaOf } from '../tla/index.js'
 import { number } from '../wire/text/amounts.js'
 import { printable, printableLines } from '../wire/text/printable.js'
-import type { CommandLineOptions } from './commandLineOptions.js'
-import type { TlaCommand } from './commands.js'
+import type { CommandLineOptions, TlaCommand } from './commands.js'
 import { pollSignals } from './ending/ending.js'
 import { killable } from './ending/processEnding.js'
 

@@ -3,10 +3,8 @@ import { amountText, axisTitle, displayOf, placesText, placeText, rangeText } fr
 import type { Axis, Curve, CurvePlot, HeatPlot, LanePlot, Plot, PlotGroup } from '../wire/simulation/plot.js'
 import type { FaultBand } from '../wire/simulation/spans.js'
 import { number, plural } from '../wire/text/amounts.js'
-import { columnsOf, cut, toLeft, toRight } from './columns.js'
-import { barLines } from './simulation/bars.js'
+import { columnsOf, cut, tableLines, toLeft, toRight } from './columns.js'
 import { type Layout, linesText, plainLayout, wrap } from './style.js'
-import { tableLines } from './tables.js'
 
 /** Maximum number of points in a table. A longer curve is a sparkline. */
 const mostInTable = 16
@@ -251,4 +249,40 @@ function faultLines(bands: readonly FaultBand[], x: Axis, width: number): string
   })
   const more = bands.length > most ? [`and ${plural(bands.length - most, 'more fault')}`] : []
   return wrap(cut([...texts, ...more].join(', '), 4 * width), width, '  ', '    ')
+}
+
+const maxBarColumns = 40
+/** Block characters for the fractional end of a bar, indexed by eighths of a column. */
+const ends = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉']
+
+/**
+ * Bars as text: a line for each bar, and its value.
+ * Lines of a plot with bars. Bars of several curves are grouped by the names on the x axis.
+ */
+function barLines({ x, y, curves }: CurvePlot, { width }: Layout): string[] {
+  const names = x.names ?? []
+  const isGrouped = curves.length > 1
+  const values = curves.flatMap((curve) => curve.y.map((value) => Math.abs(value ?? 0)))
+  const most = Math.max(y.to ?? 0, ...values)
+  const nameWidth = Math.max(columnsOf(x.label), ...names.map(columnsOf))
+  const curveWidth = isGrouped ? 2 + Math.max(...curves.map(({ name }) => columnsOf(name))) : 0
+  const room = Math.max(8, Math.min(maxBarColumns, width - nameWidth - curveWidth - 30))
+  const lines = names.flatMap((name, place) => {
+    const present = curves.filter((curve) => curve.y[place] !== null)
+    return present.map(({ name: curve, y: all, low, high }, index) => {
+      const value = all[place] as number
+      const [from, to] = [low?.[place], high?.[place]]
+      const interval = from == null || to == null || from === to ? '' : ` (${rangeText(from, to, y)})`
+      const head = `${toLeft(index === 0 ? name : '', nameWidth)}${isGrouped ? `  ${toLeft(curve, curveWidth - 2)}` : ''}`
+      return `  ${head}  ${[barOf(value, most, room), `${amountText(value, y)}${interval}`].filter(Boolean).join(' ')}`
+    })
+  })
+  const head = `  ${toLeft(x.label, nameWidth + curveWidth)}  ${y.label}`.trimEnd()
+  return head ? [head, ...lines] : lines
+}
+
+/** Draws a bar for the absolute value. The sign is shown with the number. */
+function barOf(value: number, most: number, room: number): string {
+  const eighths = Math.round((8 * room * Math.abs(value)) / (most || 1))
+  return '█'.repeat(eighths >> 3) + ends[eighths & 7]
 }

@@ -6,9 +6,9 @@ import { explorationText } from './exploration.js'
 import { frontierText } from './frontier.js'
 import { plotsText } from './plot.js'
 import { reportText } from './report.js'
-import { simulationText } from './simulation/simulation.js'
-import { sweepText } from './simulation/sweep.js'
+import { simulationText } from './simulation.js'
 import { type Layout, plainLayout } from './style.js'
+import { sweepText } from './sweep.js'
 import { traceText } from './trace.js'
 
 const texts: { readonly [Kind in OutputKind]: (report: Reports[Kind], layout?: Layout) => string } = {

@@ -2,7 +2,7 @@
 import { factsOf } from '../../language/cellFacts.js'
 import { machineIndexOf } from '../../terminal/machineIndexOf.js'
 import { simulatingCells } from '../../terminal/run/addedCells.js'
-import { measureLines } from '../../text/simulation/measures.js'
+import { measureLines } from '../../text/measures.js'
 import { plain } from '../../text/style.js'
 import { foundText, simulatedText } from '../../wire/simulation/simulatedText.js'
 import type { SimulatedProperty } from '../../wire/simulation/simulation.js'

@@ -6,7 +6,7 @@ import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { SizeAdvisor } from '../advice/sizeAdvisor.js'
 import { reportOf } from '../report.js'
-import { shownRuns } from '../runs/shownRuns.js'
+import { shownRuns } from '../shownRuns.js'
 import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
 

@@ -6,16 +6,17 @@ import { type CheckOptions, judgesSuccessors, optionsFor, Partition } from '../.
 import { Model, NotPlainError, now, OrderMatters, pure, Slices, TickTooLong } from '../../semantics/index.js'
 import { neverTrueConditions } from '../../traces/index.js'
 import { gapsOf } from '../actors/gaps.js'
-import { answersTo } from './answers.js'
 import { CheckFolder } from './checkFolder.js'
 import { forgottenOf } from './identity.js'
 import { assertGoesOn, isMemoryFull, receiveLevels } from './receiving.js'
 import type {
+  Answer,
   ChoiceResult,
   ChoiceTask,
   Fault,
   LevelResult,
   LevelTask,
+  Question,
   ResultOf,
   SavedLevel,
   Shard,
@@ -226,4 +227,38 @@ export function errorOf({ message, stack, tick }: Fault): ProtocolError {
   const error = new ProtocolError(message, stack === undefined ? undefined : { cause: new Error(message) })
   if (stack !== undefined) error.stack = stack
   return error
+}
+
+/** Answers a task's questions from the states of one partition, after loading any levels that it lacks. */
+async function answersTo(
+  task: ChoiceTask,
+  part: Partition,
+  folder: CheckFolder,
+  options: CheckOptions,
+): Promise<ChoiceResult> {
+  try {
+    part.decide(task.decided)
+    await receiveLevels(part, task.parcels, folder, new Slices(() => assertGoesOn(part, options)))
+    const slices = new Slices(() => options.signal?.throwIfAborted())
+    const answers: Answer[] = []
+    for (const question of task.questions) answers.push(await slices.run(answer(part, task.level, question)))
+    return { answers }
+  } catch (error) {
+    if (error instanceof OrderMatters)
+      return { answers: undefined, orderMatters: { moved: error.moved, read: error.read } }
+    if (isMemoryFull(error)) return { answers: undefined }
+    throw error
+  }
+}
+
+function* answer(part: Partition, level: number, { property, targets }: Question): Generator<void, Answer> {
+  const { dictionary, chooser } = part
+  const range = part.ranges[level - 1]
+  const choice = yield* targets
+    ? chooser.statesBefore(
+        range,
+        targets.map((entries) => dictionary.stateOf(entries)),
+      )
+    : chooser.lastStates(range, property)
+  return choice && { rank: choice.rank, states: choice.states.map((state) => dictionary.entriesOf(state)) }
 }

@@ -12,9 +12,30 @@ import type { LogReading } from '../log/logReading.js'
 import { contentOfLog, type LoggedStep } from '../log/logSteps.js'
 import { reportOf } from '../report.js'
 import { allEntries } from '../runVerdict.js'
-import type { GrowingLog, LogNews } from './growingLog.js'
 import { GrowingOperations } from './growingOperations.js'
 import { type GrowingOptions, GrowingRun, mostKept } from './growingRun.js'
+
+// A live log: a file that a system is still writing.
+
+/** A batch of entries appended since the last read. */
+export interface LogNews {
+  /**
+   * The new entries, possibly preceded by earlier ones that they refer to. An idle log yields an empty batch
+   * periodically.
+   */
+  readonly entries: readonly LogEntry[]
+  /** Does the first entry begin a new file, because the old one was emptied, renamed or deleted? */
+  readonly isNewFile: boolean
+}
+
+/** The result of `openLog` with the option `follow`. Only `conforms` can read it. */
+export interface GrowingLog {
+  readonly type: 'growingLog'
+  /** Name of the file. */
+  readonly file: string
+  /** Reads the file, and goes on until the signal aborts. */
+  news(signal: AbortSignal): AsyncIterable<LogNews>
+}
 
 export interface GrowingTask {
   readonly protocol: Protocol

@@ -2,7 +2,7 @@
 import type { SequentialSpec } from '../../../protocols/model/index.js'
 import { type Violation, violationOf } from '../../history/index.js'
 import { CanonicalValues, Linearizations, pure, Sequential, sequentialOf, unexplained } from '../../semantics/index.js'
-import type { LoggedOperation } from '../operations/loggedOperations.js'
+import type { LoggedOperation } from '../loggedOperations.js'
 
 /** An operation whose response may not have been logged yet. */
 export interface GrowingOperation extends Omit<LoggedOperation, 'invoked'> {

@@ -3,9 +3,8 @@ import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { checkEventType, type HistoryEvent } from '../../history/index.js'
 import { propertiesOf } from '../../properties/index.js'
 import type { PropertyReport } from '../../wire/report.js'
-import { satisfiedConsistency, violatedConsistency } from '../operations/consistency.js'
-import type { LoggedEvent } from '../operations/loggedOperations.js'
-import { returningNoNull, withoutNull } from '../operations/nothing.js'
+import { satisfiedConsistency, violatedConsistency } from '../consistency.js'
+import { type LoggedEvent, returningNoNull, withoutNull } from '../loggedOperations.js'
 import {
   type GrowingConsistency,
   GrowingLinearizability,

@@ -11,7 +11,7 @@ import { kindsWithEvent } from '../../wire/actionKinds.js'
 import type { LogEntry, OperationEvent, SystemLog } from '../../wire/log.js'
 import { fromJson } from '../../wire/text/json.js'
 import { nodeKeys } from '../fits.js'
-import type { LoggedEvent } from '../operations/loggedOperations.js'
+import type { LoggedEvent } from '../loggedOperations.js'
 import type { LoggedFact, LogNames, LogReading } from './logReading.js'
 
 /** A protocol step that a log records, with its location in the log. */

@@ -10,8 +10,7 @@ import { eventText } from '../../wire/text/values.js'
 import { messagesOf } from '../../wire/trace/actions.js'
 import type { Trace, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
 import type { Visible } from '../visible.js'
-import type { Pace } from './pace.js'
-import { ProgramTimers } from './programTimers.js'
+import { type Pace, ProgramTimers } from './pace.js'
 import { eventOf, Steps } from './steps.js'
 
 /** Time allowed for work that no message reveals, such as saving a value before a crash. */

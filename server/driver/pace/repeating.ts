@@ -6,8 +6,7 @@ import { pure } from '../../semantics/index.js'
 import type { Run } from '../../simulator/index.js'
 import type { TraceMessage, TraceStep } from '../../wire/trace/trace.js'
 import type { Visible } from '../visible.js'
-import type { Pace } from './pace.js'
-import { ProgramTimers } from './programTimers.js'
+import { type Pace, ProgramTimers } from './pace.js'
 import { Steps } from './steps.js'
 
 /** Time in which a program can send what the next step needs, or finish what it does before a crash. In microseconds. */

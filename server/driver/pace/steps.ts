@@ -6,7 +6,7 @@ import { Directed, type MessageInFlight, type Run } from '../../simulator/index.
 import { fromJson } from '../../wire/text/json.js'
 import { actionName } from '../../wire/trace/actions.js'
 import type { JsonValue, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
-import { wordOf, wordsOf } from '../messages/bodies.js'
+import { wordOf, wordsOf } from '../bodies.js'
 import type { Visible } from '../visible.js'
 
 /** Fault id of the partition that a trace applies. */

@@ -3,13 +3,12 @@
  * writes them. A service is a host. If the parent or a link of a span is at another host, the span has received
  * something from that host. A span may also be the operation of a client.
  */
-import type { LogEntry } from '../../wire/log.js'
+import type { LogEntry, OperationEvent } from '../../wire/log.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
 import { checkEntries } from './limits.js'
 import { isObject, LogError, parsed } from './logError.js'
 import { entryOfOperation, operationEventIn } from './operations.js'
 import { causalOrder } from './order.js'
-import { operationOf } from './otlpOperations.js'
 import { anyValue, attributesOf, type Fields, numberOf, textOf } from './otlpValues.js'
 import { readWords, usesWords } from './words.js'
 
@@ -247,4 +246,50 @@ function timeOf(field: Fields, place: string, wrong: Wrong): bigint | undefined 
   if (nanoseconds === undefined || nanoseconds < 0n)
     throw wrong(`${name} of ${place} is ${JSON.stringify(value)}, which is not a number of nanoseconds`)
   return nanoseconds
+}
+
+/**
+ * Names of the attributes for the operation, its result and its client. Strings in the first two are parsed as JSON.
+ */
+const attributeNames = { operation: 'protocol.operation', result: 'protocol.result', process: 'protocol.process' }
+
+export interface OperationSpan {
+  readonly host: string
+  readonly place: string
+  readonly attributes: { readonly [name: string]: JsonValue }
+  /** Times of the start and the end, in milliseconds. */
+  readonly start?: number
+  readonly end?: number
+  /** True if the span failed, in which case the operation may or may not have taken effect. */
+  readonly hasFailed: boolean
+}
+
+/**
+ * Reads a client operation from a span: the span's start is the invocation, and its end is the response.
+ * @returns `undefined` if the span is no operation @throws LogError if an attribute is no JSON
+ */
+function operationOf(span: OperationSpan, file: string): readonly OperationEvent[] | undefined {
+  const { host, attributes, start, end, hasFailed } = span
+  if (!(attributeNames.operation in attributes)) return undefined
+  const process = textOf(attributes[attributeNames.process]) || host
+  const at = (time: number | undefined) => ({ process, ...(time !== undefined && { time }) })
+  const call = { ...at(start), type: 'invoke' as const, operation: valueIn(attributeNames.operation, span, file) }
+  if (hasFailed || end === undefined) return [call]
+  const hasResult = attributeNames.result in attributes
+  const result = hasResult && { result: valueIn(attributeNames.result, span, file) }
+  return [call, { ...at(end), type: 'respond', ...result }]
+}
+
+function valueIn(name: string, { attributes, place }: OperationSpan, file: string): JsonValue {
+  const value = attributes[name]
+  if (typeof value !== 'string') return value
+  try {
+    return JSON.parse(value)
+  } catch {
+    throw new LogError(
+      file,
+      place,
+      `${name} is ${JSON.stringify(value)}, which is not JSON. A text needs quotes: "\\"${value}\\"".`,
+    )
+  }
 }

@@ -6,8 +6,7 @@ import { jsonEntriesIn, jsonLinesIn } from './jsonLines.js'
 import { checkBytes, checkLevels, memoryPerByteOfStates } from './limits.js'
 import { LogError, parsed } from './logError.js'
 import { isOtlp, otlpEntriesIn } from './otlpLog.js'
-import { isShiviz, type ShivizOptions } from './shivizEvents.js'
-import { shivizLogIn } from './shivizLog.js'
+import { isShiviz, type ShivizOptions, shivizLogIn } from './shivizLog.js'
 
 /**
  * Reads a log. The text shows its format: JSON lines, ShiViz, ITF, or the JSON of OTLP.

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { Store } from '../../checker/index.js'
 import { fileAddress } from '../../wire/editor/fileAddress.js'
-import { importerIn } from '../bundles/importerIn.js'
+import { importerIn } from '../bundles.js'
 
 export type { Store }
 

@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { deserialize, serialize } from 'node:v8'
 import { deflate, inflate } from 'node:zlib'
 import type { Result } from '../../simulator/index.js'
-import { bundleOf } from '../bundles/bundleOf.js'
+import { bundleOf } from '../bundles.js'
 import type { ThreadStart } from '../kernel/thread.js'
 
 /** The first run of a simulation, with the hash of its events. A worker must reproduce it to take part. */

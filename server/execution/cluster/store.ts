@@ -4,7 +4,7 @@ import fs from 'node:fs/promises'
 import { dirname, isAbsolute, join } from 'node:path'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { markTemporary, type Store, tryToRemove } from '../../checker/index.js'
-import { makeFolder } from '../files/makeFolder.js'
+import { makeFolder } from '../files.js'
 import { clusterPackage } from './clusterPackage.js'
 import { settings } from './settings.js'
 

@@ -2,6 +2,7 @@
  * Compiles TypeScript to the JavaScript that the kernel evaluates: bodies of asynchronous functions in the CommonJS
  * form, with source maps.
  */
+
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import ts from 'typescript'
@@ -20,7 +21,6 @@ import type { CompiledCell, CompiledModule } from '../kernel/kernelMessages.js'
 import { assetCode } from './assetCode.js'
 import { cellSpecifier } from './cellSpecifier.js'
 import { CannotImport, cellsOfFile, nameImports, refuseCircles, textOfNames, withoutShows } from './importedNotebook.js'
-import { awaitRequires, type Requires } from './requires.js'
 import { addTwins } from './twins.js'
 import { withoutRuns } from './withoutRuns.js'
 
@@ -234,4 +234,56 @@ function withComments(empty: ts.Block, { text }: ts.SourceFile, factory: ts.Node
     ts.addSyntheticLeadingComment(statement, kind, inside, hasTrailingNewLine)
   }
   return factory.updateBlock(empty, [statement])
+}
+
+/** The specifiers in the calls of `require` with a literal. */
+interface Requires {
+  readonly all: Set<string>
+  /** The specifiers that are required inside functions, where loading cannot be awaited. */
+  readonly nested: Set<string>
+}
+
+const isRequire = (node: ts.Node): node is ts.CallExpression =>
+  ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 'require'
+
+/**
+ * The kernel loads modules asynchronously, and `require` returns at once. So each `require` at the top level of a module
+ * waits for its module first. Modules then run in the order of CommonJS, on which circular imports rely.
+ * Replaces `require(x)` at the top level by `(await __load(x), require(x))`. A `require` that is called only for its
+ * side effects is wrapped in `__ran`, which makes sure that the module has run to its end.
+ */
+function awaitRequires(file: ts.SourceFile, context: ts.TransformationContext, found: Requires): ts.SourceFile {
+  const { factory } = context
+  const call = (name: string, specifier: string) =>
+    factory.createCallExpression(factory.createIdentifier(name), undefined, [factory.createStringLiteral(specifier)])
+  const visit = (node: ts.Node, isNested: boolean): ts.Node => {
+    if (ts.isExpressionStatement(node) && isRequire(node.expression) && !isNested) {
+      const required = visit(node.expression, false) as ts.Expression
+      const ran = factory.createCallExpression(factory.createIdentifier('__ran'), undefined, [required])
+      return factory.updateExpressionStatement(node, ran)
+    }
+    if (isRequire(node)) {
+      const [specifier] = node.arguments
+      if (specifier && ts.isStringLiteralLike(specifier)) {
+        found.all.add(specifier.text)
+        if (isNested) {
+          found.nested.add(specifier.text)
+          return node
+        }
+        // Generated calls (`pos < 0`) use `__require`, because an ES module may declare a `require` of its own.
+        const required = node.pos < 0 ? call('__require', specifier.text) : node
+        const loaded = factory.createAwaitExpression(call('__load', specifier.text))
+        return factory.createParenthesizedExpression(factory.createComma(loaded, required))
+      }
+    }
+    // TypeScript copies the comment above an imported name into the function that exports the name. After `return`, the
+    // line break in it would end the statement.
+    if (ts.isReturnStatement(node) && node.pos < 0 && node.expression && ts.isIdentifier(node.expression)) {
+      const { text, end } = node.expression
+      ts.setTextRange(node.expression, { pos: end - text.length, end })
+    }
+    const isWithin = isNested || ts.isFunctionLike(node) || ts.isClassLike(node)
+    return ts.visitEachChild(node, (child) => visit(child, isWithin), context)
+  }
+  return ts.visitEachChild(file, (child) => visit(child, false), context)
 }

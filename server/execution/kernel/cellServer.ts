@@ -14,7 +14,6 @@ import { isXStateBundled } from '../modules/projectXState.js'
 import { localSources, type Sources } from '../modules/sources.js'
 import { xstateVersion } from '../xstateVersion.js'
 import { CellRun, Interrupted, type RunSink } from './cellRun.js'
-import { watchFunctionTexts } from './functionTexts.js'
 import { type Expression, Inspections } from './inspections.js'
 import type { Answer, CompiledCell, FromKernel, Outcome, ReadFile, ToKernel, Trial } from './kernelMessages.js'
 import { librariesWith } from './libraries.js'
@@ -286,4 +285,26 @@ function readOnlyView(exports: Exports, label: string): Exports {
     })
   }
   return Object.defineProperty(view, '__esModule', { value: true })
+}
+
+/**
+ * Notices when code converts a function to a string, as a template literal or `+` does. Its results may then depend on
+ * comments, and the source alone does not show that.
+ *
+ * @returns a function that says whether it has happened in this thread
+ */
+function watchFunctionTexts(): () => boolean {
+  let wasRead = false
+  // Every implicit conversion reads `Symbol.toPrimitive` first, and proceeds as usual if that is `undefined`.
+  Object.defineProperty(Function.prototype, Symbol.toPrimitive, {
+    configurable: true,
+    get() {
+      wasRead = true
+      return undefined
+    },
+    set(value: unknown) {
+      Object.defineProperty(this, Symbol.toPrimitive, { value, configurable: true, enumerable: true, writable: true })
+    },
+  })
+  return () => wasRead
 }

@@ -1,5 +1,4 @@
-import { readEdn } from '../../exchange/histories/edn.js'
-import { canonicalText, integer, isLiteral } from '../../exchange/histories/ednValues.js'
+import { canonicalText, integer, isLiteral, readEdn } from '../../exchange/histories/edn.js'
 
 /** Reads the value of a command-line option as EDN. */
 export function ednOption(text: string, flag: string): unknown {

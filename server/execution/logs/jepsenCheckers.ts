@@ -1,5 +1,5 @@
 /** The invariants of Jepsen's checkers for sets, counters and banks. They search no order, and take linear time. */
-import { canonicalText, nameIn } from '../../exchange/histories/ednValues.js'
+import { canonicalText, nameIn } from '../../exchange/histories/edn.js'
 import type { Operation, Violation } from '../../history/index.js'
 import { plural, shortened } from '../../wire/text/amounts.js'
 import { operationText } from '../../wire/text/operations.js'

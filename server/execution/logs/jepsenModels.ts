@@ -1,7 +1,7 @@
 /** The objects that Jepsen's tests use: their specifications, and how their entries become operations. */
 import { compareAndSet, register } from '../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../protocols/model/index.js'
-import { nameIn } from '../../exchange/histories/ednValues.js'
+import { nameIn } from '../../exchange/histories/edn.js'
 import type { HistoryModel } from '../../wire/historyModels.js'
 import { type BankOptions, bankChecker, type Checker, counterChecker, setChecker } from './jepsenCheckers.js'
 

@@ -3,7 +3,7 @@
 import { basename } from 'node:path'
 import type { IsolationLevel } from '../../../protocols/model/index.js'
 import { violatedConsistency } from '../../conformance/index.js'
-import { canonicalText } from '../../exchange/histories/ednValues.js'
+import { canonicalText } from '../../exchange/histories/edn.js'
 import { failedOperationsOf, type Operation, operationsOf, type Violation, violationIn } from '../../history/index.js'
 import { assuming } from '../../wire/assumptions.js'
 import { type HistoryModel, historyModels, isolationLevels } from '../../wire/historyModels.js'

@@ -228,7 +228,7 @@ function loadXState(specifier: string, copy: XStateCopy | undefined, packages: s
   }
 }
 
-/** Runs compiled code as the body of an asynchronous function that sees `names`. See `requires.ts` for its imports. */
+/** Runs compiled code as the body of an asynchronous function that sees `names`. See `awaitRequires` for its imports. */
 async function run(
   file: string,
   { code, nestedRequires }: CompiledModule,

@@ -1,7 +1,7 @@
 /** Where modules get their code: from the parent of the kernel, which has the compiler, or from a record of its answers. */
 
+import { modifiedTime } from '../files.js'
 import type { Answer, Question } from '../kernel/kernelMessages.js'
-import { modifiedTime } from '../modifiedTime.js'
 
 export interface Sources {
   ask(question: Question): Promise<Answer>

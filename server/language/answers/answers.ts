@@ -4,13 +4,15 @@ import { firstNotebookIn } from '../init/firstNotebook.js'
 import type { Answer, Asked, QuestionKind } from '../questions.js'
 import type { NotebookProgram } from '../types/notebookProgram.js'
 import { actionDone, actionsIn } from './actions.js'
-import { callablesAt, incomingCalls, outgoingCalls } from './calls.js'
-import { completionDetailsAt, completionsAt, hoverAt } from './descriptions.js'
+import { completionDetailsAt, completionsAt, hoverAt, signatureHelpAt } from './descriptions.js'
 import { formatted, formattedAfter } from './formatting.js'
 import {
+  callablesAt,
   definitionAt,
   highlightsAt,
   implementationAt,
+  incomingCalls,
+  outgoingCalls,
   referencesAt,
   symbolsNamed,
   typeDefinitionAt,
@@ -18,7 +20,6 @@ import {
 import { problemsOf } from './problems/cellProblems.js'
 import { typeErrorsOf } from './problems/typeErrors.js'
 import { prepareRename, renamed } from './rename.js'
-import { signatureHelpAt } from './signatures.js'
 import { foldingOf, outlineOf, selectionsAt } from './structure.js'
 import { inlayHintsIn, tokensOf } from './tokens.js'
 

@@ -1,16 +1,23 @@
-/** Completions and hovers of a cell. All ranges are in the cell's own text. */
+/** Completions, hovers and signature help of a cell. All ranges are in the cell's own text. */
 import ts from 'typescript'
 import type { TextSpan } from '../cell.js'
 import { abridged, hasInnerTypes } from '../describing/abridged.js'
 import { summaryOfType } from '../describing/ofTypes.js'
-import type { Asked, CompletionDetails, CompletionEntry, Completions, HoverDescription } from '../questions.js'
-import { snippetsAt } from '../snippets/offers.js'
+import type {
+  Asked,
+  CompletionDetails,
+  CompletionEntry,
+  Completions,
+  HoverDescription,
+  Signature,
+  SignatureHelp,
+} from '../questions.js'
+import { snippetsAt } from '../snippets.js'
 import { nodeAt } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { ownChanges } from './edits.js'
 import { rangeOfText, spanOf, within } from './places.js'
 import { formatOfNew, preferencesOf } from './style.js'
-import { documentationOf } from './words.js'
 
 export function completionsAt(
   program: NotebookProgram,
@@ -140,4 +147,83 @@ function describe(
   const signature = shown.replace(/^\(alias\) /, '').replace(/\nimport [\w$]+$/, '')
   const isBareCall = signature !== shown && signature.startsWith(name) && /^[(<]/.test(signature.slice(name.length))
   return { signature: isBareCall ? `function ${signature}` : signature }
+}
+
+/**
+ * Signature help for a call.
+ * @param trigger the typed character, if typing it caused the request
+ * @param again true if signature help is already shown
+ */
+export function signatureHelpAt(
+  program: NotebookProgram,
+  id: string,
+  offset: number,
+  trigger: string | undefined,
+  again = false,
+): SignatureHelp | null {
+  const module = program.module(id)
+  if (!module) return null
+  const character = trigger as ts.SignatureHelpTriggerCharacter | undefined
+  const triggerReason: ts.SignatureHelpTriggerReason = again
+    ? { kind: 'retrigger', ...(character && { triggerCharacter: character }) }
+    : character
+      ? { kind: 'characterTyped', triggerCharacter: character }
+      : { kind: 'invoked' }
+  const found = program.service.getSignatureHelpItems(module.path, within(module, offset), { triggerReason })
+  if (!found) return null
+  const active = found.items[found.selectedItemIndex]
+  const last = (active?.parameters.length ?? 1) - 1
+  return {
+    signatures: found.items.map(signatureOf),
+    active: found.selectedItemIndex,
+    activeParameter: active?.isVariadic ? Math.min(found.argumentIndex, last) : found.argumentIndex,
+  }
+}
+
+function signatureOf(item: ts.SignatureHelpItem): Signature {
+  const words = (parts: ts.SymbolDisplayPart[]) => abridged(ts.displayPartsToString(parts))
+  let label = words(item.prefixDisplayParts)
+  const parameters = item.parameters.map((parameter, index) => {
+    if (index > 0) label += words(item.separatorDisplayParts)
+    const start = label.length
+    label += words(parameter.displayParts)
+    return { label: [start, label.length] as const, documentation: documentationOf(parameter) }
+  })
+  return {
+    label: label + words(item.suffixDisplayParts),
+    documentation: documentationOf({ ...item, tags: item.tags.filter(({ name }) => name !== 'param') }),
+    parameters,
+  }
+}
+
+interface Documented {
+  readonly documentation?: readonly ts.SymbolDisplayPart[]
+  readonly tags?: readonly ts.JSDocTagInfo[]
+}
+
+/**
+ * Converts documentation comments to Markdown.
+ * A description and its tags; `''` if there is neither.
+ */
+function documentationOf({ documentation, tags }: Documented): string {
+  const lines = (tags ?? []).map(({ name, text }) => {
+    const words = plain(text)
+    if (name === 'example') return `*@example*\n\n${words.includes('```') ? words : `\`\`\`ts\n${words}\n\`\`\``}`
+    if (name === 'param' || name === 'template') {
+      const [, parameter, rest] = /^(\S+)\s*(?:-\s*)?([\s\S]*)$/.exec(words) ?? []
+      return `*@${name}* \`${parameter ?? ''}\`${rest ? ` — ${rest}` : ''}`
+    }
+    return `*@${name}*${words ? ` — ${words}` : ''}`
+  })
+  return [plain(documentation), ...lines].filter((part) => part !== '').join('\n\n')
+}
+
+/** Plain text of documentation. `{@link name}` becomes code. */
+function plain(parts: readonly ts.SymbolDisplayPart[] | undefined): string {
+  return ts
+    .displayPartsToString(parts?.slice())
+    .replace(/\{@link(?:code|plain)?\s+([^}|\s]+)(?:[|\s]+([^}]*))?\}/g, (_, target: string, text?: string) =>
+      text?.trim() ? text.trim() : `\`${target}\``,
+    )
+    .trim()
 }

@@ -1,6 +1,6 @@
 /** The queue of requests to TypeScript. It chooses the next request and drops outdated ones. */
 import type { QuestionKind } from '../questions.js'
-import type { TypeRequest } from './typeMessages.js'
+import type { TypeRequest } from './typeService.js'
 
 export interface QueuedRequest {
   readonly id: number

@@ -1,4 +1,6 @@
 /** Requests of the language features to TypeScript. Positions are UTF-16 offsets in a cell. */
+
+import type { Request } from '../../threads/channel.js'
 import type { CellSource } from '../cell.js'
 import type { Answer, Asked, CellProblem, QuestionKind } from '../questions.js'
 
@@ -42,4 +44,43 @@ export interface TypeService {
     signal?: AbortSignal,
   ): Promise<Answer<K> | undefined>
   dispose(): Promise<void>
+}
+
+// Messages between the language server's main thread and the TypeScript thread. They contain plain values only.
+
+export interface TypeRequest<K extends QuestionKind = QuestionKind> {
+  readonly kind: K
+  readonly notebook: string
+  /** Id of the cell in question; `''` if the request is about the whole notebook. */
+  readonly cell: string
+  readonly asked: Asked<K>
+}
+
+export type ToWorker =
+  | {
+      readonly type: 'update'
+      readonly notebook: string
+      readonly path: string
+      /** Ids of all code cells, in the order of the notebook. */
+      readonly order: readonly string[]
+      /** New cells, and cells with a changed text. */
+      readonly changed: readonly CellSource[]
+    }
+  | { readonly type: 'close'; readonly notebook: string }
+  | { readonly type: 'filesChanged' }
+  /** Text of a file in an editor, saved or not. No text if the editor has closed the file. */
+  | { readonly type: 'file'; readonly path: string; readonly text?: string }
+  | Request<TypeRequest>
+
+/** Data that the thread starts with. */
+export interface TypeServiceStart {
+  /** Root folder of the bundled type declarations; see `typesLayout`. */
+  readonly typesRoot: string
+  /**
+   * A shared Int32 that counts the urgent messages sent so far, which must interrupt diagnostics. The thread polls it
+   * while type-checking, because it cannot receive messages then.
+   */
+  readonly urgent: SharedArrayBuffer
+  /** True to run the thread at low priority, because nobody is waiting for its answers. */
+  readonly patient: boolean
 }

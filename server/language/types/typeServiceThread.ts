@@ -2,8 +2,7 @@
 import { Thread } from '../../threads/thread.js'
 import type { Answer, Asked, CellProblem, QuestionKind } from '../questions.js'
 import { canWait } from './requestQueue.js'
-import type { ToWorker, TypeRequest, TypeServiceStart } from './typeMessages.js'
-import type { CellPlace, NotebookSource, TypeService } from './typeService.js'
+import type { CellPlace, NotebookSource, ToWorker, TypeRequest, TypeService, TypeServiceStart } from './typeService.js'
 
 export interface TypeServiceOptions {
   /** File of the thread's entry point: `typeServiceWorker.js`, or its bundle. */

@@ -13,7 +13,7 @@ import type { QuestionKind } from '../questions.js'
 import { EditedFiles } from './editedFiles.js'
 import { NotebookProgram } from './notebookProgram.js'
 import { canWait, type QueuedRequest, RequestQueue } from './requestQueue.js'
-import type { ToWorker, TypeRequest, TypeServiceStart } from './typeMessages.js'
+import type { ToWorker, TypeRequest, TypeServiceStart } from './typeService.js'
 import { typesLayout } from './typesLayout.js'
 
 const port = parentPort

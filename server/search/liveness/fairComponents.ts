@@ -6,8 +6,9 @@
  * component, these states are removed, and the rest is decomposed again (Emerson, Lei, "Modalities for model checking",
  * Sci. Comput. Program. 8, 1987; Streett acceptance).
  */
+
+import { grown } from '../../semantics/index.js'
 import { type FairGraph, isSettled, Level, type StateTest } from './fairGraph.js'
-import { NumberStack } from './numberStack.js'
 
 /** Value in `#part` for a state that is excluded from the search, or whose component is already judged. */
 const out = 0
@@ -250,5 +251,39 @@ class LabelCounts {
       else if (this.#counts[label] === states) return undefined
     }
     return missing
+  }
+}
+
+/** Stack of 32-bit integers. */
+class NumberStack {
+  #items = new Int32Array(1024)
+  #size = 0
+
+  get size(): number {
+    return this.#size
+  }
+
+  push(item: number): void {
+    if (this.#size === this.#items.length) this.#items = grown(this.#items, this.#size)
+    this.#items[this.#size++] = item
+  }
+
+  /** Removes and returns the last item. The stack must not be empty. */
+  pop(): number {
+    return this.#items[--this.#size]
+  }
+
+  at(index: number): number {
+    return this.#items[index]
+  }
+
+  /** Removes all but the first `size` items. */
+  truncate(size: number): void {
+    this.#size = size
+  }
+
+  /** Returns a copy of the items from `start` on. */
+  from(start: number): Int32Array {
+    return this.#items.slice(start, this.#size)
   }
 }

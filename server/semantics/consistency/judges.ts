@@ -4,7 +4,7 @@ import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { UnknownAccess } from './accesses.js'
 import { hasOrder, type Work } from './order.js'
 import { areReadsExplained, type ConstraintOf } from './reads.js'
-import { isIsolated } from './transactions/isIsolated.js'
+import { isIsolated } from './transactions/serialOrder.js'
 
 /**
  * Does a history satisfy the consistency model?

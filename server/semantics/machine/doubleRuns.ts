@@ -9,8 +9,7 @@ import type { Step } from '../locals/steps.js'
 import { findingConstants } from '../values/instances/opaque.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
-import { origin } from './guardFaults.js'
-import { MachineError, NondeterminismError } from './machineError.js'
+import { MachineError, NondeterminismError, origin } from './machineError.js'
 import type { AnyTransition } from './stateNode.js'
 
 export class DoubleRuns {

@@ -5,7 +5,7 @@ import { EffectRules } from '../effects/effectRules.js'
 import { withNumbers } from '../timers/randomDelays.js'
 import { FirstMade, outlineOf } from '../values/instances/firstMade.js'
 import { engineName, isActor } from '../values/instances/opaque.js'
-import { watched } from './guardFaults.js'
+import { watched } from './machineError.js'
 import { adaptToVersion } from './olderXState.js'
 
 /**

@@ -56,7 +56,7 @@ function getRandomValues(array: Uint8Array): Uint8Array {
   return array
 }
 
-/** @param options the stand-ins of id packages ask for their own format: see repeatableIds.ts */
+/** @param options the stand-ins of id packages ask for their own format: see execution/modules/packages.ts */
 const randomUUID = (options?: { readonly idFormat?: IdFormat }): string =>
   currentSources()?.id(options?.idFormat ?? { uuid: 4 }) ?? refuse('crypto.randomUUID()', onlyNodes)()
 

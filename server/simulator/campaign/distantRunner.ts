@@ -4,8 +4,8 @@ import type { Protocol, SimulationOptions } from '../../../protocols/model/index
 import { pure } from '../../semantics/index.js'
 import type { Handler } from '../../threads/channel.js'
 import type { Pool } from '../../threads/pool.js'
-import { mergedOptions } from '../mergedOptions.js'
-import { HdrHistogram, type PackedHistogram } from '../metrics/distributions/histogram.js'
+import { HdrHistogram, type PackedHistogram } from '../metrics/histogram.js'
+import { mergedOptions } from '../setting.js'
 import type { Runner, ThreadPool } from './runner.js'
 import { type Plan, type Result, type Shrinking, type Shrunken, Work } from './work.js'
 

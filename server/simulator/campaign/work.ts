@@ -2,7 +2,7 @@
 import type { Chaos, Protocol } from '../../../protocols/model/index.js'
 import { skippedWarnings } from '../../semantics/index.js'
 import type { RunRecord, RunSummary } from '../../wire/simulation/simulation.js'
-import type { HdrHistogram } from '../metrics/distributions/histogram.js'
+import type { HdrHistogram } from '../metrics/histogram.js'
 import { numbersOf, recordOf, summaryOf } from '../record/record.js'
 import { Run } from '../run/run.js'
 import { type Options, Setting } from '../setting.js'

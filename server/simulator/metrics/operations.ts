@@ -3,9 +3,8 @@ import type { EventObject } from 'xstate'
 import { type HistoryObservation, historyObservation } from '../../semantics/index.js'
 import type { Span } from '../../wire/simulation/spans.js'
 import { toMillis } from '../run/time.js'
-import { HdrHistogram } from './distributions/histogram.js'
-import type { Numbers } from './numbers.js'
-import { type SeriesSet, Track } from './series.js'
+import { HdrHistogram } from './histogram.js'
+import { type Numbers, type SeriesSet, Track } from './series.js'
 
 /** Time without any answer after which the system counts as unavailable, if an operation is open. In microseconds. */
 const outageThresholdMicros = 1_000_000

@@ -1,8 +1,7 @@
 /** Queues of nodes that take time to handle messages: their lengths, the load of the nodes, and the waiting times. */
 import type { NodeOfRole } from '../../../protocols/model/index.js'
-import { HdrHistogram, type HistogramName } from './distributions/histogram.js'
-import type { Numbers } from './numbers.js'
-import { type SeriesSet, Track } from './series.js'
+import { HdrHistogram, type HistogramName } from './histogram.js'
+import { type Numbers, type SeriesSet, Track } from './series.js'
 
 /** Maximum number of nodes with time series, and of a role's nodes whose means are reported one by one. */
 const maxNodes = 32

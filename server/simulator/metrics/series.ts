@@ -1,4 +1,4 @@
-/** Time series that are sampled at the same times. */
+/** What the meters of a run write: time series that are sampled at the same times, and a number for each metric. */
 import { type Filled, formsOf, type MetricWith, nameOf } from '../../wire/simulation/metrics.js'
 import type { Series } from '../../wire/simulation/simulation.js'
 import { toMillis } from '../run/time.js'
@@ -85,5 +85,52 @@ export class Track {
     const more = count - this.#before
     this.#before = count
     return this.book.seconds > 0 ? more / this.book.seconds : 0
+  }
+}
+
+/** Maximum number of samples in a report. */
+const maxSamples = 400
+
+interface Sampled {
+  readonly times: readonly number[]
+  readonly series: readonly Series[]
+}
+
+/**
+ * Limits the length of time series.
+ * Merges neighbouring samples if there are too many. A merged sample is their mean, with their minimum and maximum.
+ */
+export function bounded({ times, series }: Sampled): Sampled {
+  const width = Math.ceil(times.length / maxSamples)
+  if (width <= 1) return { times, series }
+  const ends = times.flatMap((_, index) => ((index + 1) % width === 0 || index === times.length - 1 ? [index + 1] : []))
+  const parts = (values: Series['values']) =>
+    ends.map((end, part) => values.slice(ends[part - 1] ?? 0, end).filter((value) => value !== null))
+  return {
+    times: ends.map((end) => times[end - 1]),
+    series: series.map((one) => {
+      const all = parts(one.values)
+      const each = (of: (values: readonly number[]) => number) =>
+        all.map((values) => (values.length > 0 ? of(values) : null))
+      return {
+        ...one,
+        values: each((values) => values.reduce((sum, value) => sum + value, 0) / values.length),
+        low: each((values) => Math.min(...values)),
+        high: each((values) => Math.max(...values)),
+      }
+    }),
+  }
+}
+
+/** Results of a run: one number for each metric. */
+export class Numbers {
+  readonly all: Record<string, number> = {}
+  /** Names of the metrics that are times or means. If a run lacks one, it counts as missing, not as 0. */
+  readonly measured: string[] = []
+
+  add(metric: Filled<MetricWith<'count' | 'mean'>>, value: number): void {
+    const name = nameOf(metric)
+    this.all[name] = value
+    if (formsOf(metric).mean) this.measured.push(name)
   }
 }

@@ -2,7 +2,7 @@
 import type { NodeOfRole } from '../../../protocols/model/index.js'
 import type { StateSpan } from '../../wire/simulation/spans.js'
 import { toMillis } from '../run/time.js'
-import type { Numbers } from './numbers.js'
+import type { Numbers } from './series.js'
 
 /** Maximum number of nodes whose states are drawn. */
 const maxNodes = 32

@@ -1,8 +1,7 @@
 /** Turns a run into its summary and its full record. */
 import type { RecordedFault, RunRecord, RunSummary } from '../../wire/simulation/simulation.js'
-import { bounded } from '../metrics/bounded.js'
-import { HdrHistogram } from '../metrics/distributions/histogram.js'
-import { Numbers } from '../metrics/numbers.js'
+import { HdrHistogram } from '../metrics/histogram.js'
+import { bounded, Numbers } from '../metrics/series.js'
 import type { Run } from '../run/run.js'
 import { toMillis } from '../run/time.js'
 

@@ -2,10 +2,11 @@
  * Finds the notebooks affected by file changes. It polls change stamps, because file system events miss retargeted
  * links, recreated folders, and all changes on many mounted disks.
  */
+
+import { type Dirent, readdirSync } from 'node:fs'
 import { dirname, join, resolve, sep } from 'node:path'
 import { stampOf } from '../../language/project/fileStamp.js'
 import { type Dependencies, dependenciesOf } from './dependencies.js'
-import { stampsAt } from './nearbyFiles.js'
 
 interface Watched extends Pick<Dependencies, 'mayWrite' | 'written'> {
   /** Change stamps of the notebook's code, and of the files that determine how its imports resolve. */
@@ -118,5 +119,35 @@ function remembering<T>(find: (path: string) => T): (path: string) => T {
   return (path) => {
     if (!known.has(path)) known.set(path, find(path))
     return known.get(path) as T
+  }
+}
+
+/** Maximum number of entries listed under one folder, breadth first. */
+const maxEntries = 10_000
+
+/** Names to skip: packages, notebooks, hidden files except `.env`, and editor backups. */
+const uninteresting = /^node_modules$|\.protocol\.md$|^\.(?!env\b)|~$|\.sw[a-p]$/
+
+/**
+ * Lists the files that a notebook probably reads, for when its code does not show their exact names.
+ * Stamps of a file, or of the files in a folder and the folders in it, by their paths.
+ */
+function stampsAt(start: string): ReadonlyMap<string, string> {
+  const stamps = new Map<string, string>()
+  const due = [start]
+  for (const path of due) {
+    const stamp = stampOf(path)
+    if (stamp) stamps.set(path, stamp)
+    else if (due.length < maxEntries)
+      for (const { name } of entriesOf(path)) if (!uninteresting.test(name)) due.push(join(path, name))
+  }
+  return stamps
+}
+
+function entriesOf(folder: string): readonly Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true }).slice(0, maxEntries)
+  } catch {
+    return []
   }
 }

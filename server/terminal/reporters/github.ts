@@ -3,8 +3,7 @@
  * https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands
  */
 import { printable, printableLines, withSigns } from '../../wire/text/printable.js'
-import { type Examined, type FileRange, findingsOf, repositoryPath, type Severity } from './finding.js'
-import { stepLines } from './steps.js'
+import { type Examined, type FileRange, findingsOf, repositoryPath, type Severity, stepLines } from './finding.js'
 
 /** Number of steps in an annotation. GitHub cuts long messages, and the summary has all steps. */
 const maxSteps = 15

@@ -3,8 +3,7 @@ import { markup } from '../../wire/text/markup.js'
 import { withSigns } from '../../wire/text/printable.js'
 import { findingOfError } from './claims.js'
 import { counted } from './counts.js'
-import { type Examined, type ExaminedNotebook, type Finding, placeText } from './finding.js'
-import { stepLines } from './steps.js'
+import { type Examined, type ExaminedNotebook, type Finding, placeText, stepLines } from './finding.js'
 
 /**
  * A test suite for each notebook, and a test case for each property. One more test case has the errors. A notebook that

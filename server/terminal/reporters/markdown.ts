@@ -3,8 +3,7 @@
 import { number, plural } from '../../wire/text/amounts.js'
 import { withSigns } from '../../wire/text/printable.js'
 import { counted, failureTexts, headline, isWrong } from './counts.js'
-import { type Examined, type ExaminedNotebook, type Finding, findingsOf, placeText } from './finding.js'
-import { listedSteps } from './steps.js'
+import { type Examined, type ExaminedNotebook, type Finding, findingsOf, listedSteps, placeText } from './finding.js'
 
 /**
  * The first line says what is wrong. A table of the notebooks follows, then each finding with its steps.

@@ -1,8 +1,8 @@
 /** Finds the lines of a notebook that a report is about: the same that the editor marks. */
 import type { MachineIndex } from '../../language/machines/machineIndex.js'
 import type { Place } from '../../language/machines/reading/place.js'
-import { reportedProtocol } from '../../language/machines/reported/reportedProtocol.js'
-import { placesOfStep } from '../../language/machines/reported/stepPlaces.js'
+import { reportedProtocol } from '../../language/machines/reportedProtocol.js'
+import { placesOfStep } from '../../language/machines/stepPlaces.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import { fileRangeOf, machineIndexOf } from '../machineIndexOf.js'
 import type { FileCell } from '../notebookFile.js'

@@ -1,5 +1,5 @@
 /** Gives the reporters the results of notebooks that have run. */
-import type { CommandLineOptions } from '../commandLineOptions.js'
+import type { CommandLineOptions } from '../commands.js'
 import type { Results } from '../ending/reporting.js'
 import type { ExitCode, FinishedNotebook, RunDocument, Shards } from '../result.js'
 import { examined } from './claims.js'

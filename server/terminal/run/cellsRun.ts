@@ -7,7 +7,7 @@ import type { RanOutput } from '../cache/resultCache.js'
 import type { RunCommand } from '../commands.js'
 import { until } from '../ending/ending.js'
 import { type FileCell, type Place, placeOf } from '../notebookFile.js'
-import { type Update, updateNotebook } from '../update/updateNotebook.js'
+import { type Update, updateNotebook } from '../updateNotebook.js'
 import type { CollectedResult, ErrorListener } from './collectedResult.js'
 import type { RunProgress } from './unfinished.js'
 

@@ -1,15 +1,13 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
-import { bundleOf } from '../../execution/bundles/bundleOf.js'
+import { bundleOf } from '../../execution/bundles.js'
 import type { TypeService } from '../../language/types/typeService.js'
 import { startTypeService } from '../../language/types/typeServiceThread.js'
 import { ResultCache } from '../cache/resultCache.js'
-import type { CommandLineOptions } from '../commandLineOptions.js'
-import type { DoubtCommand, RunCommand, SimulateCommand, ValidateCommand } from '../commands.js'
+import type { CommandLineOptions, DoubtCommand, RunCommand, SimulateCommand, ValidateCommand } from '../commands.js'
 import { closedOutput, interruption, pollSignals, stopOf, unexpected, until } from '../ending/ending.js'
 import type { Reporting } from '../ending/reporting.js'
 import type { Terminal } from '../terminal.js'
 import { Heartbeat } from './heartbeat.js'
-import { InTurn } from './inTurn.js'
 import { matchingCells } from './matchingCells.js'
 import { notRun, type RanNotebook, type RunOptions, runNotebook } from './runNotebook.js'
 
@@ -109,5 +107,35 @@ function runOptionsOf(
     ...(grep !== undefined && { choose: (file, cells) => matchingCells(file, cells, grep, parts) }),
     ...(cache &&
       cacheFolder !== undefined && { cache: new ResultCache(cacheFolder, [kernelPath, types.worker].map(bundleOf)) }),
+  }
+}
+
+/** Orders the output of notebooks that run in parallel, as if they ran one after the other. */
+class InTurn {
+  /** Index of the notebook that prints now. */
+  #turn = 0
+  /** Buffered output of the notebooks that wait for their turn, by notebook index. */
+  readonly #waiting = new Map<number, (() => void)[]>()
+  readonly #ended = new Set<number>()
+
+  /** Prints now if the notebook has its turn, else later. @param index place of the notebook in the order */
+  print(index: number, text: () => void): void {
+    if (index === this.#turn) text()
+    else this.#waiting.set(index, [...(this.#waiting.get(index) ?? []), text])
+  }
+
+  /** Prints if it is the notebook's turn, and otherwise drops the text. For progress, which would be stale later. */
+  printNow(index: number, text: () => void): void {
+    if (index === this.#turn) text()
+  }
+
+  /** The notebook prints nothing more, so the next one has its turn. */
+  end(index: number): void {
+    this.#ended.add(index)
+    while (this.#ended.has(this.#turn)) {
+      this.#turn++
+      for (const text of this.#waiting.get(this.#turn) ?? []) text()
+      this.#waiting.delete(this.#turn)
+    }
   }
 }

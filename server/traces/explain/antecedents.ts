@@ -2,10 +2,12 @@
  * Vacuity detection: finds conditions, such as `p` in "if `p`, then `q`", that are true in no state. Each is evaluated
  * on the stored states until one satisfies it.
  */
+
+import type { Property } from '../../../protocols/model/index.js'
 import { type KnownProperty, propertiesOf } from '../../properties/index.js'
 import type { Search } from '../../search/index.js'
 import { now, pure } from '../../semantics/index.js'
-import { antecedentOf } from './functions.js'
+import type { ExplainedExpression } from '../../wire/trace/explanation.js'
 import { type Instrumented, instrumentedOf, type ValueReporter } from './instrumented.js'
 
 /** A condition that was true in no state. */
@@ -114,4 +116,29 @@ function sometimes({ make }: Instrumented, wanted: number): Condition {
 function textOf(condition: Condition): string {
   const results = instrumentedOf(condition)?.rows.filter(({ result, owner }) => result && owner < 0) ?? []
   return results.length === 1 ? results[0].text : 'its condition'
+}
+
+// Functions of a property, by the roles that they have in its explanation.
+
+type AnyFunction = (...given: never[]) => unknown
+
+/** A property's user-written functions, each with its role. Empty if it has none. */
+export function functionsOf(property: Property<never>): [ExplainedExpression['role'], AnyFunction][] {
+  if ('relation' in property) return [[undefined, property.relation]]
+  if ('value' in property) return [[undefined, property.value]]
+  if ('values' in property) return [[undefined, property.values]]
+  if (!('predicate' in property) || property.kind === 'noUnhandledError') return []
+  const antecedent = antecedentOf(property)
+  if (!antecedent) return [[undefined, property.predicate]]
+  const { consequent } = ('implication' in property && property.implication) || { consequent: property.predicate }
+  return [
+    ['antecedent', antecedent],
+    ['consequent', consequent],
+  ]
+}
+
+/** The condition `p` of `leadsTo(p, q)` and `always(p, q)`; `undefined` if the property has none. */
+function antecedentOf(property: Property<never>): ((state: never) => boolean) | undefined {
+  if ('antecedent' in property) return property.antecedent
+  return 'implication' in property ? property.implication?.antecedent : undefined
 }

@@ -10,12 +10,11 @@ import { traitsOf } from '../../wire/propertyKinds.js'
 import { listed } from '../../wire/text/amounts.js'
 import type { ExplainedExpression, ExplainedValue, Explanation } from '../../wire/trace/explanation.js'
 import type { Trace } from '../../wire/trace/trace.js'
+import { functionsOf } from './antecedents.js'
 import { Because } from './because.js'
-import { functionsOf } from './functions.js'
 import { instrumentedOf, isAnyInstrumented, placeOf } from './instrumented.js'
-import { type Frame, Recording } from './recording.js'
+import { type Frame, Recording, shownValue } from './recording.js'
 import type { Replayed } from './replayed.js'
-import { shownValue } from './shownValue.js'
 
 type AnyFunction = (...given: never[]) => unknown
 

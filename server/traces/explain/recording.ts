@@ -3,8 +3,9 @@
  * that it calls.
  */
 import { isFunction, isNative } from '../../code/functions.js'
+import { shortened } from '../../wire/text/amounts.js'
+import { codeText } from '../../wire/text/values.js'
 import { type Instrumented, instrumentedOf, type SubExpression, type ValueReporter } from './instrumented.js'
-import { labelOf, shownValue } from './shownValue.js'
 
 /**
  * An expression of a property, or of a function that the property calls. `parent`, `owner` and `declared` are indices
@@ -143,3 +144,29 @@ const recorded = (value: unknown): Recorded => ({
   truth: Boolean(value),
   isTruth: typeof value === 'boolean',
 })
+
+// Short text of a value for a table. Nodes are shown by their ids.
+
+const maxChars = 60
+const maxDepth = 4
+
+export const shownValue = (value: unknown): string => shortened(codeText(value, nameOf), maxChars)
+
+/** Text of the element that a callback is called for. In a `reduce` the element is the second argument. */
+function labelOf(given: readonly unknown[]): string {
+  // Callbacks get (element, index, array), (accumulator, element, index, array) in `reduce`, or (a, b) in `sort`.
+  const isReduced = given.length === 4 && Array.isArray(given[3])
+  return shownValue(isReduced ? given[1] : given[0])
+}
+
+const isNode = (value: object): value is { readonly id: string } =>
+  'id' in value && 'matches' in value && 'context' in value && typeof value.id === 'string'
+
+/** Abbreviates nodes to their ids, and deeply nested values to an ellipsis. */
+function nameOf(value: object, depth: number): string | undefined {
+  if (isNode(value)) return value.id
+  if (depth > maxDepth) return '…'
+  const areNodes =
+    Array.isArray(value) && value.length > 0 && value.every((each) => Object(each) === each && isNode(each))
+  return areNodes ? value.map(({ id }) => id).join(', ') : undefined
+}

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import * as xstate from 'xstate'
 import { indexMachines } from '../../../server/language/machines/machineIndex.js'
-import { takenTransition } from '../../../server/language/machines/reported/takenTransition.js'
+import { takenTransition } from '../../../server/language/machines/stepPlaces.js'
 import {
   type AnyStateNode,
   stateNodes,

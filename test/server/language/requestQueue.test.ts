@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { beforeEach, test } from 'node:test'
 import { RequestQueue } from '../../../server/language/types/requestQueue.js'
-import type { TypeRequest } from '../../../server/language/types/typeMessages.js'
+import type { TypeRequest } from '../../../server/language/types/typeService.js'
 
 let dropped: number[]
 let queue: RequestQueue

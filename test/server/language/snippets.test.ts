@@ -3,8 +3,7 @@ import { test } from 'node:test'
 import ts from 'typescript'
 import { offsetAt } from '../../../server/language/answers/places.js'
 import { analyseCells, parseCell } from '../../../server/language/cells.js'
-import { snippetsAt } from '../../../server/language/snippets/offers.js'
-import { snippets } from '../../../server/language/snippets/snippets.js'
+import { snippets, snippetsAt } from '../../../server/language/snippets.js'
 
 /** Text that a snippet inserts, with its default values. */
 const inserted = (body: string): string =>

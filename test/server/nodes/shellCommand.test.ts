@@ -1,7 +1,7 @@
 /** What a person may type to a cluster. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseShellCommand } from '../../../server/nodes/shellCommand.js'
+import { parseShellCommand } from '../../../server/nodes/networkShell.js'
 
 const parse = (line: string) => parseShellCommand(line, ['server1', 'client1'])
 

@@ -13,8 +13,8 @@ import {
   workload,
 } from '../../../protocols/model/index.js'
 import { plot } from '../../../server/plots/index.js'
-import { Means } from '../../../server/simulator/chance/intervals.js'
-import { HdrHistogram } from '../../../server/simulator/metrics/distributions/histogram.js'
+import { Means } from '../../../server/simulator/campaign/tally.js'
+import { HdrHistogram } from '../../../server/simulator/metrics/histogram.js'
 import { simulate } from '../../../server/simulator/simulate.js'
 import { sweep } from '../../../server/simulator/sweep.js'
 import type { Series } from '../../../server/wire/simulation/simulation.js'

@@ -11,7 +11,7 @@ import {
   workload,
 } from '../../../protocols/model/index.js'
 import { cdf, percentiles } from '../../../server/plots/distributions.js'
-import { mergedOptions } from '../../../server/simulator/mergedOptions.js'
+import { mergedOptions } from '../../../server/simulator/setting.js'
 import { simulate } from '../../../server/simulator/simulate.js'
 import { pointOf, sweep } from '../../../server/simulator/sweep.js'
 import { simulationText, sweepText } from '../../../server/text/index.js'

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { typesLayout } from '../../../server/language/types/typesLayout.js'
 import { commandLine } from '../../../server/terminal/commandLine.js'
-import type { CommandLineOptions } from '../../../server/terminal/commandLineOptions.js'
+import type { CommandLineOptions } from '../../../server/terminal/commands.js'
 import { kernelPath, typeService } from '../../bundles.js'
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url))

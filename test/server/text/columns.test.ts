@@ -1,8 +1,7 @@
 /** Some characters take two columns in a terminal. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { cellsOf, columnsOf, cut, toLeft, toRight } from '../../../server/text/columns.js'
-import { tableLines } from '../../../server/text/tables.js'
+import { cellsOf, columnsOf, cut, tableLines, toLeft, toRight } from '../../../server/text/columns.js'
 
 test('columns of a text', () => {
   assert.equal(columnsOf('client'), 6)

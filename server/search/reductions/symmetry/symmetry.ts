@@ -13,10 +13,10 @@ import { ReductionRefused } from '../refusal.js'
 import { refuseSendOrder } from '../sendOrder.js'
 import { Canonical } from './canonical.js'
 import { Equivariance } from './equivariance.js'
-import { SymmetricProperties } from './predicates/symmetricProperties.js'
 import { RenamedObservers } from './renamedObservers.js'
 import { Renaming } from './renaming.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
+import { SymmetricProperties } from './symmetricPredicate.js'
 
 export class Symmetry {
   readonly model: Model

@@ -11,9 +11,7 @@ import { mostStepsWithoutNew, walkLength } from '../walks.js'
 import type { HuntContext, Member, Next } from './member.js'
 import { membersOf } from './members.js'
 import { Milestones } from './milestones.js'
-import { News } from './news.js'
 import { Rarity } from './rarity.js'
-import { Shares } from './shares.js'
 
 /** Length of one member's turn, in units of {@link Hunt.#work}. */
 const turn = 10_000
@@ -196,5 +194,69 @@ export class Hunt implements Schedule, SuccessorSink {
     if (findings.every(({ property }) => propertyOf(model.protocol, property)!.isGoal)) return
     this.#foundBy = this.#hunter.member.name
     if (!this.search.complete) this.search.stopped = true
+  }
+}
+
+/** Largest number of samples. If there are more, every other one is dropped. */
+const mostSamples = 400
+
+/** Records how many new situations and step effects a hunt finds over time; see `Rarity`. */
+class News {
+  /** Running total of discoveries, sampled every `#every` turns. */
+  #sums: number[] = []
+  #every = 1
+  #calls = 0
+
+  /** Called after each turn. @param sum number of situations and step effects known so far */
+  note(sum: number): void {
+    if (++this.#calls % this.#every !== 0) return
+    this.#sums.push(sum)
+    if (this.#sums.length < mostSamples) return
+    this.#sums = this.#sums.filter((_, index) => index % 2 === 1)
+    this.#every *= 2
+  }
+
+  /** Number of discoveries in each tenth of the hunt. @param last their total at the end */
+  tenths(last: number): number[] {
+    const sums = [...this.#sums, last]
+    const at = (tenth: number) => (tenth === 0 ? 0 : sums[Math.ceil((tenth * sums.length) / 10) - 1])
+    return Array.from({ length: 10 }, (_, tenth) => at(tenth + 1) - at(tenth))
+  }
+}
+
+/** Share of a hunt's turns that is split among its members by weight alone. The rest follows their discovery rates. */
+const evenly = 0.5
+/** Weight of the latest turn in the moving average of a member's discoveries. */
+const latest = 0.3
+
+/** Shares out the steps of a hunt among its members. Only counts decide, and no clock, so that a seed gives one result. */
+class Shares {
+  /** For each member, the moving average of new situations and step effects per turn. */
+  readonly #rates: number[]
+  /** Turns that each member is owed. */
+  readonly #owed: number[]
+
+  constructor(readonly weights: readonly number[]) {
+    this.#rates = new Array<number>(weights.length).fill(1)
+    this.#owed = new Array<number>(weights.length).fill(0)
+  }
+
+  /** Member that has the next turn. */
+  next(): number {
+    const { weights } = this
+    const total = weights.reduce((all, weight) => all + weight, 0)
+    const sum = this.#rates.reduce((all, rate, member) => all + rate * weights[member], 0)
+    let chosen = 0
+    for (const [member, rate] of this.#rates.entries()) {
+      this.#owed[member] += weights[member] * (evenly / total + (1 - evenly) * (sum > 0 ? rate / sum : 1 / total))
+      if (this.#owed[member] > this.#owed[chosen]) chosen = member
+    }
+    this.#owed[chosen]--
+    return chosen
+  }
+
+  /** Takes note of what a turn has found. */
+  learn(member: number, found: number): void {
+    this.#rates[member] = (1 - latest) * this.#rates[member] + latest * found
   }
 }

@@ -1,7 +1,11 @@
 /** Backtracking search for a serial order of moves. It takes linear time if few choices are wrong. */
+
+import type { IsolationLevel } from '../../../../protocols/model/index.js'
 import { imul, mix } from '../../interning/hash.js'
+import type { Recorded, Sequential } from '../../linearizability/sequential.js'
 import { maxPoints, type Work } from '../order.js'
-import type { Change, Part } from './moves.js'
+import { type Change, Moves, type Part, SpecifiedPart } from './moves.js'
+import { singleOf, stepsOf } from './transactions.js'
 
 /** A move with the constraints on its place in the order. */
 export interface Task {
@@ -151,4 +155,37 @@ class Search {
     this.#low ^= mix(mix(one + 0x9e3779b9) ^ imul(other, 0x85ebca6b))
     this.#high ^= mix(mix(other + 0x7f4a7c15) + imul(one, 0xc2b2ae35))
   }
+}
+
+/**
+ * Do a few transactions satisfy an isolation level that ignores real time?
+ *
+ * @returns `undefined` if the budget runs out before the answer is known
+ */
+export function isIsolated(
+  level: Exclude<IsolationLevel, 'strictlySerializable'>,
+  sequential: Sequential,
+  operations: readonly Recorded[],
+  work: Work,
+): boolean | undefined {
+  const single = singleOf(sequential)
+  const parts = new Map<string, Part>()
+  const moves = new Moves(level, single, (key) => {
+    if (!parts.has(key)) parts.set(key, new SpecifiedPart(single))
+    return parts.get(key)!
+  })
+  const tasks: Task[] = []
+  for (const { operation, result } of operations) {
+    const answer = result === undefined ? undefined : { result: sequential.resultAt(result) }
+    const steps = stepsOf(single, sequential.operationAt(operation), answer)
+    if (!steps) return false
+    const own = moves.of(steps)
+    const commit = tasks.length + own.length - 1
+    for (const { changes } of own) {
+      const successors = tasks.length < commit ? [commit] : []
+      tasks.push({ changes, successors, isRequired: answer !== undefined, invoked: 0, deadline: 0 })
+    }
+  }
+  const order = serialOrder(tasks, 0, work)
+  return order && true
 }

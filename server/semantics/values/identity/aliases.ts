@@ -17,7 +17,7 @@ export class Aliases {
   readonly #mixed = new Set<string>()
   /** Kinds whose aliasing a step relied on, each with the error to throw if that turns out to be wrong. */
   readonly #relied = new Map<string, Error>()
-  /** Number of sharings that were met, by the type of the event: see sharings.ts. */
+  /** Number of sharings that were met, by the type of the event: see `sharingsOf`. */
   readonly #sharings = new Map<unknown, number>()
 
   /** Has every sharing of every step on such an event been tried? */

@@ -4,18 +4,18 @@
  *
  * This can only matter if an object occurs twice in the context and the event of a step, or equals a constant. Each
  * such step runs again with the other extreme: with copies that share nothing, and with the constants themselves. Then
- * it runs with all sharings in between, up to a limit that the report names: see sharings.ts. If a
+ * it runs with all sharings in between, up to a limit that the report names: see `sharingsOf`. If a
  * result differs, the machine is refused, unless the objects are known to be one: see aliases.ts.
  */
+
+import { isStoredRef, type Tree } from '../../actors/tree.js'
 import { OrderMatters } from '../orders.js'
 import type { CanonicalValues } from '../values.js'
 import { type Aliases, NewObjects } from './aliases.js'
 import type { Constants } from './constants.js'
-import { Copies } from './copies.js'
 import { type IdentityError, identityError } from './culprit.js'
 import { ObjectCounts } from './objectCounts.js'
-import { occurrences, replaced, restored } from './parts.js'
-import { sharingsOf } from './sharings.js'
+import { isObject, occurrences, partsOf, replaced, restored, withParts } from './parts.js'
 
 /**
  * Runs a step again. Does it give the same result as before?
@@ -201,3 +201,104 @@ export class Identities {
     return this.values.lasting?.equalTo(object) ?? this.constants.equalTo(object, this.values)
   }
 }
+
+const maxKept = 1000
+
+/** Copies of contexts and events in which no object occurs twice. Recent ones are kept, because a check meets them again. */
+class Copies {
+  /** True once `isSpecial` was true for an object in a context or an event. */
+  hasMetSpecial = false
+  readonly #kept = new Map<object, object>()
+  /** The latest context that was copied, and its copy. */
+  #context: object | undefined
+  #copy: object | undefined
+
+  constructor(readonly isSpecial: (object: object) => boolean) {}
+
+  /** Copies a context, reusing the copies of parts that are unchanged since the previous context. */
+  ofContext(context: object): object {
+    this.#copy = this.#kept.get(context) ?? this.#keep(context, this.#made(context, this.#context, this.#copy))
+    this.#context = context
+    return this.#copy
+  }
+
+  ofEvent(event: object): object {
+    return this.#kept.get(event) ?? this.#keep(event, this.fresh(event))
+  }
+
+  /** A copy that shares nothing with any other. */
+  fresh(value: object): object {
+    return this.#made(value, undefined, undefined)
+  }
+
+  #keep(value: object, copy: object): object {
+    if (this.#kept.size === maxKept) this.#kept.clear()
+    this.#kept.set(value, copy)
+    return copy
+  }
+
+  /** Deep-copies `value`. For parts that it shares with `earlier`, reuses those of `copy`, the copy of `earlier`. */
+  #made(value: object, earlier: unknown, copy: unknown): object {
+    const parts = partsOf(value).slice()
+    const olds = partsOf(earlier)
+    const copies = partsOf(copy)
+    for (let i = 0; i < parts.length; i++) {
+      const part = parts[i]
+      if (!isObject(part)) continue
+      if (part === olds[i]) parts[i] = copies[i]
+      else {
+        this.hasMetSpecial ||= this.isSpecial(part)
+        parts[i] = this.#made(part, olds[i], copies[i])
+      }
+    }
+    return withParts(value, parts)
+  }
+}
+
+/**
+ * A *sharing* says which of the equal objects in the context and the event of a step are one object.
+ * Copies of a context and an event, in every sharing but the two extremes: all equal objects are one, or none are.
+ *
+ * @param constantsLike the user's constants that an object may be
+ * @param ones objects whose occurrences in the context are known to be one object
+ */
+function* sharingsOf(
+  context: object,
+  event: object,
+  constantsLike: (object: object) => readonly object[],
+  ones: readonly object[],
+): Generator<[context: object, event: object]> {
+  // For each occurrence: which of the instances so far it is. The last option is a new one.
+  const picks: { index: number; readonly last: number }[] = []
+  for (;;) {
+    const instances = new Map<object, object[]>()
+    const fixed = new Map<object, object | undefined>(ones.map((object) => [object, undefined]))
+    let place = 0
+    const copy = (object: object): object => {
+      const known = isStoredRef(object) ? object : fixed.get(object)
+      if (known) return known
+      const options = instances.get(object) ?? [...constantsLike(object)]
+      instances.set(object, options)
+      picks[place] ??= { index: 0, last: options.length }
+      const { index } = picks[place++]
+      options[index] ??= replaced(object, copy, true)
+      if (fixed.has(object)) fixed.set(object, options[index])
+      return options[index]
+    }
+    const { $tree } = context as { $tree?: Tree }
+    const ownContext = replaced(context, (part) => (part === $tree ? copyData($tree, copy) : copy(part)))
+    fixed.clear()
+    const ownEvent = copy(event)
+    const next = picks.findLastIndex(({ index, last }) => index < last)
+    if (next < 0) return
+    if (picks.some(({ index }) => index > 0)) yield [ownContext, ownEvent]
+    picks.length = next + 1
+    picks[next].index++
+  }
+}
+
+/** Of the children, a machine can only compare the data. */
+const copyData = (tree: Tree, copy: (object: object) => object): Tree => ({
+  ...tree,
+  actors: tree.actors.map((actor) => ({ ...actor, snapshot: replaced(actor.snapshot, copy) as never })),
+})

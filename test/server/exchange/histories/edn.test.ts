@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { readEdn } from '../../../../server/exchange/histories/edn.js'
-import { canonicalText } from '../../../../server/exchange/histories/ednValues.js'
+import { canonicalText, readEdn } from '../../../../server/exchange/histories/edn.js'
 import { JepsenEntries } from '../../../../server/exchange/histories/jepsenEntries.js'
 import { effort, scaledTest, test } from '../../../effort.js'
 

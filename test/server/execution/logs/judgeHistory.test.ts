@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { ednOption } from '../../../../server/execution/logs/ednOption.js'
 import { type HistoryOptions, judgeHistory } from '../../../../server/execution/logs/judgeHistory.js'
-import { historyText } from '../../../../server/terminal/historyText.js'
+import { historyText } from '../../../../server/terminal/historyCommand.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'history-'))
 after(() => rmSync(folder, { recursive: true }))

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { closeGaps } from '../../../../server/search/core/gaps.js'
+import { closeGaps } from '../../../../server/search/core/coreExpander.js'
 import { effort, scaledTest } from '../../../effort.js'
 import { seedOr } from '../../../seeded.js'
 

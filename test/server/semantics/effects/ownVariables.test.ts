@@ -8,7 +8,7 @@ import { assign, createMachine, enqueueActions } from 'xstate'
 import { protocol, type Role } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { simulate, sweep } from '../../../../server/simulator/index.js'
-import { sweepText } from '../../../../server/text/simulation/sweep.js'
+import { sweepText } from '../../../../server/text/sweep.js'
 import { skippedIn } from '../../../../server/wire/trace/skippedActions.js'
 import type { Any, Plain } from './doing.js'
 

@@ -5,7 +5,7 @@ import { assign, createMachine, emit, fromPromise, raise, stopChild } from 'xsta
 import { choose, type Protocol, protocol, send, sync } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/index.js'
 import { replay } from '../../../../server/conformance/index.js'
-import { withRepeatableIds } from '../../../../server/execution/modules/repeatableIds.js'
+import { withRepeatableIds } from '../../../../server/execution/modules/packages.js'
 import { eventText } from '../../../../server/wire/text/values.js'
 import { longTest, test } from '../../../effort.js'
 

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { assign, createMachine, emit } from 'xstate'
 import { protocol, type Role, synchronous, type Timing } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
-import { withRepeatableIds } from '../../../../server/execution/modules/repeatableIds.js'
+import { withRepeatableIds } from '../../../../server/execution/modules/packages.js'
 import { longTest, test } from '../../../effort.js'
 
 /** Nodes that draw a value and keep it, twice. @returns the report, and the lists that all nodes have at one moment */

@@ -1,0 +1,97 @@
+/** Navigation from a name to its declarations, its uses and its callers. */
+import {
+  type CallHierarchyItem,
+  type Connection,
+  DocumentHighlightKind,
+  type Location,
+  type LocationLink,
+} from 'vscode-languageserver/node'
+import type { Callable, Target } from '../language/questions.js'
+import { type Asker, at } from './ask.js'
+import { allAnswers, type Contributor, firstAnswer } from './contributor.js'
+import { symbolKindOf } from './symbols.js'
+
+/** Go to definition, type definition and implementation. */
+export function registerDefinition(connection: Connection, asker: Asker, contributors: readonly Contributor[]): void {
+  connection.onDefinition(async (params, token) => {
+    const contributed = await firstAnswer(contributors, (each) => each.definition?.(params, token))
+    // Every editor with notebooks understands LocationLinks.
+    if (contributed) return contributed
+    const found = await asker.ask('definition', params.textDocument, at(params.position), token)
+    return found ? found.targets.map((target) => ({ ...linkOf(target), originSelectionRange: found.origin })) : null
+  })
+  connection.onTypeDefinition(async ({ textDocument, position }, token) =>
+    ((await asker.ask('typeDefinition', textDocument, at(position), token)) ?? []).map(locationOf),
+  )
+  connection.onImplementation(async ({ textDocument, position }, token) =>
+    ((await asker.ask('implementation', textDocument, at(position), token)) ?? []).map(locationOf),
+  )
+}
+
+const linkOf = ({ uri, range, nameRange }: Target): LocationLink => ({
+  targetUri: uri,
+  targetRange: range,
+  targetSelectionRange: nameRange,
+})
+
+const locationOf = ({ uri, nameRange }: Target): Location => ({ uri, range: nameRange })
+
+/** References to a name in all cells and files, and highlights within a cell. */
+export function registerReferences(connection: Connection, asker: Asker, contributors: readonly Contributor[]): void {
+  connection.onReferences(async (params, token) => {
+    const { textDocument, position, context } = params
+    const contributed = await allAnswers(contributors, (each) => each.references?.(params, token))
+    if (contributed.length > 0) return contributed
+    const asked = { declaration: context.includeDeclaration }
+    const found = await asker.ask(
+      'references',
+      textDocument,
+      (document) => ({ ...at(position)(document), ...asked }),
+      token,
+    )
+    return found ? [...found] : null
+  })
+  connection.onDocumentHighlight(async ({ textDocument, position }, token) =>
+    ((await asker.ask('highlights', textDocument, at(position), token)) ?? []).map(({ range, writes }) => ({
+      range,
+      kind: writes ? DocumentHighlightKind.Write : DocumentHighlightKind.Read,
+    })),
+  )
+}
+
+/** Call hierarchy: callers and callees of a function. */
+export function registerCallHierarchy(connection: Connection, asker: Asker): void {
+  const { callHierarchy } = connection.languages
+  callHierarchy.onPrepare(async ({ textDocument, position }, token) => {
+    const notebook = asker.notebooks.findCell(textDocument.uri)?.notebook ?? ''
+    const found = await asker.ask('callables', textDocument, at(position), token)
+    return found ? found.map((callable) => itemOf(callable, notebook)) : null
+  })
+  callHierarchy.onIncomingCalls(async ({ item }, token) => {
+    const { notebook, place } = originOf(item)
+    const found = await asker.askNotebook('incomingCalls', notebook, { place }, token)
+    return (found ?? []).map(({ other, ranges }) => ({ from: itemOf(other, notebook), fromRanges: [...ranges] }))
+  })
+  callHierarchy.onOutgoingCalls(async ({ item }, token) => {
+    const { notebook, place } = originOf(item)
+    const found = await asker.askNotebook('outgoingCalls', notebook, { place }, token)
+    return (found ?? []).map(({ other, ranges }) => ({ to: itemOf(other, notebook), fromRanges: [...ranges] }))
+  })
+}
+
+/** Makes a call hierarchy item. It records its notebook, because several notebooks may import the same file. */
+function itemOf({ name, kind, container, uri, range, nameRange }: Callable, notebook: string): CallHierarchyItem {
+  return {
+    name,
+    kind: symbolKindOf(kind),
+    uri,
+    range,
+    selectionRange: nameRange,
+    data: { notebook },
+    ...(container !== '' && { detail: container }),
+  }
+}
+
+function originOf({ uri, selectionRange, data }: CallHierarchyItem) {
+  return { notebook: (data as { notebook: string }).notebook, place: { uri, range: selectionRange } }
+}

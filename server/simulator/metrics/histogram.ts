@@ -1,0 +1,330 @@
+/**
+ * Distributions in bounded memory, with buckets as in HdrHistogram (Gil Tene): each power of two is split into 128
+ * equal parts, so that the error of a value is less than 1%. Values are 0 or more.
+ */
+import { type Filled, formsOf, type MetricWith, nameOf } from '../../wire/simulation/metrics.js'
+import type { HeatOverTime, Histogram } from '../../wire/simulation/simulation.js'
+
+/** Number of buckets for each power of two. */
+const bucketsPerOctave = 128
+/** Values up to 2 to this power share one bucket. Values from 2 to the power of `highest` on share another one. */
+const lowest = -10
+const highest = 40
+const buckets = (highest - lowest) * bucketsPerOctave + 1
+
+/** Number of buckets in a row of a heat map, and number of rows. */
+const coarseness = bucketsPerOctave / 4
+const rows = Math.ceil(buckets / coarseness) + 1
+/** Maximum number of buckets in a report. */
+const maxReportedBuckets = 256
+
+const shown = { p50: 0.5, p90: 0.9, p95: 0.95, p99: 0.99, 'p99.9': 0.999, 'p99.99': 0.9999 }
+
+/** Metric of a histogram. */
+export type HistogramName = Filled<MetricWith<'histogram'>>
+
+/** Content of a histogram as plain values. */
+export interface PackedHistogram {
+  readonly metric: HistogramName
+  readonly node: string | undefined
+  readonly count: number
+  readonly counts: Float64Array<ArrayBuffer>
+  readonly greatest: Float64Array<ArrayBuffer>
+  readonly min: number
+  readonly max: number
+  readonly origin: number
+  readonly sum: number
+  readonly squares: number
+}
+
+const double = new Float64Array(1)
+const words = new Int32Array(double.buffer)
+double[0] = 1
+/** Index of the 32-bit word that holds the sign and the exponent. It depends on endianness. */
+const upper = words[1] === 0 ? 0 : 1
+
+/** Number of values that are collected before they are counted, because counting many values at once is faster. */
+const maxBufferedValues = 128
+
+export class HdrHistogram {
+  /** Number of runs in which the measured event never happened. They rank above all values. */
+  never = 0
+  #count = 0
+  #counts = new Float64Array(0)
+  /** Greatest value in each bucket. It stands for all of them, so that equal values are reported exactly. */
+  #greatest = new Float64Array(0)
+  readonly #aside = new Float64Array(maxBufferedValues)
+  #numberAside = 0
+  /** By row of a heat map: number of values since the last call of {@link added}. */
+  #added: Float64Array | undefined
+  #min = Number.POSITIVE_INFINITY
+  #max = 0
+  /**
+   * The first value. Sums are taken relative to it, to avoid cancellation when the deviation is small compared to the
+   * mean.
+   */
+  #origin = 0
+  #sum = 0
+  #squares = 0
+
+  readonly name: string
+  readonly unit: string
+
+  constructor(
+    readonly metric: HistogramName,
+    readonly node?: string,
+  ) {
+    this.name = nameOf(metric)
+    this.unit = formsOf(metric).histogram ?? '1'
+  }
+
+  add(value: number): void {
+    this.#aside[this.#numberAside++] = value
+    if (this.#numberAside === maxBufferedValues) this.#countAside()
+  }
+
+  get count(): number {
+    return this.#count + this.#numberAside
+  }
+
+  /** Histogram with the content that another thread has sent. */
+  static from({
+    metric,
+    node,
+    count,
+    counts,
+    greatest,
+    min,
+    max,
+    origin,
+    sum,
+    squares,
+  }: PackedHistogram): HdrHistogram {
+    const histogram = new HdrHistogram(metric, node)
+    histogram.#count = count
+    histogram.#counts = counts
+    histogram.#greatest = greatest
+    histogram.#min = min
+    histogram.#max = max
+    histogram.#origin = origin
+    histogram.#sum = sum
+    histogram.#squares = squares
+    return histogram
+  }
+
+  /** Content of the histogram, for another thread. */
+  packed(): PackedHistogram {
+    this.#countAside()
+    const { metric, node, count } = this
+    const used = this.#counts.findLastIndex((inside) => inside > 0) + 1
+    return {
+      ...{ metric, node, count, min: this.#min, max: this.#max },
+      ...{ origin: this.#origin, sum: this.#sum, squares: this.#squares },
+      counts: this.#counts.slice(0, used),
+      greatest: this.#greatest.slice(0, used),
+    }
+  }
+
+  /** Adds all values of another histogram. */
+  merge(other: HdrHistogram): void {
+    this.#countAside()
+    other.#countAside()
+    if (other.count === 0) return
+    if (this.count === 0) this.#origin = other.#origin
+    const moved = other.#origin - this.#origin
+    this.#squares += other.#squares + 2 * moved * other.#sum + other.count * moved * moved
+    this.#sum += other.#sum + other.count * moved
+    this.#count += other.count
+    this.#min = Math.min(this.#min, other.#min)
+    this.#max = Math.max(this.#max, other.#max)
+    if (other.#counts.length > this.#counts.length) this.#grow(other.#counts.length - 1)
+    for (let i = 0; i < other.#counts.length; i++) {
+      this.#counts[i] += other.#counts[i]
+      if (other.#greatest[i] > this.#greatest[i]) this.#greatest[i] = other.#greatest[i]
+    }
+  }
+
+  copy(): HdrHistogram {
+    const copy = new HdrHistogram(this.metric, this.node)
+    copy.merge(this)
+    return copy
+  }
+
+  get mean(): number {
+    this.#countAside()
+    return this.count > 0 ? this.#origin + this.#sum / this.count : 0
+  }
+
+  get #deviation(): number {
+    const { count } = this
+    return count > 1 ? Math.sqrt(Math.max(0, this.#squares - (this.#sum * this.#sum) / count) / (count - 1)) : 0
+  }
+
+  /** Nearest-rank percentile for a `share` from 0 to 1, reported as the greatest value in its bucket. */
+  percentile(share: number): number {
+    this.#countAside()
+    const rank = Math.max(1, Math.ceil(share * (this.count + this.never)))
+    let cumulative = 0
+    for (let bucket = 0; bucket < this.#counts.length; bucket++) {
+      cumulative += this.#counts[bucket]
+      if (cumulative >= rank) return this.#greatest[bucket]
+    }
+    return this.#max
+  }
+
+  toJSON(): Histogram {
+    this.#countAside()
+    const { name, unit, node, count, never } = this
+    const known = Object.entries(shown).filter(([, share]) => Math.ceil(share * (count + never)) <= count)
+    return {
+      ...{ name, unit, count, mean: this.mean },
+      ...(node !== undefined && { node }),
+      ...(never > 0 && { never }),
+      deviation: this.#deviation,
+      min: count > 0 ? this.#min : 0,
+      max: this.#max,
+      percentiles: Object.fromEntries(known.map(([key, share]) => [key, this.percentile(share)])),
+      buckets: this.#few(),
+    }
+  }
+
+  /** Starts counting new values for a heat map, in four rows per power of two. */
+  watch(): void {
+    this.#countAside()
+    this.#added = new Float64Array(rows)
+  }
+
+  /**
+   * Rows of a heat map with new values since the last call, and their counts. Empty if {@link watch} was not called.
+   */
+  added(): (readonly [row: number, count: number])[] {
+    this.#countAside()
+    const added = this.#added
+    const all: (readonly [number, number])[] = []
+    if (!added || this.#count === 0) return all
+    const last = rowOf(bucketOf(this.#max))
+    for (let row = rowOf(bucketOf(this.#min)); row <= last; row++) {
+      if (added[row] === 0) continue
+      all.push([row, added[row]])
+      added[row] = 0
+    }
+    return all
+  }
+
+  /** Buckets for a report. They are as fine as the maximum number of buckets allows. */
+  #few(): (readonly [number, number])[] {
+    for (let width = 1; ; width *= 2) {
+      const few: [number, number][] = []
+      let last = -1
+      for (let bucket = 0; bucket < this.#counts.length; bucket++) {
+        const inside = this.#counts[bucket]
+        if (inside === 0) continue
+        const group = Math.ceil(bucket / width)
+        const before = group === last ? (few.pop()?.[1] ?? 0) : 0
+        few.push([this.#greatest[bucket], before + inside])
+        last = group
+      }
+      if (few.length <= maxReportedBuckets) return few
+    }
+  }
+
+  #countAside(): void {
+    const aside = this.#aside
+    const count = this.#numberAside
+    if (count === 0) return
+    if (this.#count === 0) this.#origin = aside[0]
+    this.#count += count
+    this.#numberAside = 0
+    let min = this.#min
+    let max = this.#max
+    let sum = this.#sum
+    let squares = this.#squares
+    const origin = this.#origin
+    const added = this.#added
+    for (let i = 0; i < count; i++) {
+      const value = aside[i]
+      if (value < min) min = value
+      if (value > max) max = value
+      const distance = value - origin
+      sum += distance
+      squares += distance * distance
+      const bucket = bucketOf(value)
+      if (bucket >= this.#counts.length) this.#grow(bucket)
+      this.#counts[bucket]++
+      if (value > this.#greatest[bucket]) this.#greatest[bucket] = value
+      if (added) added[rowOf(bucket)]++
+    }
+    this.#min = min
+    this.#max = max
+    this.#sum = sum
+    this.#squares = squares
+  }
+
+  #grow(bucket: number): void {
+    const length = Math.min(buckets, Math.max(bucket + 1, 2 * this.#counts.length, 4 * bucketsPerOctave))
+    const [counts, greatest] = [new Float64Array(length), new Float64Array(length)]
+    counts.set(this.#counts)
+    greatest.set(this.#greatest)
+    this.#counts = counts
+    this.#greatest = greatest
+  }
+}
+
+/** Index of a value's bucket. Bucket 0 has the values up to 2 to the power of `lowest`. */
+function bucketOf(value: number): number {
+  if (value <= 2 ** lowest) return 0
+  if (value >= 2 ** highest) return buckets - 1
+  double[0] = value
+  const high = words[upper]
+  // The exponent and the first seven binary digits of the fraction, in one number.
+  return (high >> 13) - ((1023 + lowest) << 7) + 1
+}
+
+const rowOf = (bucket: number): number => Math.ceil(bucket / coarseness)
+
+/** The upper end of a row of a heat map. */
+const rowEnd = (row: number): number => (row < 0 ? 0 : upperEnd(row * coarseness))
+
+function upperEnd(bucket: number): number {
+  if (bucket === 0) return 2 ** lowest
+  const at = bucket - 1
+  return 2 ** (lowest + Math.floor(at / bucketsPerOctave)) * (1 + ((at % bucketsPerOctave) + 1) / bucketsPerOctave)
+}
+
+/** Maximum number of columns in a drawing. */
+const maxColumns = 120
+
+/** Data of a heat map: the values added to a histogram between two samples, in four rows per power of two. */
+export class Heat {
+  readonly #cells: (readonly [column: number, row: number, count: number])[] = []
+
+  constructor(readonly of: HdrHistogram) {
+    of.watch()
+  }
+
+  /** @param column index of the sample */
+  sample(column: number): void {
+    for (const [row, count] of this.of.added()) this.#cells.push([column, row, count])
+  }
+
+  /** @param times of the samples, in milliseconds */
+  toJSON(times: readonly number[]): HeatOverTime | undefined {
+    if (this.#cells.length === 0) return undefined
+    const width = Math.ceil(times.length / maxColumns)
+    const rows = this.#cells.map(([, row]) => row)
+    const lowest = rows.reduce((least, row) => Math.min(least, row))
+    const highest = rows.reduce((most, row) => Math.max(most, row))
+    const sums = new Map<number, number>()
+    const columns = Math.ceil(times.length / width)
+    for (const [column, row, count] of this.#cells) {
+      const key = Math.floor(column / width) + columns * (row - lowest)
+      sums.set(key, (sums.get(key) ?? 0) + count)
+    }
+    return {
+      ...{ name: this.of.name, unit: this.of.unit },
+      times: [0, ...times.filter((_, index) => (index + 1) % width === 0 || index === times.length - 1)],
+      edges: Array.from({ length: highest - lowest + 2 }, (_, row) => rowEnd(lowest + row - 1)),
+      cells: [...sums].map(([key, count]) => [key % columns, Math.floor(key / columns), count]),
+    }
+  }
+}

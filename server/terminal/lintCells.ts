@@ -1,0 +1,52 @@
+/** Runs the lint on the cells of a notebook file. */
+import ts from 'typescript'
+import { isIgnored, problemsIn, type Severities } from '../language/lint/lint.js'
+import type { Severity as RuleSeverity } from '../language/lint/rule.js'
+import { fileRangeOf, machineIndexOf } from './machineIndexOf.js'
+import type { FileCell } from './notebookFile.js'
+import type { Finding, Severity } from './reporters/finding.js'
+
+/**
+ * Problems that the editor shows, in the order of the lines.
+ * @param parts folder with the sources of the library's machines
+ */
+export function lintCells(
+  file: string,
+  cells: readonly FileCell[],
+  parts: string,
+  severities: Severities,
+): readonly Finding[] {
+  const index = machineIndexOf(cells, parts)
+  const problems = problemsIn(index, severities)
+  return cells.flatMap(({ id, text }) =>
+    problems
+      .filter((problem) => problem.source === id && !isIgnored(text, problem))
+      .sort((one, other) => one.start - other.start)
+      .map((problem) => ({
+        ...(fileRangeOf(index, problem, file, cells) ?? { file }),
+        rule: problem.rule.code,
+        severity: severityOf[problem.severity],
+        title: `${problem.rule.code} ${problem.rule.name}`,
+        text: problem.message,
+        ...{ steps: [], endsWrong: false },
+      })),
+  )
+}
+
+const severityOf: { readonly [Each in RuleSeverity]: Severity } = {
+  ...{ error: 'error', warning: 'warning' },
+  ...{ information: 'note', hint: 'note' },
+}
+
+const severities = ['error', 'warning', 'information', 'hint', 'off']
+
+/**
+ * Reads the severities of rules that a project has set for its editors.
+ * The setting `protocolNotebook.lint` in `.vscode/settings.json` of the current folder. Invalid values are left out.
+ */
+export function lintSettings(): Severities {
+  const { config } = ts.readConfigFile('.vscode/settings.json', ts.sys.readFile)
+  const set: unknown = config?.['protocolNotebook.lint']
+  if (typeof set !== 'object' || set === null) return {}
+  return Object.fromEntries(Object.entries(set).filter(([, severity]) => severities.includes(severity)))
+}

@@ -1,0 +1,176 @@
+/** Reports of simulations as text. */
+
+import type { Cause, CoverageReport, RoleCoverage } from '../wire/simulation/campaign.js'
+import { foundText, runText, simulatedText, toneOfReport, toneOfRuns } from '../wire/simulation/simulatedText.js'
+import type { SimulatedProperty, SimulationReport } from '../wire/simulation/simulation.js'
+import { duration, number, outOf, plural } from '../wire/text/amounts.js'
+import type { Trace } from '../wire/trace/trace.js'
+import { columnsOf, tableLines, toLeft } from './columns.js'
+import { measureLines } from './measures.js'
+import { warningLines } from './report.js'
+import { blocksText, indentAfter, type Layout, plainLayout, type Style, wrap } from './style.js'
+import { traceText } from './trace.js'
+
+/**
+ * Judgements of the properties, metrics, and traces of violations. The text does not end with a line break.
+ *
+ * @param isPlotted whether plots follow, which show the metrics
+ */
+export function simulationText(report: SimulationReport, layout: Layout = plainLayout, isPlotted = false): string {
+  const { style, width } = layout
+  const properties = Object.entries<SimulatedProperty>(report.properties)
+  const dim = (text: string) => wrap(text, width, '  ', '    ').map(style.dim)
+  const blocks = [
+    [headline(report, style), ...dim(report.world.join(', '))],
+    judgementLines(properties, layout),
+    warningLines(report, layout),
+    ...(isPlotted ? [] : measureLines(report, layout)),
+    coverageLines(report, layout),
+    dim(statistics(report)),
+    ...properties.flatMap(([name, property]) => causeBlocks(name, property, layout)),
+  ]
+  return blocksText(blocks, style)
+}
+
+function statistics({
+  statistics: { events, seconds, eventsPerSecond, threads },
+  run,
+  driven,
+}: SimulationReport): string {
+  const by = threads > 1 ? `, ${threads} threads` : ''
+  const pace = `${plural(events, 'event')} in ${duration(seconds)} (${number(eventsPerSecond)} a second${by})`
+  if (driven?.isRepeatable) return `${pace}. The same seed gives the same run.`
+  if (driven) return `${pace}. The same seed gives the same faults, but the timing of real programs varies.`
+  return `${pace}. The same seed gives the same run (fingerprint of seed ${run.seed}: ${run.hash.slice(0, 8)}).`
+}
+
+/** Maximum number of causes whose runs are shown. */
+const mostShown = 3
+
+/**
+ * Causes of a violated property as text: each cause with the run that shows it, and with a shorter run if one is known.
+ */
+function causeBlocks(name: string, { causes, compared }: SimulatedProperty, layout: Layout): string[][] {
+  const { style, width } = layout
+  const dim = (text: string) => wrap(text, width, '  ', '    ').map(style.dim)
+  const runLines = (trace: Trace) =>
+    traceText(trace, { ...layout, width: width - 2 })
+      .split('\n')
+      .map((line) => (line ? `  ${line}` : line))
+  const several =
+    causes.length > 1
+      ? [`  ${style.bold(`${name}: ${plural(causes.length, 'cause')} in ${plural(compared, 'run')}`)}`]
+      : []
+  return causes.flatMap((cause, index) => {
+    const head = dim(causeText(cause, compared, causes.length > 1 ? index + 1 : undefined))
+    const shorter = cause.checker && dim(cause.checker.text)
+    const title = index === 0 ? several : []
+    if (!cause.trace || index >= mostShown) return [[...title, ...head, ...(shorter ?? [])]]
+    const run = [...title, ...runLines(cause.trace), ...head]
+    const { trace } = cause.checker ?? {}
+    return trace ? [run, [...(shorter ?? []), ...runLines(trace)]] : [[...run, ...(shorter ?? [])]]
+  })
+}
+
+/**
+ * Describes a cause: `Cause 2: 5 of 17 runs that were compared (seeds 3, 9, ...). Seed 9 at 1.2 s. By chance: 3% of
+ * messages lost.`
+ */
+function causeText(cause: Cause, of: number, number?: number): string {
+  const { count: runs, seeds, seed, chance } = cause
+  // Each seed once, because runs of a guided campaign can have the same seed and different faults.
+  const all = [...new Set(seeds)]
+  const listed = all.slice(0, 5).join(', ') + (all.length > 5 ? ', ...' : '')
+  const which = number === undefined ? '' : `Cause ${number}: `
+  const frequency =
+    of > 1
+      ? `${outOf(runs, of, 'run')} that were compared (${all.length > 1 ? `seeds ${listed}` : `seed ${seed}`}). `
+      : ''
+  return `${which}${frequency}${runText(cause)}${chance ? ` By chance: ${chance}.` : ''}`
+}
+
+/** Maximum number of missing states or transitions that are named. */
+const mostNamed = 6
+/** Maximum number of groups of consecutive runs in the coverage table. If there are more, neighbours are merged. */
+const mostStretches = 10
+
+/**
+ * Coverage of the machines in the runs of a simulation, as text.
+ * Names what never happened, and says whether more runs may cover more.
+ */
+function coverageLines({ coverage, count: runs }: SimulationReport, { style, width, verbose }: Layout) {
+  const { roles, steps, localStates } = coverage
+  const lines = [
+    ...roles.flatMap(missingLines),
+    ...(runs > 1 && roles.length > 0 ? [newsText(coverage, runs)] : []),
+    ...(verbose ? [`${plural(steps, 'kind')} of steps, ${plural(localStates, 'local state')}`] : []),
+  ]
+  return [
+    ...lines.flatMap((line) => wrap(line, width, '  ', '    ')),
+    ...(verbose && coverage.curve.steps.length > 1 ? tableLines(curveRows(coverage, runs)) : []),
+  ].map(style.dim)
+}
+
+function missingLines({ role, states, transitions }: RoleCoverage): string[] {
+  const taken = `${role}: ${transitions.reached} of ${plural(transitions.all, 'transition was', 'transitions were')} taken`
+  return [
+    ...(states.missing.length > 0 ? [`${role}: never in ${some(states.missing, ', ')}`] : []),
+    ...(transitions.missing.length > 0 ? [`${taken}; never taken: ${some(transitions.missing, '; ')}`] : []),
+  ]
+}
+
+const some = (names: readonly string[], between: string): string =>
+  names.slice(0, mostNamed).join(between) +
+  (names.length > mostNamed ? `${between}and ${names.length - mostNamed} more` : '')
+
+/** Says how many of the last runs added no coverage. */
+const newsText = ({ nothingNew }: CoverageReport, runs: number): string =>
+  nothingNew === 0
+    ? 'The last run reached something new, so more runs may reach more.'
+    : `The last ${nothingNew === 1 ? '' : `${number(nothingNew)} `}of ${number(runs)} runs reached no new state, transition or kind of step.`
+
+const curveNames = { transitions: 'transitions', steps: 'kinds of steps', localStates: 'local states' }
+
+/** Table rows with the new coverage in each group of consecutive runs. */
+function curveRows({ curve }: CoverageReport, runs: number): string[][] {
+  const joined = Math.ceil(curve.steps.length / mostStretches)
+  const each = joined * curve.runs
+  return [
+    [
+      each === 1 ? 'new in run' : `new in each ${plural(each, 'run')}, to`,
+      ...joinedSums(curve.steps, joined).map((_, stretch) => number(Math.min(runs, (stretch + 1) * each))),
+    ],
+    ...(['transitions', 'steps', 'localStates'] as const).map((kind) => [
+      curveNames[kind],
+      ...joinedSums(curve[kind], joined).map(number),
+    ]),
+  ]
+}
+
+const joinedSums = (values: readonly number[], joined: number): number[] =>
+  Array.from({ length: Math.ceil(values.length / joined) }, (_, stretch) =>
+    values.slice(stretch * joined, (stretch + 1) * joined).reduce((sum, value) => sum + value, 0),
+  )
+
+// Judgements of a simulation's properties as text.
+
+function headline(report: SimulationReport, style: Style): string {
+  const { protocol, scenario } = report
+  const name = scenario ? `${protocol}, ${scenario}` : protocol
+  return `${style.bold(name)}: ${style[toneOfReport(report)](foundText(report))} ${simulatedText(report)}`
+}
+
+const marks = { good: '✓', bad: '✗', open: '?' } as const
+
+function judgementLines(properties: readonly [string, SimulatedProperty][], { style, width }: Layout): string[] {
+  const nameWidth = Math.max(0, ...properties.map(([name]) => columnsOf(name)))
+  return properties.flatMap(([name, property]) => {
+    const { judgement, asExpected, expected, text } = property
+    const tone = toneOfRuns(property)
+    const judged = `${marks[tone]} ${judgement.padEnd(12)}`
+    const margin = `  ${judged}  ${toLeft(name, nameWidth)}  `
+    const remark = asExpected || !expected ? '' : `Expected: ${expected}. `
+    const [first = '', ...rest] = wrap(`${remark}${text}`, width, margin, indentAfter(margin, width))
+    return [first.replace(judged, () => style[tone](judged)), ...rest]
+  })
+}
