@@ -4,6 +4,7 @@ import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { type FileCell, type NotebookFile, notebookOf, readNotebook } from '../terminal/notebookFile.js'
 import { notebooksIn } from '../terminal/notebookPaths.js'
 import type { FileRange } from '../terminal/reporters/finding.js'
+import { unlessThrown } from '../wire/errors.js'
 import { listed } from '../wire/text/amounts.js'
 
 /** Folders of a client, and texts that its user has not saved yet. */
@@ -96,11 +97,7 @@ function contains(folder: string, path: string): boolean {
 
 /** Path without symbolic links; `undefined` if there is no such file. */
 function realPath(path: string): string | undefined {
-  try {
-    return realpathSync(path)
-  } catch {
-    return undefined
-  }
+  return unlessThrown(() => realpathSync(path))
 }
 
 /** A notebook, and the cells of it that have to run. */

@@ -1,8 +1,7 @@
 /** Lays out the map of a small state space with ELK (Schulze, Spönemann, von Hanxleden 2014). */
-import type { ElkNode } from 'elkjs'
-import type { Box } from '../wire/chart/chart.js'
 import type { GraphRequest, LaidGraph } from '../wire/chart/graph.js'
 import { laidOutByElk } from './elk.js'
+import { boxOf, round } from './layout.js'
 
 /**
  * Lays out a graph. It blocks the event loop, so call it only in a worker thread.
@@ -53,12 +52,3 @@ const layoutOptions = {
   'elk.layered.spacing.edgeNodeBetweenLayers': '10',
   'elk.layered.spacing.edgeEdgeBetweenLayers': '8',
 }
-
-const boxOf = ({ x = 0, y = 0, width = 0, height = 0 }: Pick<ElkNode, 'x' | 'y' | 'width' | 'height'>): Box => ({
-  x: round(x),
-  y: round(y),
-  width: round(width),
-  height: round(height),
-})
-
-const round = (length: number): number => Math.round(length * 10) / 10

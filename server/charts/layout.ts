@@ -59,11 +59,11 @@ function chartOf(graph: Graph, laid: ElkNode): Chart {
 
 const nowhere: Box = { x: 0, y: 0, width: 0, height: 0 }
 
-function boxOf({ x = 0, y = 0, width = 0, height = 0 }: Partial<Box>): Box {
+export function boxOf({ x = 0, y = 0, width = 0, height = 0 }: Partial<Box>): Box {
   return { x: round(x), y: round(y), width: round(width), height: round(height) }
 }
 
 const linesOf = (texts: readonly Text[], x: number, top: number): ChartLine[] =>
   texts.map((text, index) => ({ ...text, x, y: top + index * lineHeight + 12 }))
 
-const round = (length: number): number => Math.round(length * 10) / 10
+export const round = (length: number): number => Math.round(length * 10) / 10

@@ -10,6 +10,7 @@ import {
   transitionsOf,
   transitionText,
 } from '../semantics/index.js'
+import { sumOf } from '../wire/collections.js'
 import type { ExercisedRole } from '../wire/report.js'
 
 /**
@@ -35,7 +36,7 @@ export function exercisedBy({ model, storage, reductions }: Search): ExercisedRo
     return {
       role,
       nodes: own.length,
-      localStates: own.reduce((sum, node) => sum + reached[node].size, 0),
+      localStates: sumOf(own, (node) => reached[node].size),
       transitions: declaredIn(model.nodes[first]?.stepper.machine).map((transition) => ({
         ...transitionId(transition),
         words: transitionText(transition),

@@ -3,6 +3,7 @@ import type { AnyStateMachine } from 'xstate'
 import { nodesOf, type Protocol } from '../../protocols/model/index.js'
 import { type KnownProperty, propertiesOf } from '../properties/index.js'
 import { mayHit, pure, stateNodes, watchObject } from '../semantics/index.js'
+import { appendTo } from '../wire/collections.js'
 import type { CheckReport } from '../wire/report.js'
 import { listed, outOf } from '../wire/text/amounts.js'
 import { knownActors } from './actors/knownActors.js'
@@ -67,7 +68,7 @@ function unenteredWarnings(protocol: Protocol, unentered: ReadonlySet<string>): 
 /** The roles and the children (`role.child`) that run each machine. A Byzantine node runs none. */
 function usersByMachine(protocol: Protocol): Map<AnyStateMachine, string[]> {
   const users = new Map<AnyStateMachine, string[]>()
-  const add = (machine: AnyStateMachine, user: string) => users.set(machine, [...(users.get(machine) ?? []), user])
+  const add = (machine: AnyStateMachine, user: string) => appendTo(users, machine, user)
   const correct = nodesOf(protocol).filter((node) => !mayHit(protocol.faults.byzantine?.nodes ?? [], node))
   for (const { role, logics } of knownActors(protocol)) {
     if (!correct.some((node) => node.role === role)) continue

@@ -12,6 +12,7 @@ import {
   picksOf,
   type Step,
 } from '../semantics/index.js'
+import { getOrMake } from '../wire/collections.js'
 
 type Guard = (...args: unknown[]) => unknown
 
@@ -67,8 +68,7 @@ export class Guards {
     own: Step,
   ): Pick<Step, 'next' | 'sent'> | undefined {
     const name = `${role} ${guard}`
-    const other = this.#models.get(name) ?? new Model(this.protocol, model)
-    this.#models.set(name, other)
+    const other = getOrMake(this.#models, name, () => new Model(this.protocol, model))
     const { localStates, envelopes } = other
     localStates.isSampled = true
     const before = localStates.adopted(model.localStates, local)

@@ -3,6 +3,7 @@
  * same forward and backward: the third hit of a breakpoint is always the third matching step from the start.
  */
 
+import { appendTo } from '../wire/collections.js'
 import type { Evaluated, InspectedMoment } from '../wire/exploring/inspection.js'
 import { l10n } from '../wire/text/l10n.js'
 import type { Run } from './run.js'
@@ -60,7 +61,7 @@ export async function stopsIn(run: Run, breakpoints: readonly Breakpoint[], eval
     for (const [step, text] of found) {
       if (breakpoint.log !== undefined) {
         const logged = await logText(run, step, breakpoint.log, evaluate)
-        logs.set(step, [...(logs.get(step) ?? []), logged])
+        appendTo(logs, step, logged)
         continue
       }
       const before = stops.get(step)

@@ -1,5 +1,7 @@
 /** Position of the debugger in its runs, and the moves from one step to another. */
 
+import { getOrMake } from '../wire/collections.js'
+import { errorMessage } from '../wire/errors.js'
 import { type Answers, type Inquiry, type Inspected, namesIn, type Possibility } from '../wire/exploring/inspection.js'
 import { number } from '../wire/text/amounts.js'
 import { l10n } from '../wire/text/l10n.js'
@@ -53,7 +55,10 @@ export class Navigation {
       await this.inspections.open(run)
     } catch (error) {
       this.report(
-        l10n.t('Expressions cannot be evaluated, and only the property of the trace has values: {0}', reasonOf(error)),
+        l10n.t(
+          'Expressions cannot be evaluated, and only the property of the trace has values: {0}',
+          errorMessage(error),
+        ),
       )
     }
   }
@@ -136,7 +141,7 @@ export class Navigation {
       const names = namesIn(run.trace.nodes)
       return await this.inspections.ask(run, { type: 'evaluate', expression, names, moments })
     } catch (error) {
-      return moments.map(() => ({ error: reasonOf(error) }))
+      return moments.map(() => ({ error: errorMessage(error) }))
     }
   }
 
@@ -187,11 +192,7 @@ export class Navigation {
 
   async #stopsHere(): Promise<Stops> {
     const { run } = this
-    let known = this.#stops.get(run)
-    if (!known) {
-      known = stopsIn(run, this.breakpoints.all, this.evaluate)
-      this.#stops.set(run, known)
-    }
+    const known = getOrMake(this.#stops, run, () => stopsIn(run, this.breakpoints.all, this.evaluate))
     const stops = await known
     for (const fault of stops.faults) {
       if (this.#reported.has(fault)) continue
@@ -226,8 +227,6 @@ export class Navigation {
   }
 }
 
-const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
-
 type Without<Question, Name extends string> = Question extends unknown ? Omit<Question, Name> : never
 
 /** An inquiry about a run. */
@@ -259,8 +258,9 @@ class Inspections {
         ),
       )
     }
-    const opening = this.#opening.get(run) ?? this.#debuggee.inspect({ type: 'open', protocol, trace: run.trace })
-    this.#opening.set(run, opening)
+    const opening = getOrMake(this.#opening, run, () =>
+      this.#debuggee.inspect({ type: 'open', protocol, trace: run.trace }),
+    )
     try {
       run.inspected = await opening
       return run.inspected
@@ -286,9 +286,7 @@ class Inspections {
   async explain(run: Run, property: string): Promise<readonly ExplainedExpression[]> {
     if (!run.inspected) return []
     const key = `${run.inspected.inspection} ${property}`
-    const known = this.#explained.get(key) ?? this.ask(run, { type: 'explain', property })
-    this.#explained.set(key, known)
-    return known
+    return getOrMake(this.#explained, key, () => this.ask(run, { type: 'explain', property }))
   }
 
   /** Lets the kernel forget runs. */

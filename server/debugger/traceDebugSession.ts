@@ -15,6 +15,7 @@ import {
 import type { DebugProtocol } from '@vscode/debugprotocol'
 import type { BreakpointPlace } from '../wire/editor/breakpointPlaces.js'
 import { type DebugMoved, type DebugRuns, debugRequests, movedEvent } from '../wire/editor/debugSession.js'
+import { errorMessage } from '../wire/errors.js'
 import { l10n } from '../wire/text/l10n.js'
 import { happeningText } from '../wire/trace/happening.js'
 import type { NodeId } from '../wire/trace/trace.js'
@@ -86,7 +87,7 @@ export class TraceDebugSession extends DebugSession {
       const body = await handler((args ?? {}) as never)
       this.sendResponse({ ...response, ...(body !== undefined && { body }) } as DebugProtocol.Response)
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
+      const reason = errorMessage(error)
       const message = reason.replace(/^./, (first) => first.toUpperCase())
       this.sendResponse({ ...response, success: false, message, body: { error: { id: 1, format: message } } } as never)
     }

@@ -1,5 +1,6 @@
 /** Decides which changed protocols to check, in which order, and what their results mean. */
 import { type Protocol, ProtocolError, type RunStep } from '../../protocols/model/index.js'
+import { getOrMake } from '../wire/collections.js'
 import type { MutantReport, VariationReport } from '../wire/doubt/doubt.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { number, plural } from '../wire/text/amounts.js'
@@ -132,8 +133,7 @@ export class Inquiry {
   }
 
   async #search(examine: Examine, machines: number, states: number, variation?: number): Promise<Result> {
-    const runs = this.#runs.get(variation) ?? []
-    this.#runs.set(variation, runs)
+    const runs = getOrMake(this.#runs, variation, () => [])
     const options = {
       ...(variation === undefined ? this.options : this.#withoutGoals),
       states,

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { isProgramOnly, nodesOf, orderOf, ProtocolError } from '../../protocols/model/index.js'
 import { now, pure } from '../semantics/index.js'
 import { Directed, type Happening, type PacedRuns, type Run } from '../simulator/index.js'
+import { getOrMake } from '../wire/collections.js'
 import { bytes, number, plural } from '../wire/text/amounts.js'
 import { eventText } from '../wire/text/values.js'
 import { Bodies, bodyOf, messageOf } from './bodies.js'
@@ -369,8 +370,7 @@ class DrivenRun {
   /** A program sets a timer. @param after shortest and longest time until it fires, in milliseconds */
   #set(run: Run, node: number, timer: ProgramTimer, [least, most]: readonly [number, number]): void {
     const { timers } = this.place.pace
-    const chance = this.#chances.get(node) ?? run.random(`timers of program ${node}`)
-    this.#chances.set(node, chance)
+    const chance = getOrMake(this.#chances, node, () => run.random(`timers of program ${node}`))
     timers.set(timer)
     run.later(run.now + Math.round(1000 * (least + (most - least) * chance.unit())), () => timers.fire(timer))
   }

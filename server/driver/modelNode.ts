@@ -5,6 +5,7 @@
  */
 import type { EventObject } from 'xstate'
 import { type Model, outcomesOf, type Step } from '../semantics/index.js'
+import { appendTo, sumOf } from '../wire/collections.js'
 import { eventText } from '../wire/text/values.js'
 import { wordOf, wordsOf } from './bodies.js'
 
@@ -114,9 +115,7 @@ class Comparing {
       if (event.type !== 'sent') continue
       this.#words[at] = wordsOf(event.message).map((word) => addressed(event.to, word))
       for (const word of this.#words[at]) {
-        const shown = this.#shown.get(word)
-        if (shown) shown.push(at)
-        else this.#shown.set(word, [at])
+        appendTo(this.#shown, word, at)
       }
     }
     const { localStates } = model
@@ -208,7 +207,7 @@ class Comparing {
       const [first] = this.inOrder && more.waiting.length > maxWaiting ? this.#handled(more) : []
       return first ? this.#afterHandling(more, first) : more
     })
-    this.#visited += candidates.reduce((sum, { waiting }) => sum + waiting.length, 0) / maxWaiting
+    this.#visited += sumOf(candidates, ({ waiting }) => waiting.length) / maxWaiting
     return this.#visited > maxCandidates ? undefined : candidates
   }
 

@@ -20,6 +20,7 @@ import {
 import type { Happening, Run } from '../simulator/index.js'
 import { lanesOf, type ShownAction, shownAction, shownInput, shownPartition, shownTimer } from '../traces/index.js'
 import type { NameAbout } from '../wire/actionKinds.js'
+import { appendTo } from '../wire/collections.js'
 import { shortened } from '../wire/text/amounts.js'
 import { toJson } from '../wire/text/json.js'
 import { chosenText, stepText } from '../wire/text/steps.js'
@@ -299,9 +300,7 @@ class Drawing {
   #sent(from: number, to: number, message: EventObject): TraceMessage {
     const id = `m${++this.#messages}`
     const key = contentOf(from, to, message)
-    const equal = this.#inFlight.get(key)
-    if (equal) equal.push(id)
-    else this.#inFlight.set(key, [id])
+    appendTo(this.#inFlight, key, id)
     const { nodes } = this.#model
     return { id, from: nodes[from].id, to: nodes[to].id, type: message.type, event: toJson(message) }
   }

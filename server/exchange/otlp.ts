@@ -2,6 +2,8 @@
  * Traces as OpenTelemetry spans in the JSON encoding of OTLP, for any viewer of distributed traces. A node is a
  * service, a step is a span; the step that handles a message is a child of the step that sent it.
  */
+
+import { appendTo } from '../wire/collections.js'
 import type { JsonValue, Trace } from '../wire/trace/trace.js'
 import { networkHost } from '../wire/trace/vectorClocks.js'
 import { entryAttribute } from './logs/otlpLog.js'
@@ -47,7 +49,7 @@ export function otlpOf(trace: Trace, protocol: string): OtlpTraces {
   const spanOf = (step: number, node = '') => digits(`${step} ${node}`, 16)
   const byHost = new Map<string, OtlpSpan[]>(trace.nodes.map(({ id }) => [id, []]))
   const senders = new Map<string, string>()
-  const add = (host: string, span: OtlpSpan) => byHost.set(host, [...(byHost.get(host) ?? []), span])
+  const add = (host: string, span: OtlpSpan) => appendTo(byHost, host, span)
 
   for (const { id } of trace.nodes) {
     const sent = trace.initial.sent.filter(({ from }) => from === id)

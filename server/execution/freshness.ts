@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { LinkedCell } from '../language/cells.js'
+import { appendTo } from '../wire/collections.js'
 import { modifiedTime } from './files.js'
 import type { ReadFile } from './kernel/kernelMessages.js'
 
@@ -33,7 +34,7 @@ export interface CellRun {
 export function neededCells(cell: LinkedCell): Needed[] {
   const names = new Map<string, string[]>()
   for (const { name, cell: from, typeOnly } of cell.uses) {
-    if (!typeOnly) names.set(from, [...(names.get(from) ?? []), name])
+    if (!typeOnly) appendTo(names, from, name)
   }
   return [...names].map(([from, used]) => ({ cell: from, names: used.sort() }))
 }

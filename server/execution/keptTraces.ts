@@ -9,6 +9,7 @@ import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { conforms } from '../conformance/index.js'
 import { readLog } from '../exchange/logs/readLog.js'
 import { recordedStart, recordedSteps } from '../exchange/recorded.js'
+import { appendTo } from '../wire/collections.js'
 import type { SystemLog } from '../wire/log.js'
 import type { PropertyReport } from '../wire/report.js'
 import { capital, listed } from '../wire/text/amounts.js'
@@ -78,7 +79,7 @@ function sentIn({ sent }: TraceStep): { readonly text?: string } {
   const receivers = new Map<string, string[]>()
   for (const { from, to, event } of sent) {
     const words = `${from} sends ${eventText(fromJson(event) as { readonly type: string })}`
-    receivers.set(words, [...(receivers.get(words) ?? []), to])
+    appendTo(receivers, words, to)
   }
   const sentences = [...receivers].map(([words, names]) => `${words} to ${listed(names)}`)
   return sentences.length > 0 ? { text: sentences.join('; ') } : {}

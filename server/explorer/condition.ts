@@ -6,6 +6,8 @@ import type { AnyStateMachine, StateValue } from 'xstate'
 import { type NodeView, nodesOf, type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { propertyOf } from '../properties/index.js'
 import { stateNodes } from '../semantics/index.js'
+import { sumOf } from '../wire/collections.js'
+import { errorMessage } from '../wire/errors.js'
 import type { Condition, GoalDescription } from './goal.js'
 
 type AnyNode = NodeView<AnyStateMachine>
@@ -58,10 +60,7 @@ function ofNodes(typed: string, protocol: Protocol): Condition | undefined {
   if (amount < 0) return undefined
   const roles = Object.keys(protocol.nodes)
   return (state) => {
-    const count = roles.reduce(
-      (sum, role) => sum + (state as ByRole)[role].filter((each) => isIn(each, place)).length,
-      0,
-    )
+    const count = sumOf(roles, (role) => (state as ByRole)[role].filter((each) => isIn(each, place)).length)
     return amount === 0 ? count === 0 : count >= amount
   }
 }
@@ -96,7 +95,7 @@ function expression(typed: string, { name, nodes }: Protocol, names: { readonly 
     const body = `'use strict'; const { ${own.join(', ')} } = state; return (${typed}\n)`
     made = new Function(...others, 'state', body) as typeof made
   } catch (error) {
-    const fault = error instanceof Error ? error.message : String(error)
+    const fault = errorMessage(error)
     throw new ProtocolError(
       `"${typed}" is not a condition of "${name}" (${fault}). Write "two leaders" with a state or a tag of its machines, a property's name, or an expression over ${own.join(', ')}.`,
     )

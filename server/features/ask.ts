@@ -11,6 +11,7 @@ import type { TextDocument } from 'vscode-languageserver-textdocument'
 import type { TextSpan } from '../language/cell.js'
 import type { Answer, Asked, QuestionKind } from '../language/questions.js'
 import type { TypeService } from '../language/types/typeService.js'
+import { errorMessage } from '../wire/errors.js'
 import type { OpenNotebooks } from './notebooks.js'
 
 /** Kinds of requests that an editor asks for every cell when it opens a notebook. */
@@ -45,7 +46,7 @@ export class Asker {
     try {
       return await this.#types.ask(kind, place, asked(found.document), signalOf(token))
     } catch (error) {
-      console.error(`A TypeScript request failed (${kind}): ${error instanceof Error ? error.message : error}`)
+      console.error(`A TypeScript request failed (${kind}): ${errorMessage(error)}`)
       return undefined
     }
   }

@@ -1,6 +1,7 @@
 /** Forwards the tool calls of AI assistants to their handlers. */
 import { type CancellationToken, type Connection, LSPErrorCodes, ResponseError } from 'vscode-languageserver/node'
 import { type AssistantCall, askAssistant } from '../wire/editor/messages.js'
+import { errorMessage } from '../wire/errors.js'
 
 export function register(
   connection: Connection,
@@ -13,7 +14,7 @@ export function register(
       return await answer(call, stop.signal)
     } catch (error) {
       // Wrap it in a ResponseError: the LSP library prefixes any other error's message with the request's name.
-      throw new ResponseError(LSPErrorCodes.RequestFailed, error instanceof Error ? error.message : String(error))
+      throw new ResponseError(LSPErrorCodes.RequestFailed, errorMessage(error))
     } finally {
       listening.dispose()
     }

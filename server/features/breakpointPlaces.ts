@@ -5,6 +5,7 @@ import { triggerText } from '../language/machines/names/triggerText.js'
 import type { DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
 import type { Place } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/reportedProtocol.js'
+import { appendTo } from '../wire/collections.js'
 import type { BreakpointPlace, ProtocolInCell } from '../wire/editor/breakpointPlaces.js'
 import { placesForBreakpoints } from '../wire/editor/messages.js'
 import type { Machines } from './machines.js'
@@ -29,7 +30,7 @@ export function register(connection: Connection, machines: Machines): void {
 function breakpointPlaces({ roles, faults, settings, properties }: DeclaredProtocol): Found[] {
   const rolesOf = new Map<Machine, string[]>()
   for (const { name, machine } of roles) {
-    if (machine) rolesOf.set(machine.origin, [...(rolesOf.get(machine.origin) ?? []), name.name])
+    if (machine) appendTo(rolesOf, machine.origin, name.name)
   }
   return [
     ...[...rolesOf].flatMap(([machine, names]) => placesInMachine(machine, names)),

@@ -4,6 +4,7 @@ import type { ClientCapabilities, CodeLens, Command, Connection } from 'vscode-l
 import type { CellStanding } from '../execution/lookAhead.js'
 import { factsOf } from '../language/cellFacts.js'
 import type { MachineIndex } from '../language/machines/machineIndex.js'
+import { placeKey } from '../language/machines/names/occurrences.js'
 import type { DeclaredProperty, DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
 import type { Place } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/reportedProtocol.js'
@@ -65,7 +66,7 @@ export function register(
     const trees = notebooks.cellsOf(notebook).flatMap(({ id }) => index.files.get(id) ?? [])
     const imported = trees.flatMap((tree) => factsOf({ tree }).imported)
     const properties = new Map(
-      index.protocols.flatMap((each) => each.properties).map((each) => [keyOf(each.name), each]),
+      index.protocols.flatMap((each) => each.properties).map((each) => [placeKey(each.name), each]),
     )
     const holding = [
       ...reports.of(notebook).filter(({ stale }) => !stale),
@@ -102,14 +103,14 @@ function actionsOf(
     variable &&
     protocol.node.parent &&
     variable.end < protocol.start &&
-    index.protocols.filter((each) => keyOf(each) === keyOf(protocol)).length === 1
+    index.protocols.filter((each) => placeKey(each) === placeKey(protocol)).length === 1
   const run = (
     icon: string,
     name: 'check' | 'simulate',
     calls: readonly { source: string; protocol?: DeclaredProtocol }[],
   ) => {
     const cells = calls.flatMap((call) =>
-      call.protocol && keyOf(call.protocol) === keyOf(protocol) ? [call.source] : [],
+      call.protocol && placeKey(call.protocol) === placeKey(protocol) ? [call.source] : [],
     )
     const add =
       cells.length === 0 && isPlain ? withImport(name, `await ${name}(${variable.name})`, imported) : undefined
@@ -151,10 +152,8 @@ function withImport(name: string, text: string, imported: readonly string[]): st
   return imported.includes(name) ? text : `import { ${name} } from 'protocol-notebook'\n${text}`
 }
 
-const keyOf = ({ source, start }: Place): string => `${source}:${start}`
-
 const onePerPlace = <P extends Place>(places: readonly P[]): P[] => [
-  ...new Map(places.map((place) => [keyOf(place), place])).values(),
+  ...new Map(places.map((place) => [placeKey(place), place])).values(),
 ]
 
 /** What one check says about the property. */

@@ -11,6 +11,7 @@ import { affectedCells } from '../language/affectedCells.js'
 import { analyseCells, type LinkedCell } from '../language/cells.js'
 import type { CellProblem } from '../language/questions.js'
 import type { TypeService } from '../language/types/typeService.js'
+import { getOrMake } from '../wire/collections.js'
 import type { FileTexts } from './fileTexts.js'
 import { firstDelayMs, type OpenNotebooks, rangeOf } from './notebooks.js'
 import type { DiagnosticPublisher } from './publisher.js'
@@ -33,11 +34,11 @@ export function register(
 ): void {
   const checks = new Map<string, NotebookCheck>()
   notebooks.onChange((notebook) => {
-    let check = checks.get(notebook)
-    if (!check) {
-      check = new NotebookCheck(connection, notebooks, types, publisher, notebook)
-      checks.set(notebook, check)
-    }
+    const check = getOrMake(
+      checks,
+      notebook,
+      () => new NotebookCheck(connection, notebooks, types, publisher, notebook),
+    )
     check.edited()
   })
   notebooks.onClose((notebook) => {

@@ -1,6 +1,7 @@
 /** Shows the findings of `doubt` as diagnostics, for as long as its report is about the present text. */
 import { type Diagnostic, DiagnosticSeverity, type Location, uinteger } from 'vscode-languageserver/node'
 import { reportedProtocol } from '../language/machines/reportedProtocol.js'
+import { appendTo } from '../wire/collections.js'
 import type { DoubtReport } from '../wire/doubt/doubt.js'
 import { type DoubtFinding, doubtFindings, isFlaw } from '../wire/doubt/findings.js'
 import type { LastReport, LastReports } from './lastReports.js'
@@ -16,7 +17,7 @@ export function register(machines: Machines, reports: LastReports, publisher: Di
         const { uri, range } = locationOf(machines, notebook, doubt, finding)
         const message = `${label} in "${doubt.report.protocol}": ${name}\n${text}`
         const severity = isUnexpected || isFlaw(kind) ? DiagnosticSeverity.Warning : DiagnosticSeverity.Information
-        found.set(uri, [...(found.get(uri) ?? []), { range, message, severity, source: 'protocol', code: 'doubt' }])
+        appendTo(found, uri, { range, message, severity, source: 'protocol', code: 'doubt' })
       }
     }
     publisher.setAll('doubt', notebook, found)

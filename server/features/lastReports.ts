@@ -2,6 +2,7 @@
 import { type Disposable, Emitter } from 'vscode-languageserver/node'
 import type { CellStanding } from '../execution/lookAhead.js'
 import type { SessionListener } from '../execution/session.js'
+import { getOrMake } from '../wire/collections.js'
 import type { DoubtReport } from '../wire/doubt/doubt.js'
 import type { CheckReport } from '../wire/report.js'
 import type { OpenNotebooks } from './notebooks.js'
@@ -50,8 +51,7 @@ export class LastReports {
 
   /** A listener that records the reports of a notebook's session, and passes all events on to `then`. */
   listening(notebook: string, then: SessionListener): SessionListener {
-    const reports = this.#reports.get(notebook) ?? new Map<string, (CheckReport | DoubtReport)[]>()
-    this.#reports.set(notebook, reports)
+    const reports = getOrMake(this.#reports, notebook, () => new Map<string, (CheckReport | DoubtReport)[]>())
     return {
       ...then,
       started: (cell, order, key) => {

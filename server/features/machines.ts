@@ -13,6 +13,7 @@ import { findImport } from '../language/project/findImport.js'
 import { isCode } from '../language/project/importGraph.js'
 import { isInstalled } from '../language/project/tsconfigs.js'
 import { isXState } from '../language/project/xstateCopy.js'
+import { getOrMake } from '../wire/collections.js'
 import { documentName, fileAddress, filePath } from '../wire/editor/fileAddress.js'
 import type { FileTexts } from './fileTexts.js'
 import { type OpenNotebooks, rangeOf } from './notebooks.js'
@@ -60,8 +61,7 @@ export class Machines {
     const revision = this.notebooks.revisionOf(notebook)
     const before = this.#known.get(notebook)
     if (before?.revision === revision && this.#areUnchanged(before.files)) return before
-    const texts = this.#texts.get(notebook) ?? new ParsedTexts()
-    this.#texts.set(notebook, texts)
+    const texts = getOrMake(this.#texts, notebook, () => new ParsedTexts())
     const files = new Map<string, string>()
     const cells = this.notebooks.cellsOf(notebook)
     const find = libraryFiles(this.#parts, (specifier, importer) => this.#find(notebook, specifier, importer, files))

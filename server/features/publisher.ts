@@ -1,5 +1,6 @@
 /** Sends diagnostics to the editor. For each cell it joins the diagnostics of all sources. */
 import type { Connection, Diagnostic } from 'vscode-languageserver/node'
+import { getOrMake } from '../wire/collections.js'
 import type { OpenNotebooks } from './notebooks.js'
 
 /** Source of diagnostics. */
@@ -42,8 +43,7 @@ export class DiagnosticPublisher {
   ): void {
     const document = this.#notebooks.findCell(cell)?.document
     if (document?.version !== version) return
-    const published = this.#published.get(cell) ?? new Map<DiagnosticSource, SourceDiagnostics>()
-    this.#published.set(cell, published)
+    const published = getOrMake(this.#published, cell, () => new Map<DiagnosticSource, SourceDiagnostics>())
     // Nothing changes if a source had no diagnostics for the cell and has none again.
     if (source !== 'typescript' && diagnostics.length === 0 && !published.get(source)?.diagnostics.length) return
     published.set(source, { version, diagnostics, hides })

@@ -3,6 +3,7 @@
  */
 import { type Connection, ErrorCodes, LSPErrorCodes, ResponseError } from 'vscode-languageserver/node'
 import { kernelGone, NotebookSession, type SessionListener } from '../execution/session.js'
+import { getOrMake } from '../wire/collections.js'
 import {
   cellEnded,
   cellOutput,
@@ -18,6 +19,7 @@ import {
   staleCells,
   walk,
 } from '../wire/editor/messages.js'
+import { errorMessage } from '../wire/errors.js'
 import type { FileTexts } from './fileTexts.js'
 import type { LastReports } from './lastReports.js'
 import type { OpenNotebooks } from './notebooks.js'
@@ -41,20 +43,18 @@ export function register(
   const sessions = new Map<string, NotebookSession>()
 
   const sessionOf = (notebook: string): NotebookSession => {
-    const known = sessions.get(notebook)
-    if (known) return known
-    if (!notebooks.has(notebook)) {
-      const message = `The notebook ${notebook} is not open; open it in the editor to run its cells.`
-      throw new ResponseError(ErrorCodes.InvalidParams, message)
-    }
-    const { kernelPath, memoryLimitBytes, trusted } = options
-    const folder = notebooks.folderOf(notebook)
-    const session = new NotebookSession(
-      { kernelPath, notebook, folder, memoryLimitBytes, trusted, background: true },
-      reports.listening(notebook, listenerFor(connection, notebook)),
-    )
-    sessions.set(notebook, session)
-    return session
+    return getOrMake(sessions, notebook, () => {
+      if (!notebooks.has(notebook)) {
+        const message = `The notebook ${notebook} is not open; open it in the editor to run its cells.`
+        throw new ResponseError(ErrorCodes.InvalidParams, message)
+      }
+      const { kernelPath, memoryLimitBytes, trusted } = options
+      const folder = notebooks.folderOf(notebook)
+      return new NotebookSession(
+        { kernelPath, notebook, folder, memoryLimitBytes, trusted, background: true },
+        reports.listening(notebook, listenerFor(connection, notebook)),
+      )
+    })
   }
 
   answer(connection, runCells, async ({ notebook, cells }) => {
@@ -114,7 +114,7 @@ function answer<Params, Result>(
     } catch (error) {
       if (error instanceof ResponseError) throw error
       // Wrap it in a ResponseError: the LSP library prefixes any other error's message with the request's name.
-      throw new ResponseError(LSPErrorCodes.RequestFailed, error instanceof Error ? error.message : String(error))
+      throw new ResponseError(LSPErrorCodes.RequestFailed, errorMessage(error))
     }
   })
 }

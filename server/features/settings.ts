@@ -7,6 +7,7 @@ import {
   type Event,
 } from 'vscode-languageserver/node'
 import type { Style } from '../language/questions.js'
+import { getOrMake } from '../wire/collections.js'
 
 interface Section {
   readonly [name: string]: unknown
@@ -43,15 +44,12 @@ export class Settings {
   /** A section of the settings; empty if the editor has none. */
   section(name: string): Promise<Section> {
     if (!this.#asks) return Promise.resolve({})
-    let known = this.#known.get(name)
-    if (!known) {
-      known = this.#connection.workspace.getConfiguration(name).then(
+    return getOrMake(this.#known, name, () =>
+      this.#connection.workspace.getConfiguration(name).then(
         (found: Section | null) => found ?? {},
         () => ({}),
-      )
-      this.#known.set(name, known)
-    }
-    return known
+      ),
+    )
   }
 
   /** Style of code and hints. Cells have the settings of TypeScript files. */

@@ -8,6 +8,7 @@ import { labelOf } from '../language/machines/names/stateNeighbours.js'
 import { triggerText } from '../language/machines/names/triggerText.js'
 import { reportedProtocol } from '../language/machines/reportedProtocol.js'
 import { statesOf, transitionKey } from '../wire/chart/chart.js'
+import { appendTo, getOrMake } from '../wire/collections.js'
 import { coverageOf, testsIn } from '../wire/editor/messages.js'
 import type { CoveredPart, CoveredText, CoveredTransition, DeclaredTest } from '../wire/editor/tests.js'
 import type { CheckReport } from '../wire/report.js'
@@ -101,13 +102,12 @@ function coveredTexts(machines: Machines, notebook: string, reports: readonly La
   const texts = new Map<string, { states: CoveredPart[]; groups: Map<string, Counted[]> }>()
   for (const each of counted.values()) {
     const uri = each.part.place.source
-    const text = texts.get(uri) ?? { states: [], groups: new Map<string, Counted[]>() }
-    texts.set(uri, text)
+    const text = getOrMake(texts, uri, () => ({ states: [], groups: new Map<string, Counted[]>() }))
     const { transition } = each
     if (transition) {
       const { machine, path } = transition.from
       const key = JSON.stringify([machine.key, path, triggerText(transition)])
-      text.groups.set(key, [...(text.groups.get(key) ?? []), each])
+      appendTo(text.groups, key, each)
     } else text.states.push(...covered(machines, each))
   }
   return [...texts].map(([uri, { states, groups }]) => ({

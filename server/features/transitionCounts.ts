@@ -1,9 +1,11 @@
 /** Shows counts from the last check beside a machine's source: its local states, and the steps of each transition. */
 import type { Connection } from 'vscode-languageserver/node'
 import type { Machine } from '../language/machines/machine.js'
+import { placeKey } from '../language/machines/names/occurrences.js'
 import type { Place } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/reportedProtocol.js'
 import { takenTransition } from '../language/machines/stepPlaces.js'
+import { getOrMake } from '../wire/collections.js'
 import { countsChanged, transitionCounts } from '../wire/editor/messages.js'
 import type { CountPlace } from '../wire/editor/places.js'
 import type { ExercisedRole } from '../wire/report.js'
@@ -39,9 +41,8 @@ function countsIn(machines: Machines, notebook: string, lastReports: readonly La
     for (const role of report.exercised) {
       const machine = protocol?.roles.find(({ name }) => name.name === role.role)?.machine
       if (!machine) continue
-      const key = keyOf(machine.origin)
-      const counts = counted.get(key) ?? new Map<string, Counted>()
-      counted.set(key, counts)
+      const key = placeKey(machine.origin)
+      const counts = getOrMake(counted, key, () => new Map<string, Counted>())
       add(counts, machine, role, `${report.protocol}${report.statistics.complete ? '' : ', which ended early'}`)
     }
     // Reports are in chronological order, so the latest one overwrites the others.
@@ -66,9 +67,8 @@ function keepTaken(later: Map<string, Counted>, earlier: ReadonlyMap<string, Cou
 function add(counts: Map<string, Counted>, machine: Machine, exercised: ExercisedRole, check: string): void {
   const { role, nodes, localStates, transitions } = exercised
   const addCount = (place: Place, kind: Counted['kind'], words: string, count: number, text: string) => {
-    const key = `${kind} ${keyOf(place)}`
-    const known = counts.get(key) ?? { place, kind, words, count: 0, texts: [] }
-    counts.set(key, known)
+    const key = `${kind} ${placeKey(place)}`
+    const known = getOrMake(counts, key, () => ({ place, kind, words, count: 0, texts: [] }))
     known.count += count
     known.texts.push(text)
   }
@@ -90,5 +90,3 @@ function add(counts: Map<string, Counted>, machine: Machine, exercised: Exercise
     addCount(place, 'transition', id.on.replace(/^(on|after) /, ''), steps, text)
   }
 }
-
-const keyOf = ({ source, start }: Place): string => `${source}:${start}`

@@ -12,6 +12,7 @@ import type { CellReports } from '../execution/lookAhead.js'
 import type { DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
 import { reportedProtocol } from '../language/machines/reportedProtocol.js'
 import { placesOfStep } from '../language/machines/stepPlaces.js'
+import { appendTo } from '../wire/collections.js'
 import { endlessText } from '../wire/estimate.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import { verdictText } from '../wire/trace/reason.js'
@@ -29,21 +30,19 @@ export function violationsIn(
   for (const { cell, reports } of cellReports) {
     for (const report of reports) {
       const endless = endlessIn(machines, report)
-      if (endless) found.set(endless.cell, [...(found.get(endless.cell) ?? []), endless.diagnostic])
+      if (endless) appendTo(found, endless.cell, endless.diagnostic)
       for (const [name, property] of Object.entries<PropertyReport>(report.properties)) {
         if (property.asExpected || property.verdict !== 'violated') continue
         const protocol = reportedProtocol(index, cell, report.protocol, name)
         const thrown = thrownIn(machines, protocol, property)
-        if (thrown) found.set(thrown.uri, [...(found.get(thrown.uri) ?? []), thrown.diagnostic])
+        if (thrown) appendTo(found, thrown.uri, thrown.diagnostic)
         const declared = protocol?.properties.find((each) => each.name.name === name)
         const places = [declared?.name, protocol?.title, protocol]
         // If a file declares the property, the diagnostic is at the protocol in the cell.
         const place = places.find((each) => each && machines.notebooks.findCell(each.source))
         const range = place && machines.rangeOf(place)
         if (!protocol || !place || !range) continue
-        const diagnostics = found.get(place.source) ?? []
-        found.set(place.source, diagnostics)
-        diagnostics.push({
+        appendTo(found, place.source, {
           range,
           message: `"${name}" is violated: ${verdictText(property)}`,
           severity: DiagnosticSeverity.Warning,

@@ -1,4 +1,5 @@
 import { finalStates, isResultIn, type Recorded, type Sequential } from '../semantics/index.js'
+import { groupBy } from '../wire/collections.js'
 import { listed } from '../wire/text/amounts.js'
 import { operationText } from '../wire/text/operations.js'
 import { valueText } from '../wire/text/values.js'
@@ -18,11 +19,7 @@ export function disagreementOf(
   late: (operation: Operation) => boolean,
 ): Violation | undefined {
   const known = operations.map((operation) => ({ operation, recorded: recordedOf(sequential, operation) }))
-  const parts = new Map<string, typeof known>()
-  for (const one of known) {
-    const key = sequential.keyOf(one.operation.operation)
-    parts.set(key, [...(parts.get(key) ?? []), one])
-  }
+  const parts = groupBy(known, (one) => sequential.keyOf(one.operation.operation))
   for (const part of parts.values()) {
     const isWrite = ({ recorded }: (typeof known)[number]) => sequential.accessOf(recorded.operation) === 'write'
     const writes = part.filter(isWrite)

@@ -1,5 +1,6 @@
 import type { SequentialSpec } from '../../protocols/model/index.js'
 import { CanonicalValues, Sequential, tooManyOrders } from '../semantics/index.js'
+import { groupBy } from '../wire/collections.js'
 import { conflictText, demandOf, explain } from './explain.js'
 import { Linearization } from './linearize.js'
 import { type HistoryEvent, type Operation, operationsOf, shortestFailing, UnjudgedOperations } from './operations.js'
@@ -100,14 +101,7 @@ function failingPrefix(sequential: Sequential, part: readonly Operation[], { rea
 
 /** Groups operations by the part of the object on which they work. */
 function partsOf(sequential: Sequential, operations: readonly Operation[]): Operation[][] {
-  const parts = new Map<string, Operation[]>()
-  for (const operation of operations) {
-    const key = sequential.keyOf(operation.operation)
-    const part = parts.get(key)
-    if (part) part.push(operation)
-    else parts.set(key, [operation])
-  }
-  return [...parts.values()]
+  return [...groupBy(operations, (operation) => sequential.keyOf(operation.operation)).values()]
 }
 
 function refusal(sequential: Sequential, operations: readonly Operation[]): HistoryReport {

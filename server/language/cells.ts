@@ -6,6 +6,7 @@
  * declares the name again. A cell never sees the cells below it.
  */
 import ts from 'typescript'
+import { appendTo } from '../wire/collections.js'
 import type {
   CellSource,
   Link,
@@ -121,9 +122,7 @@ export function moduleText(cell: LinkedCell, specifierOf: (id: string) => string
     const { cell: id, meaning } = visible
     const redeclared = own.get(name)
     if (redeclared && !merges(meaning, redeclared)) continue
-    const names = imports.get(id)
-    if (names) names.push(name)
-    else imports.set(id, [name])
+    appendTo(imports, id, name)
   }
   const exports = cell.declarations.filter(({ exported }) => !exported).map(({ name }) => name)
   return [

@@ -1,5 +1,6 @@
 /** Plots of an author's own numbers. */
 
+import { sumOf } from '../wire/collections.js'
 import type { Curve, CurvePlot } from '../wire/simulation/plot.js'
 import { number } from '../wire/text/amounts.js'
 import { type AxisOptions, axis, sideOf } from './axes.js'
@@ -25,7 +26,7 @@ export function curves(options: CurvesOptions): CurvePlot {
     const options = sideOf(given)
     return axis(options.label ?? '', options.unit ?? '', options)
   }
-  const count = Object.values(curves).reduce((sum, given) => sum + ('points' in given ? given.points : given).length, 0)
+  const count = sumOf(Object.values(curves), (given) => ('points' in given ? given.points : given).length)
   if (count > mostPoints) {
     throw new PlotError(
       `'${title}' has ${number(count)} points, but the limit is ${number(mostPoints)}. Leave some out: points.filter((_, i) => i % 10 === 0).`,

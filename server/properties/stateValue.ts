@@ -1,6 +1,7 @@
 /** Value of a function of the state, for properties that compare values of different states. */
 import { finished } from '../../protocols/model/results.js'
 import { evaluate, NotPlainError, StateFunction, type Views } from '../semantics/index.js'
+import { getOrMake } from '../wire/collections.js'
 import { ConfigurationCache } from './configurationCache.js'
 
 /** The id shared by `undefined`, `null` and `false`, which count as no value. */
@@ -46,12 +47,7 @@ export class StateValue {
   #numberOf(value: unknown): number {
     if (value === undefined || value === null || value === false) return noValue
     const key = this.#keyOf(finished(value))
-    let number = this.numbers.get(key)
-    if (number === undefined) {
-      number = this.numbers.size + 1
-      this.numbers.set(key, number)
-    }
-    return number
+    return getOrMake(this.numbers, key, () => this.numbers.size + 1)
   }
 
   #keyOf(value: unknown): string {

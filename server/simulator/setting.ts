@@ -13,6 +13,7 @@ import {
 } from '../../protocols/model/index.js'
 import { declaredNames, propertiesOf, withImpliedProperty } from '../properties/index.js'
 import { anyTime, computedRange, firstRange } from '../semantics/index.js'
+import { isObject } from '../wire/text/values.js'
 import { type Sampler, samplerOf } from './chance/sampling.js'
 import { Deadlines, limitOf } from './judging/deadlines.js'
 import { Watchers } from './judging/watchers.js'
@@ -197,10 +198,7 @@ const forEachProperty = ({ properties }: Protocol, limit: number) =>
 
 function merged(below: unknown, above: unknown, depth: number): unknown {
   if (above === undefined) return below
-  if (depth === 0 || !isRecord(below) || !isRecord(above)) return above
+  if (depth === 0 || !isObject(below) || !isObject(above)) return above
   const changed = Object.entries(above).map(([name, value]) => [name, merged(below[name], value, depth - 1)])
   return { ...below, ...Object.fromEntries(changed) }
 }
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)

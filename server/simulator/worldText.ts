@@ -3,6 +3,7 @@
 import type { Arrivals, Chaos, Distribution, Entry, NodeOptions, Workload } from '../../protocols/model/index.js'
 import { actorAssumptions } from '../checker/index.js'
 import { assumptionText } from '../wire/assumptions.js'
+import { appendTo } from '../wire/collections.js'
 import { listed, number, percent, plural, rounded } from '../wire/text/amounts.js'
 import type { Setting } from './setting.js'
 
@@ -41,7 +42,7 @@ function delayTexts(delays: { readonly [name: string]: Distribution }): string[]
   const byTime = new Map<string, string[]>()
   for (const [name, delay] of Object.entries(delays)) {
     const time = timeText(delay)
-    byTime.set(time, [...(byTime.get(time) ?? []), name])
+    appendTo(byTime, time, name)
   }
   return [...byTime].map(([time, names]) => `${listed(names)} ${time}`)
 }

@@ -1,6 +1,7 @@
 /** Finds the `expect` options in a cell, and computes the edits that update them. */
 
 import ts from 'typescript'
+import { plainName } from '../language/machines/reading/follow.js'
 import { Bindings } from '../language/sideEffects/bindings.js'
 import { unwrapped } from '../language/syntax.js'
 
@@ -146,16 +147,13 @@ class ExpectationWriter {
 
 /** Value of a member; `unknown` if the text does not show it; `undefined` if the object's own text has no such member. */
 function lastMember(object: ts.ObjectLiteralExpression, name: string): ts.Expression | 'unknown' | undefined {
-  const at = object.properties.findLastIndex((each) => each.name && nameOf(each.name) === name)
+  const at = object.properties.findLastIndex((each) => each.name && plainName(each.name) === name)
   const after = object.properties.slice(at + 1)
-  if (object.properties.some((each) => each.name && nameOf(each.name) === undefined)) return 'unknown'
+  if (object.properties.some((each) => each.name && plainName(each.name) === undefined)) return 'unknown'
   if (at < 0) return undefined
   const found = object.properties[at]
   return ts.isPropertyAssignment(found) && !after.some(ts.isSpreadAssignment) ? found.initializer : 'unknown'
 }
-
-const nameOf = (name: ts.PropertyName): string | undefined =>
-  ts.isIdentifier(name) || ts.isStringLiteralLike(name) || ts.isNumericLiteral(name) ? name.text : undefined
 
 /** True for literal values, such as `'violated'` and `[{ loss: 1 }]`. */
 const isWritten = (value: ts.Expression): boolean =>

@@ -1,5 +1,6 @@
 /** A counterexample or witness as text: a picture with a lane for each node, and the steps in words. */
 
+import { appendTo } from '../wire/collections.js'
 import { moment, plural } from '../wire/text/amounts.js'
 import { changesText, eventText, nodeChangesTexts, valueText } from '../wire/text/values.js'
 import { loopTexts } from '../wire/trace/loopTexts.js'
@@ -132,7 +133,7 @@ function sentBy(messages: readonly TraceMessage[]): Map<string, string[]> {
   const receivers = new Map<string, string[]>()
   for (const { to, event } of messages) {
     const label = cut(eventText(event), valueWidth)
-    receivers.set(label, [...(receivers.get(label) ?? []), to])
+    appendTo(receivers, label, to)
   }
   return receivers
 }

@@ -1,4 +1,6 @@
 /** Requests from one thread to another, and their responses. Tasks and results must be plain data. */
+
+import { errorMessage } from '../wire/errors.js'
 import { OpenRequests } from '../wire/openRequests.js'
 
 export type Request<Task> =
@@ -87,7 +89,7 @@ export function serve<Task, Result>(port: Port<Response<Result>, Request<Task>>,
       const result = await handle(message.request, { signal: controller.signal, progress })
       port.postMessage({ type: 'answer', id, result })
     } catch (error) {
-      port.postMessage({ type: 'failed', id, message: error instanceof Error ? error.message : String(error) })
+      port.postMessage({ type: 'failed', id, message: errorMessage(error) })
     } finally {
       running.delete(id)
     }

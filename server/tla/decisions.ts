@@ -7,6 +7,7 @@ import type { AnyStateMachine } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
 import { truthOf } from '../../protocols/model/results.js'
 import { evaluate, type Model, messagesView, Views, watchObject } from '../semantics/index.js'
+import { getOrMake, sumOf } from '../wire/collections.js'
 
 /**
  * A branch on one node's local state, or a leaf with the predicate's value. The index after the last node stands for
@@ -57,8 +58,7 @@ export class Decisions {
     let at = this.tree
     for (let depth = 1; typeof at === 'object'; depth++) {
       const answer = answers[at.node]
-      const next: Decision = at.answers.get(answer) ?? decisionAt(depth)
-      at.answers.set(answer, next)
+      const next = getOrMake(at.answers, answer, () => decisionAt(depth))
       at = next
     }
   }
@@ -88,7 +88,7 @@ class ReadingViews extends Views {
   /** The local state of each node, then the number of messages in flight. */
   answers(configuration: Int32Array, network: Int32Array): readonly number[] {
     const { nodes, mailboxes } = this.model
-    const inFlight = network.reduce((sum, mailbox) => sum + mailboxes.count(mailbox), 0)
+    const inFlight = sumOf(network, (mailbox) => mailboxes.count(mailbox))
     return [...configuration.subarray(0, nodes.length), inFlight]
   }
 }

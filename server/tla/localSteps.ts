@@ -16,6 +16,7 @@ import {
   Successors,
   TupleTree,
 } from '../semantics/index.js'
+import { getOrMake } from '../wire/collections.js'
 import { number } from '../wire/text/amounts.js'
 import { Decisions } from './decisions.js'
 
@@ -120,9 +121,7 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
     networks.read(states.network(state), successors.network)
     before.set(successors.configuration)
     const from = (node: number): StepsFrom => {
-      const known = steps.get(before[node]) ?? new StepsFrom()
-      steps.set(before[node], known)
-      return known
+      return getOrMake(steps, before[node], () => new StepsFrom())
     }
     for (let node = 0; node < model.nodes.length; node++) noteWaiting(model, from(node), successors, node)
     successors.expand({

@@ -1,4 +1,6 @@
 /** Small pieces of TLA+. */
+
+import { getOrMake } from '../wire/collections.js'
 import type { Decision } from './decisions.js'
 
 /** A TLA+ string literal. TLA+ supports only ASCII, so all other characters are written as `\u{...}`. */
@@ -43,9 +45,7 @@ export function decisionRows(decision: Decision | undefined, indices: AnswerIndi
     const next = new Array<number>(indices.countOf(at.node)).fill(-2)
     for (const [answer, decision] of at.answers) next[indices.indexOf(at.node, answer) - 1] = rowOf(decision)
     const row = tuple([indices.nodeOf(at.node), tuple(next)])
-    const number = known.get(row) ?? rows.push(row)
-    known.set(row, number)
-    return number
+    return getOrMake(known, row, () => rows.push(row))
   }
   const first = rowOf(decision ?? true)
   return { rows, first }

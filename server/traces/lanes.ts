@@ -2,6 +2,7 @@
 import { nodesOf } from '../../protocols/model/index.js'
 import type { Fitted } from '../semantics/index.js'
 import { stateOrderOf } from '../wire/chart/stateColours.js'
+import { getOrMake } from '../wire/collections.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { machinesOf } from './outline.js'
 
@@ -11,11 +12,9 @@ type Lanes = Required<Pick<Trace, 'nodes' | 'stateOrder'>> & Pick<Trace, 'tick'>
 const known = new WeakMap<object, Lanes>()
 
 export function lanesOf(protocol: Pick<Fitted, 'nodes' | 'fittedTick'>): Lanes {
-  const lanes = known.get(protocol) ?? {
+  return getOrMake(known, protocol, () => ({
     nodes: nodesOf(protocol),
     stateOrder: stateOrderOf(machinesOf(protocol)),
     ...(protocol.fittedTick && { tick: protocol.fittedTick }),
-  }
-  known.set(protocol, lanes)
-  return lanes
+  }))
 }

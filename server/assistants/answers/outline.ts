@@ -5,6 +5,7 @@ import { machineOutline } from '../../language/machines/machineOutline.js'
 import type { Place } from '../../language/machines/reading/place.js'
 import { lintCells, lintSettings } from '../../terminal/lintCells.js'
 import { fileRangeOf, machineIndexOf } from '../../terminal/machineIndexOf.js'
+import { sumOf } from '../../wire/collections.js'
 import type { StateOutline } from '../../wire/outline.js'
 import type { Call } from '../call.js'
 import { namesOf, notebookFor, notebooksOf, placeText, Refusal } from '../notebooks.js'
@@ -23,10 +24,7 @@ export function outlineProtocol(input: ToolInputs['outline_protocol'], { workspa
   const at = (place: Place) =>
     placeText(notebook, fileRangeOf(index, place, notebook.path, notebook.cells) ?? { file: notebook.path })
   const chosen = machinesOf(index, input.machine)
-  const count = chosen.reduce(
-    (sum, { origin }) => sum + origin.states.flatMap(({ transitions }) => transitions).length,
-    0,
-  )
+  const count = sumOf(chosen, ({ origin }) => origin.states.flatMap(({ transitions }) => transitions).length)
   const isShort = count > maxTransitions && input.machine === undefined
   const problems = lintCells(notebook.path, notebook.cells, options.parts, lintSettings()).filter(
     ({ severity }) => severity !== 'note',

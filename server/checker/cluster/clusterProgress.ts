@@ -1,5 +1,6 @@
 import { estimateOf } from '../../search/index.js'
 import { type Model, now } from '../../semantics/index.js'
+import { sumOf } from '../../wire/collections.js'
 import type { Growing } from '../../wire/estimate.js'
 import type { CheckProgress } from '../../wire/report.js'
 import { Growth } from '../advice/growth/growth.js'
@@ -32,7 +33,7 @@ export class ClusterProgress {
     this.#growth.measure()
     const growing = this.#growth.found
     this.growing = growing
-    const sum = (name: keyof TaskProgress) => [...this.tasks.values()].reduce((all, task) => all + task[name], 0)
+    const sum = (name: keyof TaskProgress) => sumOf([...this.tasks.values()], (task) => task[name])
     const { counts, bytes, levelEnds } = levels.totals({ decidedIn: undefined }, 0)
     const distinct = Math.max(counts.distinct, (levels.ends.at(-1) ?? 0) + sum('distinct'))
     // New states come in bursts, at the start of each level. So the speed is the mean of the whole check.

@@ -6,6 +6,7 @@
 import type { Counts, SearchResult } from '../../search/index.js'
 import { OrderMatters } from '../../semantics/index.js'
 import type { IdleCondition } from '../../traces/index.js'
+import { sumOf } from '../../wire/collections.js'
 import { errorOf } from './partitionWorker.js'
 import type { LevelFinding, LevelResult, Parcel, SavedLevel, Stage } from './tasks.js'
 
@@ -168,7 +169,7 @@ export class Levels {
   }
 
   #sum(name: Counted, level: number): number {
-    return (this.results[level - 1] ?? []).reduce((sum, result) => sum + result[name], 0)
+    return sumOf(this.results[level - 1] ?? [], (result) => result[name])
   }
 }
 

@@ -6,6 +6,7 @@ import { type CheckOptions, defaultMemory } from '../../search/index.js'
 import type { Channel } from '../../threads/channel.js'
 import type { Pool } from '../../threads/pool.js'
 import { foundAssumptions, withAssumptions } from '../../wire/assumptions.js'
+import { sumOf } from '../../wire/collections.js'
 import { coveredText, type HuntMember, type HuntReport } from '../../wire/hunt.js'
 import type { CheckReport, ExercisedRole, PropertyReport, VacuityReport } from '../../wire/report.js'
 import { mergeVerdicts } from '../attempts/merge.js'
@@ -86,8 +87,7 @@ function joined(shown: CheckReport, all: readonly CheckReport[]): CheckReport {
   const hunt = joinedHunt(shown.statistics.hunt!, hunts)
   const most = (key: 'distinct' | 'depth' | 'localSteps' | 'configurations' | 'seconds') =>
     Math.max(...all.map(({ statistics }) => statistics[key]))
-  const sum = (key: 'generated' | 'memoryBytes' | 'outside') =>
-    all.reduce((total, { statistics }) => total + statistics[key], 0)
+  const sum = (key: 'generated' | 'memoryBytes' | 'outside') => sumOf(all, ({ statistics }) => statistics[key])
   const distinct = most('distinct')
   const properties = Object.fromEntries(
     // The implicit property "no unhandled error" is only in the reports of threads that have met an error.
@@ -116,7 +116,7 @@ function joined(shown: CheckReport, all: readonly CheckReport[]): CheckReport {
 }
 
 function joinedHunt(shown: HuntReport, all: readonly HuntReport[]): HuntReport {
-  const sum = (of: (hunt: HuntReport) => number) => all.reduce((total, hunt) => total + of(hunt), 0)
+  const sum = (of: (hunt: HuntReport) => number) => sumOf(all, of)
   const members = shown.members.map(({ name }, index): HuntMember => {
     const of = (key: 'runs' | 'steps' | 'found') => sum(({ members }) => members[index][key])
     return { name, runs: of('runs'), steps: of('steps'), found: of('found') }

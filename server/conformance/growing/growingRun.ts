@@ -5,6 +5,7 @@
 import type { RunStepKind } from '../../../protocols/model/index.js'
 import { StateSpace } from '../../properties/index.js'
 import { Model, pure } from '../../semantics/index.js'
+import { sumOf } from '../../wire/collections.js'
 import type { PropertyReport } from '../../wire/report.js'
 import type { Written } from '../claims.js'
 import { EntryPaths } from '../entryPaths.js'
@@ -133,7 +134,7 @@ export class GrowingRun {
    */
   async violations(isKnown: (property: string) => boolean, isLast: boolean): Promise<Record<string, PropertyReport>> {
     const [first, ...others] = this.#ends
-    const length = this.#stretches.slice(this.#open).reduce((sum, { entries }) => sum + entries.length, 0)
+    const length = sumOf(this.#stretches.slice(this.#open), ({ entries }) => entries.length)
     const isDecided = others.length === 0 || isLast || length > maxOpen
     const found = isDecided || others.length < maxCompared ? [...this.#judged(first, isKnown)] : []
     const isInAll = (property: string) => others.every((end) => this.#judged(end, isKnown).has(property))
@@ -233,7 +234,7 @@ export class GrowingRun {
     this.#stretches.push(stretch)
     this.#ends = [...new Set(stretch.runs.ends)]
     this.count += stretch.entries.length
-    let kept = this.#stretches.reduce((sum, { entries }) => sum + entries.length, 0)
+    let kept = sumOf(this.#stretches, ({ entries }) => entries.length)
     while (this.#open > 0 && kept - this.#stretches[0].entries.length >= mostKept) {
       const [oldest] = this.#stretches.splice(0, 1)
       kept -= oldest.entries.length

@@ -4,6 +4,7 @@
  */
 import type { RunStep } from '../../../protocols/model/index.js'
 import type { Model } from '../../semantics/index.js'
+import { appendTo, getOrMake } from '../../wire/collections.js'
 import { fitsMessage, kindOf, messageOf } from '../fits.js'
 
 /** Entries that describe a message by the same parts: its type, perhaps its sender, and some of its fields. */
@@ -56,12 +57,14 @@ export class EntriesAbout {
       .filter((name) => name !== 'type' && isSimple(event[name]))
       .sort()
     const key = JSON.stringify([type, from, fields])
-    const shape = this.#shapes[node].get(key) ?? { type, from, fields, entries: new Map<string, number[]>() }
-    this.#shapes[node].set(key, shape)
+    const shape = getOrMake(this.#shapes[node], key, () => ({
+      type,
+      from,
+      fields,
+      entries: new Map<string, number[]>(),
+    }))
     const values = valuesOf(event, fields)
-    const same = shape.entries.get(values)
-    if (same) same.push(index)
-    else shape.entries.set(values, [index])
+    appendTo(shape.entries, values, index)
   }
 }
 

@@ -11,6 +11,7 @@
 import type { StateValue } from 'xstate'
 import { StateSpace } from '../../properties/index.js'
 import { type Model, outcomesOf } from '../../semantics/index.js'
+import { appendTo, getOrMake } from '../../wire/collections.js'
 import { EntryPaths, type PathStep } from '../entryPaths.js'
 import { fitsState } from '../fits.js'
 import type { FollowedRun, Following, Middle, TakenStep } from '../followed.js'
@@ -215,12 +216,7 @@ export class SomeOrder {
 
   #numberOfCut(done: Int32Array): number {
     const key = done.join(' ')
-    let number = this.#cutNumbers.get(key)
-    if (number === undefined) {
-      number = this.#cuts.push(done) - 1
-      this.#cutNumbers.set(key, number)
-    }
-    return number
+    return getOrMake(this.#cutNumbers, key, () => this.#cuts.push(done) - 1)
   }
 
   /**
@@ -231,9 +227,7 @@ export class SomeOrder {
     for (; this.#listed < this.model.envelopes.all.length; this.#listed++) {
       for (const entry of this.#about.of(this.#listed)) {
         this.#asked++
-        const known = this.#messages.get(entry)
-        if (known) known.push(this.#listed)
-        else this.#messages.set(entry, [this.#listed])
+        appendTo(this.#messages, entry, this.#listed)
       }
     }
     let found = false

@@ -4,6 +4,7 @@
  */
 import type { RunStep } from '../../../protocols/model/index.js'
 import type { Model } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import type { EntryPaths, PathStep } from '../entryPaths.js'
 import { EntriesAbout } from './entriesAbout.js'
 
@@ -73,11 +74,7 @@ export class Surplus implements Unneeded {
 
   /** Number of log entries, from index `from` on, that may refer to a message. */
   #countLaterEntries(envelope: number, from: number): number {
-    let places = this.#known.get(envelope)
-    if (!places) {
-      places = this.#about.of(envelope)
-      this.#known.set(envelope, places)
-    }
+    const places = getOrMake(this.#known, envelope, () => this.#about.of(envelope))
     let [low, high] = [0, places.length]
     while (low < high) {
       const middle = (low + high) >> 1

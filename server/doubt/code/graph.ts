@@ -9,6 +9,7 @@ import { exportOf, isActorLogic, isMachine, isModule } from '../../code/objects.
 import type { ScriptPosition } from '../../code/scripts.js'
 import { type AnyNode, descendantsOf, type FunctionNode, memberOf, targetsOf } from '../../code/syntax.js'
 import { type Follow, walk } from '../../code/walk.js'
+import { getOrMake } from '../../wire/collections.js'
 import { isAuthors } from './places.js'
 
 /** A function that can be compiled again. */
@@ -62,8 +63,7 @@ export class CodeGraph {
     if (Object(value) !== value || types.isProxy(value)) return undefined
     if (typeof value !== 'function' && !prototypes.has(Object.getPrototypeOf(value)) && !isMachine(value))
       return undefined
-    const part = this.parts.get(value as object) ?? { path, children: new Set<object>() }
-    this.parts.set(value as object, part)
+    const part = getOrMake(this.parts, value as object, () => ({ path, children: new Set<object>() }))
     parent?.children.add(value as object)
     return part
   }

@@ -1,6 +1,7 @@
 /** Stops a mutant's code in the middle of a step, where the limits of a search cannot. */
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8'
 import { now } from '../../semantics/index.js'
+import { sumOf } from '../../wire/collections.js'
 
 const maxIterations = 1_000_000
 const maxLargeGrowthBytes = 96 * 2 ** 20
@@ -18,9 +19,10 @@ export class Leash {
 
   /** A value that doubles in each step shows among the large objects, long before the heap is full. */
   #isOutOfMemory(): boolean {
-    const large = getHeapSpaceStatistics()
-      .filter(({ space_name }) => space_name.includes('large_object'))
-      .reduce((sum, { space_used_size }) => sum + space_used_size, 0)
+    const large = sumOf(
+      getHeapSpaceStatistics().filter(({ space_name }) => space_name.includes('large_object')),
+      ({ space_used_size }) => space_used_size,
+    )
     this.#leastLargeBytes = Math.min(this.#leastLargeBytes, large)
     const { used_heap_size: used, heap_size_limit: most } = getHeapStatistics()
     return large > this.#leastLargeBytes + maxLargeGrowthBytes || used > 0.75 * most

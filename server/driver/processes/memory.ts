@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { promisify } from 'node:util'
+import { sumOf } from '../../wire/collections.js'
 
 /**
  * Memory of processes with all their descendants, in bytes. It is 0 for a process that has ended, and for all processes
@@ -13,7 +14,7 @@ export async function memoryOf(pids: readonly number[]): Promise<readonly number
   // Each program is a process group leader, so sum the memory by group id.
   const { stdout } = await promisify(execFile)('ps', ['-A', '-o', 'pgid=,rss='])
   const rows = stdout.split('\n').map((line) => line.trim().split(/\s+/).map(Number))
-  return pids.map((pid) => rows.reduce((sum, [group, kilobytes]) => sum + (group === pid ? 1024 * kilobytes : 0), 0))
+  return pids.map((pid) => sumOf(rows, ([group, kilobytes]) => (group === pid ? 1024 * kilobytes : 0)))
 }
 
 function memoryInTree(pid: number): number {

@@ -2,8 +2,9 @@
  * Reads EDN (https://github.com/edn-format/edn), and what Clojure's printer adds to it: `##NaN`, `#"regex"`, `1/2`,
  * `0xff`, `#'var`, `#:namespace{}`, and in old versions `#<Object text>`.
  */
+
+import { isObject } from '../../wire/text/values.js'
 import { mostLevels, tooDeep } from '../logs/limits.js'
-import { isObject } from '../logs/logError.js'
 
 /** Finds the next token or comment. Of a string, it finds the opening quote. */
 export const tokenPattern = /;[^\r\n]*|#[_{"]|#<[^>\r\n]*>+|["()[\]{}]|(?:\\\S?|[^\s,])[^\s,;"()[\]{}\\]*/g

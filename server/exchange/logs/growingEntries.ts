@@ -1,8 +1,9 @@
 /** Reads the entries of a log line by line, while it is written. */
 import type { LogEntry } from '../../wire/log.js'
 import { shortened } from '../../wire/text/amounts.js'
+import { isObject } from '../../wire/text/values.js'
 import { jsonLineIn } from './jsonLines.js'
-import { isObject, LogError, parsed } from './logError.js'
+import { LogError, parsed } from './logError.js'
 import { type Instances, isOtlp, type OtlpDocument, otlpEntriesIn } from './otlpLog.js'
 
 export class GrowingEntries {

@@ -3,8 +3,9 @@
  * maps keyed by names or numbers describe the nodes; the other variables describe the system as a whole.
  */
 import type { LogEntry, SeenNode } from '../../wire/log.js'
+import { isObject } from '../../wire/text/values.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
-import { isObject, LogError } from './logError.js'
+import { LogError } from './logError.js'
 import { readWords, usesWords } from './words.js'
 
 type Values = { readonly [name: string]: JsonValue }

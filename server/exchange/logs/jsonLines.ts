@@ -3,9 +3,10 @@
  * the usual keys of structured logs are recognised (`time`, `host`, `msg`, ...), and the rest are kept as fields.
  */
 import type { LogEntry } from '../../wire/log.js'
+import { isObject } from '../../wire/text/values.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
 import { checkEntries, checkLevels } from './limits.js'
-import { isObject, LogError, parsed } from './logError.js'
+import { LogError, parsed } from './logError.js'
 import { entryOfOperation, operationEventIn } from './operations.js'
 import { millisecondsOf } from './times.js'
 import { faultIn, readWords, usesWords } from './words.js'

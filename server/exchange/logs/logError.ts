@@ -26,7 +26,3 @@ export function parsed(text: string, file: string, line = 1): unknown {
     throw new LogError(file, place, `this is not valid JSON: ${message.replace(/ in JSON| \(line.*$/g, '')}.`)
   }
 }
-
-/** True for an object that is not an array. */
-export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -4,9 +4,10 @@
  * something from that host. A span may also be the operation of a client.
  */
 import type { LogEntry, OperationEvent } from '../../wire/log.js'
+import { isObject } from '../../wire/text/values.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
 import { checkEntries } from './limits.js'
-import { isObject, LogError, parsed } from './logError.js'
+import { LogError, parsed } from './logError.js'
 import { entryOfOperation, operationEventIn } from './operations.js'
 import { causalOrder } from './order.js'
 import { anyValue, attributesOf, type Fields, numberOf, textOf } from './otlpValues.js'

@@ -1,4 +1,6 @@
 /** Reads logs of real systems in all known formats. */
+
+import { unlessThrown } from '../../wire/errors.js'
 import type { LogEntry, LogFormat, SystemLog } from '../../wire/log.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { isItf, itfEntriesIn } from './itfLog.js'
@@ -89,9 +91,5 @@ function ofStates(itf: unknown, size: number, file: string): Found {
 }
 
 function documentIn(line: string): unknown {
-  try {
-    return JSON.parse(line)
-  } catch {
-    return undefined
-  }
+  return unlessThrown(() => JSON.parse(line))
 }

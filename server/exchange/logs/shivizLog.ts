@@ -2,11 +2,13 @@
  * Reads logs for ShiViz (Beschastnikh et al.: "Debugging Distributed Systems", 2016). Each event has a vector clock.
  */
 import { bisector } from 'd3-array'
+import { appendTo } from '../../wire/collections.js'
 import type { LogEntry } from '../../wire/log.js'
 import { plural, shortened } from '../../wire/text/amounts.js'
+import { isObject } from '../../wire/text/values.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
 import { checkEntries } from './limits.js'
-import { isObject, LogError, parsed } from './logError.js'
+import { LogError, parsed } from './logError.js'
 import { causalOrder, latest } from './order.js'
 import { readWords, usesWords } from './words.js'
 
@@ -66,9 +68,7 @@ function eventsByHost(events: readonly Event[], file: string): ReadonlyMap<strin
   events.forEach(({ host, clock, line }, index) => {
     if (!(clock[host] >= 1))
       throw new LogError(file, `line ${line}`, `the clock of ${host} does not count its own events.`)
-    const own = byHost.get(host)
-    if (own) own.push(index)
-    else byHost.set(host, [index])
+    appendTo(byHost, host, index)
   })
   for (const [host, own] of byHost) {
     own.sort((a, b) => events[a].clock[host] - events[b].clock[host])

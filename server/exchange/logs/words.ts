@@ -4,8 +4,8 @@ import { nearest } from '../../../protocols/model/validation/nearest.js'
 import { kindsWithEvent, kindsWithNode } from '../../wire/actionKinds.js'
 import type { LogEntry, SeenNode } from '../../wire/log.js'
 import { chosenText, nodeOf, stepText } from '../../wire/text/steps.js'
+import { isObject } from '../../wire/text/values.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
-import { isObject } from './logError.js'
 import { millisecondsOf } from './times.js'
 
 type Words = { readonly [word: string]: JsonValue }

@@ -1,5 +1,6 @@
 /** The workers of a simulation, as the kernel sees them. Each of their threads is a runner, like a local thread. */
 import { distantRunner, type OtherMachines } from '../../simulator/index.js'
+import { sumOf } from '../../wire/collections.js'
 import type { ThreadStart } from '../kernel/thread.js'
 import type { Coordinator } from './clusterPackage.js'
 import { connectorTo } from './connector.js'
@@ -44,7 +45,7 @@ export async function simulationWorkers(
           // Waits for busy workers about as long as this thread would need for their share.
           queue.ask({ title, message, claimTimeoutMs: minClaimTimeoutMs + runners * firstRunMs })
         timer = setInterval(() => {
-          const threads = queue.workers().reduce((sum, worker) => sum + worker.threads, 0)
+          const threads = sumOf(queue.workers(), (worker) => worker.threads)
           for (; runners < threads; runners++) join(runnerOf(ask, report))
         }, pollIntervalMs)
       }, report)

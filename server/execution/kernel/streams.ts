@@ -1,6 +1,7 @@
 /** Collects the output of cells. The middle of a very long output is left out. */
 import { Console } from 'node:console'
 import { Writable } from 'node:stream'
+import { sumOf } from '../../wire/collections.js'
 import type { StreamTail } from './kernelMessages.js'
 
 type Stream = StreamTail['stream']
@@ -90,7 +91,7 @@ export class CellStream {
         this.#tail[this.#tail.length - 1] = (last + line).slice(-tailLength)
       else this.#tail.push(line.slice(-tailLength))
     }
-    let length = this.#tail.reduce((sum, line) => sum + line.length, 0)
+    let length = sumOf(this.#tail, (line) => line.length)
     while (this.#tail.length > tailLines || (length > tailLength && this.#tail.length > 1)) {
       length -= this.#tail.shift()?.length ?? 0
       this.#dropped++

@@ -1,6 +1,7 @@
 /** The open `explore` sessions (walks) of a kernel, and the protocols from which new ones can start. */
 import { isProtocol, type Protocol } from '../../../protocols/model/index.js'
 import { readGoal, Walk } from '../../explorer/index.js'
+import { errorMessage } from '../../wire/errors.js'
 import type { WalkAnswer, WalkRequest } from '../../wire/exploring/exploring.js'
 import type { Exports } from '../modules/packages.js'
 
@@ -53,7 +54,7 @@ export class Walks {
       return request.do === 'open' ? this.#begin(request) : await this.#perform(request)
     } catch (error) {
       // Return errors from machines and conditions as an answer, so that the author sees them.
-      return { fault: error instanceof Error ? error.message : String(error) }
+      return { fault: errorMessage(error) }
     }
   }
 

@@ -1,6 +1,7 @@
 /** The invariants of Jepsen's checkers for sets, counters and banks. They search no order, and take linear time. */
 import { canonicalText, nameIn } from '../../exchange/histories/edn.js'
 import type { Operation, Violation } from '../../history/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import { plural, shortened } from '../../wire/text/amounts.js'
 import { operationText } from '../../wire/text/operations.js'
 import { valueText } from '../../wire/text/values.js'
@@ -39,8 +40,7 @@ export function judgeByKey(
   for (const [at, one] of [...operations, ...failed].entries()) {
     const { type, key } = callOf(one)
     const name = key === undefined ? '' : `Key ${canonicalText(key)}: `
-    const object = objects.get(name) ?? { reads: [], updates: [], failedUpdates: [] }
-    objects.set(name, object)
+    const object = getOrMake(objects, name, () => ({ reads: [], updates: [], failedUpdates: [] }))
     if (type !== 'read') object[at < operations.length ? 'updates' : 'failedUpdates'].push(one)
     else if (one.responded !== undefined) object.reads.push(one)
   }

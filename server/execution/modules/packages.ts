@@ -3,6 +3,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import type { IdFormat } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import { importerIn } from '../bundles.js'
 
 /** Exports of a module, by name. */
@@ -30,8 +31,7 @@ const importers = new Map<string, (specifier: string) => Promise<Exports>>()
 
 /** @returns `undefined` if Node.js does not find the package, or does not understand it */
 export async function loadPackage(specifier: string, folder: string): Promise<Exports | undefined> {
-  const importer = importers.get(folder) ?? importerIn(folder)
-  importers.set(folder, importer)
+  const importer = getOrMake(importers, folder, () => importerIn(folder))
   try {
     return viewOf(withRepeatableIds(specifier, await importer(specifier)))
   } catch (error) {

@@ -1,4 +1,5 @@
 import type { Change, TransactionStep as Step } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import type { Shape } from './shapes.js'
 import {
   type Access,
@@ -108,9 +109,7 @@ export class RegisterKey implements TracedKey {
 
   #valueOf(step: Step): Value {
     const id = this.shape.idOf(isWrite(step) ? this.shape.valueOf(step) : step.result)
-    const value = this.#values.get(id) ?? { isInitial: false, writes: [], reads: [], state: spent }
-    this.#values.set(id, value)
-    return value
+    return getOrMake(this.#values, id, () => ({ isInitial: false, writes: [], reads: [], state: spent }))
   }
 
   /** Why no other transaction has committed the value of a read. */

@@ -1,6 +1,7 @@
 /** Finds out whether a key is a register or a list, by running the specification on the writes of the history. */
 import type { Outcome } from '../../../protocols/model/index.js'
 import type { Sequential, TransactionStep as Step } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 
 /** How the specification treats the operations that a history has on one key. */
 export class Shape {
@@ -72,13 +73,10 @@ export class Shape {
   }
 
   #effectOf({ operation }: Step): { readonly result: unknown; readonly shown: unknown } {
-    let effect = this.#effects.get(operation)
-    if (!effect) {
+    return getOrMake(this.#effects, operation, () => {
       const outcome = this.#apply(this.single.stateAt(this.single.initial), operation)
-      effect = { result: outcome?.result, shown: outcome ? this.#shownIn(outcome.state) : irregular }
-      this.#effects.set(operation, effect)
-    }
-    return effect
+      return { result: outcome?.result, shown: outcome ? this.#shownIn(outcome.state) : irregular }
+    })
   }
 
   #shownIn(state: unknown): unknown {

@@ -42,7 +42,7 @@ const statesOf = (checker: ts.TypeChecker, value: ts.Type): string[] =>
     each.flags & ts.TypeFlags.StringLike ? literalsOf(each) : checker.getPropertiesOfType(each).map(({ name }) => name),
   )
 
-const membersOf = (type: ts.Type): readonly ts.Type[] => (type.isUnion() ? type.types : [type])
+export const membersOf = (type: ts.Type): readonly ts.Type[] => (type.isUnion() ? type.types : [type])
 
 /** The string literals of a union type such as `'a' | 'b'`. */
 export const literalsOf = (type: ts.Type): string[] =>

@@ -1,11 +1,12 @@
 /** Static analysis of a machine: its syntax, its types, and how its code uses values. */
 import ts from 'typescript'
+import { membersOf } from '../describing/ofTypes.js'
 import type { Value } from '../machines/reading/follow.js'
 import { Clues } from './clues.js'
 import { Code } from './code.js'
 import { type MachineCalls, MachineParts } from './machineParts.js'
 import { rootOf } from './paths.js'
-import { membersOf, Samples } from './samples.js'
+import { Samples } from './samples.js'
 
 export interface AnalysedMachine {
   /** Actor path of the machine with a trailing dot, such as `job.step.`; `''` for the machine that is checked. */

@@ -1,11 +1,12 @@
 /** The events of a machine: which it takes, which it sends to itself or to its parent, and samples of each. */
 import ts from 'typescript'
+import { appendTo } from '../../wire/collections.js'
+import { membersOf } from '../describing/ofTypes.js'
 import type { Value } from '../machines/reading/follow.js'
 import type { AnalysedMachine, MachineAnalysis } from './analysis.js'
 import type { Code } from './code.js'
 import { describes } from './machineParts.js'
 import { rootOf } from './paths.js'
-import { membersOf } from './samples.js'
 
 /** The event types of a union of events, each with its members. */
 export function eventsOfType(checker: ts.TypeChecker, events: ts.Type | undefined): Map<string, ts.Type[]> {
@@ -13,7 +14,7 @@ export function eventsOfType(checker: ts.TypeChecker, events: ts.Type | undefine
   for (const member of events ? membersOf(events) : []) {
     const property = member.getProperty('type')
     for (const type of property ? membersOf(checker.getTypeOfSymbol(property)) : [])
-      if (type.isStringLiteral()) found.set(type.value, [...(found.get(type.value) ?? []), member])
+      if (type.isStringLiteral()) appendTo(found, type.value, member)
   }
   return found
 }

@@ -1,5 +1,6 @@
 /** Proposes a few values of a type, as source text. Where the type says nothing, the uses of the value decide. */
 import ts from 'typescript'
+import { membersOf } from '../describing/ofTypes.js'
 import { type Clues, isUsed, listMethods, type Uses } from './clues.js'
 import { written, writtenObject } from './code.js'
 import { itemOf, partOf, resultOf } from './paths.js'
@@ -250,8 +251,6 @@ export class Samples {
 }
 
 export const plainError = "new Error('failed')"
-
-export const membersOf = (type: ts.Type): readonly ts.Type[] => (type.isUnion() ? type.types : [type])
 
 /** True if a type says nothing of its values. XState's stand-in for `unknown` is `{} | null | undefined`. */
 export function isUnknown(type: ts.Type | undefined): boolean {

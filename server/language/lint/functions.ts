@@ -1,6 +1,7 @@
 /** Finds the user's functions by their names, so that a rule can follow calls. */
 
 import ts from 'typescript'
+import { getOrMake } from '../../wire/collections.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { unwrapped } from '../syntax.js'
 
@@ -22,22 +23,20 @@ export class Functions {
 
   /** A syntax node, its descendants, and the code of the functions that they refer to, without duplicates. */
   within(node: ts.Node): readonly ts.Node[] {
-    const before = this.#within.get(node)
-    if (before) return before
-    const seen = new Set<ts.Node>()
-    const left = [node]
-    for (let at = left.pop(); at; at = left.pop()) {
-      if (seen.has(at)) continue
-      seen.add(at)
-      const children: ts.Node[] = []
-      ts.forEachChild(at, (child) => void children.push(child))
-      left.push(...children.reverse())
-      const called = ts.isIdentifier(at) && !isMember(at) ? this.#byName.get(at.text) : undefined
-      if (called) left.push(called)
-    }
-    const found = [...seen]
-    this.#within.set(node, found)
-    return found
+    return getOrMake(this.#within, node, () => {
+      const seen = new Set<ts.Node>()
+      const left = [node]
+      for (let at = left.pop(); at; at = left.pop()) {
+        if (seen.has(at)) continue
+        seen.add(at)
+        const children: ts.Node[] = []
+        ts.forEachChild(at, (child) => void children.push(child))
+        left.push(...children.reverse())
+        const called = ts.isIdentifier(at) && !isMember(at) ? this.#byName.get(at.text) : undefined
+        if (called) left.push(called)
+      }
+      return [...seen]
+    })
   }
 
   /** Expressions that a function may return. Follows calls of the user's functions. */

@@ -1,4 +1,6 @@
 /** Draws a state with its neighbours: states that lead to it on the left, states that it leads to on the right. */
+
+import { appendTo } from '../../wire/collections.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { markup } from '../../wire/text/markup.js'
 import type { StateNode } from './machine.js'
@@ -64,7 +66,7 @@ export function stateChart(state: StateNode, { entered, left, initial }: Neighbo
 /** One row per neighbouring state: its name, the label of one transition, and a count of its other transitions. */
 function gathered(neighbours: readonly Neighbour[]): { readonly name: string; readonly label: string }[] {
   const found = new Map<StateNode, string[]>()
-  for (const { state, label } of neighbours) found.set(state, [...(found.get(state) ?? []), label])
+  for (const { state, label } of neighbours) appendTo(found, state, label)
   return [...found].map(([state, labels]) => {
     const unique = [...new Set(labels)]
     const more = unique.length > 1 ? ` +${unique.length - 1}` : ''

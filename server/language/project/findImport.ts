@@ -179,5 +179,5 @@ function isAliasOf(pattern: string, specifier: string, name: string): boolean {
 const hasEntry = (folder: string, name: string): boolean =>
   existsSync(folder) && readdirSync(folder).some((entry) => entry === name || parse(entry).name === name)
 
-const foldersFrom = (folder: string): string[] =>
+export const foldersFrom = (folder: string): string[] =>
   dirname(folder) === folder ? [folder] : [folder, ...foldersFrom(dirname(folder))]

@@ -1,6 +1,7 @@
 /** Type of a refactoring, and edits of object literals. */
 import ts from 'typescript'
 import type { Edit } from '../lint/rule.js'
+import { plainName } from '../machines/reading/follow.js'
 import type { Place } from '../machines/reading/place.js'
 
 export interface Refactoring {
@@ -23,12 +24,9 @@ export const touches = (place: Place, { source, start, end }: Span): boolean =>
 /** Value of a property in an object literal, by its key. */
 export function propertyOf(node: ts.Node, key: string): ts.Expression | undefined {
   if (!ts.isObjectLiteralExpression(node)) return undefined
-  const found = node.properties.find((each) => each.name && nameText(each.name) === key)
+  const found = node.properties.find((each) => each.name && plainName(each.name) === key)
   return found && ts.isPropertyAssignment(found) ? found.initializer : undefined
 }
-
-export const nameText = (name: ts.PropertyName): string | undefined =>
-  ts.isIdentifier(name) || ts.isStringLiteralLike(name) || ts.isNumericLiteral(name) ? name.text : undefined
 
 /** A name as the key of an object, in quotes if it needs them. */
 export const keyText = (name: string): string =>

@@ -2,7 +2,8 @@
 import ts from 'typescript'
 import type { Edit } from '../lint/rule.js'
 import type { DeclaredProtocol, DeclaredRole } from '../machines/reading/declaredProtocol.js'
-import { inserted, keyText, nameText, type Refactoring, type Span, touches } from './refactoring.js'
+import { plainName } from '../machines/reading/follow.js'
+import { inserted, keyText, type Refactoring, type Span, touches } from './refactoring.js'
 
 interface Template {
   readonly name: string
@@ -95,7 +96,7 @@ function kindsOf(
   if (!ts.isObjectBindingPattern(name)) return undefined
   const bound = name.elements.find(({ propertyName, name }) => {
     const key = propertyName ?? name
-    return (ts.isIdentifier(key) || ts.isStringLiteral(key)) && nameText(key) === kind
+    return (ts.isIdentifier(key) || ts.isStringLiteral(key)) && plainName(key) === kind
   })
   if (bound) return ts.isIdentifier(bound.name) ? { call: bound.name.text, edits: [] } : undefined
   const last = name.elements.at(-1)

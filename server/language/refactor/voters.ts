@@ -7,8 +7,8 @@ import type { Edit } from '../lint/rule.js'
 import type { EventType, Machine } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { effectsOfState } from '../machines/messages.js'
+import { plainName } from '../machines/reading/follow.js'
 import { unwrapped } from '../syntax.js'
-import { nameText } from './refactoring.js'
 
 /** Thrown for code that the refactoring does not understand. The refactoring then changes nothing. */
 class Unclear extends Error {}
@@ -141,7 +141,7 @@ class Replacement {
     if (objects.length === 0) throw new Unclear()
     for (const object of objects) {
       if (!ts.isObjectLiteralExpression(object)) throw new Unclear()
-      const named = (name: string) => object.properties.find((each) => each.name && nameText(each.name) === name)
+      const named = (name: string) => object.properties.find((each) => each.name && plainName(each.name) === name)
       const own = named(this.#key)
       const amount = own && ts.isPropertyAssignment(own) ? unwrapped(own.initializer) : undefined
       if (!amount || !ts.isNumericLiteral(amount)) throw new Unclear()

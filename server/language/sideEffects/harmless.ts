@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { unlessThrown } from '../../wire/errors.js'
 import { analyseCells, type LinkedCell, type ParsedCell, parseCell } from '../cells.js'
 import { codeCellsOf, isNotebook } from '../notebookFile.js'
 import { findImport } from '../project/findImport.js'
@@ -74,9 +75,5 @@ function isHarmless(specifier: string, importer: string, seen: Set<string>): boo
 }
 
 function textOf(path: string): string | undefined {
-  try {
-    return readFileSync(path, 'utf8')
-  } catch {
-    return undefined
-  }
+  return unlessThrown(() => readFileSync(path, 'utf8'))
 }

@@ -6,6 +6,7 @@ import { isBuiltin } from 'node:module'
 import { dirname, join } from 'node:path'
 import ts from 'typescript'
 import { isSupported } from '../../../protocols/model/validation/xstateVersions.js'
+import { getOrMake } from '../../wire/collections.js'
 import { fileKey } from '../fileKey.js'
 import { findImport, resolvingOptions } from '../project/findImport.js'
 import { tsconfigOf } from '../project/tsconfigs.js'
@@ -82,8 +83,7 @@ export class ModuleResolver {
     const known = this.#projects.get(file)
     if (known) return known
     const config = this.isInside(fileKey(file)) ? undefined : tsconfigOf(file)
-    const project = this.#byConfig.get(config?.path) ?? freshProject(resolvingOptions(config?.options))
-    this.#byConfig.set(config?.path, project)
+    const project = getOrMake(this.#byConfig, config?.path, () => freshProject(resolvingOptions(config?.options)))
     this.#projects.set(file, project)
     return project
   }

@@ -1,5 +1,6 @@
 /** A {@link TypeService} that runs TypeScript in a thread of its own. The calling thread only passes messages. */
 import { Thread } from '../../threads/thread.js'
+import { errorMessage } from '../../wire/errors.js'
 import type { Answer, Asked, CellProblem, QuestionKind } from '../questions.js'
 import { canWait } from './requestQueue.js'
 import type { CellPlace, NotebookSource, ToWorker, TypeRequest, TypeService, TypeServiceStart } from './typeService.js'
@@ -98,7 +99,7 @@ class TypeServiceThread implements TypeService {
     const thread = new Thread<TypeRequest, unknown>(this.#options.worker, { workerData, resourceLimits })
     let reason = ''
     thread.worker.on('error', (error) => {
-      reason = error instanceof Error ? error.message : String(error)
+      reason = errorMessage(error)
     })
     thread.worker.on('exit', () => {
       if (!this.#disposed) this.#restart(reason)

@@ -7,6 +7,7 @@ import { join, sep } from 'node:path'
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import ts from 'typescript'
 import type { Response } from '../../threads/channel.js'
+import { getOrMake } from '../../wire/collections.js'
 import { type Answers, answers } from '../answers/answers.js'
 import type { CellSource } from '../cells.js'
 import type { QuestionKind } from '../questions.js'
@@ -89,11 +90,10 @@ function receive(message: ToWorker): void {
 }
 
 function update(notebook: string, path: string, order: readonly string[], changed: readonly CellSource[]): void {
-  let known = programs.get(notebook)
-  if (!known) {
-    known = { program: new NotebookProgram(path, layout, registry, cancellation, edited), cells: new Map() }
-    programs.set(notebook, known)
-  }
+  const known = getOrMake(programs, notebook, () => ({
+    program: new NotebookProgram(path, layout, registry, cancellation, edited),
+    cells: new Map(),
+  }))
   const { program, cells } = known
   for (const cell of changed) cells.set(cell.id, cell)
   const present = new Set(order)

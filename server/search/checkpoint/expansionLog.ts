@@ -1,5 +1,6 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { mixPair, now, PairMemo, type Step, type SuccessorSink, type VectorPair } from '../../semantics/index.js'
+import { sumOf } from '../../wire/collections.js'
 import { unlessFailing } from '../contentRuns/endings.js'
 import { OtherSteps } from '../core/journal.js'
 import type { DirectExpander } from '../directExpander.js'
@@ -147,7 +148,7 @@ export class ExpansionLog implements Resumable, SuccessorSink {
   /** A number that grows whenever an expansion does more than look up what is cached, or leaves out a successor. */
   #novelty(): number {
     const { model, outside, cuts } = this.expander.search
-    const cut = networkLimits.reduce((sum, { counter }) => sum + cuts[counter], 0)
+    const cut = sumOf(networkLimits, ({ counter }) => cuts[counter])
     const { localStates, mailboxes, queues } = model
     const flags = Number(queues?.hasOverflowed ?? 0) + Number(localStates.table.timerLists.ties.found)
     const values = localStates.all.length + mailboxes.size

@@ -1,6 +1,7 @@
 /** Tells the core what the values of components mean, and gives it hashes of their contents. */
 
 import { faultBudgets, type Model, slot, statesText } from '../../semantics/index.js'
+import { sumOf } from '../../wire/collections.js'
 import type { Components } from '../core/components.js'
 import type { Orbits } from '../core/coreJudging.js'
 import { Numbers } from '../core/numbers.js'
@@ -62,7 +63,7 @@ export class ValueFacts {
     const hash = this.#hashes.of(component, value)
     if (component < nodes) return [value, ...hash, this.#untimedHash(value)]
     if (component >= width) return [value, ...hash, this.#messageBits(value)]
-    const faultsLeft = faultBudgets.reduce((sum, budget) => sum + this.model.surroundings.at(value, budget.slot), 0)
+    const faultsLeft = sumOf(faultBudgets, (budget) => this.model.surroundings.at(value, budget.slot))
     return [this.classOf(value), ...hash, faultsLeft]
   }
 

@@ -1,4 +1,5 @@
 import { emptyMailbox, grown, type Model } from '../../semantics/index.js'
+import { sumOf } from '../../wire/collections.js'
 import { type CoreMemory, field } from './coreMemory.js'
 
 /**
@@ -168,7 +169,7 @@ export class Components {
   }
 
   get bytes(): number {
-    return [...this.#modelNumbers, ...this.#numbers].reduce((sum, { byteLength }) => sum + byteLength, 0)
+    return sumOf([...this.#modelNumbers, ...this.#numbers], ({ byteLength }) => byteLength)
   }
 
   /**

@@ -1,4 +1,5 @@
 import { now, slice } from '../../semantics/index.js'
+import { sumOf } from '../../wire/collections.js'
 import { exceededLimit } from '../limits.js'
 import type { Expander, RecordedEdges } from '../parts.js'
 import type { Search } from '../search.js'
@@ -300,7 +301,7 @@ export function closeGaps(
   size: number,
   moveLast: (to: number) => void,
 ): (state: number) => number {
-  const gaps = new Int32Array(lists.reduce((sum, { length }) => sum + length, 0))
+  const gaps = new Int32Array(sumOf(lists, ({ length }) => length))
   let end = 0
   for (const list of lists) {
     gaps.set(list, end)

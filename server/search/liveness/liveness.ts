@@ -3,6 +3,7 @@
 import type { Fairness } from '../../../protocols/model/index.js'
 import { fairnessFor, propertiesOf, type StatePredicate, type StateValue } from '../../properties/index.js'
 import { ActionKind, type CodedAction, copyOf } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import type { Search } from '../search.js'
 import { FairPaths } from './fairPaths.js'
 import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'
@@ -67,14 +68,12 @@ export class Liveness {
       const { search } = this
       function* violationOf([property, forbidden, fairness]: ForbiddenPath, owesEveryTimer: boolean) {
         const key = JSON.stringify([fairness, owesEveryTimer])
-        let found = known.get(key)
-        if (!found) {
+        const found = getOrMake(known, key, () => {
           const graph = new StateGraph(search, fairness, shifts, owesEveryTimer)
           const loops =
             fairness.rejections === 'finite' ? new LoopGraph(search, fairness, shifts, owesEveryTimer) : graph
-          found = { graph, paths: new FairPaths(loops, stems, graph) }
-          known.set(key, found)
-        }
+          return { graph, paths: new FairPaths(loops, stems, graph) }
+        })
         const lasso = yield* found.paths.lasso(forbidden)
         return lasso && { property, ...withActions(found.graph, lasso) }
       }

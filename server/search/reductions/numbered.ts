@@ -1,4 +1,5 @@
 import { PairMemo } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 
 /**
  * Gives each distinct pair of integers a number, from 0 on. To number a longer sequence, pair the number of its
@@ -28,12 +29,7 @@ export class NumberedTexts {
   readonly #texts = ['']
 
   of(text: string): number {
-    let number = this.#numbers.get(text)
-    if (number === undefined) {
-      number = this.#texts.push(text) - 1
-      this.#numbers.set(text, number)
-    }
-    return number
+    return getOrMake(this.#numbers, text, () => this.#texts.push(text) - 1)
   }
 
   /** The text with a number; empty for 0. */

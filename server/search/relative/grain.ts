@@ -26,6 +26,7 @@ import {
   type VectorPair,
   Views,
 } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import { isTime } from '../../wire/text/times.js'
 import type { Search } from '../search.js'
 import { Occasions } from './occasions.js'
@@ -293,14 +294,11 @@ export class Grain {
   /** The time offsets at which code is tried: at least 3 ms, and less than `this.ms`. */
   #momentsInGrain(): readonly number[] {
     const { ms } = this
-    let moments = this.#moments.get(ms)
-    if (!moments) {
+    return getOrMake(this.#moments, ms, () => {
       const even = Array.from({ length: mostMoments }, (_, index) => Math.ceil(((index + 1) * (ms - 1)) / mostMoments))
       const all = new Set([...even, ...(ms > mostMoments ? this.#suggested() : [])])
-      moments = [...all].filter((moment) => moment > 2 && moment < ms).sort((a, b) => a - b)
-      this.#moments.set(ms, moments)
-    }
-    return moments
+      return [...all].filter((moment) => moment > 2 && moment < ms).sort((a, b) => a - b)
+    })
   }
 
   /** Offsets (modulo `this.ms`) at and just after the numbers in the code, where a narrow condition may hold. */

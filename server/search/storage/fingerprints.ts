@@ -5,6 +5,7 @@
  */
 
 import { mix } from '../../semantics/index.js'
+import { sumOf } from '../../wire/collections.js'
 
 export const fingerprintBits = 64
 
@@ -57,7 +58,7 @@ const growth = 1.08
 export class FingerprintSet {
   readonly #parts = Array.from({ length: 1 << partBits }, (_, part) => new Part(firstCapacity(part)))
   size = 0
-  bytes = this.#parts.reduce((sum, { bytes }) => sum + bytes, 0)
+  bytes = sumOf(this.#parts, ({ bytes }) => bytes)
 
   has(high: number, low: number): boolean {
     const part = this.#parts[high >>> (32 - partBits)]

@@ -2,6 +2,7 @@ import { closeSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unguarded } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import { markTemporary, tryToRemove } from './temporaryFiles.js'
 
 interface OpenFile {
@@ -63,13 +64,10 @@ export class RecordFiles {
   }
 
   #open(file: number): OpenFile {
-    let open = this.#files.get(file)
-    if (!open) {
+    return getOrMake(this.#files, file, () => {
       const path = this.folder.file(`records-${file}`)
-      open = { descriptor: unguarded(() => openSync(path, 'w+')), path, bytes: 0 }
-      this.#files.set(file, open)
-    }
-    return open
+      return { descriptor: unguarded(() => openSync(path, 'w+')), path, bytes: 0 }
+    })
   }
 }
 

@@ -1,4 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 
 /** Sentinel write index: the initial value. */
@@ -39,8 +40,7 @@ export function accessesOf(sequential: Sequential, operations: readonly Recorded
   plain.forEach(({ key, isRead }, index) => {
     if (isRead) return
     const { operation } = operations[index]
-    const earlier = states.get(key) ?? [{ index: atStart, state: sequential.initial }]
-    states.set(key, earlier)
+    const earlier = getOrMake(states, key, () => [{ index: atStart, state: sequential.initial }])
     const [{ state }] = sequential.outcomes(sequential.initial, operation)
     const after = sequential.outcomes(earlier[earlier.length - 1].state, operation)
     if (after.some((outcome) => !sequential.areAlike(outcome.state, state)))

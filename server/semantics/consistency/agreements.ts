@@ -1,4 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import { nothingOpen, unexplained } from '../linearizability/linearizations.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { finalStates, isResultIn } from './finalStates.js'
@@ -190,9 +191,7 @@ export class Agreements {
   #finalsOf(writes: readonly Recorded[], key: string): readonly number[] {
     const ofPart = writes.filter(({ operation }) => this.#keyOf(operation) === key)
     const text = textOf(ofPart)
-    const finals = this.#finals.get(text) ?? finalStates(this.sequential, ofPart)
-    this.#finals.set(text, finals)
-    return finals
+    return getOrMake(this.#finals, text, () => finalStates(this.sequential, ofPart))
   }
 
   #intern({ count, writes, waiting, believed, mistake }: Agreement): number {
@@ -205,9 +204,7 @@ export class Agreements {
       mistake,
     }
     const key = JSON.stringify([count, textOf(sorted.writes), [...sorted.waiting], [...sorted.believed], mistake])
-    const number = this.#numbers.get(key) ?? this.#states.push(sorted) - 1
-    this.#numbers.set(key, number)
-    return number
+    return getOrMake(this.#numbers, key, () => this.#states.push(sorted) - 1)
   }
 }
 

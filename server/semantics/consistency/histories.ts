@@ -1,4 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { getOrMake, groupBy } from '../../wire/collections.js'
 import { nothingOpen, unexplained } from '../linearizability/linearizations.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { accessesOf } from './accesses.js'
@@ -157,9 +158,7 @@ export class Histories {
   #byPart(entries: readonly Entry[]): readonly Entry[] {
     const { sequential } = this
     const keyOf = ({ operation }: Entry) => sequential.keyOf(sequential.operationAt(operation))
-    const parts = new Map<string, Entry[]>()
-    for (const entry of entries) parts.set(keyOf(entry), [...(parts.get(keyOf(entry)) ?? []), entry])
-    return [...parts].sort(([a], [b]) => (a < b ? -1 : 1)).flatMap(([, part]) => part)
+    return [...groupBy(entries, keyOf)].sort(([a], [b]) => (a < b ? -1 : 1)).flatMap(([, part]) => part)
   }
 
   /** Transactions may take effect in any order, so all completed ones are merged into one session. */
@@ -189,12 +188,7 @@ export class Histories {
         return `${JSON.stringify(process)} ${entries.join()} ${waiting ?? ''}${isSeen ? ' seen' : ''}`
       })
       .join('\n')
-    let number = this.#numbers.get(key)
-    if (number === undefined) {
-      number = this.#states.push(sorted) - 1
-      this.#numbers.set(key, number)
-    }
-    return number
+    return getOrMake(this.#numbers, key, () => this.#states.push(sorted) - 1)
   }
 }
 

@@ -1,3 +1,4 @@
+import { getOrMake } from '../../wire/collections.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 
 /** Remaining budget of a search, in operations examined. The work can be exponential in the number of processes. */
@@ -75,8 +76,7 @@ class OrderSearch {
   ) {
     const chains = new Map<string, number>()
     this.#places = operations.map(({ process, result, isFree }, index) => {
-      const chain = chains.get(process) ?? this.#chains.push({ indices: [], taken: 0 }) - 1
-      chains.set(process, chain)
+      const chain = getOrMake(chains, process, () => this.#chains.push({ indices: [], taken: 0 }) - 1)
       const { indices } = this.#chains[chain]
       if (result === undefined)
         return -this.#open.push({ index, chain, after: isFree ? 0 : indices.length, isTaken: false })

@@ -1,5 +1,6 @@
 /** Shifts the times (or terms) in the parts of a global state: local states, mailboxes and observers. */
 
+import { getOrMake } from '../../wire/collections.js'
 import { type Envelopes, emptyMailbox, type Mailboxes } from '../environment/network.js'
 import type { LocalStates } from '../locals/localStates.js'
 import type { Node } from '../locals/nodes.js'
@@ -35,12 +36,7 @@ class Known {
     const far = distanceOf(numbers, by)
     if (far === 0) return part
     this.#all[part] ??= new Map()
-    let moved = this.#all[part].get(far)
-    if (moved === undefined) {
-      moved = move()
-      this.#all[part].set(far, moved)
-    }
-    return moved
+    return getOrMake(this.#all[part], far, move)
   }
 }
 

@@ -9,6 +9,7 @@ import { anonymous, type WrittenAction, withActions } from '../../../protocols/m
 import { type Reading, readAction } from '../../code/effects/reader.js'
 import type { AnyFunction } from '../../code/functions.js'
 import { isMachine } from '../../code/objects.js'
+import { getOrMake } from '../../wire/collections.js'
 import { ImpureError, unguarded } from '../values/purity.js'
 import { conductOf, type Info } from './conduct.js'
 import { DryRuns } from './dryRun/dryRun.js'
@@ -186,8 +187,7 @@ export class EffectRules {
   #feedback(action: Plain, reading: Reading, info: Info, enqueued: string | undefined): string | undefined {
     const shared = this.#shared(reading, new Set(), info, enqueued)
     if (shared) return `change ${shared}, which the machine reads`
-    const reads = this.#consulted.get(reading) ?? this.#consultedWith(action, info, enqueued)
-    this.#consulted.set(reading, reads)
+    const reads = getOrMake(this.#consulted, reading, () => this.#consultedWith(action, info, enqueued))
     const [name] = reads.flatMap(({ state }) => [...reading.written].flatMap((each) => state.get(each) ?? []))
     return name && `change ${name}, which a machine or a property reads`
   }
@@ -203,8 +203,7 @@ export class EffectRules {
       ...parts.filter((part) => typeof part === 'function'),
     ]
     const key = `protocol ${enqueued}`
-    const read = this.#read.get(key) ?? consultedBy(deciders(), enqueued)
-    this.#read.set(key, read)
+    const read = getOrMake(this.#read, key, () => consultedBy(deciders(), enqueued))
     return matters(action) ? [read, consultedBy([action])] : [read]
   }
 
@@ -229,9 +228,7 @@ export class EffectRules {
   #readBy(purpose: string, matters: (action: AnyFunction) => boolean, apart: string | undefined): Read {
     const key = `${purpose} ${apart}`
     const deciders = () => [...this.#machines].flatMap((machine) => [...decidersOf(machine, matters)])
-    const read = this.#read.get(key) ?? readBy(deciders(), apart)
-    this.#read.set(key, read)
-    return read
+    return getOrMake(this.#read, key, () => readBy(deciders(), apart))
   }
 
   #unclear(name: string, touches: string, might: string, example: string): ImpureError {

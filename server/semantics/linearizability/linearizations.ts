@@ -1,5 +1,6 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { bug } from '../../../protocols/model/refusal.js'
+import { getOrMake, groupBy } from '../../wire/collections.js'
 import type { Sequential } from './sequential.js'
 
 /** State of a history that violates its consistency model. Later operations cannot repair it. */
@@ -225,12 +226,7 @@ export class Linearizations {
   #intern(parts: readonly Part[]): number {
     const touched = parts.filter(({ text }) => text !== this.#untouched).sort((a, b) => (a.key < b.key ? -1 : 1))
     const key = touched.map((part) => `${part.key}=${part.text}`).join('\n')
-    let number = this.#numbers.get(key)
-    if (number === undefined) {
-      number = this.#states.push(touched) - 1
-      this.#numbers.set(key, number)
-    }
-    return number
+    return getOrMake(this.#numbers, key, () => this.#states.push(touched) - 1)
   }
 }
 
@@ -246,14 +242,7 @@ const textOf = ({ state, results, abandoned }: Possibility): string => `${state}
 
 /** Possibilities that no other one subsumes, sorted by their string keys. */
 function uncovered(all: readonly Possibility[]): readonly Possibility[] {
-  const groups = new Map<string, Possibility[]>()
-  for (const possibility of all) {
-    const alike = `${possibility.state}/${possibility.results.join()}`
-    const group = groups.get(alike)
-    if (group) group.push(possibility)
-    else groups.set(alike, [possibility])
-  }
-  return [...groups.values()]
+  return [...groupBy(all, (possibility) => `${possibility.state}/${possibility.results.join()}`).values()]
     .flatMap((group) => group.filter((one) => !group.some((other) => other !== one && covers(other, one))))
     .sort(byText)
 }

@@ -1,5 +1,7 @@
 import { type Outcome, ProtocolError, type SequentialSpec } from '../../../protocols/model/index.js'
 import { finished } from '../../../protocols/model/results.js'
+import { getOrMake } from '../../wire/collections.js'
+import { errorMessage } from '../../wire/errors.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
 
@@ -184,7 +186,7 @@ export class Sequential {
       return run()
     } catch (cause) {
       if (cause instanceof OrderMatters) throw cause
-      const fault = cause instanceof Error ? cause.message : String(cause)
+      const fault = errorMessage(cause)
       const what = this.values.of(operation).key
       throw new ProtocolError(`The specification "${this.spec.name}" failed on the operation ${what}: ${fault}`, {
         cause,
@@ -218,12 +220,7 @@ class Numbers {
   }
 
   #numberIn(numbers: Map<string, number>, key: string, value: unknown): number {
-    let number = numbers.get(key)
-    if (number === undefined) {
-      number = this.#all.push(value) - 1
-      numbers.set(key, number)
-    }
-    return number
+    return getOrMake(numbers, key, () => this.#all.push(value) - 1)
   }
 
   at(number: number): unknown {

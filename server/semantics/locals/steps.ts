@@ -1,5 +1,6 @@
 /** Cached local steps. Many steps have the same effects, so they share them. */
 import type { EventObject } from 'xstate'
+import { numberIn } from '../../wire/collections.js'
 import type { Choice, Picker } from '../choices/tape.js'
 import type { LocalStep } from '../machine/localStep.js'
 import type { AnyTransition } from '../machine/stateNode.js'
@@ -168,12 +169,7 @@ export class AllEffects {
   }
 
   #numberOf(transition: AnyTransition): number {
-    let number = this.#transitions.get(transition)
-    if (number === undefined) {
-      number = this.#transitions.size
-      this.#transitions.set(transition, number)
-    }
-    return number
+    return numberIn(this.#transitions, transition)
   }
 }
 

@@ -1,13 +1,14 @@
 /** Errors that machines cause while they run. Each message names the node and the step. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { finished } from '../../../protocols/model/results.js'
+import { errorMessage } from '../../wire/errors.js'
 import { isChangeInPlace, sharedObject } from '../values/inPlace/frozen.js'
 import { NotPlainError } from '../values/values.js'
 
 /** A guard, an action or an assignment threw an error, or produced a value that is not plain. */
 export class MachineError extends ProtocolError {
   constructor(where: string, cause: unknown) {
-    const message = cause instanceof Error ? cause.message : String(cause)
+    const message = errorMessage(cause)
     super(`${where}: ${message}${adviceOn(cause)}`, { cause })
     if (cause instanceof Error && cause.stack) this.stack = withStackOf(cause, `${this.name}: ${this.message}`)
   }

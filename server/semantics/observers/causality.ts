@@ -14,6 +14,7 @@
 import type { EventObject } from 'xstate'
 import { type NodeId, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
+import { getOrMake } from '../../wire/collections.js'
 import { isSkipped } from '../effects/skipped.js'
 import type { Envelopes } from '../environment/network.js'
 import type { Canonical } from '../values/canonical.js'
@@ -167,12 +168,7 @@ export class Causality implements Observer {
   }
 
   #numberOf(observation: Canonical): number {
-    let number = this.#observedNumbers.get(observation)
-    if (number === undefined) {
-      number = this.#observed.push(observation) - 1
-      this.#observedNumbers.set(observation, number)
-    }
-    return number
+    return getOrMake(this.#observedNumbers, observation, () => this.#observed.push(observation) - 1)
   }
 
   #intern(knowledge: Knowledge): number {

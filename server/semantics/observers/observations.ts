@@ -1,4 +1,5 @@
 import type { EventObject } from 'xstate'
+import { getOrMake } from '../../wire/collections.js'
 import type { CanonicalValues } from '../values/values.js'
 
 /** Observations of one step of a node, in order. */
@@ -37,12 +38,11 @@ export class Observations {
     if (events.length === 0 && isSilent) return 0
     const messages = isSilent ? '' : `${traffic.received}${traffic.isLost ? ' lost' : ''}>${traffic.sent}`
     const key = `${node}:${this.values.of(events).name}:${messages}`
-    let number = this.#numbers.get(key)
-    if (number === undefined) {
-      number = this.#all.push({ node, events, traffic: isSilent ? undefined : traffic }) - 1
-      this.#numbers.set(key, number)
-    }
-    return number
+    return getOrMake(
+      this.#numbers,
+      key,
+      () => this.#all.push({ node, events, traffic: isSilent ? undefined : traffic }) - 1,
+    )
   }
 
   /** Looks up the observations of a step. @param number their id; must not be 0 */

@@ -1,3 +1,4 @@
+import { sumOf } from '../../wire/collections.js'
 import { PairMemo } from '../interning/pairMemo.js'
 import { componentBit } from '../interning/tupleTree.js'
 import type { Observations } from './observations.js'
@@ -73,7 +74,7 @@ export class Observers {
   }
 
   get bytes(): number {
-    return this.#all.reduce((sum, { bytes }) => sum + bytes, 0)
+    return sumOf(this.#all, ({ bytes }) => bytes)
   }
 
   /** Puts the initial states into a configuration. */

@@ -1,5 +1,7 @@
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject, StateValue } from 'xstate'
 import { type AbstractState, ProtocolError } from '../../../protocols/model/index.js'
+import { getOrMake } from '../../wire/collections.js'
+import { errorMessage } from '../../wire/errors.js'
 import { type Coverage, stateNodes } from '../coverage.js'
 import { OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
@@ -65,7 +67,7 @@ export class Refinement {
       return this.#intern(this.#resolved(mapped.value, mapped.context ?? {}))
     } catch (error) {
       if (error instanceof OrderMatters) throw error
-      const fault = error instanceof Error ? error.message : String(error)
+      const fault = errorMessage(error)
       throw new ProtocolError(
         `The property "${this.property}": its map returns no state of the abstract machine. ${fault}`,
         {
@@ -108,16 +110,13 @@ export class Refinement {
 
   #intern({ value, context }: AnyMachineSnapshot): number {
     const canonical = this.values.of([value, context])
-    let number = this.#numbers.get(canonical.name)
-    if (number === undefined) {
+    return getOrMake(this.#numbers, canonical.name, () => {
       const { sortedKey } = canonical
       const first = this.#firsts.get(sortedKey) ?? this.#all.length
       this.#firsts.set(sortedKey, first)
       // Resolve the state again, so that the snapshot is the same whether the machine or the mapping reached it first.
-      number = this.#all.push({ snapshot: this.#resolved(value, this.values.of(context).value), first }) - 1
-      this.#numbers.set(canonical.name, number)
-    }
-    return number
+      return this.#all.push({ snapshot: this.#resolved(value, this.values.of(context).value), first }) - 1
+    })
   }
 
   #resolved(value: unknown, context: unknown): AnyMachineSnapshot {

@@ -3,6 +3,7 @@
  * change cost almost nothing. This matters because a machine may add a timer in every step.
  */
 import type { EventObject } from 'xstate'
+import { numberIn } from '../../wire/collections.js'
 import { nextHeld } from '../environment/midStep.js'
 import { SequenceTable } from '../interning/sequenceTable.js'
 import type { Node } from '../locals/nodes.js'
@@ -148,12 +149,7 @@ export class TimerLists {
 
   #numberOfFace({ clock, turned }: ClockFace): number {
     const key = turned === 0 ? clock : `${clock} ${turned}`
-    let number = this.#faces.get(key)
-    if (number === undefined) {
-      number = this.#faces.size
-      this.#faces.set(key, number)
-    }
-    return number
+    return numberIn(this.#faces, key)
   }
 
   #known(node: Node, timer: Timer): Known {

@@ -1,4 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { errorMessage } from '../../wire/errors.js'
 import { withStackOf } from '../machine/machineError.js'
 import { showClock } from '../timers/nodeClock.js'
 import { inAnyOrder, OrderMatters } from './orders.js'
@@ -17,7 +18,7 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
     return inAnyOrder(run, isSame)
   } catch (cause) {
     if (cause instanceof OrderMatters) throw cause
-    const fault = cause instanceof Error ? cause.message : String(cause)
+    const fault = errorMessage(cause)
     const advice = fault.includes('getSnapshot is not a function')
       ? '. In a property, a ref has only its id. The child is node.children[ref.id].'
       : ''

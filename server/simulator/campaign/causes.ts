@@ -5,6 +5,7 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import { directlyBefore } from '../../traces/index.js'
 import { actionTraits } from '../../wire/actionKinds.js'
+import { groupBy } from '../../wire/collections.js'
 import type { Cause, ShorterRun } from '../../wire/simulation/campaign.js'
 import { messagesOf } from '../../wire/trace/actions.js'
 import type { Trace, TraceStep } from '../../wire/trace/trace.js'
@@ -201,14 +202,7 @@ function shapeOf({ network }: Protocol, { small }: Shrunk): string {
 
 /** @returns groups of values with equal keys, the largest first; groups of equal size keep their order */
 function grouped<T>(all: readonly T[], keyOf: (each: T) => string): T[][] {
-  const groups = new Map<string, T[]>()
-  for (const each of all) {
-    const key = keyOf(each)
-    const known = groups.get(key)
-    if (known) known.push(each)
-    else groups.set(key, [each])
-  }
-  return [...groups.values()].sort((a, b) => b.length - a.length)
+  return [...groupBy(all, keyOf).values()].sort((a, b) => b.length - a.length)
 }
 
 function smallestOf(group: readonly Shrunk[]): Shrunk {

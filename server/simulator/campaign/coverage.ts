@@ -1,4 +1,6 @@
 /** Coverage of all runs together. Runs are added in their order. */
+
+import { sumOf } from '../../wire/collections.js'
 import type { CoverageReport, Covered } from '../../wire/simulation/campaign.js'
 import { type Declared, type Fresh, maxLocalStates, noneKnown } from './runCoverage.js'
 
@@ -46,8 +48,7 @@ export class Coverage {
     const stretches = Array.from({ length: Math.ceil(this.#news.length / runs) }, (_, number) =>
       this.#news.slice(number * runs, (number + 1) * runs),
     )
-    const curve = (kind: keyof Counts) =>
-      stretches.map((stretch) => stretch.reduce((sum, counts) => sum + counts[kind], 0))
+    const curve = (kind: keyof Counts) => stretches.map((stretch) => sumOf(stretch, (counts) => counts[kind]))
     const roles = [...new Set([...this.declared.states, ...this.declared.transitions].map((name) => split(name)[0]))]
     return {
       roles: roles.map((role) => ({

@@ -1,5 +1,6 @@
 /** Accumulates the results of a simulation's runs, in order. It keeps little of each run, so that there may be many. */
 
+import { getOrMake } from '../../wire/collections.js'
 import { unitOfNumber } from '../../wire/simulation/metrics.js'
 import type { Interval, RunSummary } from '../../wire/simulation/simulation.js'
 import { Merged } from '../record/record.js'
@@ -84,11 +85,7 @@ export class Tally {
 }
 
 function hit(hits: Map<string, Hits>, property: string, run: RunSummary): Hits {
-  let known = hits.get(property)
-  if (!known) {
-    known = { count: 0, seeds: [], first: run }
-    hits.set(property, known)
-  }
+  const known = getOrMake(hits, property, () => ({ count: 0, seeds: [], first: run }))
   known.count++
   if (known.seeds.length < maxSeeds) known.seeds.push(run.seed)
   return known

@@ -1,5 +1,6 @@
 /** Schedules the faults of a scenario: scripted, recorded and random ones. */
 import type { Command, Entry, Fault, Link } from '../../../protocols/model/index.js'
+import { appendTo } from '../../wire/collections.js'
 import { samplerOf } from '../chance/sampling.js'
 import type { Judging } from '../judging/judging.js'
 import { toMicros } from '../run/time.js'
@@ -170,7 +171,7 @@ function groupsOf(groups: readonly unknown[]): (readonly Who[])[] {
 function separated(groups: readonly (readonly number[])[]): (readonly [number, number])[] {
   const groupsOfNode = new Map<number, number[]>()
   for (const [index, group] of groups.entries()) {
-    for (const node of group) groupsOfNode.set(node, [...(groupsOfNode.get(node) ?? []), index])
+    for (const node of group) appendTo(groupsOfNode, node, index)
   }
   const isTogether = (a: number, b: number) =>
     groupsOfNode.get(a)?.some((group) => groupsOfNode.get(b)?.includes(group)) ?? false

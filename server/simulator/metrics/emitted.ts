@@ -1,5 +1,6 @@
 /** Measures what machines emit: observations by their types, and the metrics that machines define themselves. */
 import type { Measured, NodeOfRole } from '../../../protocols/model/index.js'
+import { getOrMake, sumOf } from '../../wire/collections.js'
 import { HdrHistogram } from './histogram.js'
 import { type Numbers, type SeriesSet, Track } from './series.js'
 
@@ -69,21 +70,11 @@ export class Emitted {
   }
 
   #gauge({ name, together }: Measured): Gauge {
-    let gauge = this.#gauges.get(name)
-    if (!gauge) {
-      gauge = new Gauge(name, together, this.nodes, this.series)
-      this.#gauges.set(name, gauge)
-    }
-    return gauge
+    return getOrMake(this.#gauges, name, () => new Gauge(name, together, this.nodes, this.series))
   }
 
   #histogram(name: string): HdrHistogram {
-    let histogram = this.#histograms.get(name)
-    if (!histogram) {
-      histogram = new HdrHistogram(['<histogram>', name])
-      this.#histograms.set(name, histogram)
-    }
-    return histogram
+    return getOrMake(this.#histograms, name, () => new HdrHistogram(['<histogram>', name]))
   }
 }
 
@@ -150,7 +141,7 @@ class Gauge {
       return mean === undefined ? [] : [{ node, mean }]
     })
     if (means.length === 0) return
-    const average = means.reduce((sum, { mean }) => sum + mean, 0) / means.length
+    const average = sumOf(means, ({ mean }) => mean) / means.length
     all.add(['<measure> (mean)', this.name], this.#together?.level.mean(now) ?? average)
     if (this.#together || means.length === 1 || means.length > maxNodes) return
     for (const { node, mean } of means.sort((a, b) => a.node - b.node))

@@ -1,5 +1,6 @@
 /** Queues of nodes that take time to handle messages: their lengths, the load of the nodes, and the waiting times. */
 import type { NodeOfRole } from '../../../protocols/model/index.js'
+import { sumOf } from '../../wire/collections.js'
 import { HdrHistogram, type HistogramName } from './histogram.js'
 import { type Numbers, type SeriesSet, Track } from './series.js'
 
@@ -128,7 +129,7 @@ export class Queues {
   numbers(role: string, all: Numbers, now: number): void {
     for (const { place, name, nodes } of this.#groupsOf(role, maxNodes)) {
       for (const node of nodes) this.#settle(node, now)
-      const sum = (area: number) => nodes.reduce((total, node) => total + this.#numbers[node * row + area], 0)
+      const sum = (area: number) => sumOf(nodes, (node) => this.#numbers[node * row + area])
       if (place === '<node>' && sum(refused) > 0) all.add(['turned away at <node>', name], sum(refused))
       const time = sum(thereArea)
       if (time === 0) continue

@@ -1,5 +1,6 @@
 /** Measures how long nodes are in their states. */
 import type { NodeOfRole } from '../../../protocols/model/index.js'
+import { sumOf } from '../../wire/collections.js'
 import type { StateSpan } from '../../wire/simulation/spans.js'
 import { toMillis } from '../run/time.js'
 import type { Numbers } from './series.js'
@@ -66,7 +67,7 @@ export class Stays {
 
   /** Adds the share of each state in the time that the nodes were present. @param role index of the role */
   numbers(role: number, all: Numbers): void {
-    const present = this.#spent[role].reduce((sum, spent) => sum + (spent ?? 0), 0)
+    const present = sumOf(this.#spent[role], (spent) => spent ?? 0)
     for (const [state, spent] of this.#spent[role].entries()) {
       if (spent) all.add(['share of <role>s in <state>', this.roles[role], this.names[state]], spent / present)
     }

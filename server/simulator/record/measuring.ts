@@ -3,6 +3,7 @@
 import type { AnyStateMachine } from 'xstate'
 import { measuredBy } from '../../../protocols/model/index.js'
 import { stateNodes, transitionsOf } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import { Meter } from '../metrics/meter.js'
 import type { Traffic } from '../run/traffic.js'
 import type { World } from '../run/world.js'
@@ -61,8 +62,7 @@ const known = new WeakMap<AnyStateMachine, readonly string[]>()
  * Names of the declared counters. Those inside `enqueueActions` are missing, because they are known only when they run.
  */
 function countersOf(machine: AnyStateMachine): readonly string[] {
-  let names = known.get(machine)
-  if (!names) {
+  return getOrMake(known, machine, () => {
     const actions = [
       ...Object.values(machine.implementations.actions ?? {}),
       ...stateNodes(machine.root).flatMap((node) => [
@@ -72,8 +72,6 @@ function countersOf(machine: AnyStateMachine): readonly string[] {
       ]),
     ]
     const measured = actions.map(measuredBy).filter((each) => each?.metric === 'counter')
-    names = [...new Set(measured.map((each) => each?.name as string))]
-    known.set(machine, names)
-  }
-  return names
+    return [...new Set(measured.map((each) => each?.name as string))]
+  })
 }

@@ -20,6 +20,7 @@ import {
   TupleTree,
   Views,
 } from '../../semantics/index.js'
+import { numberIn } from '../../wire/collections.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
 import type { Flights } from './flights.js'
 import { PredicateCache } from './predicateCache.js'
@@ -117,11 +118,7 @@ export class StepCache {
   /** Fills in {@link typeOf}, {@link bytesOf} and {@link hashOf} for an envelope. */
   register(envelope: number): void {
     const { sent, from, to } = this.model.envelopes.all[envelope]
-    let type = this.types.get(sent.type)
-    if (type === undefined) {
-      type = this.types.size
-      this.types.set(sent.type, type)
-    }
+    const type = numberIn(this.types, sent.type)
     const { sortedKey: key } = this.model.values.of(sent)
     this.typeOf[envelope] = type
     this.bytesOf[envelope] = this.bytes ? this.bytes(sent) : key.length

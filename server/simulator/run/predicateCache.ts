@@ -6,6 +6,7 @@
  * Reads are recorded for the first level of a node's context (`log`, `term`). Everything else of a node counts as read.
  */
 import { beyondContext, type Model, TupleTree, type InnerNodeView as View, watchKeys } from '../../semantics/index.js'
+import { numberIn } from '../../wire/collections.js'
 
 type LocalState = Model['localStates']['all'][number]
 
@@ -59,11 +60,7 @@ class Reading {
 
   #part(local: number): number {
     const text = this.parts.textOf(local, this.keys)
-    let number = this.#numbers.get(text)
-    if (number === undefined) {
-      number = this.#numbers.size
-      this.#numbers.set(text, number)
-    }
+    const number = numberIn(this.#numbers, text)
     this.#parts[local] = number
     return number
   }
@@ -80,12 +77,7 @@ class Parts {
 
   /** Interns a context key, and returns its id. */
   keyNumber(key: string): number {
-    let number = this.#keys.get(key)
-    if (number === undefined) {
-      number = this.#keys.size
-      this.#keys.set(key, number)
-    }
-    return number
+    return numberIn(this.#keys, key)
   }
 
   /** Cache key of a local state: everything outside the context, plus the values of the given context keys. */
@@ -112,12 +104,7 @@ class Parts {
   }
 
   #valueNumber(value: unknown): number {
-    let number = this.#values.get(value)
-    if (number === undefined) {
-      number = this.#values.size
-      this.#values.set(value, number)
-    }
-    return number
+    return numberIn(this.#values, value)
   }
 }
 

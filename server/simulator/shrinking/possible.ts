@@ -7,6 +7,7 @@
 import type { EventObject } from 'xstate'
 import type { ClosedWorkload, Distribution, OpenWorkload, Workload } from '../../../protocols/model/index.js'
 import { ActionKind, actorOf, anyTime, changeTimers, indexIn, type Step } from '../../semantics/index.js'
+import { appendTo } from '../../wire/collections.js'
 import { type Span, spanOf } from '../chance/sampling.js'
 import { maxDown } from '../faults/chaos.js'
 import type { Happening } from '../record/eventLog.js'
@@ -205,9 +206,7 @@ class Claim {
       this.#timers[node][place] = { since: this.#at, span: { least: 0, most: anyTime } }
     }
     for (const envelope of sent) {
-      const known = this.#sent.get(envelope)
-      if (known) known.push(this.#at)
-      else this.#sent.set(envelope, [this.#at])
+      appendTo(this.#sent, envelope, this.#at)
     }
     if (observed.some(({ type }) => type === 'respond')) this.#requests.answered(node, this.#at)
   }

@@ -9,7 +9,7 @@ import { EncodingError, readText } from '../../../notebooks/format/index.js'
 import { analyseCells, type CellSource } from '../../language/cells.js'
 import { codeCellsOf, codeOf, isNotebook } from '../../language/notebookFile.js'
 import { stampOf } from '../../language/project/fileStamp.js'
-import { type FoundFile, findImport } from '../../language/project/findImport.js'
+import { type FoundFile, findImport, foldersFrom } from '../../language/project/findImport.js'
 import { isCode } from '../../language/project/importGraph.js'
 import { isInstalled, tsconfigOf } from '../../language/project/tsconfigs.js'
 import { type XStateCopy, xstateAt } from '../../language/project/xstateCopy.js'
@@ -166,9 +166,6 @@ class Search implements Dependencies {
     for (const path of paths) if (!this.files.has(path)) this.files.set(path, stampOf(path))
   }
 }
-
-const foldersFrom = (folder: string): string[] =>
-  dirname(folder) === folder ? [folder] : [folder, ...foldersFrom(dirname(folder))]
 
 /** Many notebooks import the same files, so each text is parsed once. */
 const parsedModules = new Map<string, { readonly text: string; readonly reaches: readonly Reach[] }>()

@@ -1,6 +1,7 @@
 /** Follows symbolic links, and remembers them, because a link with another target changes what a path means. */
 import { lstatSync, readlinkSync } from 'node:fs'
 import { dirname, join, parse, resolve, sep } from 'node:path'
+import { unlessThrown } from '../../wire/errors.js'
 
 export interface RealPath {
   /** Absolute path without links. There need not be such a file. */
@@ -30,9 +31,7 @@ export function realPathOf(given: string): RealPath {
 }
 
 function targetOf(path: string): string | undefined {
-  try {
-    return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? readlinkSync(path) : undefined
-  } catch {
-    return undefined
-  }
+  return unlessThrown(() =>
+    lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? readlinkSync(path) : undefined,
+  )
 }

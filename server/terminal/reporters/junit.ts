@@ -1,4 +1,6 @@
 /** Writes results as JUnit XML, which Jenkins, GitLab, Azure Pipelines and others read. */
+
+import { sumOf } from '../../wire/collections.js'
 import { markup } from '../../wire/text/markup.js'
 import { withSigns } from '../../wire/text/printable.js'
 import { findingOfError } from './claims.js'
@@ -12,7 +14,7 @@ import { type Examined, type ExaminedNotebook, type Finding, placeText, stepLine
 export function junitText(examined: Examined): string {
   const notebooks = [...examined.notebooks, ...suiteOfRun(examined)]
   const { failures, errors, tests } = counted(notebooks)
-  const seconds = notebooks.reduce((sum, notebook) => sum + notebook.seconds, 0)
+  const seconds = sumOf(notebooks, (notebook) => notebook.seconds)
   const counts = attributes({ name: 'protocol-notebook', tests, failures, errors, time: seconds.toFixed(3) })
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',

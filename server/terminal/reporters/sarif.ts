@@ -3,6 +3,7 @@
  * https://docs.oasis-open.org/sarif/sarif/v2.1.0/sarif-v2.1.0.html
  */
 import { gzipSync } from 'node:zlib'
+import { sumOf } from '../../wire/collections.js'
 import { fileAddress } from '../../wire/editor/fileAddress.js'
 import { number, plural, shortened } from '../../wire/text/amounts.js'
 import { linesWithSigns, printableJson, withSigns } from '../../wire/text/printable.js'
@@ -36,7 +37,7 @@ export function sarifText(examined: Examined): string {
   const findings = examined.notebooks.flatMap(findingsOf)
   for (let limits = shownByGithub; ; limits = halved(limits)) {
     const kept = findings.length > limits.results ? findings.toSorted(bySeverity).slice(0, limits.results) : findings
-    if (kept.reduce((sum, { steps }) => sum + Math.min(steps.length, limits.steps), 0) > maxStepsInAll) continue
+    if (sumOf(kept, ({ steps }) => Math.min(steps.length, limits.steps)) > maxStepsInAll) continue
     const text = `${printableJson(logOf(examined, kept, findings.length, limits), 2)}\n`
     if (Buffer.byteLength(text) <= maxGzipBytes || gzipSync(text).length <= maxGzipBytes) return text
   }

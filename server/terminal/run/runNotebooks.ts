@@ -2,6 +2,7 @@
 import { bundleOf } from '../../execution/bundles.js'
 import type { TypeService } from '../../language/types/typeService.js'
 import { startTypeService } from '../../language/types/typeServiceThread.js'
+import { appendTo } from '../../wire/collections.js'
 import { ResultCache } from '../cache/resultCache.js'
 import type { CommandLineOptions, DoubtCommand, RunCommand, SimulateCommand, ValidateCommand } from '../commands.js'
 import { closedOutput, interruption, pollSignals, stopOf, unexpected, until } from '../ending/ending.js'
@@ -121,7 +122,7 @@ class InTurn {
   /** Prints now if the notebook has its turn, else later. @param index place of the notebook in the order */
   print(index: number, text: () => void): void {
     if (index === this.#turn) text()
-    else this.#waiting.set(index, [...(this.#waiting.get(index) ?? []), text])
+    else appendTo(this.#waiting, index, text)
   }
 
   /** Prints if it is the notebook's turn, and otherwise drops the text. For progress, which would be stale later. */

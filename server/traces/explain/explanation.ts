@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Property } from '../../../protocols/model/index.js'
 import { type KnownProperty, propertyOf } from '../../properties/index.js'
 import { Causality, Views } from '../../semantics/index.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
 import { listed } from '../../wire/text/amounts.js'
 import type { ExplainedExpression, ExplainedValue, Explanation } from '../../wire/trace/explanation.js'
@@ -115,7 +116,8 @@ function judge(
   const recording = new Recording(instrumented)
   const frames = Array.from({ length: states }, (_, state): Frame | undefined => {
     const values = given(state)
-    const frame = values && attempt(() => recording.run(values))
+    // A failing instrumented copy only costs the explanation: no verdict depends on it.
+    const frame = values && unlessThrown(() => recording.run(values))
     if (!frame) return undefined
     return Boolean(frame.returned) === Boolean(predicate(...(values as never[]))) ? frame : undefined
   })
@@ -124,18 +126,6 @@ function judge(
     return frame || !isEvaluated
   })
   return isKnown ? { role, recording, frames } : undefined
-}
-
-/**
- * The result of a function; `undefined` if it throws. A failing instrumented copy only costs the explanation: no
- * verdict depends on it.
- */
-function attempt<T>(run: () => T): T | undefined {
-  try {
-    return run()
-  } catch {
-    return undefined
-  }
 }
 
 /** Index of the state in which the value of the property is explained. */

@@ -2,6 +2,8 @@
  * Instrumented copies of functions, which report the values of their sub-expressions. The notebook compiler emits one
  * beside each function, because only it sees the source. Functions of an ordinary program have none.
  */
+
+import { getOrMake } from '../../wire/collections.js'
 import type { ExplainedExpression } from '../../wire/trace/explanation.js'
 
 /** Kind of an expression, as far as it matters for an explanation. */
@@ -87,11 +89,7 @@ export function instrumentedOf(called: unknown): Instrumented | undefined {
   if (!instrumented) return undefined
   const { rowsJson, make, uri } = instrumented
   const key = `${uri} ${rowsJson}`
-  let rows = parsed.get(key)
-  if (!rows) {
-    rows = JSON.parse(rowsJson) as readonly SubExpression[]
-    parsed.set(key, rows)
-  }
+  const rows = getOrMake(parsed, key, () => JSON.parse(rowsJson) as readonly SubExpression[])
   return { rows, make, uri }
 }
 

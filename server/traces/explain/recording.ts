@@ -3,6 +3,7 @@
  * that it calls.
  */
 import { isFunction, isNative } from '../../code/functions.js'
+import { appendTo } from '../../wire/collections.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { codeText } from '../../wire/text/values.js'
 import { type Instrumented, instrumentedOf, type SubExpression, type ValueReporter } from './instrumented.js'
@@ -64,7 +65,7 @@ export class Recording {
   /** Indices of all sub-expressions in source order, each before the expressions nested in it. */
   inOrder(): number[] {
     const children = new Map<number, number[]>()
-    for (const [row, { parent }] of this.rows.entries()) children.set(parent, [...(children.get(parent) ?? []), row])
+    for (const [row, { parent }] of this.rows.entries()) appendTo(children, parent, row)
     const below = (row: number): number[] => (children.get(row) ?? []).flatMap((child) => [child, ...below(child)])
     return below(-1)
   }
@@ -123,7 +124,7 @@ export class Recording {
   #inFrame<T>(row: number, label: string | undefined, run: () => T): T {
     const outer = this.#frame
     const frame = frameOf(label)
-    outer.within.set(row, [...(outer.within.get(row) ?? []), frame])
+    appendTo(outer.within, row, frame)
     this.#frame = frame
     this.#depth++
     try {

@@ -3,9 +3,11 @@
  * whose value cannot flip the result. Only some alternative values are tried, so the selection may be imperfect, but it
  * is never false: a reason only states facts.
  */
+
+import { unlessThrown } from '../../wire/errors.js'
 import { isTime } from '../../wire/text/times.js'
 import { type Fact, isSameIn, keyOf, placesIn, StateProxies, type StateView } from './facts.js'
-import { attempt, withTimeout } from './trial.js'
+import { withTimeout } from './trial.js'
 
 /** A predicate over one state, or over the states before and after a step. */
 export type Predicate = (...states: never[]) => unknown
@@ -40,13 +42,13 @@ export function decisionOf(
   run: readonly StateView[],
   lasting: readonly StateView[] = [],
 ): Decision | undefined {
-  const trials = attempt(() => withTimeout(() => new Trials(predicate, given, run.slice(-mostStates))))
+  const trials = unlessThrown(() => withTimeout(() => new Trials(predicate, given, run.slice(-mostStates))))
   if (!trials?.isFaithful) return undefined
-  const facts = attempt(() => withTimeout(() => trials.deciding(lasting)))
+  const facts = unlessThrown(() => withTimeout(() => trials.deciding(lasting)))
   return {
     facts: facts ?? trials.read,
     flippingValues: (fact, numbers) =>
-      (facts && attempt(() => withTimeout(() => trials.flippingValues(fact, numbers)))) || [],
+      (facts && unlessThrown(() => withTimeout(() => trials.flippingValues(fact, numbers)))) || [],
   }
 }
 
@@ -116,7 +118,7 @@ class Trials {
   /** The last two states of the run (or fewer) in which the predicate gives the opposite result. */
   #opposites(): StateView[] {
     const resultIn = (state: StateView) =>
-      attempt(() => Boolean(this.predicate(...this.given.map(() => state as never))))
+      unlessThrown(() => Boolean(this.predicate(...this.given.map(() => state as never))))
     return this.run.filter((state) => resultIn(state) === !this.#result).slice(-2)
   }
 
@@ -165,13 +167,13 @@ class Trials {
       if (changes.has(fact)) return changes.get(fact)
       return base && !kept?.has(fact) ? fact.valueIn(base) : this.#proxies.actual(fact)
     }
-    const result = attempt(() => Boolean(this.predicate(...(this.#proxies.states as never[]))))
+    const result = unlessThrown(() => Boolean(this.predicate(...(this.#proxies.states as never[]))))
     return { result, read: [...read] }
   }
 
   /** Values to try: those that the fact has elsewhere in the run, those of other facts, and neighbours of a number. */
   #otherValues(fact: Fact): readonly unknown[] {
-    const actual = attempt(() => this.#proxies.actual(fact))
+    const actual = unlessThrown(() => this.#proxies.actual(fact))
     if (typeof actual === 'boolean') return [!actual]
     const known = this.#others.get(fact)
     if (known) return known
@@ -179,8 +181,8 @@ class Trials {
     const peers = placesIn(state).filter(({ role }) => role === fact.node?.role)
     const isLike = (value: unknown) => typeof value === typeof actual && isTime(value) === isTime(actual)
     const groups = [
-      this.run.map((other) => attempt(() => fact.valueIn(other))).reverse(),
-      peers.slice(0, mostStates).map((peer) => attempt(() => fact.valueIn(state, peer))),
+      this.run.map((other) => unlessThrown(() => fact.valueIn(other))).reverse(),
+      peers.slice(0, mostStates).map((peer) => unlessThrown(() => fact.valueIn(state, peer))),
       this.read
         .slice(-mostStates)
         .map((other) => this.#proxies.actual(other))

@@ -1,13 +1,13 @@
 /** Reason of a violated liveness property: what never comes true, and what repeats for ever. */
 import type { KnownProperty } from '../../properties/index.js'
 import { actionKinds, actionTraits, kindsWithNode, type NameAbout } from '../../wire/actionKinds.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { clausesOf } from './clauses.js'
 import type { Predicate } from './deciding.js'
 import { type Fact, isSameIn, keyOf, nodeIn, type StateView } from './facts.js'
 import { placeKey } from './places.js'
 import type { Story, Told } from './story.js'
-import { attempt } from './trial.js'
 import { code, few, groupsOf } from './words.js'
 
 type Liveness = Extract<KnownProperty, { decidedBy: 'path' }>
@@ -81,7 +81,7 @@ function unsettled(story: Story, value: (state: never) => unknown, loop: number)
   const differs = (other: unknown, index: number) => index >= loop && keyOf(other) !== keyOf(values[first])
   const another = values.findIndex((other, index) => differs(other, index) && hasValue(other))
   const [one, other] = [first, another < 0 ? values.findIndex(differs) : another].map((at) =>
-    at < 0 ? undefined : story.why((state: never) => keyOf(attempt(() => value(state))) === keyOf(values[at]), at),
+    at < 0 ? undefined : story.why((state: never) => keyOf(unlessThrown(() => value(state))) === keyOf(values[at]), at),
   )
   if (!one || !other) return undefined
   return { ...one, text: `again and again, ${one.text}, and then ${other.text}`, facts: [...one.facts, ...other.facts] }

@@ -13,6 +13,7 @@ import {
   type Seen,
   watchObject,
 } from '../../semantics/index.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { eventText, stateText, valueText } from '../../wire/text/values.js'
 import { sentencesOf } from '../../wire/trace/reason.js'
@@ -23,7 +24,7 @@ import { type Fact, keyOf, nodeIn, placesIn } from './facts.js'
 import { hasValue, neverTrue, repeatedText } from './forEver.js'
 import { differingIn, placeKey, placeText } from './places.js'
 import { Story, type Told } from './story.js'
-import { apart, attempt, withTimeout } from './trial.js'
+import { apart, withTimeout } from './trial.js'
 import { code, few, groupsOf } from './words.js'
 
 /**
@@ -224,7 +225,7 @@ function addDeciding({ trace, replayed }: Story, matters: ReadonlyMap<string, Se
         const after = known.map((key) => snapshot.context[key])
         return snapshot.status === 'error' ? undefined : keyOf([snapshot.value, taken, messages, observed, after])
       }
-      return firstOutcome(() => withTimeout(() => attempt(run)))
+      return firstOutcome(() => withTimeout(() => unlessThrown(run)))
     }
     let actual: string | undefined
     for (const [key, value] of Object.entries(context)) {

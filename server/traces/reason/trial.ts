@@ -1,20 +1,12 @@
 /** Runs user code on hypothetical values. They may be unreachable in the protocol, so the code may throw or hang. */
 import { createContext, Script } from 'node:vm'
 import { pure } from '../../semantics/index.js'
+import { unlessThrown } from '../../wire/errors.js'
 
 const timeoutMs = 3000
 
 let sandbox: { work?: () => unknown } | undefined
 let script: Script | undefined
-
-/** Calls `work` and returns its result; `undefined` if it throws. */
-export function attempt<T>(work: () => T): T | undefined {
-  try {
-    return work()
-  } catch {
-    return undefined
-  }
-}
 
 /**
  * Like {@link attempt}, but isolated: side effects are refused without aborting the check, and the console is muted so
@@ -24,7 +16,7 @@ export function apart<T>(work: () => T): T | undefined {
   const loud = Object.entries(console).filter(([key, method]) => typeof method === 'function' && key !== 'Console')
   Object.assign(console, Object.fromEntries(loud.map(([key]) => [key, () => {}])))
   try {
-    return attempt(() => pure(work))
+    return unlessThrown(() => pure(work))
   } finally {
     Object.assign(console, Object.fromEntries(loud))
   }

@@ -1,4 +1,6 @@
 /** Formats names and values for a reason. */
+
+import { groupBy } from '../../wire/collections.js'
 import { listed, number, plural, shortened } from '../../wire/text/amounts.js'
 import { valueText } from '../../wire/text/values.js'
 
@@ -40,11 +42,5 @@ export const few = (names: readonly string[], last = 'and'): string =>
 
 /** Groups items by the key that `textOf` returns, in order of first occurrence. */
 export function groupsOf<T>(items: readonly T[], textOf: (item: T) => string): T[][] {
-  const groups = new Map<string, T[]>()
-  for (const item of items) {
-    const text = textOf(item)
-    if (!groups.has(text)) groups.set(text, [])
-    groups.get(text)!.push(item)
-  }
-  return [...groups.values()]
+  return [...groupBy(items, textOf).values()]
 }

@@ -1,5 +1,6 @@
 /** Coverage of a machine in its chart: the thickness of the arrows and the notes beside them. */
 
+import { sumOf } from '../collections.js'
 import { unknownVacuity } from '../report.js'
 import type { SimulationReport } from '../simulation/simulation.js'
 import { number } from '../text/amounts.js'
@@ -37,7 +38,7 @@ export function coverageOf(report: Exercised, role: string): Coverage | undefine
   return {
     isNever: (id) => never.has(id),
     thickness(keys) {
-      const count = keys.reduce((sum, key) => sum + (counts.get(key) ?? 0), 0)
+      const count = sumOf(keys, (key) => counts.get(key) ?? 0)
       if (counts.size === 0 || count === 0) return keys.every((key) => never.has(key)) ? 1 : 1.8
       // The scale is logarithmic because counts differ by orders of magnitude.
       return 1.2 + 3.3 * Math.min(1, Math.log1p(count) / Math.log1p(most))

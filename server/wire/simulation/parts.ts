@@ -1,4 +1,5 @@
 /** Packs JSON values with structural sharing: equal subvalues are stored once. */
+import { getOrMake } from '../collections.js'
 
 /** A primitive, or an array or object whose members are indices of earlier parts. */
 type Part = string | number | boolean | null | readonly number[] | { readonly [key: string]: number }
@@ -12,13 +13,10 @@ export class Packing {
   /** Adds a value with its parts. @returns its index */
   add(value: unknown): number {
     const text = JSON.stringify(value)
-    let index = this.#indices.get(text)
-    if (index === undefined) {
+    return getOrMake(this.#indices, text, () => {
       const part = mapped(value, (inner) => this.add(inner)) as Part
-      index = this.parts.push(part) - 1
-      this.#indices.set(text, index)
-    }
-    return index
+      return this.parts.push(part) - 1
+    })
   }
 }
 

@@ -211,5 +211,5 @@ function fields(value: { readonly [key: string]: unknown }, separator: string): 
 const mapEntry = (entry: unknown): string =>
   Array.isArray(entry) && entry.length === 2 ? `${valueText(entry[0])}: ${valueText(entry[1])}` : valueText(entry)
 
-const isObject = (value: unknown): value is { readonly [key: string]: unknown } =>
+export const isObject = (value: unknown): value is { readonly [key: string]: unknown } =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -1,5 +1,6 @@
 /** Reads the actions of traces, and converts them to the notation of `replay`. */
 import type { NameAbout } from '../actionKinds.js'
+import { getOrMake } from '../collections.js'
 import type { JsonValue, NodeId, Trace, TraceAction, TraceMessage, TraceStep } from './trace.js'
 
 type Messages = ReadonlyMap<string, TraceMessage>
@@ -20,11 +21,11 @@ const known = new WeakMap<Trace, Messages>()
 
 /** Messages of a trace by their ids. */
 export function messagesOf(trace: Trace): Messages {
-  const found =
-    known.get(trace) ??
-    new Map([trace.initial, ...trace.steps].flatMap(({ sent }) => sent.map((each) => [each.id, each])))
-  known.set(trace, found)
-  return found
+  return getOrMake(
+    known,
+    trace,
+    () => new Map([trace.initial, ...trace.steps].flatMap(({ sent }) => sent.map((each) => [each.id, each]))),
+  )
 }
 
 /**

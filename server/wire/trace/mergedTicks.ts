@@ -1,5 +1,6 @@
 /** Joins consecutive ticks of a trace, for readers. All steps keep their numbers in the trace. */
 
+import { sumOf } from '../collections.js'
 import { number } from '../text/amounts.js'
 import { l10n } from '../text/l10n.js'
 import type { Trace, TraceStep } from './trace.js'
@@ -44,7 +45,7 @@ function merge(first: TraceStep, second: TraceStep): TraceStep | undefined {
 
 /** Describes the length of a trace: `25 steps`, or with passing time `25 steps, in 60 ms`. */
 export function lengthText({ steps }: Pick<Trace, 'steps'>): string {
-  const time = steps.reduce((sum, { action }) => sum + (action.type === 'tick' ? action.milliseconds : 0), 0)
+  const time = sumOf(steps, ({ action }) => (action.type === 'tick' ? action.milliseconds : 0))
   const length = l10n.count(steps.length, 'step')
   return time === 0 ? length : l10n.t('{0}, in {1} ms', length, number(time))
 }

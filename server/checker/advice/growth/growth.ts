@@ -4,6 +4,7 @@
  */
 
 import type { Model } from '../../../semantics/index.js'
+import { getOrMake } from '../../../wire/collections.js'
 import type { Growing } from '../../../wire/estimate.js'
 import { isOpaque } from '../../../wire/text/instances.js'
 import { clockStart, isTime } from '../../../wire/text/times.js'
@@ -40,12 +41,11 @@ class Place {
   ) {}
 
   part(key: string): Place {
-    let part = this.#parts.get(key)
-    if (!part) {
-      part = new Place(this.role, key === '[]' || !this.path ? `${this.path}${key}` : `${this.path}.${key}`)
-      this.#parts.set(key, part)
-    }
-    return part
+    return getOrMake(
+      this.#parts,
+      key,
+      () => new Place(this.role, key === '[]' || !this.path ? `${this.path}${key}` : `${this.path}.${key}`),
+    )
   }
 
   note(unit: Growing['unit'], size: number, round: number): void {
@@ -114,12 +114,7 @@ export class Growth {
   /** The root of the size statistics for a node's role, which covers its contexts and its mailboxes. */
   #place(node: number): Place {
     const { role } = this.model.nodes[node]
-    let place = this.#roles.get(role)
-    if (!place) {
-      place = new Place(role)
-      this.#roles.set(role, place)
-    }
-    return place
+    return getOrMake(this.#roles, role, () => new Place(role))
   }
 
   #value(place: Place, value: unknown, depth = 0): void {

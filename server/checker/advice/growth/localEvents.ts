@@ -9,6 +9,7 @@ import {
   type Model,
   type VectorPair,
 } from '../../../semantics/index.js'
+import { getOrMake } from '../../../wire/collections.js'
 
 const known = new WeakMap<AnyStateMachine, CodePathRecorder>()
 
@@ -17,8 +18,7 @@ export function codePathOf({ localStates, nodes }: Model, local: number, { event
   const { node, snapshot } = localStates.all[local]
   const { stepper } = nodes[node]
   if (!snapshot) return undefined
-  const recorder = known.get(stepper.machine) ?? new CodePathRecorder(stepper.machine, 'timed')
-  known.set(stepper.machine, recorder)
+  const recorder = getOrMake(known, stepper.machine, () => new CodePathRecorder(stepper.machine, 'timed'))
   return recorder.of(stepper, snapshot, event)
 }
 

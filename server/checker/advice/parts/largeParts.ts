@@ -1,5 +1,6 @@
 import type { Search } from '../../../search/index.js'
 import { faultBudgets, type Model, slot } from '../../../semantics/index.js'
+import { getOrMake } from '../../../wire/collections.js'
 import type { Growing } from '../../../wire/estimate.js'
 import type { LargePart, LargeParts, Size } from '../../../wire/largeParts.js'
 import { type Rest, Rests } from './rest.js'
@@ -116,8 +117,7 @@ function contentsOf({ localStates, nodes, values }: Model): Map<string, Contents
   const roles = new Map<string, Contents>()
   for (const { node, context, timers } of localStates.all) {
     const { role } = nodes[node]
-    const known = roles.get(role) ?? { keys: new Map(), timers: new Set() }
-    roles.set(role, known)
+    const known = getOrMake(roles, role, () => ({ keys: new Map(), timers: new Set<string>() }))
     for (const { name } of timers) known.timers.add(name)
     for (const [key, value] of Object.entries(context)) {
       const different = known.keys.get(key) ?? new Set()

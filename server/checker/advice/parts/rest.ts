@@ -1,4 +1,5 @@
 import { imul, type Model, mix, mixPair, statesText } from '../../../semantics/index.js'
+import { getOrMake } from '../../../wire/collections.js'
 
 /** Local states or mailboxes, grouped by their *rest*: what remains if one part, such as a context key, is ignored. */
 export class Rest {
@@ -159,9 +160,7 @@ export class Rests {
   /** Number of a value. Equal values have one number. */
   #numberOf(value: unknown): number {
     const canonical = this.model.values.of(value)
-    const number = this.#numbers.get(canonical) ?? this.#numbers.size + 1
-    this.#numbers.set(canonical, number)
-    return number
+    return getOrMake(this.#numbers, canonical, () => this.#numbers.size + 1)
   }
 }
 

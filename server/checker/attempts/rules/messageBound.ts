@@ -1,6 +1,7 @@
 import { isImplied, propertiesOf } from '../../../properties/index.js'
 import { pure } from '../../../semantics/index.js'
 import { type AnyMessagesObstacle, attemptText, withAssumptions } from '../../../wire/assumptions.js'
+import { appendTo } from '../../../wire/collections.js'
 import { alsoHoldsText } from '../../sentences.js'
 import type { Rule } from '../attempt.js'
 import { mergeVerdicts } from '../merge.js'
@@ -29,7 +30,7 @@ export const noteMessageBound: Rule = ({ protocol, options, evidence }) => ({
         ...known,
         text: `${known.text} A proof for any number of messages ${attemptText(notTried)}.`,
       }
-      bounded.set(notTried, [...(bounded.get(notTried) ?? []), name])
+      appendTo(bounded, notTried, name)
     }
     return withAssumptions(
       mergeVerdicts(report, properties),

@@ -1,3 +1,4 @@
+import { getOrMake } from '../../../wire/collections.js'
 import type { Effect, Machine, StateNode, Transition } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import type { DeclaredProtocol } from '../../machines/reading/declaredProtocol.js'
@@ -16,9 +17,7 @@ export const unbounded: Rule = {
   *find({ index, functions }) {
     const known = new Map<DeclaredProtocol, Endless>()
     const loopsOf = (protocol: DeclaredProtocol) => {
-      const loops = known.get(protocol) ?? loopsIn(functions, protocol)
-      known.set(protocol, loops)
-      return loops
+      return getOrMake(known, protocol, () => loopsIn(functions, protocol))
     }
     for (const machine of index.machines) {
       if (machine.origin !== machine) continue

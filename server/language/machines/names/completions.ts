@@ -7,6 +7,7 @@ import type { MachineIndex } from '../machineIndex.js'
 import { effectsOfState, sendingsOf, usesOf } from '../messages.js'
 import type { DeclaredProtocol } from '../reading/declaredProtocol.js'
 import type { Code, Name, Place } from '../reading/place.js'
+import { escaped } from './stateTests.js'
 
 export interface Suggestion {
   readonly name: string
@@ -157,8 +158,6 @@ function targets(source: StateNode): Suggestion[] {
   )
   return [...(parent ? inside(parent.children, '') : []), ...inside(children, '.'), ...ids]
 }
-
-const escaped = (key: string): string => key.replaceAll('\\', '\\\\').replaceAll('.', '\\.')
 
 const stateSuggestion = ({ key, path, type }: StateNode): Suggestion => ({
   name: key,

@@ -177,7 +177,7 @@ function scopeOf({ key, setup }: Machine): string {
   return setup ? placeKey(setup) : key
 }
 
-const placeKey = ({ source, start }: Place): string => `${source}:${start}`
+export const placeKey = ({ source, start }: Place): string => `${source}:${start}`
 const stateKey = (state: StateNode): string =>
   state.name ? `${placeKey(state.name)} ${state.key}` : `${state.machine.key} root`
 const tagKey = (machine: Machine, { name }: Name): string => `${machine.key} ${name}`

@@ -110,7 +110,7 @@ function nested(
   })
 }
 
-const escaped = (key: string): string => key.replaceAll('\\', '\\\\').replaceAll('.', '\\.')
+export const escaped = (key: string): string => key.replaceAll('\\', '\\\\').replaceAll('.', '\\.')
 
 /**
  * Role of the nodes that an expression in a predicate stands for; `''` for the whole global state, `undefined` if the

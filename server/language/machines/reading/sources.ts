@@ -1,5 +1,6 @@
 /** The parsed cells and files of a machine index, and name resolution across them. */
 import ts from 'typescript'
+import { appendTo } from '../../../wire/collections.js'
 import type { CellSource } from '../../cell.js'
 import { bySyntax } from './bySyntax.js'
 import { type BindingPath, bindingOf, exportedFrom, type NameDeclaration, topLevelOf } from './scopes.js'
@@ -54,9 +55,7 @@ export class Sources {
     this.#cells = new Map(cells.map((cell, index) => [this.#add(cell), index]))
     for (const [file, index] of this.#cells) {
       for (const [name, declaration] of topLevelOf(file)) {
-        const known = this.#declared.get(name) ?? []
-        known.push({ index, file, declaration })
-        this.#declared.set(name, known)
+        appendTo(this.#declared, name, { index, file, declaration })
       }
     }
     const files = new Set(this.#cells.keys())

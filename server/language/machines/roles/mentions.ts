@@ -1,5 +1,6 @@
 /** All places that name a role or one of its nodes. */
 import ts from 'typescript'
+import { getOrMake } from '../../../wire/collections.js'
 import { calledName, nodeAt, nodesIn } from '../../syntax.js'
 import type { MachineIndex } from '../machineIndex.js'
 import type { Occurrences } from '../names/occurrences.js'
@@ -138,16 +139,14 @@ const isAt = (a: Place, b: Place): boolean => a.source === b.source && a.start =
 function ownersIn({ protocols, reader }: MachineIndex): (node: ts.Node) => readonly DeclaredProtocol[] {
   const direct = new Map<ts.Node, ts.Node[]>()
   const usedBy = (code: ts.Node): ts.Node[] => {
-    const used =
-      direct.get(code) ??
+    return getOrMake(direct, code, () =>
       nodesIn(code).flatMap((node) => {
         const meaning = ts.isIdentifier(node) && isUse(node) ? reader.follower.meaningOf(node) : undefined
         if (meaning?.kind !== 'declared') return []
         const declared = nodeOf(meaning.declaration)
         return declared.parent && !contains(code, declared) ? [statementOf(declared)] : []
-      })
-    direct.set(code, used)
-    return used
+      }),
+    )
   }
   const reached = (code: ts.Node): Set<ts.Node> => {
     const found = new Set([code])

@@ -1,3 +1,4 @@
+import { getOrMake } from '../../../wire/collections.js'
 /**
  * An equivalence class of unified values, with their members and keys. A list has the shape of its elements, and a
  * function has the shape of its result.
@@ -23,8 +24,7 @@ export class Shape {
 
   member(name: string | symbol): Shape {
     const root = this.#root
-    const member = root.#members.get(name) ?? new Shape()
-    root.#members.set(name, member)
+    const member = getOrMake(root.#members, name, () => new Shape())
     root.#isBlank = false
     return member
   }

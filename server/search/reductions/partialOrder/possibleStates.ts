@@ -11,6 +11,7 @@ import {
   Views,
   watchNode,
 } from '../../../semantics/index.js'
+import { getOrMake, groupBy } from '../../../wire/collections.js'
 import type { Named } from './propertyReads.js'
 
 /** Possible changes of a node's local state. */
@@ -102,22 +103,11 @@ export class PossibleStates {
 
   /** Groups of local states in which a fact is the same. */
   #groups(locals: readonly number[], fact: NodeFact): number[][] {
-    const groups = new Map<string, number[]>()
-    for (const local of locals) {
-      const value = this.#valueOf(local, fact)
-      const group = groups.get(value)
-      if (group) group.push(local)
-      else groups.set(value, [local])
-    }
-    return [...groups.values()]
+    return [...groupBy(locals, (local) => this.#valueOf(local, fact)).values()]
   }
 
   #valueOf(local: number, fact: NodeFact): string {
-    let values = this.#values.get(fact.id)
-    if (!values) {
-      values = []
-      this.#values.set(fact.id, values)
-    }
+    const values = getOrMake(this.#values, fact.id, () => [])
     values[local] ??= this.model.values.of(fact.dataIn(this.#views.node(local))).name
     return values[local]
   }

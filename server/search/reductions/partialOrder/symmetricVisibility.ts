@@ -7,6 +7,8 @@
  * "Combining Partial Order and Symmetry Reductions", 1997). docs/internals/search.md shows why this needs all
  * renamings.
  */
+
+import { getOrMake } from '../../../wire/collections.js'
 import { NumberedPairs } from '../numbered.js'
 import type { Symmetry } from '../symmetry/symmetry.js'
 import type { Visibility } from './ampleSets.js'
@@ -70,12 +72,7 @@ export class SymmetricVisibility implements Visibility {
   #isAnswered(node: number, pairs: readonly Pair[], possible: Locals): boolean {
     let key = this.#keys.of(node, 0)
     for (const value of [...pairs.flat(), -1, ...possible.flat()]) key = this.#keys.of(-1 - key, value)
-    let answer = this.#answers.get(key)
-    if (answer === undefined) {
-      answer = this.#possible.areBlindTo({ node, pairs }, possible)
-      this.#answers.set(key, answer)
-    }
-    return answer
+    return getOrMake(this.#answers, key, () => this.#possible.areBlindTo({ node, pairs }, possible))
   }
 
   /** All renamings of some pairs, each once and in a fixed order, by their nodes. `undefined`: too many. */

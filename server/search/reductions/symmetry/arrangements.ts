@@ -2,6 +2,8 @@
  * Enumerates permutations of the nodes up to the order inside given sets of nodes. The nodes of one set may be
  * exchanged without effect, so that one order of them is enough.
  */
+
+import { appendTo } from '../../../wire/collections.js'
 import { factorial, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
 
 /**
@@ -16,9 +18,7 @@ export function setsOf({ classes }: SymmetricNodes, parts: readonly (readonly nu
     for (const node of members) {
       let key = 0
       for (const cells of parts) key = cellsAtMost * key + cells.findIndex((cell) => (cell & (1 << node)) !== 0) + 1
-      const set = sets.get(key)
-      if (set) set.push(node)
-      else sets.set(key, [node])
+      appendTo(sets, key, node)
     }
     return [...sets.values()]
   })

@@ -3,6 +3,7 @@
  * `equivariance.ts` has a faster comparison, which only tells that there is a difference.
  */
 import { haveMadeIds, heldIn, type Model, OrderMatters, outcomesOf, type Step } from '../../../semantics/index.js'
+import { errorMessage } from '../../../wire/errors.js'
 import { eventText, stateText, valueText } from '../../../wire/text/values.js'
 import { ReductionRefused } from '../refusal.js'
 import { refuseSendOrder } from '../sendOrder.js'
@@ -177,13 +178,7 @@ export class ComparedSteps {
       return run()
     } catch (error) {
       if (error instanceof ReductionRefused || error instanceof OrderMatters) throw error
-      return this.#refuse(
-        local,
-        to,
-        occasion(),
-        'it works',
-        `it fails (${error instanceof Error ? error.message : error})`,
-      )
+      return this.#refuse(local, to, occasion(), 'it works', `it fails (${errorMessage(error)})`)
     }
   }
 

@@ -25,6 +25,7 @@ import {
   Step,
   slot,
 } from '../../../semantics/index.js'
+import { getOrMake } from '../../../wire/collections.js'
 import { eventText } from '../../../wire/text/values.js'
 import { ReductionRefused } from '../refusal.js'
 import { arrange, setsOf } from './arrangements.js'
@@ -224,11 +225,7 @@ export class Equivariance {
     if (!isPlain(model, local) || !isPlain(model, next)) return undefined
     const { node, snapshot } = model.localStates.all[local]
     const { role, stepper } = model.nodes[node]
-    let recorder = this.#recorders.get(role)
-    if (!recorder) {
-      recorder = new CodePathRecorder(stepper.machine)
-      this.#recorders.set(role, recorder)
-    }
+    const recorder = getOrMake(this.#recorders, role, () => new CodePathRecorder(stepper.machine))
     const { event } = cause < 0 ? model.inputs[-1 - cause] : model.envelopes.all[cause]
     // XState selects transitions by the type of an event. If the type is an id, a renamed event can take another
     // transition.

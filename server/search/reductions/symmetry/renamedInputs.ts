@@ -5,6 +5,7 @@
  */
 import type { EventObject } from 'xstate'
 import type { Model } from '../../../semantics/index.js'
+import { appendTo, getOrMake } from '../../../wire/collections.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
 /** The part of `Renaming` that works on plain values. */
@@ -40,7 +41,7 @@ export class RenamedInputs {
     const naming = [...inputs.keys()].filter((input) => this.named[input].length > 0)
     for (const input of naming) {
       const key = this.#keyOf(input)
-      this.#byKey.set(key, [...(this.#byKey.get(key) ?? []), input])
+      appendTo(this.#byKey, key, input)
     }
     const kindOf = (input: number): string => `${inputs[input].role} ${inputs[input].event.type}`
     const lopsided = new Set(
@@ -59,9 +60,7 @@ export class RenamedInputs {
   of(input: number, to: Permutation): number {
     if (!this.#isRenamed[input]) return input
     const key = `${input} ${this.named[input].map((node) => to[node])}`
-    const image = this.#images.get(key) ?? (this.#counterpart(input, to) as number)
-    this.#images.set(key, image)
-    return image
+    return getOrMake(this.#images, key, () => this.#counterpart(input, to) as number)
   }
 
   /** Renames the event of an input. @param id the node that gets it */

@@ -7,6 +7,7 @@
  */
 
 import { type Model, PairMemo } from '../../../semantics/index.js'
+import { sumOf } from '../../../wire/collections.js'
 import { instanceOf, isOpaque } from '../../../wire/text/instances.js'
 import { valueText } from '../../../wire/text/values.js'
 import { NumberedPairs, NumberedTexts } from '../numbered.js'
@@ -70,8 +71,8 @@ export class RenamedObservers {
 
   get bytes(): number {
     const tables = [...this.#images.map(({ chains }) => chains), ...this.#compared, this.#observations]
-    const states = this.#known.reduce((sum, known) => sum + known.length, 0)
-    return tables.reduce((sum, { bytes }) => sum + bytes, 0) + states * (64 + 4 * this.model.nodes.length)
+    const states = sumOf(this.#known, (known) => known.length)
+    return sumOf(tables, ({ bytes }) => bytes) + states * (64 + 4 * this.model.nodes.length)
   }
 
   /** Finds how node ids occur in a state of an observer. */

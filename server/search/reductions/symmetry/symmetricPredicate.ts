@@ -20,6 +20,7 @@ import {
   type VectorPair,
   watchObject,
 } from '../../../semantics/index.js'
+import { sumOf } from '../../../wire/collections.js'
 import { number } from '../../../wire/text/amounts.js'
 import { ReductionRefused } from '../refusal.js'
 import { arrange, countArrangements } from './arrangements.js'
@@ -236,7 +237,7 @@ export class SymmetricProperties {
 
   get bytes(): number {
     const all = [...this.#predicates.map(({ symmetric }) => symmetric), ...this.#steps.values()]
-    return all.reduce((sum, { bytes }) => sum + bytes, 0)
+    return sumOf(all, ({ bytes }) => bytes)
   }
 
   /**

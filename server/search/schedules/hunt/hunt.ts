@@ -1,5 +1,6 @@
 import { propertyOf } from '../../../properties/index.js'
 import { actorOf, grown, type Step, type SuccessorSink } from '../../../semantics/index.js'
+import { sumOf } from '../../../wire/collections.js'
 import type { HuntReport } from '../../../wire/hunt.js'
 import type { DirectExpander } from '../../directExpander.js'
 import type { CheckOptions } from '../../options.js'
@@ -112,8 +113,8 @@ export class Hunt implements Schedule, SuccessorSink {
     return {
       seed: this.seed,
       threads: 1,
-      runs: members.reduce((sum, { runs }) => sum + runs, 0),
-      steps: members.reduce((sum, { steps }) => sum + steps, 0),
+      runs: sumOf(members, ({ runs }) => runs),
+      steps: sumOf(members, ({ steps }) => steps),
       members,
       ...(milestones.length > 0 && { milestones }),
       news: this.#news.tenths(this.#rarity.size),

@@ -3,6 +3,7 @@
  * isolation: Biswas and Enea, "On the complexity of checking transactional consistency", 2019).
  */
 import { type IsolationLevel, ProtocolError } from '../../../../protocols/model/index.js'
+import { getOrMake, groupBy } from '../../../wire/collections.js'
 import type { Sequential } from '../../linearizability/sequential.js'
 import type { Step } from './transactions.js'
 
@@ -71,9 +72,7 @@ export class Moves {
   }
 
   #lockOf(key: string): Lock {
-    const lock = this.#locks.get(key) ?? new Lock()
-    this.#locks.set(key, lock)
-    return lock
+    return getOrMake(this.#locks, key, () => new Lock())
   }
 
   #unknownAccess({ operation }: Step): ProtocolError {
@@ -86,13 +85,7 @@ export class Moves {
 
 /** Groups steps by their keys, and keeps their order. */
 export function byKey<S extends Step>(steps: readonly S[]): Map<string, S[]> {
-  const groups = new Map<string, S[]>()
-  for (const step of steps) {
-    const group = groups.get(step.key)
-    if (group) group.push(step)
-    else groups.set(step.key, [step])
-  }
-  return groups
+  return groupBy(steps, (step) => step.key)
 }
 
 const [free, held] = [0, 1]

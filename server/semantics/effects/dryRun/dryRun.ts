@@ -8,6 +8,7 @@ import type { Reading } from '../../../code/effects/reader.js'
 import { type AnyFunction, mayContain, referencesOf, sourceOf } from '../../../code/functions.js'
 import { closureOf, isOurBundle } from '../../../code/inspector.js'
 import { memoize, nameOf } from '../../../code/syntax.js'
+import { getOrMake } from '../../../wire/collections.js'
 import { unguarded } from '../../values/purity.js'
 import type { Info } from '../conduct.js'
 import { Expressions } from './expressions.js'
@@ -23,8 +24,7 @@ export class DryRuns {
   /** Throws what the action would throw. Returns at its first effect, or where the model does not determine its course. */
   run(action: AnyFunction, reading: Reading, isEnqueued: boolean, info: Info, params: unknown): void {
     const source = sourceOf(action)
-    const definitionOf = this.#definitions.get(source) ?? definitionsFor(action)
-    this.#definitions.set(source, definitionOf)
+    const definitionOf = getOrMake(this.#definitions, source, () => definitionsFor(action))
     if (!this.#analysed.has(reading)) this.#analysed.set(reading, definitionOf(action))
     const definition = this.#analysed.get(reading)
     if (!definition) return

@@ -5,6 +5,7 @@
  */
 
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
+import { getOrMake } from '../../../wire/collections.js'
 import type { LocalState } from '../../locals/localStateTable.js'
 import type { Node } from '../../locals/nodes.js'
 import type { Pending } from '../../timers/timers.js'
@@ -81,13 +82,4 @@ export class CodePathCache {
     const ofStates = getOrMake(ofMachine, statesText(_nodes), () => new Map<string, Fork>())
     return getOrMake(ofStates, type, () => ({ codePaths: [], misses: 0 }))
   }
-}
-
-function getOrMake<K, V>(map: Map<K, V>, key: K, make: () => V): V {
-  let value = map.get(key)
-  if (value === undefined) {
-    value = make()
-    map.set(key, value)
-  }
-  return value
 }

@@ -5,6 +5,7 @@ import { withDescendants } from '../../../../protocols/model/validation/machineN
 import { type AnyFunction, isFunction, mayContain } from '../../../code/functions.js'
 import { argumentsOfBuiltIn, isBuiltIn, isPlainObject } from '../../../code/objects.js'
 import { capturedBy, type Follow, walk } from '../../../code/walk.js'
+import { appendTo, getOrMake } from '../../../wire/collections.js'
 import type { Canonical } from '../canonical.js'
 import { isAlwaysValue } from '../instances/classes.js'
 import { CanonicalValues, NotPlainError } from '../values.js'
@@ -55,7 +56,7 @@ export class Constants {
     for (const object of this.#all) {
       try {
         const canonical = values.of(object)
-        byHash.set(canonical.a, [...(byHash.get(canonical.a) ?? []), { object, canonical }])
+        appendTo(byHash, canonical.a, { object, canonical })
       } catch (error) {
         if (!(error instanceof NotPlainError)) throw error
       }
@@ -73,9 +74,7 @@ export function constantsOf(machine: AnyStateMachine): Constants {
     { ...config, context: undefined },
     { ...implementations },
   ]
-  const constants = known.get(machine) ?? new Constants(withDescendants(machine).flatMap(partsOfMachine))
-  known.set(machine, constants)
-  return constants
+  return getOrMake(known, machine, () => new Constants(withDescendants(machine).flatMap(partsOfMachine)))
 }
 
 export const constantsOfFunction = (value: AnyFunction): Constants => new Constants([[value]])

@@ -8,6 +8,7 @@
  * result differs, the machine is refused, unless the objects are known to be one: see aliases.ts.
  */
 
+import { getOrMake } from '../../../wire/collections.js'
 import { isStoredRef, type Tree } from '../../actors/tree.js'
 import { OrderMatters } from '../orders.js'
 import type { CanonicalValues } from '../values.js'
@@ -277,8 +278,7 @@ function* sharingsOf(
     const copy = (object: object): object => {
       const known = isStoredRef(object) ? object : fixed.get(object)
       if (known) return known
-      const options = instances.get(object) ?? [...constantsLike(object)]
-      instances.set(object, options)
+      const options = getOrMake(instances, object, () => [...constantsLike(object)])
       picks[place] ??= { index: 0, last: options.length }
       const { index } = picks[place++]
       options[index] ??= replaced(object, copy, true)

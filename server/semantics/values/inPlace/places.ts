@@ -1,5 +1,6 @@
 /** Lists the objects inside a context, each with its path and an id that equal objects share. */
 import { isPlainObject } from '../../../code/objects.js'
+import { numberIn } from '../../../wire/collections.js'
 import { isObject } from '../identity/parts.js'
 import { fieldsOf } from '../instances/classes.js'
 import { isActor, isCollection } from '../instances/opaque.js'
@@ -54,11 +55,6 @@ export class Places {
     all.push({ object: value, place, likeness })
     return likeness
   }
-}
-
-function numberIn<K>(numbers: Map<K, number>, key: K): number {
-  if (!numbers.has(key)) numbers.set(key, numbers.size)
-  return numbers.get(key) as number
 }
 
 /** Groups of the objects that have the same key. */

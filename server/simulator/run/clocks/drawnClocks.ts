@@ -2,6 +2,7 @@
 import type { NodeOfRole } from '../../../../protocols/model/index.js'
 import type { Random } from '../../../search/index.js'
 import { clockOf, clockTimes, driftOf } from '../../../semantics/index.js'
+import { sumOf } from '../../../wire/collections.js'
 import { samplerOf } from '../../chance/sampling.js'
 import type { Setting } from '../../setting.js'
 import { toMicros } from '../time.js'
@@ -57,7 +58,7 @@ export function drawnClocks(
 
   // Keep the clocks within a band as wide as the skew. The band advances at a rate that every clock's drift allows.
   const [slowest, fastest] = clockTimes(1, Math.min(...bound.map((node) => drifts[node])))
-  const mean = bound.reduce((sum, node) => sum + rates[node], 0) / bound.length
+  const mean = sumOf(bound, (node) => rates[node]) / bound.length
   const rate = Math.min(fastest, Math.max(slowest, mean))
   const [behind, ahead] = [Math.min, Math.max].map((end) => end(...bound.map((node) => offsets[node])))
   const room = Math.max(0, toMicros(skew) - (ahead - behind)) / 2

@@ -4,6 +4,7 @@
  */
 import type { Action } from '../../../../../protocols/model/index.js'
 import { contextIdentity, type RoleFact, slot, type VectorPair, type Views } from '../../../../semantics/index.js'
+import { sumOf } from '../../../../wire/collections.js'
 import { NumberedPairs, NumberedTexts } from '../../numbered.js'
 
 /** Arguments of a predicate: one state, or for a step property two states and the action between them. */
@@ -86,7 +87,7 @@ export class Projection {
       }
       if (!reads.network) continue
       if (reads.contents) network.forEach(add)
-      else add(network.reduce((sum, mailbox) => sum + mailboxes.count(mailbox), 0))
+      else add(sumOf(network, (mailbox) => mailboxes.count(mailbox)))
       // Predicates also see the messages that wait to leave a node in the middle of a step.
       for (const local of configuration.subarray(0, nodes.length)) add(localStates.all[local].isSending ? local : -1)
     }

@@ -1,0 +1,39 @@
+/** Operations on maps and lists that Node.js 20 lacks. */
+
+/** The value of a key in a `Map` or a `WeakMap`. If there is none, it is made and stored. */
+export function getOrMake<K, V>(
+  map: { get(key: K): V | undefined; set(key: K, value: V): unknown },
+  key: NoInfer<K>,
+  make: () => NoInfer<V>,
+): NoInfer<V> {
+  let value = map.get(key)
+  if (value === undefined) map.set(key, (value = make()))
+  return value
+}
+
+/** The number of a key. A new key gets the next one, from 0. */
+export function numberIn<K>(numbers: Map<K, number>, key: K): number {
+  let number = numbers.get(key)
+  if (number === undefined) numbers.set(key, (number = numbers.size))
+  return number
+}
+
+/** Adds an item to the list of a key, in place. */
+export function appendTo<K, T>(lists: Map<K, T[]>, key: K, item: NoInfer<T>): void {
+  const list = lists.get(key)
+  if (list) list.push(item)
+  else lists.set(key, [item])
+}
+
+/** Groups items by their keys. Keys and items keep their order. */
+export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
+  const groups = new Map<K, T[]>()
+  for (const item of items) appendTo(groups, keyOf(item), item)
+  return groups
+}
+
+export function sumOf<T>(items: Iterable<T>, amountOf: (item: T) => number): number {
+  let sum = 0
+  for (const item of items) sum += amountOf(item)
+  return sum
+}

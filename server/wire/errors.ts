@@ -1,0 +1,12 @@
+/** Handling of thrown values, which need not be errors. */
+
+export const errorMessage = (thrown: unknown): string => (thrown instanceof Error ? thrown.message : String(thrown))
+
+/** The result of `work`; `undefined` if it throws. */
+export function unlessThrown<T>(work: () => T): T | undefined {
+  try {
+    return work()
+  } catch {
+    return undefined
+  }
+}
