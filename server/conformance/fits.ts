@@ -84,6 +84,8 @@ const fitsEvent = (pattern: EventPattern, event: { readonly type: string }): boo
 /** Matches a value against a pattern. Plain objects in the pattern may omit keys; all other values must be equal. */
 function fitsValue(pattern: unknown, value: unknown): boolean {
   if (Object.is(pattern, value)) return true
+  // Traces store `NaN` and the infinities as strings.
+  if (typeof value === 'number') return !Number.isFinite(value) && pattern === String(value)
   if (opaqueName(value) !== undefined || (isRecord(value) && instanceOf(value))) return fitsSpecial(pattern, value)
   if (!isRecord(pattern)) return same(pattern, value)
   if (!isRecord(value)) return false
