@@ -1,7 +1,7 @@
 /** Law 4: counterexamples replay, and their loops are fair. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import type { Protocol, RunStep } from '../../protocols/model/index.js'
+import type { RunStep } from '../../protocols/model/index.js'
 import { replay } from '../../server/conformance/index.js'
 import { recordedSteps } from '../../server/exchange/recorded.js'
 import type { Trace } from '../../server/wire/trace/trace.js'
@@ -13,7 +13,7 @@ import { checked, isShownByRun, type Law } from './support/law.js'
 import { loopFinders } from './support/probes.js'
 
 /** The steps of a trace with its loop twice. Times and terms may differ the second time, so it names only types. */
-function stepsOf(trace: Trace): RunStep[] {
+export function stepsOf(trace: Trace): RunStep[] {
   const steps = recordedSteps(trace).map(({ milliseconds: _, ...step }) => fromJson(step) as Record<string, unknown>)
   const again = steps
     .slice(trace.loop ?? steps.length)
@@ -24,8 +24,8 @@ function stepsOf(trace: Trace): RunStep[] {
 }
 
 /** The protocol with the tick of a trace, which may be finer than the protocol's. */
-const withTickOf = ({ tick }: Trace, spec: ProtocolSpec): Protocol =>
-  protocolOf(tick && spec.timing.kind !== 'asynchronous' ? { ...spec, timing: { ...spec.timing, tick } } : spec)
+export const withTickOf = ({ tick }: Trace, spec: ProtocolSpec): ProtocolSpec =>
+  tick && spec.timing.kind !== 'asynchronous' ? { ...spec, timing: { ...spec.timing, tick } } : spec
 
 export const counterexamples: Law = {
   protocols: fc
@@ -38,7 +38,7 @@ export const counterexamples: Law = {
       const { trace, kind } = property
       assert.equal(trace !== undefined, isShownByRun(property), `"${name}" is ${property.verdict}`)
       if (!trace) continue
-      const { properties } = await replay(withTickOf(trace, spec), stepsOf(trace))
+      const { properties } = await replay(protocolOf(withTickOf(trace, spec)), stepsOf(trace))
       const run = Object.values(properties).find((each) => each.kind === 'run')!
       assert.notEqual(run.verdict, 'violated', `the trace of "${name}" is no run: ${run.text}`)
       if (trace.loop !== undefined) {

@@ -6,10 +6,11 @@ import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import ts from 'typescript'
 import { checkFields } from '../../server/search/index.js'
+import type { CheckReport } from '../../server/wire/report.js'
 import { searchOptions } from './neutralOptions.js'
 import { protocolSpec } from './random/drawProtocols.js'
-import { definitionOf, protocolOf } from './random/protocols.js'
-import { limits } from './support/law.js'
+import { definitionOf, type ProtocolSpec, protocolOf } from './random/protocols.js'
+import { checked, limits } from './support/law.js'
 
 const pathOf = (relative: string) => fileURLToPath(new URL(relative, import.meta.url))
 const entry = pathOf('../../protocols/model/index.d.ts')
@@ -99,3 +100,58 @@ test('every option of a check is tried', () => {
     [],
   )
 })
+
+const tracesText = ({ properties }: CheckReport): string =>
+  JSON.stringify(Object.values(properties).map(({ trace }) => trace))
+
+const tracks = ({ roles }: ProtocolSpec): boolean => JSON.stringify(roles).includes('"track"')
+
+/** Which protocols may have a feature, and how the report of a check shows that it was used. */
+type Feature = readonly [(spec: ProtocolSpec) => unknown, (report: CheckReport) => unknown]
+
+const idsKept = (kept: string): Feature => [
+  ({ data, roles }) => data.holds === 'ids' && data.kept === kept && !JSON.stringify(roles).includes('"stamp"'),
+  ({ assumed }) => assumed!.some(({ kind }) => kind === 'ids'),
+]
+
+const boundOn = (...parts: string[]): Feature => [
+  ({ within, growing }) =>
+    within && !growing && Object.entries(within).every(([part, is]) => parts.includes(part) === Boolean(is)),
+  ({ statistics }) => statistics.outside > 0,
+]
+
+const features: Record<string, Feature> = {
+  'whole ids': idsKept('whole'),
+  'values computed from ids': idsKept('reversed'),
+  'parts of ids': idsKept('tail'),
+  'a skipped action': [
+    tracks,
+    ({ assumed }) => assumed!.some((each) => each.kind === 'skippedActions' && each.names.includes('track')),
+  ],
+  'a skipped action that throws': [tracks, (report) => tracesText(report).includes("reading 'delay'")],
+  'a bound on nodes': boundOn('nodes'),
+  'a bound that more messages lift': boundOn('nodes', 'whenQuiet'),
+  'a bound on the number of messages': boundOn('length'),
+  'a bound on the contents of messages': boundOn('contents'),
+  'a bound on pairs of messages': boundOn('pairs'),
+  'a bound on nodes and the number of messages': boundOn('nodes', 'length'),
+  'a bound on the number and the contents of messages': boundOn('length', 'contents'),
+  'a failed operation': [
+    ({ records, failing }) => records && failing,
+    (report) => tracesText(report).includes('"failed":true'),
+  ],
+  'an operation on lists': [
+    ({ records, hasLists }) => records && hasLists,
+    (report) => tracesText(report).includes('"append"'),
+  ],
+}
+
+for (const [name, [mayHave, isShown]] of Object.entries(features)) {
+  test(`a check of a drawn protocol meets ${name}`, async () => {
+    for (const spec of specs.filter(mayHave)) {
+      const report = await checked(protocolOf(spec))
+      if (report && isShown(report)) return
+    }
+    assert.fail('None does.')
+  })
+}

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { mostTries } from '../../server/search/relative/invariance.js'
 import { maxWalked } from '../../server/semantics/values/identity/constants.js'
 import { literal } from '../fuzz/source.js'
+import { bounds } from './bounds.js'
 import { counterexamples } from './counterexamples.js'
 import { declaredFaults } from './declaredFaults.js'
 import { doubts } from './doubts.js'
@@ -30,6 +31,7 @@ export const laws = {
   remembered: { law: remembered, perSeed: 2 },
   messageSets: { law: messageSets, perSeed: 10 },
   doubts: { law: doubts, perSeed: 2 },
+  bounds: { law: bounds, perSeed: 10 },
 } satisfies Record<string, { law: Law; perSeed: number }>
 
 export type LawName = keyof typeof laws

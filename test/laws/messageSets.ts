@@ -41,8 +41,8 @@ function compareConfigurations(declared: Protocol, spec: ProtocolSpec, choice: n
   return symmetry ? 'symmetry' : counted.length > 0 ? 'counted messages' : 'configurations'
 }
 
-async function compareVerdicts(spec: ProtocolSpec, within: number): Promise<string | undefined> {
-  const bounded = await checked(protocolOf({ ...spec, within }), { states })
+async function compareVerdicts(spec: ProtocolSpec, length: number): Promise<string | undefined> {
+  const bounded = await checked(protocolOf({ ...spec, within: { length } }), { states })
   const isLifted = (name: string) => bounded?.properties[name].anyMessages === true
   if (!bounded || !Object.keys(bounded.properties).some(isLifted)) return undefined
   const free = await checked(protocolOf(spec), { states, reductions: 'none' })

@@ -3,6 +3,7 @@ import type { Budget, Faults, Timing } from '../../protocols/model/index.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec, readsMessages } from './random/properties.js'
 import { type ProtocolSpec, withActorOptions } from './random/protocols.js'
+import { boundsMessages, type WithinSpec } from './random/within.js'
 import { type Law, pick } from './support/law.js'
 import { assertRunsKept, type Variant } from './support/probes.js'
 
@@ -44,7 +45,7 @@ export function moreFaults(spec: ProtocolSpec): Widenings {
 }
 
 const countsMessages = ({ within, inputs }: ProtocolSpec): boolean =>
-  within !== undefined || inputs.some(({ when }) => when?.of === 'messages')
+  boundsMessages(within) || inputs.some(({ when }) => when?.of === 'messages')
 
 function looserTiming(spec: ProtocolSpec): Widenings {
   const { timing, faults, network } = spec
@@ -75,6 +76,7 @@ function otherWidenings(spec: ProtocolSpec): Widenings {
   // A message that waits at the head of a queue holds up those behind it, which an unordered network has to deliver.
   const mayBlock = (each: PropertySpec) =>
     network.unhandled === 'keep' || [fairness, each.fairness].some((own) => own?.deliveries !== undefined)
+  const withBound = (changes: WithinSpec) => ({ spec: { ...spec, within: { ...within, ...changes } } })
   const becomesSet = network.duplication === 'unbounded'
   return {
     'an unordered network': network.order === 'fifo' &&
@@ -90,7 +92,10 @@ function otherWidenings(spec: ProtocolSpec): Widenings {
     'endless rejections': fairness.rejections === 'finite' && {
       spec: { ...spec, fairness: { ...fairness, rejections: 'unbounded' } },
     },
-    'a wider within': within !== undefined && { spec: { ...spec, within: within + 1 } },
+    'more messages within': within?.length !== undefined && withBound({ length: within.length + 1 }),
+    'any nodes within': within?.nodes && withBound({ nodes: undefined }),
+    'any contents within': within?.contents && withBound({ contents: undefined }),
+    'any pairs within': within?.pairs && withBound({ pairs: undefined }),
     'no within': within !== undefined && { spec: { ...spec, within: undefined } },
     'terms further apart': growing?.apart !== undefined && {
       spec: { ...spec, growing: { ...growing, apart: growing.apart + 1 } },

@@ -1,11 +1,12 @@
 /**
  * What the key `data` of a random machine holds. Machines advance it, send it, adopt it from messages and test it, so
- * the same rules give counters, leases, terms, tallies or lists of objects.
+ * the same rules give counters, leases, terms, tallies, ids or lists of objects.
  */
 import { readClock } from '../../../protocols/model/index.js'
 
 export type DataSpec =
   | { readonly holds: 'counter' | 'term' | 'objects' | 'tally' }
+  | { readonly holds: 'ids'; readonly kept: keyof typeof keyMakers }
   /** `lasts` is in milliseconds, and need not be a multiple of any tick. */
   | { readonly holds: 'lease'; readonly lasts: number }
 
@@ -84,5 +85,29 @@ const lease = (lasts: number): Data<number, number> => ({
   isMarked: ({ data, clock }) => clock < data,
 })
 
-export const dataOf = (spec: DataSpec): Data<unknown, unknown> =>
-  (spec.holds === 'lease' ? lease(spec.lasts) : { counter, term, objects, tally }[spec.holds]) as Data<unknown, unknown>
+const keyMakers = {
+  whole: (id: string) => id,
+  reversed: (id: string) => [...id].reverse().join(''),
+  tail: (id: string) => id.slice(-8),
+}
+
+type Keys = { readonly own: string; readonly other: string; readonly left: number }
+
+/** Keys are only compared, so real ids give the same runs. Only whole ids are reused, so only they are made without end. */
+const ids = (kept: keyof typeof keyMakers): Data<Keys, string> => ({
+  initial: (start) => ({ own: `${start}`, other: '', left: kept === 'whole' ? Number.POSITIVE_INFINITY : 2 }),
+  advanced: (keys) =>
+    keys.left === 0 ? keys : { own: keyMakers[kept](crypto.randomUUID()), other: keys.own, left: keys.left - 1 },
+  sent: ({ own }) => own,
+  adopted: (keys, other) => ({ ...keys, other }),
+  tests: [({ other }, sent) => sent !== other, ({ own }, sent) => sent === own, ({ own, other }) => own !== other],
+  isMarked: ({ data: { own, other } }) => other.length > 1 && own !== other,
+})
+
+export function dataOf(spec: DataSpec): Data<unknown, unknown> {
+  if (spec.holds === 'ids') return ids(spec.kept) as Data<unknown, unknown>
+  return (spec.holds === 'lease' ? lease(spec.lasts) : { counter, term, objects, tally }[spec.holds]) as Data<
+    unknown,
+    unknown
+  >
+}

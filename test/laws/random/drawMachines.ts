@@ -20,10 +20,14 @@ import {
 } from './machines.js'
 
 export const dataSpec: fc.Arbitrary<DataSpec> = fc.oneof(
-  { weight: 31, arbitrary: fc.constant({ holds: 'counter' as const }) },
+  { weight: 26, arbitrary: fc.constant({ holds: 'counter' as const }) },
   { weight: 3, arbitrary: fc.constant({ holds: 'tally' as const }) },
   { weight: 3, arbitrary: fc.constant({ holds: 'term' as const }) },
   { weight: 3, arbitrary: fc.constant({ holds: 'objects' as const }) },
+  {
+    weight: 5,
+    arbitrary: fc.record({ holds: fc.constant('ids' as const), kept: fc.constantFrom('whole', 'reversed', 'tail') }),
+  },
   { weight: 1, arbitrary: fc.record({ holds: fc.constant('lease' as const), lasts: fc.constantFrom(10, 20, 20, 15) }) },
 )
 

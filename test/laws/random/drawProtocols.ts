@@ -9,9 +9,10 @@ import { fairness } from '../../reference/random/randomProperties.js'
 import type { DataSpec } from './data.js'
 import { dataSpec, fed, machineSpec } from './drawMachines.js'
 import { claim, propertySpec } from './drawProperties.js'
-import { inputTypes, places } from './machines.js'
+import { inputTypes, messageTypes, places } from './machines.js'
 import { kinds, recordsOf } from './properties.js'
 import { idsOf, type ProtocolSpec } from './protocols.js'
+import type { WithinSpec } from './within.js'
 
 const word = <const T extends readonly unknown[]>(...words: T) => fc.constantFrom<T[number]>(...words)
 const targets = sometimes(35, fc.subarray(['p', 'q', 'p1', 'p2'], { minLength: 1, maxLength: 2 }))
@@ -66,6 +67,21 @@ const timing = fc.oneof(
   { weight: 2, arbitrary: fc.record({ kind: word('partially synchronous'), ...bounds, gst: word(undefined, 0, 30) }) },
 )
 
+/** Conditions on nodes are of a form that most initial states satisfy. */
+export const withinSpec: fc.Arbitrary<WithinSpec> = fc
+  .record({
+    nodes: sometimes(
+      35,
+      fc.record({ not: word(true), of: word('some', 'two'), is: word('s1', 's2', 'marked', 'voted', 'fired t') }),
+    ),
+    whenQuiet: sometimes(20, word(true)),
+    length: sometimes(50, word(1, 2, 2, 3, 4)),
+    contents: sometimes(25, fc.record({ type: word(...messageTypes), max: word(0, 1, 1, 2) })),
+    pairs: sometimes(20, word('type', 'from')),
+  })
+  .map((within) => ({ ...within, whenQuiet: within.nodes && within.whenQuiet }))
+  .filter((within) => Object.values(within).some(Boolean))
+
 const role = fc.record({ machine: machineSpec, durable: fc.subarray(['data', 'votes', 'value', 'fuel']) })
 
 const drawn = fc.record({
@@ -73,6 +89,8 @@ const drawn = fc.record({
   roles: fc.tuple(role, role),
   data: dataSpec,
   fuel: word(1, 1, 1, 1, 1, 2, 2, undefined),
+  hasLists: fc.boolean(),
+  failing: word(undefined, undefined, 'read', 'write', 'write'),
   orders: fc.boolean(),
   symmetric: word(false, false, true),
   network,
@@ -105,7 +123,7 @@ const drawn = fc.record({
   ),
   starts: sometimes(8, word('freely', 'alike')),
   fairness: fc.oneof(fc.constant({}), fairness),
-  within: sometimes(15, word(2, 3, 4)),
+  within: sometimes(25, withinSpec),
   growing: sometimes(70, fc.record({ keys: word(['data']), apart: word(undefined, 1, 2) })),
   properties: fc.array(propertySpec, { minLength: 1, maxLength: 3, size: 'max' }),
   timers: sometimes(20, word({ max: 0 }, { max: 1 }, { max: 1 }, { max: 2 }, 'unbounded')),

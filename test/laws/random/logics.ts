@@ -42,4 +42,8 @@ export const logics = {
 export const plainActions = {
   notify: () => clearTimeout(setTimeout(() => {})),
   idle: () => {},
+  track: () => clearTimeout(setTimeout(() => {})),
+  /** Except at the start, it throws before its effect, because no context has a user. */
+  trackUser: ({ context, event }: { context: { user: { delay: number } }; event: { type: string } }) =>
+    clearTimeout(setTimeout(() => {}, event.type === 'xstate.init' ? 0 : context.user.delay)),
 }

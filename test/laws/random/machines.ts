@@ -55,6 +55,7 @@ export const others = [
   'retire',
   'adjustClock',
   'gamble',
+  'track',
 ] as const
 
 /** Only machines with actors do these. */
@@ -121,6 +122,10 @@ export interface Traits {
   /** How often a node may do what would let the state space grow for ever; `undefined`: without end. */
   readonly fuel: number | undefined
   readonly records: 'operations' | 'transactions' | undefined
+  /** Are operations those of `listMap`, and not of a register? */
+  readonly hasLists?: boolean
+  /** The operations that are answered as failed. A failed write keeps its effect, so it may be read. */
+  readonly failing?: 'read' | 'write' | undefined
   /** Do `boot` and `retire` have an effect? */
   readonly orders: boolean
   /** Ids of all nodes. Machines send by position in this list. */
@@ -326,6 +331,8 @@ function effectsOf(spec: ActionSpec, args: Args, traits: Own): unknown[] {
       return onActors(spec.do, args, traits)
     case 'sendParent':
       return [sendParent({ type: 'b' })]
+    case 'track':
+      return [spec.variant === 0 ? 'track' : 'trackUser']
     case 'notify':
       return ['notify']
     case 'stamp':
@@ -390,15 +397,20 @@ function timers(spec: Extract<ActionSpec, { delay: Delay }>, context: Context, t
 }
 
 /** Answers the open operation, or begins one. Each node writes once, and a value of its own. */
-function operation(variant: number, context: Context, { records, ids }: Traits): unknown[] {
+function operation(variant: number, context: Context, { records, ids, hasLists, failing }: Traits): unknown[] {
   const wrapped = (one: unknown) => () => (records === 'transactions' ? [one] : one) as object
   if (context.asked) {
-    const result = context.asked === 'read' ? context.value : undefined
-    return [respond(wrapped(result)), update(() => ({ asked: undefined }))]
+    const read = hasLists ? [context.value].filter(Boolean) : context.value
+    const result = context.asked === 'read' ? read : undefined
+    return [
+      respond(wrapped(result), failing && { failed: context.asked === failing }),
+      update(() => ({ asked: undefined })),
+    ]
   }
   if (variant === 0 || context.hasWritten) {
-    return [invoke(wrapped({ type: 'read' })), update(() => ({ asked: 'read' }))]
+    return [invoke(wrapped(hasLists ? { type: 'get', key: 'k' } : { type: 'read' })), update(() => ({ asked: 'read' }))]
   }
   const value = ids.indexOf(context.id) + 1
-  return [invoke(wrapped({ type: 'write', value })), update(() => ({ asked: 'write', hasWritten: true, value }))]
+  const write = hasLists ? { type: 'append', key: 'k', value } : { type: 'write', value }
+  return [invoke(wrapped(write)), update(() => ({ asked: 'write', hasWritten: true, value }))]
 }

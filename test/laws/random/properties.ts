@@ -1,7 +1,7 @@
 /** Random properties of every kind. They name nodes by position, so that they also fit a protocol with other names. */
 import assert from 'node:assert/strict'
 import { createMachine } from 'xstate'
-import { register } from '../../../protocols/library/index.js'
+import { listMap, register } from '../../../protocols/library/index.js'
 import type {
   Action,
   Fairness,
@@ -9,6 +9,7 @@ import type {
   Property,
   PropertyKinds,
   ReasonOptions,
+  SequentialSpec,
 } from '../../../protocols/model/index.js'
 import { type MonitorSpec, monitorOf } from '../../reference/random/randomMonitor.js'
 import type { AnyView } from '../../reference/view.js'
@@ -114,7 +115,9 @@ export function summaryOf(view: AnyView, traits: Traits): string {
   const parts = nodes.map((node) => {
     const { data, votes, fired, fuel, value, asked } = node.context
     const marked = answer('marked', node, nodes, traits)
-    return node.up ? [placeOf(node), isAbsolute ? data : marked, votes.size, fired, fuel, value, asked] : []
+    return node.up
+      ? [placeOf(node), isAbsolute ? data : marked, votes.size, fired, fuel, value, asked, node.status]
+      : []
   })
   return JSON.stringify(parts)
 }
@@ -153,6 +156,7 @@ export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, tra
   const reason = reasonOf(spec) as ReasonOptions<unknown[]>
   const options = { ...reason, ...(spec.fairness && { fairness: spec.fairness }) }
   const votesOf = (view: AnyView) => nodesIn(view, traits).map(({ context }) => context.votes)
+  const object = (traits.hasLists ? listMap() : register(0)) as SequentialSpec<unknown, unknown, unknown>
   switch (spec.kind) {
     case 'always':
       return make.always((view) => p(view) || q(view), reason)
@@ -196,8 +200,8 @@ export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, tra
     case 'converges':
       return make.converges((view) => (spec.claim.not ? votesOf(view) : nodesIn(view, traits).map(placeOf)), options)
     case 'eventuallyConsistent':
-      return make.eventuallyConsistent(register(0), options)
+      return make.eventuallyConsistent(object, options)
     default:
-      return make[spec.kind](register(0), reason)
+      return make[spec.kind](object, reason)
   }
 }

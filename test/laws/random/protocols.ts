@@ -26,6 +26,7 @@ import { dataOf } from './data.js'
 import type { ActorSpec } from './machines.js'
 import { type MachineSpec, machineOf, type Traits } from './machines.js'
 import { type Claim, type PropertySpec, predicateOf, propertyOf } from './properties.js'
+import { type WithinSpec, withinOf } from './within.js'
 
 interface RoleSpec {
   readonly machine: MachineSpec
@@ -57,8 +58,7 @@ export interface ProtocolSpec extends Omit<Traits, 'ids'> {
   /** Budget of each timer. */
   readonly timers?: Budget | undefined
   readonly fairness: Fairness
-  /** Bound on the messages in flight. */
-  readonly within: number | undefined
+  readonly within: WithinSpec | undefined
   readonly growing: Growing | undefined
   readonly properties: readonly PropertySpec[]
   /** Other names for the roles, which are then declared in the opposite order. */
@@ -73,9 +73,9 @@ const nameIn = ({ renamed }: ProtocolSpec, name: string): string =>
   renamed ? name.replace(/^[pq](?=\d?$)/, (role) => (role === 'p' ? 'z' : 'y')) : name
 
 export const traitsOf = (spec: ProtocolSpec): Traits => {
-  const { data, fuel, records, orders, symmetric, fillsBackwards, alternates } = spec
+  const { data, fuel, records, hasLists, failing, orders, symmetric, fillsBackwards, alternates } = spec
   const ids = idsOf(spec).map((id) => nameIn(spec, id))
-  return { data, fuel, records, orders, symmetric, fillsBackwards, alternates, ids }
+  return { data, fuel, records, hasLists, failing, orders, symmetric, fillsBackwards, alternates, ids }
 }
 
 /** The protocol with other options for each of its actors. */
@@ -136,7 +136,7 @@ export function definitionOf(spec: ProtocolSpec): Definition<Machines, string> {
     inputs: Object.fromEntries(roles.map(([role], index) => [role, inputsOf(index)])),
     timers: spec.timers && budgetsFor(Object.fromEntries(roles), spec.timers),
     fairness: spec.fairness,
-    within: within === undefined ? undefined : ({ messages }: AnyView) => messages.length <= within,
+    within: within && withinOf(within, traits),
     growing: spec.growing,
     picture:
       spec.starts && ((view: AnyView, { boxes }: FigureKinds) => boxes(view[p]!, ({ context }) => [context.fired])),

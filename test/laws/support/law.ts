@@ -52,6 +52,10 @@ export const isShownByRun = ({ kind, verdict }: PropertyReport): boolean =>
 /** Does the verdict say that there is no such run? */
 export const deniesRun = (report: PropertyReport): boolean => report.verdict !== 'unknown' && !isShownByRun(report)
 
+/** Does the report say that a proof for any number of messages was not decided, or why it was not tried? */
+export const isBoundedHolds = ({ assumed }: CheckReport, name: string): boolean =>
+  assumed!.some((each) => each.kind === 'messageBound' && each.properties.includes(name))
+
 /** With drift, times are rounded outward to ticks. The verdict then warns that its run may not be real. */
 const isRounded = ({ text }: PropertyReport): boolean => text.includes(' rounded ')
 
@@ -71,8 +75,10 @@ export function assertNothingHidden(
   )
   const pairs = names.map((name) => [name, first.properties[name]!, second.properties[name]!] as const)
   for (const [name, shown, later] of pairs) {
-    // A run with more messages than `within` allows contradicts no verdict that is only about the states within it.
-    if (shown.anyMessages && !later.anyMessages && second.statistics.outside > 0) continue
+    // A run with more messages than `within` allows contradicts no verdict that says it is only about the bound.
+    const isBounded =
+      later.kind === 'reachable' ? !later.anyMessages && second.statistics.outside > 0 : isBoundedHolds(second, name)
+    if (shown.anyMessages && isBounded) continue
     const steps = shown.trace?.steps.map(({ text }, index) => `${index === shown.trace?.loop ? 'loop: ' : ''}${text}`)
     const story = [shown.text, ...(steps ?? []), later.text].join('\n  ')
     assert.ok(

@@ -56,11 +56,11 @@ function summariesOfLoop({ nodes, initial, steps, loop }: Trace, spec: ProtocolS
     clocks = step.clocks ?? clocks
     const view: Record<string, object[]> = {}
     for (const { id, role } of nodes) {
-      const { up, value, context } = states[id]!
+      const { up, value, context, status } = states[id]!
       const clock = clockStart + (clocks?.[id] ?? 0)
       view[role] = [
         ...(view[role] ?? []),
-        { up, clock, context: fromJson(context), matches: (state: string) => state === value },
+        { up, status, clock, context: fromJson(context), matches: (state: string) => state === value },
       ]
     }
     return summaryOf(view as unknown as AnyView, traitsOf(spec))

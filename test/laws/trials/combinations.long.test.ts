@@ -4,11 +4,11 @@ import type { Pinned } from '../../seeded.js'
 import { combinations, tryCombination } from '../combinations.js'
 
 const pinned: Record<string, Pinned> = {
-  'inputs that name nodes, with symmetry': { compared: 40, refused: 51, skipped: 9 },
-  'inputs that name nodes, with partial order': { compared: 44, refused: 47, skipped: 9 },
-  'midStep with symmetry': { compared: 41, refused: 50, skipped: 9 },
-  'histories with partial order': { compared: 52, refused: 45, skipped: 3 },
-  'midStep in simulations': { compared: 52, refused: 4, skipped: 44 },
+  'inputs that name nodes, with symmetry': { compared: 43, refused: 51, skipped: 6 },
+  'inputs that name nodes, with partial order': { compared: 40, refused: 51, skipped: 9 },
+  'midStep with symmetry': { compared: 30, refused: 56, skipped: 14 },
+  'histories with partial order': { compared: 41, refused: 57, skipped: 2 },
+  'midStep in simulations': { compared: 58, refused: 5, skipped: 37 },
 }
 
 for (const name of Object.keys(combinations)) {

@@ -1,7 +1,7 @@
 /** The laws about the runs of a model. */
 import { testLaw } from './testLaw.js'
 
-testLaw('runsAreRuns', 60, { compared: 43, refused: 1, skipped: 16 })
-testLaw('counterexamples', 90, { compared: 61, refused: 10, skipped: 19 })
-testLaw('fairness', 75, { compared: 48, refused: 5, skipped: 22 })
-testLaw('declaredFaults', 40, { compared: 19, refused: 6, skipped: 15 })
+testLaw('runsAreRuns', 60, { compared: 45, refused: 3, skipped: 12 })
+testLaw('counterexamples', 90, { compared: 53, refused: 16, skipped: 21 })
+testLaw('fairness', 75, { compared: 47, refused: 9, skipped: 19 })
+testLaw('declaredFaults', 40, { compared: 27, refused: 2, skipped: 11 })

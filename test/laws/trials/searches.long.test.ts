@@ -1,6 +1,7 @@
 /** The laws that compare two ways to search. */
 import { testLaw } from './testLaw.js'
 
-testLaw('neutralOptions', 100, { compared: 49, refused: 21, skipped: 13, timeLimited: 17 })
-testLaw('remembered', 10, { compared: 7, refused: 3 })
-testLaw('messageSets', 50, { compared: 36, refused: 3, skipped: 11 })
+testLaw('neutralOptions', 100, { compared: 46, refused: 15, skipped: 21, timeLimited: 18 })
+testLaw('remembered', 36, { compared: 8, refused: 18, skipped: 10 })
+testLaw('messageSets', 50, { compared: 34, refused: 5, skipped: 11 })
+testLaw('bounds', 40, { compared: 22, refused: 4, skipped: 14 })

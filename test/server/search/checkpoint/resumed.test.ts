@@ -68,9 +68,9 @@ const cases: Record<string, readonly [fc.Arbitrary<Protocol>, SearchOptions]> = 
 }
 
 const pinned: Record<string, Pinned> = {
-  'the direct expander': effort({ compared: 1 }, { compared: 12, refused: 2, tooSmall: 7 }),
+  'the direct expander': effort({ compared: 1 }, { compared: 12, refused: 1, tooSmall: 4 }),
   clocks: effort({ compared: 1 }, { compared: 12 }),
-  'fingerprints, depth-first': effort({ compared: 1 }, { compared: 12, refused: 2, tooSmall: 7 }),
+  'fingerprints, depth-first': effort({ compared: 1 }, { compared: 12, refused: 1, tooSmall: 4 }),
   symmetry: effort({ compared: 1 }, { compared: 12, refused: 14, tooSmall: 3 }),
   'symmetry in the direct expander': effort({ compared: 1 }, { compared: 12, refused: 14, tooSmall: 3 }),
   'partial order': effort({ compared: 1 }, { compared: 12, tooSmall: 9 }),
