@@ -1,24 +1,21 @@
-const unknown = -1
+import { grown } from '../semantics/index.js'
 
 /** Caches a non-negative integer for each configuration. Results that depend on the network must not be stored. */
 export class ConfigurationCache {
-  #values = new Int32Array(1024).fill(unknown)
+  /** Each value plus 1; 0 if it is unknown. */
+  #values = new Int32Array(1024)
 
   get(configuration: number): number | undefined {
-    const value = configuration < this.#values.length ? this.#values[configuration] : unknown
-    return value >= 0 ? value : undefined
+    const stored = configuration < this.#values.length ? this.#values[configuration] : 0
+    return stored > 0 ? stored - 1 : undefined
   }
 
   set(configuration: number, value: number): void {
-    if (configuration >= this.#values.length) {
-      const larger = new Int32Array(configuration * 2).fill(unknown)
-      larger.set(this.#values)
-      this.#values = larger
-    }
-    this.#values[configuration] = value
+    if (configuration >= this.#values.length) this.#values = grown(this.#values, configuration)
+    this.#values[configuration] = value + 1
   }
 
   clear(): void {
-    this.#values.fill(unknown)
+    this.#values.fill(0)
   }
 }

@@ -10,6 +10,7 @@ import {
   type CodedAction,
   continuesStep,
   evaluate,
+  grown,
   indexIn,
   isAboutMessage,
   type Model,
@@ -284,11 +285,7 @@ export class Judge {
   }
 
   #noteSound(configuration: number): void {
-    if (configuration >= this.#sound.length) {
-      const larger = new Uint8Array(configuration * 2)
-      larger.set(this.#sound)
-      this.#sound = larger
-    }
+    if (configuration >= this.#sound.length) this.#sound = grown(this.#sound, configuration)
     this.#sound[configuration] = 1
   }
 

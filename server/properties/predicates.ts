@@ -1,6 +1,6 @@
 /** Predicates of properties. A predicate that does not look at the network runs once for each configuration. */
 import { truthOf } from '../../protocols/model/results.js'
-import { evaluate, StateFunction, type Views } from '../semantics/index.js'
+import { evaluate, grown, StateFunction, type Views } from '../semantics/index.js'
 
 /** Known value of a predicate in a configuration. */
 export const Known = { nothing: 0, true: 1, false: 2, dependsOnNetwork: 3 } as const
@@ -41,11 +41,7 @@ export class StatePredicate {
    * @param network vector of the network
    */
   at(configuration: number, locals: Int32Array, network: Int32Array): boolean {
-    if (configuration >= this.#known.length) {
-      const larger = new Uint8Array(configuration * 2)
-      larger.set(this.#known)
-      this.#known = larger
-    }
+    if (configuration >= this.#known.length) this.#known = grown(this.#known, configuration)
     const known = this.#known[configuration]
     if (known === Known.true) return true
     if (known === Known.false) return false

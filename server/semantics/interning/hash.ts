@@ -23,8 +23,9 @@ export function mixPair(a: number, b: number): number {
  * Larger copy of an array, with room for a quarter more. Doubling would leave up to half of the memory unused, and
  * copying is cheap.
  */
-export function grown(array: Int32Array, used: number, atLeast = used + 1): Int32Array<ArrayBuffer> {
-  const larger = new Int32Array(Math.max(atLeast, Math.ceil(used * 1.25), 64))
+export function grown<T extends Int32Array | Uint8Array>(array: T, used: number, atLeast = used + 1): T {
+  const SameType = array.constructor as new (length: number) => T
+  const larger = new SameType(Math.max(atLeast, Math.ceil(used * 1.25), 64))
   larger.set(array.subarray(0, used))
   return larger
 }

@@ -6,14 +6,9 @@ export class PairMemo {
    * Total entries added to all `PairMemo`s. If synchronous work leaves it unchanged, all its lookups were cache hits.
    */
   static additions = 0
-  #slots: Int32Array
-  #mask: number
+  #slots = new Int32Array(3 * 1024)
+  #mask = 1023
   #size = 0
-
-  constructor(capacity = 1 << 10) {
-    this.#slots = new Int32Array(capacity * 3)
-    this.#mask = capacity - 1
-  }
 
   get bytes(): number {
     return this.#slots.byteLength

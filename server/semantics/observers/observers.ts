@@ -1,4 +1,5 @@
 import { sumOf } from '../../wire/collections.js'
+import { grown } from '../interning/hash.js'
 import { PairMemo } from '../interning/pairMemo.js'
 import { componentBit } from '../interning/tupleTree.js'
 import type { Observations } from './observations.js'
@@ -45,11 +46,7 @@ class Remembered {
   }
 
   violates(state: number): boolean {
-    if (state >= this.#known.length) {
-      const larger = new Uint8Array(state * 2)
-      larger.set(this.#known)
-      this.#known = larger
-    }
+    if (state >= this.#known.length) this.#known = grown(this.#known, state)
     if (this.#known[state] === Known.nothing) {
       this.#known[state] = this.observer.violation(state) === undefined ? Known.sound : Known.violating
     }
