@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { isPlainObject } from '../../code/objects.js'
 import { isOpaque } from '../../wire/text/instances.js'
-import { partsOf, withParts } from '../values/identity/parts.js'
+import { hasItems, partsOf, withParts } from '../values/identity/parts.js'
 import { fieldsOf } from '../values/instances/classes.js'
 import { isActor } from '../values/instances/opaque.js'
 import { isStoredRef } from './tree.js'
@@ -10,12 +10,7 @@ import { isStoredRef } from './tree.js'
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
 export const isContainer = (value: object): boolean =>
-  !isOpaque(value) &&
-  (Array.isArray(value) ||
-    value instanceof Set ||
-    value instanceof Map ||
-    isPlainObject(value) ||
-    (!isActor(value) && fieldsOf(value) !== undefined))
+  !isOpaque(value) && (hasItems(value) || isPlainObject(value) || (!isActor(value) && fieldsOf(value) !== undefined))
 
 /**
  * Visits a value and everything inside it, each object once.

@@ -3,9 +3,10 @@
  * terms.
  */
 import { isPlainObject } from '../../code/objects.js'
-import { type Fields, isOpaque } from '../../wire/text/instances.js'
+import type { Fields } from '../../wire/text/instances.js'
+import { hasItems, isObject, partsOf, withParts } from '../values/identity/parts.js'
 import { fieldsOf, withFields } from '../values/instances/classes.js'
-import { entriesIn, itemsIn, keysIn } from '../values/orders.js'
+import { keysIn } from '../values/orders.js'
 
 /** The amount by which a number is shifted. */
 export type Displacement = (number: number) => number
@@ -35,7 +36,7 @@ export class MovableNumbers {
   /** @param isInside is the value nested under one of `keys`? */
   #in(value: unknown, isInside: boolean): readonly number[] {
     if (typeof value === 'number') return isInside && this.isOne(value) ? [value - this.zero] : none
-    if (typeof value !== 'object' || value === null || isOpaque(value)) return none
+    if (!isObject(value)) return none
     const known = isInside ? this.#knownInside : this.#known
     let found = known.get(value)
     if (!found) {
@@ -43,8 +44,8 @@ export class MovableNumbers {
       const add = (part: unknown, inside: boolean) => {
         for (const number of this.#in(part, inside)) all.add(number)
       }
-      const fields = isCollection(value) ? value : (fieldsOf(value) ?? value)
-      if (isCollection(value)) for (const part of partsOf(value)) add(part, isInside)
+      const fields = hasItems(value) ? value : (fieldsOf(value) ?? value)
+      if (hasItems(value)) for (const part of partsOf(value)) add(part, isInside)
       else for (const key of keysIn(fields)) add(fields[key as never], isInside || this.#names(key))
       found = all.size > 0 ? [...all] : none
       known.set(value, found)
@@ -64,15 +65,10 @@ export class MovableNumbers {
   #moved(value: unknown, by: Displacement, isInside: boolean): unknown {
     if (typeof value === 'number') return isInside && this.isOne(value) ? value + by(value - this.zero) : value
     if (typeof value !== 'object' || value === null || this.#in(value, isInside).length === 0) return value
-    if (Array.isArray(value)) return value.map((item) => this.#moved(item, by, isInside))
-    if (value instanceof Map)
-      return new Map(
-        Array.from(entriesIn(value), ([key, item]) => [
-          this.#moved(key, by, isInside),
-          this.#moved(item, by, isInside),
-        ]),
-      )
-    if (value instanceof Set) return new Set(Array.from(itemsIn(value), (item) => this.#moved(item, by, isInside)))
+    if (hasItems(value)) {
+      const parts = partsOf(value).map((part) => this.#moved(part, by, isInside))
+      return withParts(value, parts)
+    }
     const fields = fieldsOf(value)
     if (fields) return withFields(value, this.#moved(fields, by, isInside) as Fields)
     const moved: Record<string, unknown> = {}
@@ -94,15 +90,13 @@ export class MovableNumbers {
     if (typeof one === 'number') {
       return Object.is(isInside && this.isOne(one) ? one + by(one - this.zero) : one, other)
     }
-    if (typeof one !== 'object' || one === null || isOpaque(one)) return Object.is(one, other)
-    if (typeof other !== 'object' || other === null || isOpaque(other)) return false
+    if (!isObject(one)) return Object.is(one, other)
+    if (!isObject(other)) return false
     if (one === other && this.#in(one, isInside).length === 0) return true
     if (Array.isArray(one)) return Array.isArray(other) && this.#areMoved(one, other, by, isInside)
-    if (one instanceof Map)
-      return other instanceof Map && this.#areMoved([...entriesIn(one)], [...entriesIn(other)], by, isInside)
-    if (one instanceof Set)
-      return other instanceof Set && this.#areMoved([...itemsIn(one)], [...itemsIn(other)], by, isInside)
-    if (Array.isArray(other) || other instanceof Map || other instanceof Set) return false
+    if (one instanceof Map) return other instanceof Map && this.#areMoved(partsOf(one), partsOf(other), by, isInside)
+    if (one instanceof Set) return other instanceof Set && this.#areMoved(partsOf(one), partsOf(other), by, isInside)
+    if (hasItems(other)) return false
     if (!isPlainObject(one) || !isPlainObject(other)) {
       const isAlike = Object.getPrototypeOf(one) === Object.getPrototypeOf(other)
       return isAlike && this.#isMoved(fieldsOf(one) ?? one, fieldsOf(other), by, isInside)
@@ -122,14 +116,4 @@ export class MovableNumbers {
     for (let i = 0; i < one.length; i++) if (!this.#isMoved(one[i], other[i], by, isInside)) return false
     return true
   }
-}
-
-type Collection = readonly unknown[] | Map<unknown, unknown> | Set<unknown>
-
-const isCollection = (value: object): value is Collection =>
-  Array.isArray(value) || value instanceof Map || value instanceof Set
-
-function partsOf(value: Collection): Iterable<unknown> {
-  if (value instanceof Map) return Array.from(entriesIn(value)).flat()
-  return value instanceof Set ? itemsIn(value) : value
 }

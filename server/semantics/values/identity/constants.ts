@@ -9,7 +9,7 @@ import { appendTo, getOrMake } from '../../../wire/collections.js'
 import type { Canonical } from '../canonical.js'
 import { isAlwaysValue } from '../instances/classes.js'
 import { CanonicalValues, NotPlainError } from '../values.js'
-import { isObject, partsOf } from './parts.js'
+import { hasItems, isObject, partsOf } from './parts.js'
 
 /** Limits on the walk, which may lead into a large package. The nearest functions and objects come first. */
 export const maxWalked = { functions: 1000, objects: 100_000 }
@@ -109,5 +109,4 @@ const isAuthors = (value: unknown): value is AnyFunction => isFunction(value) &&
 
 const isConstant = (value: object): boolean => isData(value) || (isObject(value) && isAlwaysValue(value))
 
-const isData = (value: unknown): boolean =>
-  isObject(value) && (Array.isArray(value) || value instanceof Set || value instanceof Map || isPlainObject(value))
+const isData = (value: unknown): boolean => isObject(value) && (hasItems(value) || isPlainObject(value))

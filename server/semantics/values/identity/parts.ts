@@ -11,6 +11,9 @@ import { entriesIn, itemsIn, keysIn } from '../orders.js'
 export const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isOpaque(value)
 
+/** Are the parts of the object items, and not fields? */
+export const hasItems = (value: object): boolean => Array.isArray(value) || value instanceof Set || value instanceof Map
+
 const none: readonly unknown[] = []
 
 /** Parts of a value; none of a primitive one. Keys and values of a Map alternate. */

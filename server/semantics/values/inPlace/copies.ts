@@ -1,6 +1,6 @@
 /** Copies that a machine may change. */
 import { isPlainObject } from '../../../code/objects.js'
-import { changeableWith } from '../identity/parts.js'
+import { changeableWith, hasItems } from '../identity/parts.js'
 import { changeable, fieldsOf, isBytes } from '../instances/classes.js'
 import { isData } from './places.js'
 
@@ -11,16 +11,11 @@ type Policy = (part: object, place: string, make: () => object) => object
 export function copyOf(object: object, policy: Policy, place = ''): object {
   const copy = (part: unknown, step: string): unknown =>
     isData(part) && !isBytes(part) ? policy(part, place + step, () => copyOf(part, policy, place + step)) : part
-  if (Array.isArray(object) || object instanceof Set)
-    return changeableWith(
-      object,
-      Array.from(object, (item) => copy(item, '[]')),
-    )
-  if (object instanceof Map)
-    return changeableWith(
-      object,
-      [...object].flat().map((item) => copy(item, '[]')),
-    )
+  if (hasItems(object)) {
+    const items = object instanceof Map ? [...object].flat() : (object as Iterable<unknown>)
+    const copies = Array.from(items, (item) => copy(item, '[]'))
+    return changeableWith(object, copies)
+  }
   const isPlain = isPlainObject(object)
   const entries = Object.entries(isPlain ? object : (fieldsOf(object) as object))
   const fields = Object.fromEntries(entries.map(([key, part]) => [key, copy(part, `.${key}`)]))

@@ -1,10 +1,10 @@
 /** Lists the objects inside a context, each with its path and an id that equal objects share. */
 import { isPlainObject } from '../../../code/objects.js'
-import { numberIn } from '../../../wire/collections.js'
-import { isObject } from '../identity/parts.js'
+import { groupBy, numberIn } from '../../../wire/collections.js'
+import { hasItems, isObject, partsOf } from '../identity/parts.js'
 import { fieldsOf } from '../instances/classes.js'
 import { isActor, isCollection } from '../instances/opaque.js'
-import { entriesIn, itemsIn, keysIn } from '../orders.js'
+import { keysIn } from '../orders.js'
 
 export interface Placed {
   readonly object: object
@@ -20,9 +20,7 @@ export const isData = (value: unknown): value is object =>
 
 /** The parts of an object, each paired with its path segment. */
 function entriesOf(object: object): (readonly [string, unknown])[] {
-  if (Array.isArray(object)) return object.map((item) => ['[]', item])
-  if (object instanceof Set) return Array.from(itemsIn(object), (item) => ['[]', item])
-  if (object instanceof Map) return [...entriesIn(object)].flat().map((item) => ['[]', item])
+  if (hasItems(object)) return partsOf(object).map((item) => ['[]', item])
   const fields = fieldsOf(object) ?? object
   return keysIn(fields).map((key) => [`.${key}`, fields[key as never]])
 }
@@ -59,7 +57,5 @@ export class Places {
 
 /** Groups of the objects that have the same key. */
 export function groupsOf(all: readonly Placed[], key: 'object' | 'likeness'): Placed[][] {
-  const groups = new Map<unknown, Placed[]>()
-  for (const each of all) if (!groups.get(each[key])?.push(each)) groups.set(each[key], [each])
-  return [...groups.values()]
+  return [...groupBy(all, (each) => each[key]).values()]
 }
