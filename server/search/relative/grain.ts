@@ -13,6 +13,8 @@ import {
   beyondContext,
   type Cause,
   computedRange,
+  copyInto,
+  copyOf,
   DisplacedSteps,
   type Displacement,
   displacedView,
@@ -202,11 +204,10 @@ export class Grain {
     if (!this.#isWhole(before)) return
     const { successors } = this.search
     const found: { after: VectorPair; action: Action; observations: number }[] = []
-    successors.configuration.set(before.configuration)
-    successors.network.set(before.network)
+    copyInto(successors, before)
     successors.expand({
       successor: (kind, a, b, step) => {
-        const after = { configuration: successors.configuration.slice(), network: successors.network.slice() }
+        const after = copyOf(successors)
         const action = actionOf(model, { kind, a, b }, before.configuration[a])
         found.push({ after, action, observations: step?.observations ?? 0 })
         return true

@@ -1,5 +1,5 @@
 import { imul, type Model, mix, mixPair, statesText } from '../../../semantics/index.js'
-import { getOrMake } from '../../../wire/collections.js'
+import { getOrMake, numberIn } from '../../../wire/collections.js'
 
 /** Local states or mailboxes, grouped by their *rest*: what remains if one part, such as a context key, is ignored. */
 export class Rest {
@@ -93,14 +93,11 @@ export class Rests {
     const numbers = new Map<string, number>()
     return this.#ofRole(role, (local) => {
       const { node, shape, timers, chart } = all[local]
-      let form = forms.get(shape)
-      if (form === undefined) {
+      const form = getOrMake(forms, shape, () => {
         const others = timers.flatMap(({ name, number }) => (name === timer ? [] : [number]))
         const text = chart ? `${statesText(chart._nodes)} ${chart.status} ${others}` : `${shape.number}`
-        form = numbers.get(text) ?? numbers.size
-        numbers.set(text, form)
-        forms.set(shape, form)
-      }
+        return numberIn(numbers, text)
+      })
       const place = mixPair(node, form)
       return joined(this.#high[local] ^ mix(place), this.#low[local] + place)
     })
