@@ -55,7 +55,7 @@ export function* searchAssumptions({ model, result, stepFacts, isRelative }: Sea
   // Leave out an unfinished level: which of its steps were computed depends on threads and workers.
   const isAtDepthLimit = result.counts.cutByDepth > 0 && !result.endedInLevel
   const { localSteps } = isAtDepthLimit ? stepFacts : result.counts
-  yield* substitutionsOf(model.nodes, isAtDepthLimit || result.endedInLevel ? localSteps : undefined)
+  yield* substitutionsOf(model, isAtDepthLimit || result.endedInLevel ? localSteps : undefined)
   if (result.counts.outside > 0 && model.coverage.excesses.size > 0) yield { kind: 'childBound' }
   const { twice } = model.localStates.runs
   if (localSteps > twice) yield { kind: 'sampledReruns', after: twice }

@@ -1,5 +1,6 @@
 /** Verdict on a liveness property, with its sentence. */
 
+import type { Protocol } from '../../protocols/model/index.js'
 import { fairnessFor, propertyOf } from '../properties/index.js'
 import type { Liveness, Search } from '../search/index.js'
 import { isRejection } from '../semantics/index.js'
@@ -62,8 +63,14 @@ export function pathVerdict(
     return { verdict: 'unknown', text }
   }
   if (search.outside > 0) return { verdict: 'unknown', text: beyondBound(search) }
-  const condition = fairRuns && `, as long as ${fairRuns}`
-  return { verdict: 'holds', text: `${promises[demand]}${condition}. ${allVisited(search)}.${assumed}` }
+  return { verdict: 'holds', text: `${promiseText(protocol, name)} ${allVisited(search)}.${assumed}` }
+}
+
+/** The sentence that says what a liveness property guarantees if it holds, and under which fairness. */
+export function promiseText(protocol: Protocol, name: string): string {
+  const property = propertyOf(protocol, name)!
+  const fairRuns = fairRunsText(protocol, fairnessFor(protocol, property))
+  return `${promises[property.demand!]}${fairRuns && `, as long as ${fairRuns}`}.`
 }
 
 /** Name of the first timer whose budget cuts a run; `undefined` if the budgets cut none. */

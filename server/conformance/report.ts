@@ -37,7 +37,7 @@ export function reportOf(run: JudgedRun): CheckReport {
     type: 'check',
     version: 1,
     protocol: protocol.name,
-    ...assuming([...assumptionsOf(protocol), ...substitutionsOf(states.model.nodes)]),
+    ...assuming([...assumptionsOf(protocol), ...substitutionsOf(states.model)]),
     verdict: overall(verdicts, true),
     asExpected: Object.values(properties).every(({ asExpected }) => asExpected),
     properties,

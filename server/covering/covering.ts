@@ -58,7 +58,7 @@ export class Covering {
 
   /** What the steps have replaced or skipped. */
   get substitutions(): Assumption[] {
-    return substitutionsOf(this.#model.nodes)
+    return substitutionsOf(this.#model)
   }
 
   /** Transitions of the machines that a trace takes. */

@@ -1,9 +1,11 @@
 /** Coverage: the states, transitions, guards and messages that computed steps have used. */
+
 import { type AnyMachineSnapshot, type AnyStateMachine, and, not, or, stateIn } from 'xstate'
 import { actorTrigger, transitionText as describe, siteText } from '../wire/text/transitions.js'
 import type { TransitionId } from '../wire/trace/trace.js'
 import { actorsBeyondBound, childNameOf } from './actors/tree.js'
 import type { AnyStateNode, AnyTransition } from './machine/stateNode.js'
+import type { Substitutions } from './substitutions.js'
 
 /** Parts of a protocol that no computed step has used, as texts such as `server: waiting`. */
 export interface Gaps {
@@ -32,6 +34,8 @@ export class Coverage {
   hasFailures = false
   /** The bounds on live children that steps have exceeded. */
   readonly excesses = new Map<string, { readonly role: string; readonly name: string; readonly max: number }>()
+  /** What the machines of properties and their copies have skipped, each with the name of its machine. */
+  readonly propertySubstitutions = new Map<Substitutions, string>()
   readonly #guards = new Map<string, { true: boolean }>()
   /** Each guard at each transition, and each member of an `and` there. */
   readonly #sites: { role: string; transition: AnyTransition; guard: unknown; wasFalse: boolean }[] = []
@@ -101,7 +105,8 @@ export class Coverage {
    *
    * @param awaits true if the machine receives the nodes' observations as events
    */
-  judging(name: string, machine: AnyStateMachine, awaits = false): void {
+  judging(name: string, machine: AnyStateMachine, substitutions: Substitutions, awaits = false): void {
+    this.propertySubstitutions.set(substitutions, name)
     // Keep only the first machine with this name, which the search uses. Minimising a counterexample adds copies.
     if (!this.#judging.some((known) => known.name === name)) this.#judging.push({ name, machine, awaits })
   }

@@ -34,15 +34,20 @@ export class Substitutions {
   }
 }
 
-type Nodes = readonly { readonly role: string; readonly stepper: { readonly substitutions: Substitutions } }[]
+interface Machines {
+  readonly nodes: readonly { readonly role: string; readonly stepper: { readonly substitutions: Substitutions } }[]
+  readonly coverage: { readonly propertySubstitutions: ReadonlyMap<Substitutions, string> }
+}
 
 /**
- * The substitutions that these nodes have used, with repetitions. Sorted, so that the order of the search does not show.
+ * The substitutions that a model's nodes and properties have used, with repetitions. Sorted, so that the order of the
+ * search does not show.
  *
  * @param steps only so many of the first local steps count, besides those of traces
  */
-export function substitutionsOf(nodes: Nodes, steps = Number.POSITIVE_INFINITY): Assumption[] {
-  return nodes
-    .flatMap(({ role, stepper }) => stepper.substitutions.usedIn(steps).map((used) => ({ ...used, role })))
+export function substitutionsOf({ nodes, coverage }: Machines, steps = Number.POSITIVE_INFINITY): Assumption[] {
+  const ofNodes = nodes.map(({ role, stepper }) => [stepper.substitutions, role] as const)
+  return [...ofNodes, ...coverage.propertySubstitutions]
+    .flatMap(([substitutions, role]) => substitutions.usedIn(steps).map((used) => ({ ...used, role })))
     .sort((one, other) => Number(one.kind > other.kind) - Number(one.kind < other.kind))
 }

@@ -100,11 +100,11 @@ export function traceOfRun(shown: ShownRun, purpose: Trace['purpose'], text: str
       ...(judged?.cycle && { cycle: judged.cycle }),
     })
     const { explanation } = trace
-    const { decidedBy } = propertyOf(search.model.protocol, finding.property)!
+    const { decidedBy, judges } = propertyOf(search.model.protocol, finding.property)!
     // Find the part of the text that merely says whether the property is true: all of it for a state or step, the last
     // clause for a deadlock.
-    const clause = `“${finding.property}” is false.`
-    const details = decidedBy === 'state' || decidedBy === 'step' ? text : text.endsWith(clause) ? clause : undefined
+    const clause = decidedBy === 'deadlock' && judges && `“${finding.property}” is false.`
+    const details = decidedBy === 'state' || decidedBy === 'step' ? text : clause
     return explanation && details ? { ...trace, explanation: { ...explanation, details } } : trace
   })
 }

@@ -133,6 +133,41 @@ test('a search that ends early records what its trace uses, whichever steps came
   assert.deepEqual([kinds.includes('skippedActions'), kinds.includes('fixedDate')], [true, false])
 })
 
+test('the skipped actions of a monitor and of an abstract machine are recorded', async () => {
+  const machine = createMachine({ initial: 'on', states: { on: { entry: upload } } })
+  const model = protocol({
+    name: 'Watched',
+    nodes: { p: { machine: createMachine({}) } },
+    properties: ({ monitor, refines }) => ({
+      watched: monitor(machine),
+      refined: refines(machine, { events: [{ type: 'go' }], map: () => ({ value: 'on' }) }),
+    }),
+  })
+  const { assumed } = await check(model)
+  const roles = assumed!.flatMap((each) => (each.kind === 'skippedActions' ? each.role : []))
+  assert.deepEqual(roles, ['monitor "watched"', 'abstract machine of "refined"'])
+})
+
+test('an action that only the search beyond the bound skips is recorded', async () => {
+  const machine = createMachine({
+    initial: 'idle',
+    states: {
+      idle: { after: { 1: 'waiting' } },
+      waiting: { entry: send('p1', { type: 'ping' }), on: { ping: 'done' } },
+      done: { entry: upload },
+    },
+  })
+  const model = protocol({
+    name: 'Bounded',
+    nodes: { p: { machine } },
+    network: { order: 'fifo' },
+    within: ({ messages }) => messages.length === 0,
+    properties: ({ always }) => ({ unfinished: always(({ p }) => !p[0].matches('done')) }),
+  })
+  const report = await check(model, { expect: { unfinished: 'violated' } })
+  assert.ok(kindsOf(report).includes('skippedActions'))
+})
+
 /** Counters that use every source in their first step only, which a resumed search has long left behind. */
 function counting(count: number, max: number): Protocol {
   const draw = storing(() => crypto.randomUUID().length + Math.random() + Date.now())

@@ -89,12 +89,12 @@ export class SizeAdvisor implements Advisor {
 }
 
 /** Is the growing context key never read? */
-function isUnread(search: Search, { of, unit }: Growing): boolean {
+function isUnread(search: Search, { site, unit }: Growing): boolean {
+  if (unit === 'messages' || !site) return false
   // A path such as `log.entries` leads to a part of the key `log`.
-  const [, key, role] = /^([^.[]+).* of (.*)$/s.exec(of) ?? []
-  if (unit === 'messages' || key === undefined || !search.store.isIndexed || search.reductions || search.model.relative)
-    return false
-  return !new Readers(search).reads({ role, key })
+  const [key] = site.path.split(/[.[]/)
+  if (!key || !search.store.isIndexed || search.reductions || search.model.relative) return false
+  return !new Readers(search).reads({ role: site.role, key })
 }
 
 function growingWithPlace(search: Search, growing: Growing | undefined): Growing | undefined {

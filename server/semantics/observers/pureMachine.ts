@@ -6,6 +6,7 @@ import { MachineError, NondeterminismError, origin } from '../machine/machineErr
 import { prepareMachine } from '../machine/preparedMachine.js'
 import { snapshotKey } from '../machine/snapshotKey.js'
 import type { AnyTransition } from '../machine/stateNode.js'
+import type { Substitutions } from '../substitutions.js'
 import { Aliases } from '../values/identity/aliases.js'
 import { constantsOf } from '../values/identity/constants.js'
 import { Identities, nothing } from '../values/identity/identities.js'
@@ -53,6 +54,10 @@ export class PureMachine {
     this.machine = prepareMachine(machine)
     this.#stepper = new LocalStepper(this.machine, { id: name, peers: [], nodes: {} }, ids)
     this.#stepper.time = 'this machine is not a node, so it has no clock: put the time into the event that it observes.'
+  }
+
+  get substitutions(): Substitutions {
+    return this.#stepper.substitutions
   }
 
   /** @throws ProtocolError if the machine fails, or does more than change its state */

@@ -49,7 +49,7 @@ export class Refinement {
         `${name}: "${history.path.join('.')}" is a history state, which map cannot return. Remember the state in the context instead.`,
       )
     }
-    coverage.judging(name, this.#machine.machine)
+    coverage.judging(name, this.#machine.machine, this.#machine.substitutions)
     const { snapshot } = this.#machine.start(undefined)
     this.initial = this.#intern(snapshot)
   }

@@ -1,7 +1,7 @@
 /** Adds to a report the violations that lie beyond its bound: as verdicts, or as warnings if the bound excuses them. */
 import { propertiesOf } from '../../../properties/index.js'
 import { assertPrepared, BeyondSearch, type BeyondTask, type RunBeyond, stepFactsOf } from '../../../search/index.js'
-import { Model, pure } from '../../../semantics/index.js'
+import { Model, pure, substitutionsOf } from '../../../semantics/index.js'
 import { traceOfRun } from '../../../traces/index.js'
 import { withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport } from '../../../wire/report.js'
@@ -37,7 +37,7 @@ function* addRuns(report: CheckReport, { evidence: { borders }, options }: Attem
   assertPrepared(model)
 
   const { runs, isComplete } = search
-  const judged = runs.reduce(withRun, report)
+  const judged = runs.reduce(withRun, withAssumptions(report, substitutionsOf(model)))
   const open = isComplete
     ? []
     : task.sought.filter((name) => !runs.some(({ shown }) => shown.finding.property === name))
