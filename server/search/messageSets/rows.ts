@@ -3,7 +3,7 @@
 /** A constant, because look-ups in `Math` are slow while `pure()` replaces `Math.random`. */
 const { clz32 } = Math
 
-export const has = (words: Int32Array, bit: number, at = 0): boolean => (words[at + (bit >> 5)] & (1 << bit)) !== 0
+export const has = (words: Int32Array, bit: number): boolean => (words[bit >> 5] & (1 << bit)) !== 0
 
 export function include(words: Int32Array, bit: number, at = 0): void {
   words[at + (bit >> 5)] |= 1 << bit

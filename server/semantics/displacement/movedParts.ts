@@ -17,8 +17,6 @@ export interface Parts {
   readonly mailboxes: Mailboxes
   readonly observers: Observers
   readonly observations: Observations
-  /** Number of components of a configuration. */
-  readonly width: number
 }
 
 /** A global state as its two vectors. */
