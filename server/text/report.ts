@@ -1,5 +1,6 @@
 /** A check's report as text. */
 
+import { rankedTexts } from '../wire/assumptions.js'
 import { estimateText, growthRemedyText, growthText } from '../wire/estimate.js'
 import { huntLines } from '../wire/hunt.js'
 import { factorText, measuredText, partText, remedyText } from '../wire/largeParts.js'
@@ -19,7 +20,7 @@ export function reportText(report: CheckReport, layout: Layout = plainLayout): s
   const { style, width } = layout
   const properties: [string, PropertyReport][] = Object.entries(report.properties)
   const dim = (text: string) => wrap(text, width, '  ', '    ').map(style.dim)
-  const { assumptions } = report
+  const assumptions = rankedTexts(report)
   const traceLines = (trace: Trace) => indent(traceTextBelowVerdict(trace, { style, width: width - 2 }))
   const blocks = [
     [headline(report, style), ...(assumptions.length > 0 ? dim(`assuming ${assumptions.join(', ')}`) : [])],

@@ -330,6 +330,13 @@ interface Assuming {
   readonly assumed?: readonly Assumption[]
 }
 
+/** A report's assumptions in full: the nodes, then the most surprising. Without records, they keep their order. */
+export function rankedTexts({ assumptions, assumed = [] }: Assuming): string[] {
+  const kinds = Object.keys(wordings)
+  const rankOf = (text: string) => kinds.indexOf(assumed[assumptions.indexOf(text)]?.kind)
+  return [...assumptions].sort((one, other) => rankOf(one) - rankOf(other))
+}
+
 /** The fields of a report for these records, without repetitions. Nothing else writes `assumptions`. */
 export function assuming(records: readonly Assumption[]): Required<Assuming> {
   const joined = distinct(records).map((record, _, all) => withAllNames(record, all))

@@ -7,6 +7,7 @@ import { assign, createMachine, fromCallback, fromPromise } from 'xstate'
 import { type Protocol, ProtocolError, protocol, send, synchronous } from '../../protocols/model/index.js'
 import { check, frontier } from '../../server/checker/index.js'
 import { pure } from '../../server/semantics/index.js'
+import { reportText } from '../../server/text/report.js'
 import { type Assumption, assumptionText } from '../../server/wire/assumptions.js'
 import { longTest, test } from '../effort.js'
 import { NearMachines } from '../server/checker/cluster/nearMachines.js'
@@ -166,6 +167,12 @@ test('an action that only the search beyond the bound skips is recorded', async 
   })
   const report = await check(model, { expect: { unfinished: 'violated' } })
   assert.ok(kindsOf(report).includes('skippedActions'))
+})
+
+test('the text of a report begins with the most surprising assumption, unless it was stored without records', async () => {
+  const { assumed, ...stored } = await check(entering({ entry: upload }))
+  assert.match(reportText({ ...stored, assumed }), /assuming 1 p, the action "upload"/)
+  assert.match(reportText(stored), /assuming 1 p, messages may overtake/)
 })
 
 /** Counters that use every source in their first step only, which a resumed search has long left behind. */
