@@ -4,9 +4,9 @@ import { shortText } from '../text/trace.js'
 import { plural } from '../wire/text/amounts.js'
 import { nodeChangesTexts } from '../wire/text/values.js'
 import { reasonedText } from '../wire/trace/explanation.js'
-import { loopTexts } from '../wire/trace/loopTexts.js'
 import { verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
+import { loopTexts } from '../wire/trace/traceTexts.js'
 import { type Notebook, placeText, Refusal } from './notebooks.js'
 
 /** A trace that an answer refers to, with the source location of each step. */

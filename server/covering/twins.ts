@@ -15,8 +15,7 @@ import {
   picksOf,
   type Step,
 } from '../semantics/index.js'
-import type { CoveringSearch, Occurrence } from './coveringSearch.js'
-import type { Goal } from './goals.js'
+import type { CoveringSearch, Goal, Occurrence } from './goals.js'
 import { type Guards, twinStep } from './guards.js'
 
 /** Largest number of steps that are tried for one goal. */

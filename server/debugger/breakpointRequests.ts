@@ -3,7 +3,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol'
 import { actionTraits } from '../wire/actionKinds.js'
 import type { BreakpointPlace } from '../wire/editor/breakpointPlaces.js'
-import { truthText } from '../wire/exploring/propertyText.js'
+import { truthText } from '../wire/exploring/exploring.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { l10n } from '../wire/text/l10n.js'
 import { codeText } from '../wire/text/values.js'

@@ -1,8 +1,8 @@
 /** Scopes and variables that the debugger shows for a state. */
 
 import type { DebugProtocol } from '@vscode/debugprotocol'
+import { propertyValueText, truthText } from '../wire/exploring/exploring.js'
 import type { InspectedProperty, ShownMember, ShownValue } from '../wire/exploring/inspection.js'
-import { propertyValueText, truthText } from '../wire/exploring/propertyText.js'
 import { childText } from '../wire/text/children.js'
 import { l10n } from '../wire/text/l10n.js'
 import { codeText, eventText, nodeText, stateText } from '../wire/text/values.js'

@@ -2,7 +2,7 @@ import { type Machines, type Protocol, ProtocolError } from '../../protocols/mod
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { check } from '../checker/index.js'
 import { now } from '../semantics/index.js'
-import type { DoubtReport, MutantReport, VariationReport } from '../wire/doubt/doubt.js'
+import type { DoubtReport, MutantReport, VariationReport } from '../wire/doubt.js'
 import type { CheckProgress, CheckReport } from '../wire/report.js'
 import { Examiner, outOfTime, threadLost } from './examiner.js'
 import { Inquiry } from './inquiry.js'

@@ -1,7 +1,7 @@
 /** Decides which changed protocols to check, in which order, and what their results mean. */
 import { type Protocol, ProtocolError, type RunStep } from '../../protocols/model/index.js'
 import { getOrMake } from '../wire/collections.js'
-import type { MutantReport, VariationReport } from '../wire/doubt/doubt.js'
+import type { MutantReport, VariationReport } from '../wire/doubt.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { number, plural } from '../wire/text/amounts.js'
 import type { Examiner, Result, Task } from './examiner.js'

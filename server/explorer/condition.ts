@@ -8,7 +8,7 @@ import { propertyOf } from '../properties/index.js'
 import { stateNodes } from '../semantics/index.js'
 import { sumOf } from '../wire/collections.js'
 import { errorMessage } from '../wire/errors.js'
-import type { Condition, GoalDescription } from './goal.js'
+import type { Condition, GoalDescription } from './reach.js'
 
 type AnyNode = NodeView<AnyStateMachine>
 

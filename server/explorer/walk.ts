@@ -27,12 +27,10 @@ import {
 } from '../wire/exploring/exploring.js'
 import { plural } from '../wire/text/amounts.js'
 import type { Trace, TraceStep } from '../wire/trace/trace.js'
-import { type Enabled, enabledIn, isStuck } from './enabled.js'
-import { type Goal, type GoalDescription, goalOf } from './goal.js'
+import { describes, type Enabled, enabledIn, isStuck, keyOfStep } from './enabled.js'
 import { initialStatesOf, startOf } from './initialStates.js'
-import { describes, keyOfStep } from './meantAction.js'
 import { type Moved, PropertyValues, type ValueWithReason } from './propertyValues.js'
-import { Reach } from './reach.js'
+import { type Goal, type GoalDescription, goalOf, Reach } from './reach.js'
 import { mapOf } from './stateMap.js'
 
 /** Limits of a search for a state. */

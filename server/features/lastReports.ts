@@ -3,7 +3,7 @@ import { type Disposable, Emitter } from 'vscode-languageserver/node'
 import type { CellStanding } from '../execution/lookAhead.js'
 import type { SessionListener } from '../execution/session.js'
 import { getOrMake } from '../wire/collections.js'
-import type { DoubtReport } from '../wire/doubt/doubt.js'
+import type { DoubtReport } from '../wire/doubt.js'
 import type { CheckReport } from '../wire/report.js'
 import type { OpenNotebooks } from './notebooks.js'
 

@@ -1,9 +1,9 @@
 /** Completion, definition, references and renaming for names in machines: states, ids, tags, guards, events, ... */
 import { type CompletionItem, CompletionItemKind, type Location, type LocationLink } from 'vscode-languageserver/node'
-import { summaryAt } from '../language/describing/ofIndex.js'
 import { type Suggestion, type Suggestions, suggestionsAt } from '../language/machines/names/completions.js'
 import type { Occurrence } from '../language/machines/names/occurrences.js'
 import { refusalOf, written } from '../language/machines/names/renaming.js'
+import { summaryAt } from '../language/summary.js'
 import type { Contributor } from './contributor.js'
 import { unlessRefused, type WorkspaceEdits } from './edits.js'
 import type { Machines } from './machines.js'

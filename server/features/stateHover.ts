@@ -3,10 +3,10 @@
  * and a small drawing.
  */
 import { type Hover, MarkupKind } from 'vscode-languageserver/node'
-import { code } from '../language/describing/summary.js'
 import type { StateNode } from '../language/machines/machine.js'
 import { type Neighbour, type Neighbours, neighboursOf } from '../language/machines/names/stateNeighbours.js'
 import { stateChart } from '../language/machines/stateChart.js'
+import { code } from '../language/summary.js'
 import type { Contributor } from './contributor.js'
 import type { Machines } from './machines.js'
 

@@ -1,8 +1,7 @@
 import { finalStates, isResultIn, type Recorded, type Sequential } from '../semantics/index.js'
 import { groupBy } from '../wire/collections.js'
 import { listed } from '../wire/text/amounts.js'
-import { operationText } from '../wire/text/operations.js'
-import { valueText } from '../wire/text/values.js'
+import { operationText, valueText } from '../wire/text/values.js'
 import type { Operation } from './operations.js'
 import type { Violation } from './violation.js'
 

@@ -1,6 +1,5 @@
 import type { Sequential } from '../semantics/index.js'
-import { operationText } from '../wire/text/operations.js'
-import { valueText } from '../wire/text/values.js'
+import { operationText, valueText } from '../wire/text/values.js'
 import { type Demand, Linearization } from './linearize.js'
 import type { Operation } from './operations.js'
 

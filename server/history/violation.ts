@@ -12,8 +12,7 @@ import {
   tooManyOrders,
   type Work,
 } from '../semantics/index.js'
-import { operationText } from '../wire/text/operations.js'
-import { valueText } from '../wire/text/values.js'
+import { operationText, valueText } from '../wire/text/values.js'
 import type { TraceCycle } from '../wire/trace/trace.js'
 import { removeRanges } from './explain.js'
 import { judge as judgeLinearizable } from './history.js'

@@ -9,8 +9,7 @@ import {
   violationOf,
 } from '../history/index.js'
 import { historyObservation, type Model, sequentialOf } from '../semantics/index.js'
-import { operationText } from '../wire/text/operations.js'
-import { valueText } from '../wire/text/values.js'
+import { operationText, valueText } from '../wire/text/values.js'
 import type { TraceCycle, TraceOperation } from '../wire/trace/trace.js'
 import { propertyOf } from './known.js'
 

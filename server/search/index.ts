@@ -4,8 +4,8 @@ export type { Finding } from '../properties/index.js'
 export { type DirectSearch, directSearch } from './assemble.js'
 export { BeyondSearch, type BeyondTask, type RunBeyond } from './bounds/beyondSearch.js'
 export type { BorderFacts } from './bounds/border.js'
-export { MessageBound } from './bounds/messageBound.js'
-export { decidingParts } from './checkpoint/decidingParts.js'
+export { MessageBound } from './bounds/border.js'
+export { decidingParts } from './checkpoint/checkpoint.js'
 export { Dictionary, OtherDerivations, type SharedAction } from './cluster/dictionary.js'
 export { Partition } from './cluster/partition.js'
 export { ShardReader } from './cluster/shardReader.js'
@@ -25,9 +25,9 @@ export {
   prepared,
   unprepared,
 } from './incidents.js'
-export { ContentOrder } from './leastPaths/contentOrder.js'
 export {
   type CodedStep,
+  ContentOrder,
   faultsOf,
   type Label,
   longerBy,
@@ -35,7 +35,7 @@ export {
   nodesOf,
   type Path,
   stepsOf,
-} from './leastPaths/leastPaths.js'
+} from './leastPaths.js'
 export { isNetworkCut, type Limits, limitsNetwork, networkLimits } from './limits.js'
 export { Level } from './liveness/fairGraph.js'
 export { defaultFairness, type FairKind, FairLabels } from './liveness/fairLabels.js'
@@ -61,11 +61,9 @@ export {
 export { type Heir, isUnlimited, optionNamesFor, optionsFor } from './optionTable.js'
 export type { Counts, ShownRun } from './parts.js'
 export { mayPend, planOf, type SearchOptions } from './plan.js'
-export { estimateOf } from './progress/estimate.js'
-export { type Advisor, Progress } from './progress/progress.js'
+export { type Advisor, estimateOf, Progress } from './progress.js'
 export { Random } from './random.js'
-export { ReductionRefused, SavesTooLittle } from './reductions/refusal.js'
-export { mayReorderSends, SendOrderMatters } from './reductions/sendOrder.js'
+export { mayReorderSends, ReductionRefused, SavesTooLittle, SendOrderMatters } from './reductions/refusal.js'
 export { factorial, severalOf } from './reductions/symmetry/symmetricNodes.js'
 export { Grain } from './relative/grain.js'
 export { DatesMatter } from './relative/invariance.js'

@@ -2,8 +2,8 @@
 
 export { cellModules, cellScripts } from '../code/scripts.js'
 export { shorterLists } from '../search/index.js'
-export { distantRunner, serveRunner, threadPoolOf } from './campaign/distantRunner.js'
 export type { OtherMachines, ThreadPool } from './campaign/runner.js'
+export { distantRunner, serveRunner, threadPoolOf } from './campaign/runner.js'
 export type { Result } from './campaign/work.js'
 export { identityOf } from './identity.js'
 export { PacedRuns, pacedOptions } from './paced.js'

@@ -1,6 +1,5 @@
 /** Result of a run: the JSON document and the exit code. */
-import type { DoubtReport } from '../wire/doubt/doubt.js'
-import { doubtFindings } from '../wire/doubt/findings.js'
+import { type DoubtReport, doubtFindings } from '../wire/doubt.js'
 import type { FrontierProperty, FrontierReport } from '../wire/frontier.js'
 import type { OutputKind, Reports } from '../wire/output.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'

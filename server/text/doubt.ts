@@ -1,6 +1,13 @@
 /** A doubt as text: one screen of findings, worst first, then the worst counterexample. */
-import type { DoubtReport, VariationReport } from '../wire/doubt/doubt.js'
-import { type DoubtEntry, type DoubtKind, type DoubtSection, doubtSections, isFlaw } from '../wire/doubt/findings.js'
+import {
+  type DoubtEntry,
+  type DoubtKind,
+  type DoubtReport,
+  type DoubtSection,
+  doubtSections,
+  isFlaw,
+  type VariationReport,
+} from '../wire/doubt.js'
 import { duration, number, outOf, plural } from '../wire/text/amounts.js'
 import { blocksText, type Layout, plainLayout, wrap } from './style.js'
 import { traceText } from './trace.js'

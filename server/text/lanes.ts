@@ -5,9 +5,9 @@
 import { actionKinds } from '../wire/actionKinds.js'
 import { changesText, eventText, isStateless, nodeText } from '../wire/text/values.js'
 import { actionName, messagesOf } from '../wire/trace/actions.js'
-import { loopTexts } from '../wire/trace/loopTexts.js'
 import { numbersText, type ShownStep } from '../wire/trace/mergedTicks.js'
 import type { Trace, TraceAction, TraceMessage, TraceStep } from '../wire/trace/trace.js'
+import { loopTexts } from '../wire/trace/traceTexts.js'
 import { cellsOf, columnsOf, cut } from './columns.js'
 
 const minLaneColumns = 14

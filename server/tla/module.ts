@@ -7,8 +7,7 @@ import { budgetedTimers, inputsOf } from '../semantics/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { Actions } from './actions.js'
 import { localStepsOf, type Predicate } from './localSteps.js'
-import { invariantNames, moduleName, predicateName } from './names.js'
-import { decided, decisionRows, defined, stringText } from './syntax.js'
+import { decided, decisionRows, defined, invariantNames, moduleName, predicateName, stringText } from './syntax.js'
 import { Tables } from './tables.js'
 
 export interface TlaModule {

@@ -4,7 +4,7 @@
  */
 import { type Assumption, assuming } from './assumptions.js'
 import { coverageOfRuns } from './chart/chartCoverage.js'
-import type { DoubtReport } from './doubt/doubt.js'
+import type { DoubtReport } from './doubt.js'
 import { reportOfTrace } from './exploring/walkReport.js'
 import type { FrontierProperty, FrontierReport } from './frontier.js'
 import type { LogReport } from './log.js'

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks'
 import type { TraceBeside } from '../../../server/wire/editor/viewer.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
-import { traceTitle } from '../../../server/wire/trace/traceTitle.js'
+import { traceTitle } from '../../../server/wire/trace/traceTexts.js'
 import { HostContext, useHost } from '../host.js'
 import { Heading } from '../report/frame/Heading.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'

@@ -1,8 +1,7 @@
 /** Report of a doubt: one screen of findings, worst first. Traces and all other results open on demand. */
 
 import { useMemo } from 'preact/hooks'
-import type { DoubtReport } from '../../../server/wire/doubt/doubt.js'
-import { doubtSections, isFlaw, killsText } from '../../../server/wire/doubt/findings.js'
+import { type DoubtReport, doubtSections, isFlaw, killsText } from '../../../server/wire/doubt.js'
 import { duration, number } from '../../../server/wire/text/amounts.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { Assumptions } from '../report/frame/Assumptions.js'

@@ -1,7 +1,7 @@
 /** One section of a doubt: its first entries, each with a link to its line or a button for its trace. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import type { DoubtEntry } from '../../../server/wire/doubt/findings.js'
+import type { DoubtEntry } from '../../../server/wire/doubt.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { Code } from '../report/Code.js'
 import { Disclosure } from '../report/frame/Disclosure.js'

@@ -1,7 +1,6 @@
 /** Values of all properties at the current moment. */
 
-import type { Exploration, PropertyValue } from '../../../server/wire/exploring/exploring.js'
-import { propertyValueText } from '../../../server/wire/exploring/propertyText.js'
+import { type Exploration, type PropertyValue, propertyValueText } from '../../../server/wire/exploring/exploring.js'
 import { traitsOf } from '../../../server/wire/propertyKinds.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { Icon, type IconName } from '../icons.js'

@@ -3,7 +3,7 @@
 import { useMemo } from 'preact/hooks'
 import type { LogReport } from '../../../server/wire/log.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
-import { traceTitle } from '../../../server/wire/trace/traceTitle.js'
+import { traceTitle } from '../../../server/wire/trace/traceTexts.js'
 import { Heading } from '../report/frame/Heading.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { useOpenTrace } from '../trace/useOpenTrace.js'

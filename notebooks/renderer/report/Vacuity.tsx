@@ -1,8 +1,8 @@
 /** Parts of the model that were never exercised. */
 
-import { neverTaken } from '../../../server/wire/neverTaken.js'
 import type { CheckReport, VacuityReport } from '../../../server/wire/report.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
+import { neverTaken } from '../../../server/wire/text/transitions.js'
 
 const titlesOf = (): Record<keyof VacuityReport, string> => ({
   antecedents: l10n.t('Conditions that were never true'),

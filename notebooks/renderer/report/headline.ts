@@ -3,7 +3,7 @@
 import { walked } from '../../../server/wire/exploring/exploring.js'
 import type { CheckReport, PropertyReport, Verdict } from '../../../server/wire/report.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
-import { traceTitle } from '../../../server/wire/trace/traceTitle.js'
+import { traceTitle } from '../../../server/wire/trace/traceTexts.js'
 
 export type Tone = 'good' | 'bad' | 'open'
 

@@ -1,10 +1,10 @@
 /** The small print of a verdict: its assumptions in one line, and its warnings. */
 import { assumptionText, briefTexts } from '../../../server/wire/assumptions.js'
-import { neverTaken } from '../../../server/wire/neverTaken.js'
 import type { CheckReport, LimitReport } from '../../../server/wire/report.js'
 import { storedBriefTexts, storedWarnings } from '../../../server/wire/storedReports.js'
 import { capital } from '../../../server/wire/text/amounts.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
+import { neverTaken } from '../../../server/wire/text/transitions.js'
 
 export const briefAssumptions = (report: Pick<CheckReport, 'assumptions' | 'assumed' | 'properties'>): string[] =>
   report.assumed ? briefTexts(report.assumed) : storedBriefTexts(report)

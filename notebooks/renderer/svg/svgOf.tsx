@@ -1,12 +1,10 @@
 /** Picture of a trace: the space-time diagram with the text of its steps, as an SVG file that needs no other files. */
 
 import { type PaletteName, palettes } from '../../../server/wire/text/palettes.js'
-import { loopTexts } from '../../../server/wire/trace/loopTexts.js'
 import { reasonOf } from '../../../server/wire/trace/reason.js'
-import { lengthSentence } from '../../../server/wire/trace/shortest.js'
 import { stateAfter } from '../../../server/wire/trace/stepNumbers.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
-import { traceTitle } from '../../../server/wire/trace/traceTitle.js'
+import { lengthSentence, loopTexts, traceTitle } from '../../../server/wire/trace/traceTexts.js'
 import { fitting, wrapped } from '../textWidth.js'
 import { Drawing } from '../trace/diagram/Drawing.js'
 import { drawingStyle } from '../trace/diagram/drawingStyle.js'

@@ -1,9 +1,9 @@
 /** `check_protocol`: can a protocol go wrong, and why? */
 import type { CheckResult } from '../../terminal/result.js'
 import { growthText } from '../../wire/estimate.js'
-import { neverTaken } from '../../wire/neverTaken.js'
 import type { PropertyReport } from '../../wire/report.js'
 import { plural } from '../../wire/text/amounts.js'
+import { neverTaken } from '../../wire/text/transitions.js'
 import { type Call, runCells } from '../call.js'
 import { notebookFor } from '../notebooks.js'
 import { checkingCells, withOwnCell, withoutOtherRuns } from '../protocols.js'

@@ -2,7 +2,7 @@
 import { machineIndexOf } from '../../terminal/machineIndexOf.js'
 import { placeOf } from '../../terminal/notebookFile.js'
 import { doubtingText } from '../../terminal/run/addedCells.js'
-import { type DoubtEntry, doubtSections, killsText } from '../../wire/doubt/findings.js'
+import { type DoubtEntry, doubtSections, killsText } from '../../wire/doubt.js'
 import { type Call, runCells } from '../call.js'
 import { notebookFor, placeText, withCell } from '../notebooks.js'
 import { meantProtocol, namedProtocols, withoutOtherRuns } from '../protocols.js'

@@ -70,3 +70,15 @@ function silenceText(
     `${role} waits for ${listed(awaited.map((type) => `"${type}"`))}, which nothing sends, and ${names} never ${silent.length > 1 ? 'send' : 'sends'} anything in a check. If that is where the events come from, declare them: \`${option}\`.`,
   ]
 }
+
+/** Warns of budgets that name a child's timer without the child. Validation cannot know the names of children. */
+export function timerWarnings({ timerBudgets: { slots }, localStates }: Model): string[] {
+  if (slots.size === 0) return []
+  const names = new Set<string>()
+  for (const { timers } of localStates.all) for (const { name } of timers) names.add(name)
+  return [...slots.keys()].flatMap((name) => {
+    const meant = [...names].filter((other) => other.endsWith(`: ${name}`) && !slots.has(other))
+    if (names.has(name) || meant.length === 0) return []
+    return `The budget of timer ${name} does not apply to child actors. In \`timers\`, write ${listed(meant.sort().map(keyText))}.`
+  })
+}

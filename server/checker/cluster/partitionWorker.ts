@@ -2,13 +2,19 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { type CheckOptions, judgesSuccessors, optionsFor, Partition } from '../../search/index.js'
+import {
+  type CheckOptions,
+  defaultMemory,
+  isOutOfMemory,
+  judgesSuccessors,
+  optionsFor,
+  Partition,
+} from '../../search/index.js'
 import { Model, NotPlainError, now, OrderMatters, pure, Slices, TickTooLong } from '../../semantics/index.js'
 import { neverTrueConditions } from '../../traces/index.js'
 import { gapsOf } from '../actors/gaps.js'
 import { CheckFolder } from './checkFolder.js'
 import { forgottenOf } from './identity.js'
-import { assertGoesOn, isMemoryFull, receiveLevels } from './receiving.js'
 import type {
   Answer,
   ChoiceResult,
@@ -16,6 +22,7 @@ import type {
   Fault,
   LevelResult,
   LevelTask,
+  Parcel,
   Question,
   ResultOf,
   SavedLevel,
@@ -261,4 +268,53 @@ function* answer(part: Partition, level: number, { property, targets }: Question
       )
     : chooser.lastStates(range, property)
   return choice && { rank: choice.rank, states: choice.states.map((state) => dictionary.entriesOf(state)) }
+}
+
+// Brings the levels of a task into the search of a partition.
+
+class MemoryIsFull extends Error {}
+
+/** Receives the levels that the search lacks. @param parcels by earlier level and by sender */
+async function receiveLevels(
+  part: Partition,
+  parcels: readonly (readonly Parcel[])[],
+  folder: CheckFolder,
+  slices: Slices,
+): Promise<void> {
+  while (part.level <= parcels.length) {
+    const before = part.level - 1
+    part.beginLevel()
+    if (before >= 0) {
+      await slices.run(part.dictionary.read(await folder.pages(parcels[before].map(({ page }) => page)), false))
+      await receiveShards(part, parcels[before], folder, slices)
+    }
+    part.endLevel()
+  }
+}
+
+/** Throws if the task has to end, because it is stopped or because its memory is full; see {@link isMemoryFull}. */
+function assertGoesOn(part: Partition, { memory = defaultMemory, signal }: CheckOptions): void {
+  signal?.throwIfAborted()
+  if (part.search.store.isFull || part.search.bytes > memory) throw new MemoryIsFull()
+}
+
+const isMemoryFull = (error: unknown): boolean => error instanceof MemoryIsFull || isOutOfMemory(error)
+
+async function receiveShards(
+  part: Partition,
+  parcels: readonly Parcel[],
+  folder: CheckFolder,
+  slices: Slices,
+): Promise<void> {
+  const places = part.dictionary.places[part.level - 2]
+  const shards = parcels.flatMap(({ shards }, sender) => shards.map(({ name }) => ({ name, sender })))
+  const loaded = (at: number) => shards[at] && folder.get(shards[at].name)
+  let next = loaded(0)
+  for (const [at, { sender }] of shards.entries()) {
+    const shard = await next
+    next = loaded(at + 1)
+    // Avoids an unhandled rejection: the next iteration awaits the prefetched shard, unless this iteration throws.
+    next?.catch(() => {})
+    await slices.run(part.receive(shard, places[sender]))
+  }
 }

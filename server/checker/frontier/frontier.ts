@@ -11,9 +11,8 @@ import { traitsOf } from '../../wire/propertyKinds.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../../wire/report.js'
 import { checkWith } from '../check.js'
 import { withWarnings } from '../report.js'
-import { Box, type Point } from './box.js'
+import { Box, Known, type Point } from './box.js'
 import { frontierReport } from './frontierReport.js'
-import { Known } from './known.js'
 import { type FrontierOptions, frontierFields } from './options.js'
 
 /** Largest number of distinct states in the short check at the largest budgets. */

@@ -16,8 +16,7 @@ import { traitsOf } from '../../wire/propertyKinds.js'
 import type { LimitReport, Verdict } from '../../wire/report.js'
 import { plural } from '../../wire/text/amounts.js'
 import { assumptionsOf } from '../assumptions.js'
-import type { Box, Point } from './box.js'
-import { isBelow, type Known } from './known.js'
+import { type Box, isBelow, type Known, type Point } from './box.js'
 import type { FrontierOptions } from './options.js'
 
 interface Made {

@@ -1,6 +1,6 @@
 import type { AnyStateMachine } from 'xstate'
 import type { BinaryExpression } from '../../code/syntax.js'
-import type { MutantReport } from '../../wire/doubt/doubt.js'
+import type { MutantReport } from '../../wire/doubt.js'
 import type { Place } from '../code/places.js'
 
 interface Described extends Pick<MutantReport, 'name' | 'role' | 'transition'> {

@@ -4,7 +4,7 @@ import { kindsWithNode } from '../../wire/actionKinds.js'
 import { type LogEntry, type LogReport, logFormatNames, type SeenNode, type SystemLog } from '../../wire/log.js'
 import { plural } from '../../wire/text/amounts.js'
 import { nodeAction } from '../../wire/trace/actions.js'
-import { changesBetween } from '../../wire/trace/changes/changes.js'
+import { changesBetween } from '../../wire/trace/changes.js'
 import type { JsonValue, NodeState, Trace, TraceAction, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
 
 /** Maximum number of entries that are shown, because nobody reads more. */

@@ -1,7 +1,6 @@
 /** Reads calls and answers of operations, in the form that `checkHistory` takes. */
 import type { LogEntry, OperationEvent } from '../../wire/log.js'
-import { operationText } from '../../wire/text/operations.js'
-import { valueText } from '../../wire/text/values.js'
+import { operationText, valueText } from '../../wire/text/values.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
 import { millisecondsOf } from './times.js'
 

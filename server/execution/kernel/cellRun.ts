@@ -27,7 +27,7 @@ import {
   type ThreadPool,
   threadPoolOf,
 } from '../../simulator/index.js'
-import type { DoubtReport } from '../../wire/doubt/doubt.js'
+import type { DoubtReport } from '../../wire/doubt.js'
 import type { Exploration } from '../../wire/exploring/exploring.js'
 import type { FrontierReport } from '../../wire/frontier.js'
 import type { SystemLog } from '../../wire/log.js'

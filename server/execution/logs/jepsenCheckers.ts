@@ -3,8 +3,7 @@ import { canonicalText, nameIn } from '../../exchange/histories/edn.js'
 import type { Operation, Violation } from '../../history/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import { plural, shortened } from '../../wire/text/amounts.js'
-import { operationText } from '../../wire/text/operations.js'
-import { valueText } from '../../wire/text/values.js'
+import { operationText, valueText } from '../../wire/text/values.js'
 
 /** Empty if the invariant holds. */
 export interface Judgement {

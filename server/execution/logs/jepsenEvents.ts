@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { JepsenEntries, type JepsenEntry } from '../../exchange/histories/jepsenEntries.js'
 import { LogError } from '../../exchange/logs/logError.js'
 import type { HistoryEvent } from '../../history/index.js'
-import { operationText } from '../../wire/text/operations.js'
+import { operationText } from '../../wire/text/values.js'
 import { fileLines } from './fileLines.js'
 import { isTransaction, type JepsenModel } from './jepsenModels.js'
 

@@ -1,7 +1,6 @@
 /** Names the anomaly that a finding shows, and tells it in sentences. */
 import type { Sequential } from '../../semantics/index.js'
-import { operationText } from '../../wire/text/operations.js'
-import { valueText } from '../../wire/text/values.js'
+import { operationText, valueText } from '../../wire/text/values.js'
 import type { TraceCycle } from '../../wire/trace/trace.js'
 import type { Operation } from '../operations.js'
 import { type Arrow, type Dependency, ownWrite } from './dependencies.js'

@@ -1,8 +1,7 @@
 /** Completions, hovers and signature help of a cell. All ranges are in the cell's own text. */
 import ts from 'typescript'
+import { abridged, hasInnerTypes } from '../abridged.js'
 import type { TextSpan } from '../cell.js'
-import { abridged, hasInnerTypes } from '../describing/abridged.js'
-import { summaryOfType } from '../describing/ofTypes.js'
 import type {
   Asked,
   CompletionDetails,
@@ -13,6 +12,7 @@ import type {
   SignatureHelp,
 } from '../questions.js'
 import { snippetsAt } from '../snippets.js'
+import { summaryOfType } from '../summary.js'
 import { nodeAt } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { ownChanges } from './edits.js'

@@ -1,7 +1,7 @@
 /** Static analysis of a machine: its syntax, its types, and how its code uses values. */
 import ts from 'typescript'
-import { membersOf } from '../describing/ofTypes.js'
 import type { Value } from '../machines/reading/follow.js'
+import { membersOf } from '../summary.js'
 import { Clues } from './clues.js'
 import { Code } from './code.js'
 import { type MachineCalls, MachineParts } from './machineParts.js'

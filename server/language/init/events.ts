@@ -1,8 +1,8 @@
 /** The events of a machine: which it takes, which it sends to itself or to its parent, and samples of each. */
 import ts from 'typescript'
 import { appendTo } from '../../wire/collections.js'
-import { membersOf } from '../describing/ofTypes.js'
 import type { Value } from '../machines/reading/follow.js'
+import { membersOf } from '../summary.js'
 import type { AnalysedMachine, MachineAnalysis } from './analysis.js'
 import type { Code } from './code.js'
 import { describes } from './machineParts.js'

@@ -1,6 +1,6 @@
 /** Proposes a few values of a type, as source text. Where the type says nothing, the uses of the value decide. */
 import ts from 'typescript'
-import { membersOf } from '../describing/ofTypes.js'
+import { membersOf } from '../summary.js'
 import { type Clues, isUsed, listMethods, type Uses } from './clues.js'
 import { written, writtenObject } from './code.js'
 import { itemOf, partOf, resultOf } from './paths.js'

@@ -15,11 +15,11 @@ import {
 import { PropertyTest } from '../contentRuns/propertyTest.js'
 import { runOf } from '../contentRuns/runs.js'
 import { unprepared } from '../incidents.js'
-import { ContentOrder } from '../leastPaths/contentOrder.js'
+import { ContentOrder } from '../leastPaths.js'
 import type { ShownRun } from '../parts.js'
 import { TableStore } from '../storage/tableStore.js'
 import { pairOf, pathTo } from '../vectorPairs.js'
-import { MessageBound } from './messageBound.js'
+import { MessageBound } from './border.js'
 
 /** Limit on the steps of a run beyond the bound, where each step may make the states larger and slower. */
 const maxWiderSteps = 40

@@ -1,7 +1,15 @@
-import { ProtocolError } from '../../../protocols/model/index.js'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { truthOf } from '../../../protocols/model/results.js'
 import { propertiesOf, StatePredicate } from '../../properties/index.js'
-import { type Model, OrderMatters, RoleViews, type VectorPair, Views } from '../../semantics/index.js'
-import { MessageBound } from './messageBound.js'
+import {
+  type Model,
+  messagesView,
+  OrderMatters,
+  RoleViews,
+  type VectorPair,
+  Views,
+  withMessages,
+} from '../../semantics/index.js'
 
 interface Invariant {
   readonly name: string
@@ -87,5 +95,46 @@ function factAbout(
     // A predicate may rely on the bound, so its failure beyond it is no fault.
     if (error instanceof ProtocolError || error instanceof OrderMatters) return 'unjudged'
     throw error
+  }
+}
+
+type Within = NonNullable<Protocol['within']>
+type State = Parameters<Within>[0]
+
+/**
+ * What `within` reads of the messages in flight, and what remains of it without a bound on their number.
+ * Evaluates `within`, and notices whether it reads more of the messages than their number.
+ */
+export class MessageBound {
+  /** Once this is true, `within` is no mere bound on the number of messages, and no counterexample may leave it. */
+  hasReadContents = false
+
+  constructor(readonly within: Within) {}
+
+  admits(state: State): boolean {
+    return this.#evaluate(state).isInside
+  }
+
+  /** Like {@link admits}, but no message counts against a `within` that only counts them. */
+  admitsAnyNumber(state: State): boolean {
+    const declared = this.#evaluate(state)
+    if (declared.read !== 'count') return declared.isInside
+    const uncounted = this.#evaluate(state, 0)
+    return (uncounted.read === 'contents' ? declared : uncounted).isInside
+  }
+
+  /** @param count what `messages.length` says in place of the true number */
+  #evaluate(state: State, count?: number): { isInside: boolean; read?: 'count' | 'contents' } {
+    let read: 'count' | 'contents' | undefined
+    const messages = messagesView(
+      () => count ?? state.messages.length,
+      () => state.messages,
+      (what) => {
+        read = what
+      },
+    )
+    const isInside = truthOf(this.within(withMessages(state, () => messages)))
+    this.hasReadContents ||= read === 'contents'
+    return { isInside, read }
   }
 }

@@ -4,13 +4,13 @@
  */
 import fs from 'node:fs/promises'
 import path from 'node:path'
-import { ProtocolError } from '../../../protocols/model/index.js'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { portableDigestOf } from '../../code/digest.js'
 import { haveMadeIds, OrderMatters, type OrderRead, pure } from '../../semantics/index.js'
 import type { CoreSearch } from '../assemble.js'
 import { OtherSteps } from '../core/journal.js'
 import { DirectExpander } from '../directExpander.js'
-import { assertPreparedFor, type Incident, incidentsOf } from '../incidents.js'
+import { assertPreparedFor, type Incident, incidentsOf, unprepared } from '../incidents.js'
 import type { CheckOptions } from '../options.js'
 import { optionsFor } from '../optionTable.js'
 import { SavesTooLittle } from '../reductions/refusal.js'
@@ -18,9 +18,28 @@ import { DatesMatter } from '../relative/invariance.js'
 import type { Search } from '../search.js'
 import { markTemporary } from '../storage/temporaryFiles.js'
 import { CoreImage } from './coreImage.js'
-import { decidingParts } from './decidingParts.js'
 import { ExpansionLog } from './expansionLog.js'
 import { BadFile, OtherCheck, type Resumable, readContent, writeContent } from './fileFormat.js'
+
+const keys = [
+  'identity',
+  'nodes',
+  'initially',
+  'network',
+  'timing',
+  'faults',
+  'membership',
+  'capacity',
+  'inputs',
+  'delays',
+  'timers',
+  'within',
+  'growing',
+  'properties',
+] as const
+
+/** The parts of a protocol that determine its states, and what a search finds in them. */
+export const decidingParts = (protocol: Protocol): unknown[] => keys.map((key) => unprepared(protocol)[key])
 
 interface Header {
   /** See {@link subjectOf}. `undefined` in files of earlier releases, like the next two fields. */

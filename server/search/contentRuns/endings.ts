@@ -12,8 +12,7 @@ import {
   TupleTree,
   type VectorPair,
 } from '../../semantics/index.js'
-import { ContentOrder } from '../leastPaths/contentOrder.js'
-import { faultsOf } from '../leastPaths/leastPaths.js'
+import { ContentOrder, faultsOf } from '../leastPaths.js'
 import type { Limits } from '../limits.js'
 import { exceededLimit } from '../limits.js'
 import { PropertyTest } from './propertyTest.js'

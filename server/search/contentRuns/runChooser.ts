@@ -6,7 +6,7 @@
 
 import type { Finding } from '../../properties/index.js'
 import type { VectorPair } from '../../semantics/index.js'
-import { faultsOf } from '../leastPaths/leastPaths.js'
+import { faultsOf } from '../leastPaths.js'
 import type { ShownRun } from '../parts.js'
 import type { Search } from '../search.js'
 import { pairOf } from '../vectorPairs.js'

@@ -7,9 +7,9 @@
  */
 
 import type { CodedAction } from '../../semantics/index.js'
-import { ContentOrder } from '../leastPaths/contentOrder.js'
 import {
   type CodedStep,
+  ContentOrder,
   faultsOf,
   type Label,
   longerBy,
@@ -17,7 +17,7 @@ import {
   nodesOf,
   type Path,
   stepsOf,
-} from '../leastPaths/leastPaths.js'
+} from '../leastPaths.js'
 import type { Search } from '../search.js'
 import type { StateTest } from './fairGraph.js'
 import type { Forbidden } from './forbidden.js'

@@ -2,14 +2,13 @@
 
 import type { Fairness } from '../../../protocols/model/index.js'
 import { fairnessFor, propertiesOf, type StatePredicate, type StateValue } from '../../properties/index.js'
-import { ActionKind, type CodedAction, copyOf } from '../../semantics/index.js'
+import { ActionKind, type CodedAction, copyOf, isRejection } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import type { Search } from '../search.js'
 import { FairPaths } from './fairPaths.js'
 import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'
 import type { Lasso } from './lasso.js'
 import { type LeastStem, LeastStems } from './leastStem.js'
-import { LoopGraph } from './loopGraph.js'
 import { Shifts } from './shifts.js'
 import { StateGraph } from './stateGraph.js'
 
@@ -139,5 +138,14 @@ function testsOf({ states, configurations, model }: Search, observer: number): O
   return {
     isPending: (state) => model.observers.pending(observer, read(state)),
     mistake: (state) => model.observers.mistake(observer, read(state)),
+  }
+}
+
+/** The graph in which loops are sought under `rejections: 'finite'`: a rejection leads nowhere, so no loop has one. */
+class LoopGraph extends StateGraph {
+  override expand(state: number): number {
+    const count = super.expand(state)
+    for (let edge = 0; edge < count; edge++) if (isRejection(this.actionAt(edge))) this.targets[edge] = -1
+    return count
   }
 }

@@ -1,6 +1,6 @@
 import type { Fairness } from '../../../protocols/model/index.js'
 import { ActionKind, type CodedAction, grown, indexIn } from '../../semantics/index.js'
-import { ContentOrder } from '../leastPaths/contentOrder.js'
+import { ContentOrder } from '../leastPaths.js'
 import type { RecordedEdges } from '../parts.js'
 import type { Search } from '../search.js'
 import type { FairGraph } from './fairGraph.js'

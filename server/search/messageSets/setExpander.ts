@@ -18,12 +18,11 @@ import { Edges } from './edges.js'
 import { LiveMessages } from './liveMessages.js'
 import { active, emptySet, MessageBits, nothing } from './messageBits.js'
 import { type NodeMove, NodeMoves } from './nodeMoves.js'
-import { realRun } from './realRun.js'
+import { realRun, stagesTo } from './realRun.js'
 import { has, lowest, Rows } from './rows.js'
 import { SetJudge } from './setJudge.js'
 import type { SetStore } from './setStore.js'
 import { SetSymmetry } from './setSymmetry.js'
-import { stagesTo } from './stages.js'
 import { CopiesMatter, type SetTask } from './task.js'
 
 /** How far a configuration has come: it is judged and has its repeated messages; it also has its own edges. */

@@ -32,7 +32,7 @@ import { getOrMake } from '../../wire/collections.js'
 import { isTime } from '../../wire/text/times.js'
 import type { Search } from '../search.js'
 import { Occasions } from './occasions.js'
-import { statesOnGrain } from './statesOnGrain.js'
+import { statesOnGrain } from './relativeReduction.js'
 import { Piece } from './thresholds.js'
 
 /** Number of times that the author's code is run for steps, and for properties, in one pass over the states. */

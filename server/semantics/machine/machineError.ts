@@ -1,8 +1,12 @@
 /** Errors that machines cause while they run. Each message names the node and the step. */
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { isMarkedBug, isMarkedRefusal } from '../../../protocols/model/refusal.js'
 import { finished } from '../../../protocols/model/results.js'
 import { errorMessage } from '../../wire/errors.js'
+import { IdentityError } from '../values/identity/culprit.js'
 import { isChangeInPlace, sharedObject } from '../values/inPlace/frozen.js'
+import { OrderMatters } from '../values/orders.js'
+import { ImpureError } from '../values/purity.js'
 import { NotPlainError } from '../values/values.js'
 
 /** A guard, an action or an assignment threw an error, or produced a value that is not plain. */
@@ -87,4 +91,26 @@ export function origin(error: unknown): unknown {
     error !== remembered &&
     error.message.includes(remembered.message)
   return wraps ? remembered : error
+}
+
+// Distinguishes errors that the real program would throw from *refusals*, which arise only in a check.
+
+/**
+ * Does this error arise only in a check? Then it aborts the check instead of giving the machine the status `error`. A
+ * `ReferenceError` counts too, because the program may be meant for a browser.
+ */
+export const isRefusal = (error: unknown): boolean =>
+  error instanceof ImpureError ||
+  error instanceof NotPlainError ||
+  error instanceof ProtocolError ||
+  error instanceof OrderMatters ||
+  error instanceof ReferenceError ||
+  isMarkedRefusal(error) ||
+  isChangeInPlace(error)
+
+/** Has a check aborted because the user's code throws or misbehaves, and not because the checker cannot model it? */
+export function showsBug(error: unknown): boolean {
+  if (isMarkedBug(error)) return true
+  if (error instanceof ProtocolError && 'cause' in error) return showsBug(error.cause)
+  return !isRefusal(error) && !(error instanceof IdentityError)
 }

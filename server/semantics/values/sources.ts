@@ -5,9 +5,8 @@ import { choose } from '../../../protocols/model/index.js'
 import type { Names } from '../actors/names.js'
 import { mixPair } from '../interning/hash.js'
 import type { Substitutions } from '../substitutions.js'
-import type { IdFormat } from './ids/formats.js'
+import { type IdFormat, idPrefixOf } from './ids/formats.js'
 import { NodeIds } from './ids/nodeIds.js'
-import { idPrefixOf } from './ids/numbered.js'
 
 export interface SourceOptions extends Pick<Role, 'now' | 'random'> {
   /** The durable keys, if they are synced explicitly, so that a crash may bring back their earlier values. */

@@ -16,7 +16,7 @@ import {
   transitionsOf,
   transitionText,
 } from '../../semantics/index.js'
-import { branchText } from '../../wire/neverTaken.js'
+import { branchText } from '../../wire/text/transitions.js'
 import { stateText } from '../../wire/text/values.js'
 import type { StepCache } from '../run/memory.js'
 

@@ -2,14 +2,102 @@
  * Keeps the latest events of a run in a ring buffer of flat arrays, which is cheap enough to be always on. A *scene*
  * (an excerpt for playback) can be cut from it at any time.
  */
-import { lanesOf } from '../../traces/index.js'
+
+import { areEqual } from '../../semantics/index.js'
+import { lanesOf, Pictures } from '../../traces/index.js'
 import type { StateOrder } from '../../wire/chart/stateColours.js'
+import { Packing } from '../../wire/simulation/parts.js'
 import { fates, type Scene } from '../../wire/simulation/scene.js'
 import type { FaultBand } from '../../wire/simulation/spans.js'
 import type { Meter } from '../metrics/meter.js'
 import type { Flights } from '../run/flights.js'
+import { RunViews, type StepCache } from '../run/memory.js'
 import { toMillis } from '../run/time.js'
-import { type DrawnWorld, PastStates } from './pastStates.js'
+import type { World } from '../run/world.js'
+
+/** Number of states kept. It exceeds the messages in a scene, because timers and inputs also change the state. */
+const maxPastStates = 2048
+/** Limit on the drawn elements (cells, items, arrows) in all pictures of one playback excerpt. */
+const maxParts = 50_000
+
+interface PastState {
+  /** Number of events before the state. */
+  readonly events: number
+  /** Time of the event that led to the state, in microseconds. */
+  readonly since: number
+  readonly memory: StepCache
+  readonly locals: Int32Array
+  readonly messages: number[]
+  readonly clocks: readonly number[]
+}
+
+/** Interface of a run whose states are kept. */
+interface DrawnWorld extends World {
+  readonly log: { readonly count: number }
+}
+
+/**
+ * The latest states of a run, for the protocol's `picture`. Most of them are never shown, so a state is drawn only when
+ * a scene with it is kept.
+ */
+class PastStates {
+  /** A ring buffer. */
+  readonly #states: PastState[] = []
+  #count = 0
+
+  constructor(readonly run: DrawnWorld) {}
+
+  /** Keeps the current state. Of several states at the same time, only the last one is kept. */
+  add(): void {
+    const { now, memory, state, log } = this.run
+    const last = this.#states[(this.#count - 1) % maxPastStates]
+    if (last?.events === log.count) return
+    if (last?.since !== now) this.#count++
+    const { flights } = memory.views
+    this.#states[(this.#count - 1) % maxPastStates] = {
+      events: log.count,
+      since: now,
+      memory,
+      locals: state.slice(),
+      messages: flights!.messages,
+      clocks: memory.model.nodes.map((_, node) => memory.model.localStates.timeOf(state[node]) as number),
+    }
+  }
+
+  /**
+   * Adds the pictures to a scene that ends now. If not all of its states are kept, or if the pictures would be too
+   * large, the scene begins later.
+   */
+  drawnFor(scene: Scene): Scene {
+    this.add()
+    const packing = new Packing()
+    const shown: [since: number, picture: number][] = []
+    let views: RunViews | undefined
+    let drawn: PastState | undefined
+    for (let number = this.#count - 1; number >= Math.max(0, this.#count - maxPastStates); number--) {
+      const state = this.#states[number % maxPastStates]
+      const { since, memory, locals, messages, clocks } = state
+      // Redraw only if needed: a picture that read no messages or clocks is unchanged while the local states are.
+      if (drawn?.memory !== memory || views?.networkRead || !areEqual(drawn.locals, locals)) {
+        if (drawn?.memory !== memory) views = new RunViews(memory.model)
+        drawn = state
+        views!.forget()
+        views!.flights = { messages }
+        views!.clocks = clocks
+        const { picture } = new Pictures(this.run.setting.protocol).next(views!, { locals, network: nothing })
+        const index = packing.add(picture)
+        if (shown.at(-1)?.[1] !== index) shown.push([0, index])
+      }
+      shown.at(-1)![0] = toMillis(since)
+      if (toMillis(since) <= scene.from || packing.parts.length > maxParts) break
+    }
+    shown.reverse()
+    const from = Math.max(scene.from, shown[0][0])
+    return { ...scene, from, pictures: { parts: packing.parts, shown } }
+  }
+}
+
+const nothing = new Int32Array(0)
 
 /** Number of events in the buffer; a power of 2. */
 const capacity = 1024

@@ -3,8 +3,7 @@ import { choicesOf, nodesOf, type Protocol, ProtocolError } from '../../../proto
 import { type Step, Successors } from '../../semantics/index.js'
 import { number } from '../../wire/text/amounts.js'
 import type { Choices } from '../chance/choices.js'
-import { Clocks } from './clocks/clocks.js'
-import { type DrawnClocks, drawnClocks } from './clocks/drawnClocks.js'
+import { Clocks, type DrawnClocks, drawnClocks } from './clocks.js'
 import type { World } from './world.js'
 
 /** First step of each node, the index of the input with which it starts, and the clocks. */

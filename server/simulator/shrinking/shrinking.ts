@@ -3,20 +3,21 @@
  * simulated world allows: either a few actions for which there are times in virtual time, or the original run,
  * simulated again with fewer faults. A much smaller run that is possible only without time is added to the result.
  */
+
+import type { Chaos, TimedFault } from '../../../protocols/model/index.js'
 import { propertyOf } from '../../properties/index.js'
-import { chosenAtStart, needsClocks, picksOf } from '../../semantics/index.js'
+import { shorterLists } from '../../search/index.js'
+import { chosenAtStart, isAboutMessage, needsClocks, picksOf } from '../../semantics/index.js'
 import { startText } from '../../traces/index.js'
-import { actionTraits } from '../../wire/actionKinds.js'
+import { actionTraits, kindsWithNode } from '../../wire/actionKinds.js'
 import type { RunSummary } from '../../wire/simulation/simulation.js'
 import { plural } from '../../wire/text/amounts.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import type { Happening } from '../record/eventLog.js'
 import { startingWith } from '../run/start.js'
 import { toMillis } from '../run/time.js'
-import type { Setting } from '../setting.js'
+import { type Options, Setting } from '../setting.js'
 import type { Effort } from './effort.js'
-import { withFewerActions } from './fewerActions.js'
-import { withFewerFaults } from './fewerFaults.js'
 import { momentsOf, renumbered } from './possible.js'
 import { type Recorded, recorded } from './recorded.js'
 import { relaxed, Schedule, type Taken } from './schedule.js'
@@ -163,3 +164,113 @@ const withoutTimes = (trace: SmallTrace['trace']): SmallTrace['trace'] => ({
   ...trace,
   steps: trace.steps.map(({ time: _, ...step }) => step),
 })
+
+/**
+ * Finds a run with the same violation and fewer faults. The random faults of the first run are known as a timeline. The
+ * run is simulated again without random loss, duplication and reordering of messages, then without any faults, then
+ * without parts of the timeline. Each attempt is a complete run in virtual time.
+ */
+function* withFewerFaults(
+  first: Recorded,
+  seed: number,
+  property: string,
+  effort: Effort,
+): Generator<undefined, Recorded> {
+  const { protocol, options } = first.setting
+  const { loss, duplication, reordering } = options.chaos ?? {}
+  const chances = { ...(loss && { loss }), ...(duplication && { duplication }), ...(reordering && { reordering }) }
+  const timeline = first.timeline.filter((fault) => fault.at <= toMillis(first.at))
+  if (effort.isOver || (timeline.length === 0 && Object.keys(chances).length === 0)) return first
+  // Reuse the first run's step cache, unless its timeline has `when` conditions: the attempts have none.
+  const earlier = first.setting.triggers.size === 0 ? first.setting : undefined
+  let best = first
+  function* attempt(chaos: Chaos, faults: readonly TimedFault[]): Generator<undefined, boolean> {
+    const fewer: Options = { ...options, chaos, timeline: faults }
+    // A violation that comes later than in the first run is no improvement.
+    const found = yield* recorded(new Setting(protocol, fewer, earlier), seed, property, effort, first.at)
+    if (!found) return false
+    best = found
+    effort.found(found.actions.length)
+    return true
+  }
+  if (!(yield* attempt(chances, timeline))) return first
+  const chaos = Object.keys(chances).length > 0 && (yield* attempt({}, timeline)) ? {} : chances
+  if (timeline.length === 0 || effort.isOver || (yield* attempt(chaos, []))) return best
+  let faults: readonly TimedFault[] = timeline
+  for (const rest of shorterLists(() => faults, 'backward')) {
+    if (effort.isOver) break
+    if (rest.length > 0 && (yield* attempt(chaos, rest))) faults = rest
+  }
+  return best
+}
+
+/**
+ * Finds fewer actions that lead to the same violation, in the checker's semantics: without time, so that a timer may
+ * fire and a message may arrive at any moment. The result may be impossible in the simulated world.
+ * Leaves out all faults or inputs of a kind, then all actions of a node, then single actions.
+ */
+function* withFewerActions(schedule: Schedule, all: Taken, effort: Effort): Generator<undefined, Taken> {
+  let best = all
+  effort.found(all.actions.length)
+  const attempt = (actions: readonly Happening[]): void => {
+    effort.spend(actions.length)
+    const found = schedule.violating(actions)
+    if (!found || found.actions.length > best.actions.length) return
+    best = found
+    effort.found(found.actions.length)
+  }
+  const nodes = schedule.model.nodes.map((_, node) => node)
+  const has = (node: number) => best.actions.some((action) => nodeOf(action) === node)
+  const without: ((action: Happening) => boolean)[] = [
+    ...['lose', ...kindsWithNode, 'duplicate', 'input', 'lie'].map(
+      (type) => (action: Happening) => action.type === type,
+    ),
+    ...nodes.filter(has).map((node) => (action: Happening) => nodeOf(action) === node),
+  ]
+  for (const leaves of without) {
+    if (effort.isHopeless) break
+    const rest = best.actions.filter((action) => !leaves(action))
+    if (rest.length < best.actions.length) attempt(rest)
+    yield
+  }
+  for (const rest of shorterLists(() => best.actions, 'thorough')) {
+    if (effort.isHopeless) break
+    attempt(rest)
+    yield
+  }
+  // Fall back to the last action's causal past: in a long run, that removes far more than the budget allows one by one.
+  if (effort.isHopeless && !effort.isOver) attempt(pastOf(schedule, best.actions))
+  // A duplicate whose second copy has no effect can be an ordinary delivery.
+  for (let place = 0; place < best.actions.length && !effort.isOver; place++) {
+    const action = best.actions[place]
+    if (action.type === 'duplicate') attempt(best.actions.with(place, { ...action, type: 'deliver' }))
+    yield
+  }
+  return best
+}
+
+const nodeOf = (action: Happening): number => ('node' in action ? action.node : 'to' in action ? action.to : -1)
+
+/** The last action and all actions that happened before it: at the same node, or by a message (Lamport 1978). */
+function pastOf(schedule: Schedule, actions: readonly Happening[]): readonly Happening[] {
+  const before: (readonly number[])[] = []
+  const last = new Map<number, number>()
+  const sent = new Map<number, number>()
+  schedule.start()
+  for (const [place, action] of actions.entries()) {
+    const { coded, step } = schedule.take(action)!
+    const node = nodeOf(action)
+    const earlier = [last.get(node), isAboutMessage(coded.kind) ? sent.get(coded.a) : undefined]
+    before.push(earlier.filter((each) => each !== undefined))
+    last.set(node, place)
+    for (const envelope of step?.sent ?? []) sent.set(envelope, place)
+  }
+  const past = new Set<number>()
+  const open = [actions.length - 1]
+  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+    if (past.has(next)) continue
+    past.add(next)
+    open.push(...(before[next] ?? []))
+  }
+  return actions.filter((_, place) => past.has(place))
+}

@@ -1,6 +1,6 @@
 /** Reads the results of notebooks property by property, for the reporters. */
 
-import { doubtFindings, isFlaw } from '../../wire/doubt/findings.js'
+import { doubtFindings, isFlaw } from '../../wire/doubt.js'
 import { endlessText } from '../../wire/estimate.js'
 import type { FrontierProperty } from '../../wire/frontier.js'
 import type { PropertyReport } from '../../wire/report.js'

@@ -8,7 +8,7 @@
  * reached and, for that number, the smallest sets of acting nodes.
  *
  * Several runs can be equal in all this. The minimiser then takes the first one in an order of actions that depends
- * only on message contents (`contentOrder.ts`), so that the result is the same for any number of threads.
+ * only on message contents (`search/leastPaths.ts`), so that the result is the same for any number of threads.
  */
 import { Judge } from '../../properties/index.js'
 import {

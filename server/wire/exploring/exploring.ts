@@ -1,6 +1,7 @@
 /** Walks: runs of a protocol that a reader chooses step by step. Plain JSON. */
 import type { StateOutline } from '../outline.js'
 import type { PropertyKind } from '../report.js'
+import { l10n } from '../text/l10n.js'
 import type { JsonValue, NodeId, Trace, TraceStep } from '../trace/trace.js'
 
 /** An action that is possible in the current state. */
@@ -175,3 +176,18 @@ export type WalkAnswer =
   | { readonly fault: string }
   /** The kernel does not have the walk or the protocol. `gone` says why, and what to do. */
   | { readonly gone: string }
+
+// The value of a property at one moment, in words.
+
+/** Label of a property's value in one state. Never `holds`, which is a check's verdict about all states. */
+export const propertyValueText = (value: PropertyValue): string =>
+  ({
+    holds: l10n.t('true here'),
+    true: l10n.t('true here'),
+    false: l10n.t('false here'),
+    violated: l10n.t('violated'),
+    failed: l10n.t('fails'),
+  })[value]
+
+/** Label of a property's value at another moment: the `true` in `violated (was true)`. */
+export const truthText = (value: PropertyValue): string => (value === 'holds' ? 'true' : value)

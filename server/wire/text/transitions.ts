@@ -1,4 +1,5 @@
 /** Transitions in words, the same in reports, traces and charts. */
+import type { CheckReport, TransitionCount } from '../report.js'
 
 /** Words that triggers begin with: "on work", "after timeout", "always", "when done". */
 const triggerWords: ReadonlySet<string> = new Set(['on', 'after', 'always', 'when'])
@@ -26,3 +27,22 @@ interface Transition {
 /** Describes a transition: "follower on requestVote [upToDate] → candidate". */
 export const transitionText = ({ source, on, guard, target }: Transition): string =>
   `${sourceText(source)} ${on}${guard ? ` [${guard}]` : ''}${target.length > 0 ? ` → ${target.join(', ')}` : ''}`
+
+/**
+ * Describes the transitions that a check never took: `store: on apply, otherwise`,
+ * `queue: waiting on add [isFull] → waiting`. "otherwise" marks a transition without a guard that follows others for
+ * the same event, because it is taken only if none of these is.
+ */
+export function neverTaken({ exercised, vacuity }: Pick<CheckReport, 'exercised' | 'vacuity'>): readonly string[] {
+  if (!exercised) return vacuity.transitions
+  return exercised.flatMap(({ role, transitions }) =>
+    transitions.filter(({ steps }) => steps === 0).map((transition) => `${role}: ${branchText(transition)}`),
+  )
+}
+
+/** A transition in words, with "otherwise" if it is the last branch of several. */
+export function branchText({ words, on, order }: Pick<TransitionCount, 'words' | 'on' | 'order'>): string {
+  const isGuarded = words.includes(`${on} [`)
+  const text = order > 0 && !isGuarded ? words.replace(on, () => `${on}, otherwise`) : words
+  return text.replace(/^any state /, '')
+}

@@ -8,7 +8,7 @@ import { simulate } from '../../../server/simulator/simulate.js'
 import { reportText } from '../../../server/text/report.js'
 import { plainLayout } from '../../../server/text/style.js'
 import { traceText } from '../../../server/text/trace.js'
-import { neverTaken } from '../../../server/wire/neverTaken.js'
+import { neverTaken } from '../../../server/wire/text/transitions.js'
 
 /** A machine that counts for ever. */
 const counter = setup({ types: { context: {} as { count: number } } }).createMachine({

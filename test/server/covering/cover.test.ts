@@ -8,7 +8,7 @@ import { and, assign, setup } from 'xstate'
 import { type Message, protocol, reply, send, toss } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
 import { cover } from '../../../server/execution/cover.js'
-import { neverTaken } from '../../../server/wire/neverTaken.js'
+import { neverTaken } from '../../../server/wire/text/transitions.js'
 import { longTest, test } from '../../effort.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-test-'))

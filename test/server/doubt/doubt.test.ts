@@ -9,7 +9,7 @@ import { Examiner } from '../../../server/doubt/examiner.js'
 import { doubt } from '../../../server/doubt/index.js'
 import { withOnlyFault } from '../../../server/doubt/variations.js'
 import { textOfReport } from '../../../server/text/index.js'
-import type { DoubtReport } from '../../../server/wire/doubt/doubt.js'
+import type { DoubtReport } from '../../../server/wire/doubt.js'
 import { longTest, test } from '../../effort.js'
 
 type Args = { context: { n: number } }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { changesText } from '../../../server/wire/text/values.js'
-import { changesBetween } from '../../../server/wire/trace/changes/changes.js'
+import { changesBetween } from '../../../server/wire/trace/changes.js'
 import type { JsonValue } from '../../../server/wire/trace/trace.js'
 
 const textOfChange = (before: JsonValue, after: JsonValue) => changesText(changesBetween(before, after, 'context.all'))

@@ -3,8 +3,8 @@
  * thousands of steps. The components have no state, because pictures are also drawn without a page.
  */
 import { l10n } from '../../../../server/wire/text/l10n.js'
-import { loopTexts } from '../../../../server/wire/trace/loopTexts.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
+import { loopTexts } from '../../../../server/wire/trace/traceTexts.js'
 import { type Extent, meets } from '../geometry/box.js'
 import type { Layout } from '../geometry/layout.js'
 import { Arrows } from './Arrows.js'

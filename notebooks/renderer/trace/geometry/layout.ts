@@ -4,8 +4,8 @@
  */
 
 import { l10n } from '../../../../server/wire/text/l10n.js'
-import { loopTexts } from '../../../../server/wire/trace/loopTexts.js'
 import type { Clocks, Trace, TraceAction } from '../../../../server/wire/trace/trace.js'
+import { loopTexts } from '../../../../server/wire/trace/traceTexts.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import { coloursOf } from '../reading/colours.js'
 import { journeysOf, missedOf } from '../reading/journeys.js'

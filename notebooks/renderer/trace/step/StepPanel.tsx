@@ -1,8 +1,8 @@
 /** The selected step: what happens in it, and the state after it. */
 import { l10n } from '../../../../server/wire/text/l10n.js'
 import { happeningText } from '../../../../server/wire/trace/happening.js'
-import { loopTexts } from '../../../../server/wire/trace/loopTexts.js'
 import { startOf, stepOf } from '../../../../server/wire/trace/stepNumbers.js'
+import { loopTexts } from '../../../../server/wire/trace/traceTexts.js'
 import { Icon } from '../../icons.js'
 import { hasPicture, TracePicture } from '../picture/TracePicture.js'
 import { orderText } from '../reading/orderText.js'

@@ -5,10 +5,9 @@ import { walked } from '../../../../server/wire/exploring/exploring.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
 import { changesText, watcherChangesText } from '../../../../server/wire/text/values.js'
 import { happeningText } from '../../../../server/wire/trace/happening.js'
-import { loopTexts } from '../../../../server/wire/trace/loopTexts.js'
-import { lengthSentence } from '../../../../server/wire/trace/shortest.js'
 import { numberOf, startOf } from '../../../../server/wire/trace/stepNumbers.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
+import { lengthSentence, loopTexts } from '../../../../server/wire/trace/traceTexts.js'
 import { sentText } from '../reading/stepTexts.js'
 
 /** Number of steps on a page. A trace can have thousands of steps, and only one page is in the document. */

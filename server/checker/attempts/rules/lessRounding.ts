@@ -5,7 +5,7 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { clockOf, withTick } from '../../../semantics/index.js'
 import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
-import { roundedAwayText } from '../../tickSentences.js'
+import { roundedAwayText } from '../../sentences.js'
 import { catchProtocolError, only, propose, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
 import { exhaustive, mergeVerdicts, shownByRun } from '../merge.js'

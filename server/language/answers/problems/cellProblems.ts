@@ -1,11 +1,15 @@
 /** TypeScript's diagnostics of a cell. All ranges are in the cell's own text. */
 
+import { dirname } from 'node:path'
 import ts from 'typescript'
+import { isSupported } from '../../../../protocols/model/validation/xstateVersions.js'
 import type { LinkedCell, TextSpan } from '../../cell.js'
+import { type Found, findImport } from '../../project/findImport.js'
+import { importGraphOf } from '../../project/importGraph.js'
+import { isXState, xstateAt } from '../../project/xstateCopy.js'
 import type { CellProblem, RelatedPlace } from '../../questions.js'
 import type { CellModule, NotebookProgram } from '../../types/notebookProgram.js'
 import { errorsIn } from './causes.js'
-import { otherXStateIn } from './otherXState.js'
 import { unusedImportsOf } from './unusedImports.js'
 
 /** Cannot find name '{0}'. */
@@ -129,4 +133,34 @@ function placeOf(
 /** Message without the names of virtual modules. TypeScript writes them before types of other cells. */
 function readable(message: string): string {
   return message.replace(/import\("[^"]*\.cell-[0-9a-f]{12}"\)\./g, '')
+}
+
+/**
+ * Finds the imports of a cell that lead to a version of XState that is not supported.
+ * The first import of a file that uses an unsupported XState, with the same message that running the cell gives.
+ * @param path path of the cell's module
+ */
+function otherXStateIn({ imports }: LinkedCell, path: string): CellProblem | undefined {
+  for (const { specifier, typeOnly, start, end } of imports) {
+    if (typeOnly || specifier === 'protocol-notebook' || isXState(specifier)) continue
+    const refused = xstatesOf(findImport(specifier, path)).find((each) => each.kind === 'refused')
+    if (refused) {
+      const { message } = refused
+      return { start, end, message, code, severity: 'error', unnecessary: false, deprecated: false, related: [] }
+    }
+  }
+  return undefined
+}
+
+/** TypeScript's "Cannot find module". Runs omit this code from their type errors, and report the import themselves. */
+const code = 2307
+
+/**
+ * The XState imports reachable from an imported file. Following all imports on each keystroke is too slow, so this is
+ * empty unless an unsupported version is installed near the file.
+ */
+function xstatesOf(found: Found): Found[] {
+  const copy = found.kind === 'file' ? xstateAt(dirname(found.path)) : undefined
+  if (found.kind !== 'file' || !copy || isSupported(copy.version)) return []
+  return importGraphOf(found.path).others.flatMap(([specifier, meant]) => (isXState(specifier) ? meant : []))
 }

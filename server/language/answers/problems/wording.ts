@@ -4,9 +4,9 @@
  */
 import ts from 'typescript'
 import { nearest } from '../../../../protocols/model/validation/nearest.js'
-import { abridged, hasInnerTypes } from '../../describing/abridged.js'
-import { literalsOf } from '../../describing/ofTypes.js'
+import { abridged, hasInnerTypes } from '../../abridged.js'
 import { plainName } from '../../machines/reading/follow.js'
+import { literalsOf } from '../../summary.js'
 import { calledName, nodeAt, nodesIn } from '../../syntax.js'
 import type { NotebookProgram } from '../../types/notebookProgram.js'
 

@@ -12,7 +12,7 @@ import {
   type Step,
   slot,
 } from '../../../semantics/index.js'
-import { ContentOrder } from '../../leastPaths/contentOrder.js'
+import { ContentOrder } from '../../leastPaths.js'
 import { NumberedPairs } from '../numbered.js'
 
 /** Action of one node. It stays the same action while other actions change the node's local state. */

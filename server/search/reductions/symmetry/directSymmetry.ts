@@ -1,11 +1,22 @@
-import { type CodedAction, copyInto, copyOf, type SuccessorSink, type VectorPair } from '../../../semantics/index.js'
+import {
+  ActionKind,
+  actorOf,
+  type CodedAction,
+  copyInto,
+  copyOf,
+  isAboutMessage,
+  type Model,
+  type SuccessorSink,
+  type VectorPair,
+} from '../../../semantics/index.js'
 import type { ReductionReport } from '../../../wire/report.js'
 import type { DirectExpander } from '../../directExpander.js'
 import { limitsNetwork } from '../../limits.js'
 import type { Reduction } from '../../parts.js'
 import type { StateTest } from '../../vectorPairs.js'
-import { LikeActions } from './likeActions.js'
 import { PlainOrbits } from './plainOrbits.js'
+import type { Renaming } from './renaming.js'
+import type { SymmetricNodes } from './symmetricNodes.js'
 import type { Symmetry } from './symmetry.js'
 
 /** Number of entries in each cache of representatives. A new entry replaces the one in its place. */
@@ -99,5 +110,83 @@ export class DirectSymmetry implements Reduction {
     }
     search.successors.expand({ successor }, actions.others)
     return true
+  }
+}
+
+/**
+ * Finds actions that lead to the same orbit as another action of the same state. If nodes can be exchanged without
+ * changing the state, an action of one is a renamed action of the other. So the actions of the first of these nodes are
+ * enough. In the same way, of the messages to a node that differ only in the ids of such nodes, the message with the
+ * first of them is enough.
+ */
+class LikeActions {
+  /** Nodes whose actions are not needed, as bits: each can be exchanged with an earlier node. */
+  others = 0
+  /** Size of each group of interchangeable nodes, indexed by its first node. */
+  readonly #sizes: number[]
+  /** For each node, the first node of its group of interchangeable nodes; possibly the node itself. */
+  readonly #first: number[]
+  /** Second node of each group of interchangeable nodes, indexed by its first; -1 if there is none. */
+  readonly #second: number[]
+
+  constructor(
+    readonly model: Model,
+    readonly nodes: SymmetricNodes,
+    readonly renaming: Renaming,
+  ) {
+    this.#first = model.nodes.map((_, node) => node)
+    this.#second = model.nodes.map(() => -1)
+    this.#sizes = model.nodes.map(() => 1)
+  }
+
+  /** Prepares for the actions of the next state. @param alike `Canonical.alike` of that state */
+  of(alike: number): void {
+    this.others = alike
+    for (const members of this.nodes.classes) {
+      for (let i = 0; i < members.length; i++) {
+        const node = members[i]
+        if ((alike & (1 << node)) === 0) {
+          this.#first[node] = node
+          this.#second[node] = -1
+          this.#sizes[node] = 1
+          continue
+        }
+        const first = this.#first[members[i - 1]]
+        this.#first[node] = first
+        if (this.#sizes[first]++ === 1) this.#second[first] = node
+      }
+    }
+  }
+
+  /**
+   * Number of actions of {@link others} that an action stands for, because they differ from it only in names.
+   *
+   * @param a see `SuccessorSink`
+   */
+  likeOf(kind: number, a: number): number {
+    if (kind === ActionKind.byzantine) return 0
+    const actor = actorOf(this.model, kind, a)
+    return actor < 0 ? 0 : this.#sizes[actor] - 1
+  }
+
+  /**
+   * Does the action concern a message that differs from another one to the same node only in names?
+   *
+   * @param a see `SuccessorSink`
+   */
+  isRepeated(kind: number, a: number): boolean {
+    if (!isAboutMessage(kind)) return false
+    const { to } = this.model.envelopes.all[a]
+    let only = -1
+    const support = this.renaming.envelopeSupport(a)
+    for (let i = 0; i < support.length; i++) {
+      const node = support[i]
+      if (node === to) continue
+      if (only >= 0) return false
+      only = node
+    }
+    if (only < 0) return false
+    const first = this.#first[only]
+    return only !== (first === to ? this.#second[to] : first)
   }
 }

@@ -25,7 +25,7 @@ import { number } from '../../../wire/text/amounts.js'
 import { ReductionRefused } from '../refusal.js'
 import { arrange, countArrangements } from './arrangements.js'
 import type { Canonical } from './canonical.js'
-import { Projection, type Reads, type Subject } from './predicates/projection.js'
+import { Projection, type Reads, type Subject } from './projection.js'
 import { moved, type Permutation } from './symmetricNodes.js'
 
 /** Largest number of evaluations for one state. They take a few seconds, in which the check cannot be interrupted. */

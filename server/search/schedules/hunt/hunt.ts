@@ -1,7 +1,7 @@
-import { propertyOf } from '../../../properties/index.js'
-import { actorOf, grown, type Step, type SuccessorSink } from '../../../semantics/index.js'
+import { propertyOf, type StatePredicate } from '../../../properties/index.js'
+import { actorOf, copyOf, grown, type Step, type SuccessorSink, type VectorPair } from '../../../semantics/index.js'
 import { sumOf } from '../../../wire/collections.js'
-import type { HuntReport } from '../../../wire/hunt.js'
+import type { HuntMilestone, HuntReport } from '../../../wire/hunt.js'
 import type { DirectExpander } from '../../directExpander.js'
 import type { CheckOptions } from '../../options.js'
 import type { Schedule } from '../../parts.js'
@@ -11,7 +11,6 @@ import { workPerSlice } from '../slices.js'
 import { mostStepsWithoutNew, walkLength } from '../walks.js'
 import type { HuntContext, Member, Next } from './member.js'
 import { membersOf } from './members.js'
-import { Milestones } from './milestones.js'
 import { Rarity } from './rarity.js'
 
 /** Length of one member's turn, in units of {@link Hunt.#work}. */
@@ -259,5 +258,69 @@ class Shares {
   /** Takes note of what a turn has found. */
   learn(member: number, found: number): void {
     this.#rates[member] = (1 - latest) * this.#rates[member] + latest * found
+  }
+}
+
+/** Tracks how many of the author's milestones the runs of a hunt have passed in turn, and lets runs begin there. */
+class Milestones {
+  readonly #predicates: readonly StatePredicate[]
+  /** The initial states; then, for each milestone that was passed, the states in which a run has passed it. */
+  readonly #stages: number[][] = [[]]
+  /** By state: 1 + the most milestones that a known run to it has passed; 0 if the state is new. */
+  #marks = new Int32Array(1024)
+  readonly #vectors: VectorPair
+
+  /** @param search a search at its initial states */
+  constructor(
+    readonly search: Search,
+    milestones: CheckOptions['milestones'] = {},
+  ) {
+    this.#predicates = Object.entries(milestones).map(([name, predicate]) => search.judge.predicate(name, predicate))
+    this.#vectors = copyOf(search.successors)
+    for (let state = 0; state < search.states.size; state++) {
+      this.#stages[0].push(state)
+      this.#arrive(state, 0)
+    }
+  }
+
+  /** Number of milestones that the furthest run has passed. */
+  get passed(): number {
+    return this.#stages.length - 1
+  }
+
+  get report(): HuntMilestone[] {
+    return this.#predicates.map(({ name }, index) => ({ name, states: this.#stages[index + 1]?.length ?? 0 }))
+  }
+
+  noteStep(from: number, to: number): void {
+    if (this.#predicates.length > 0) this.#arrive(to, this.#marks[from] - 1)
+  }
+
+  /**
+   * Draws the first state of a run. The furthest milestone gets most runs, but never all, because it may be a dead end.
+   * Of a few states there, the nearest one wins, since it has spent least of the budgets.
+   *
+   * @param depths by state: the number of steps to it
+   */
+  start(random: Random, depths: Int32Array): number {
+    const stage = this.passed > 0 && random.below(2) === 0 ? random.below(this.passed + 1) : this.passed
+    const states = this.#stages[stage]
+    if (states.length === 1) return states[0]
+    const drawn = Array.from({ length: 1 << random.below(6) }, () => states[random.below(states.length)])
+    return drawn.reduce((best, each) => (depths[each] < depths[best] ? each : best))
+  }
+
+  /** @param before number of milestones that the run has passed before the state */
+  #arrive(state: number, before: number): void {
+    if (state >= this.#marks.length) this.#marks = grown(this.#marks, this.#marks.length, state + 1)
+    if (this.#marks[state] > before) return
+    const { configuration, network } = this.#vectors
+    this.search.readState(state, configuration, network)
+    let passed = before
+    while (this.#predicates[passed]?.at(this.search.states.configuration(state), configuration, network)) {
+      this.#stages[++passed] ??= []
+      this.#stages[passed].push(state)
+    }
+    this.#marks[state] = passed + 1
   }
 }

@@ -1,6 +1,8 @@
 /** Ids that look like real ones, and depend only on a node and a number. */
 import { createHash } from 'node:crypto'
+import type { Protocol, RunStep } from '../../../../protocols/model/index.js'
 import { withCheckDigits } from '../../../wire/text/ids.js'
+import { textsIn } from '../../actors/names.js'
 
 /** A version of UUIDs (RFC 9562), or the random characters of `nanoid`. */
 export type IdFormat = { readonly uuid: 1 | 4 | 6 | 7 } | { readonly alphabet: string; readonly size: number }
@@ -55,3 +57,16 @@ function uuidOf(version: 1 | 4 | 6 | 7, random: string, timeMs: number): string 
   const groups = [head.slice(0, 8), head.slice(8, 12), version + head.slice(12, 15), layout + random.slice(17, 20)]
   return [...groups, random.slice(20)].join('-')
 }
+
+// Release 0.2.0 generated the ids `id1`, `id2`, or `n2id1` on several nodes. Its traces are followed with such ids.
+
+export const withNumberedIds = <P extends Protocol>(protocol: P): P => ({ ...protocol, hasNumberedIds: true })
+
+export const hasNumberedIds = (protocol: Protocol): boolean => 'hasNumberedIds' in protocol
+
+/** Does a step name a numbered id? One with a context, as in a stored trace, may also hold the hash of one. */
+export const mayHoldNumberedIds = (step: RunStep): boolean =>
+  step.context !== undefined || textsIn(step).some((text) => /id\d/i.test(text))
+
+/** @param node index of the node @param nodes total number of nodes */
+export const idPrefixOf = (node: number, nodes: number): string => (nodes === 1 ? 'id' : `n${node + 1}id`)

@@ -1,19 +1,19 @@
 /**
  * Machines that change their context in place, as in `context.items.push(item)`. Contexts are frozen, so the first such
  * step fails. From then on, all steps of the role run on copies. The earlier steps run again, because only their
- * results show which objects a copy must share: see sharing.ts.
+ * results show which objects a copy must share: see `Sharing`.
  */
 import type { AnyStateMachine } from 'xstate'
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { constantsOf } from '../identity/constants.js'
 import { currentRun } from '../identity/lasting.js'
 import { isObject, partsOf } from '../identity/parts.js'
+import { isBytes } from '../instances/classes.js'
 import { objectsIn } from '../instances/hiddenState.js'
 import { isActor, isOnlyData, uniquesIn } from '../instances/opaque.js'
-import { faithfulCopyOf } from './copies.js'
+import { copyOf, faithfulCopyOf } from './copies.js'
 import { isChangeInPlace } from './frozen.js'
-import { Places } from './places.js'
-import { Sharing } from './sharing.js'
+import { groupsOf, type Placed, Places } from './places.js'
 
 /** Maximum number of steps kept for rerunning. A machine whose first in-place change comes later is rejected. */
 const maxKept = 20_000
@@ -112,4 +112,117 @@ export class InPlace {
       return this.#runs.get(object) !== currentRun() || constantsOf(this.machine).has(object)
     })
   }
+}
+
+const pairOf = (one: string, other: string): string => JSON.stringify([one, other].sort())
+
+/**
+ * Learns which objects in a machine's contexts are aliases. A state only says which objects are equal, but an in-place
+ * change is visible through all aliases and nowhere else. So the results of all steps are tracked, for each pair of
+ * paths (*places*). If equal objects there were sometimes aliases and sometimes not, or if something outside the
+ * context may hold the object, the place stays frozen and changing it is an error.
+ */
+class Sharing {
+  /** How often new aliasing facts have invalidated the copies on which earlier steps ran. */
+  revisions = 0
+  /** For each pair of places: are equal objects there aliases? */
+  readonly #areOne = new Map<string, boolean>()
+  #hasAliases = false
+  readonly #frozen = new Set<string>()
+
+  /**
+   * Mutable copies of a context and an event, aliased as they would be in XState.
+   *
+   * @param outside the other values of the node
+   */
+  copies<C extends object, E extends object>(context: C, event: E, outside: object): { context: C; event: E } {
+    const places = new Places()
+    const all = places.of(context)
+    const likenesses = new Map(all.map(({ object, likeness }) => [object, likeness]))
+    const frozen = new Set([...this.#frozen, ...this.#unseen(all)])
+    const made = new Map<unknown, Map<string, object>>()
+    const ofContext = copyOf(context, (part, place, make) => {
+      if (frozen.has(place)) return part
+      const equal = made.get(likenesses.get(part)) ?? new Map<string, object>()
+      made.set(likenesses.get(part), equal)
+      const [, copy = make()] = [...equal].find(([other]) => this.#areOne.get(pairOf(place, other))) ?? []
+      equal.set(place, copy)
+      return copy
+    })
+    // The event of a timer may hold an object that the node holds elsewhere, too.
+    const held = [...all.filter(({ place }) => isWithin(place, frozen)), ...places.of(outside), ...places.of(event)]
+    const repeated = new Set(groupsOf(held, 'likeness').flatMap((equal) => (equal.length > 1 ? equal[0].likeness : [])))
+    const ofEvent = copyOf(event, (part, _, make) => (repeated.has(places.likenessOf(part)) ? part : make()))
+    return { context: ofContext as C, event: ofEvent as E }
+  }
+
+  /**
+   * Places with equal objects whose aliasing no step has shown. This can happen after symmetry has renamed the context.
+   */
+  #unseen(all: readonly Placed[]): string[] {
+    if (!this.#hasAliases) return []
+    return groupsOf(all, 'likeness').flatMap((equal) =>
+      pairsOf(equal.map(({ place }) => place)).flatMap((pair) => (this.#areOne.has(pairOf(...pair)) ? [] : pair)),
+    )
+  }
+
+  /**
+   * Records the context after a step.
+   *
+   * @param outside the other values of the node
+   * @param isConstant may something outside the node hold an object?
+   */
+  note(context: object, outside: object, isConstant: (object: object) => boolean): void {
+    const places = new Places()
+    const all = places.of(context)
+    for (const equal of groupsOf(all, 'likeness')) if (equal.length > 1) this.#noteEqual(equal)
+    const fixed = all.filter(
+      ({ object, place }) =>
+        this.#frozen.has(place) || Object.isFrozen(object) || isBytes(object) || isConstant(object),
+    )
+    const held = new Set(
+      [...fixed, ...places.of([outside, fixed.map(({ object }) => object)])].map(({ object }) => object),
+    )
+    for (const { object, place } of all) if (held.has(object)) this.#freeze(place)
+  }
+
+  #noteEqual(equal: readonly Placed[]): void {
+    // A frozen object was not copied, so it says nothing about aliasing.
+    const objects = groupsOf(
+      equal.filter(({ place }) => !isWithin(place, this.#frozen)),
+      'object',
+    )
+    const lists = objects.map((same) => same.map(({ place }) => place))
+    for (const list of lists) for (const pair of pairsOf(list)) this.#notePair(pair, true)
+    for (const pair of pairsOf(lists.map((list) => JSON.stringify([...new Set(list)])))) {
+      const [ones, others] = pair.map((text): string[] => JSON.parse(text))
+      for (const one of ones) for (const other of others) this.#notePair([one, other], false)
+    }
+  }
+
+  #notePair(pair: readonly [string, string], isOne: boolean): void {
+    const known = this.#areOne.get(pairOf(...pair))
+    if (known === undefined) this.#areOne.set(pairOf(...pair), isOne)
+    else if (known !== isOne) for (const place of pair) this.#freeze(place)
+    if (isOne && !this.#hasAliases) this.revisions++
+    this.#hasAliases ||= isOne
+  }
+
+  #freeze(place: string): void {
+    if (!this.#frozen.has(place)) this.revisions++
+    this.#frozen.add(place)
+  }
+}
+
+const isWithin = (place: string, places: ReadonlySet<string>): boolean =>
+  [...places].some((outer) => place.startsWith(outer) && /^($|[.[])/.test(place.slice(outer.length)))
+
+/** All distinct pairs of the strings. A string that occurs twice is also paired with itself. */
+function pairsOf(texts: readonly string[]): [string, string][] {
+  const distinct = [...new Set(texts)]
+  return distinct.flatMap((one, at) =>
+    distinct
+      .slice(texts.indexOf(one) === texts.lastIndexOf(one) ? at + 1 : at)
+      .map((other): [string, string] => [one, other]),
+  )
 }

@@ -8,7 +8,7 @@ import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import type { CoreSearch } from '../../../../server/search/assemble.js'
 import { coreSearch } from '../../../../server/search/assemble.js'
 import { CoreImage } from '../../../../server/search/checkpoint/coreImage.js'
-import { HarmlessExcerpts } from '../../../../server/search/core/harmlessExcerpts.js'
+import { HarmlessExcerpts } from '../../../../server/search/core/coreJudging.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 
 const { worth } = HarmlessExcerpts

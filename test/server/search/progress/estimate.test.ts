@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { estimateOf } from '../../../../server/search/progress/estimate.js'
+import { estimateOf } from '../../../../server/search/progress.js'
 import { estimateText } from '../../../../server/wire/estimate.js'
 import { effort, scaledTest, test, trials } from '../../../effort.js'
 import { Counts, seedOr } from '../../../seeded.js'

@@ -1,6 +1,6 @@
 /**
  * What the core knows of a search with symmetry. The checker describes each value of a component once, as a *shape*, and
- * renames it on request (`reductions/symmetry/inCore/shapes.ts`). The core remembers both.
+ * renames it on request (`reductions/symmetry/shapes.ts`). The core remembers both.
  *
  * The symmetric nodes are numbered from 0, one class after the other. A *list* is a number with 4 bits for each of them.
  */

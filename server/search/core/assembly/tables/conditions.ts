@@ -1,5 +1,5 @@
 /**
- * Known answers of the conditions of inputs (`when`), which the checker writes; see `core/conditions/conditions.ts`.
+ * Known answers of the conditions of inputs (`when`), which the checker writes; see `core/conditions.ts`.
  *
  * The block is [memo, address of the reads of each input...]. The reads of a condition are [count, parts...]: the parts
  * of a state that it has read so far, padded to whole pairs. The memo is a trie. From the address of the reads, the

@@ -1,15 +1,15 @@
 /** Describes and renames the values of components for the core; see core/assembly/symmetry/shapes.ts. */
 
-import { emptyMailbox, mixPair, slot } from '../../../../semantics/index.js'
-import { hashOf, ValueHashes } from '../../../contentRuns/valueHashes.js'
-import { field, type Renamed } from '../../../core/coreMemory.js'
-import { type Journal, OtherSteps } from '../../../core/journal.js'
-import type { MoveLists } from '../../../core/moveLists.js'
-import { NumberedPairs } from '../../numbered.js'
-import { RenamedParts } from '../renamedParts.js'
-import { erasedKey } from '../renamedValues.js'
-import type { Permutation } from '../symmetricNodes.js'
-import type { Symmetry } from '../symmetry.js'
+import { emptyMailbox, mixPair, slot } from '../../../semantics/index.js'
+import { hashOf, ValueHashes } from '../../contentRuns/valueHashes.js'
+import { field, type Renamed } from '../../core/coreMemory.js'
+import { type Journal, OtherSteps } from '../../core/journal.js'
+import type { MoveLists } from '../../core/moveLists.js'
+import { NumberedPairs } from '../numbered.js'
+import { RenamedParts } from './renamedParts.js'
+import { erasedKey } from './renamedValues.js'
+import type { Permutation } from './symmetricNodes.js'
+import type { Symmetry } from './symmetry.js'
 
 export class Shapes {
   /** The symmetric nodes, by the core's number. */

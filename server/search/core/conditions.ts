@@ -1,6 +1,6 @@
-import { type Model, NodeReads, Successors } from '../../../semantics/index.js'
-import { field } from '../coreMemory.js'
-import type { CoreStore } from '../coreStore.js'
+import { type Model, NodeReads, Successors } from '../../semantics/index.js'
+import { field } from './coreMemory.js'
+import type { CoreStore } from './coreStore.js'
 
 /** As in assembly/tables/conditions.ts. */
 const answers = { false: 1, true: 2 } as const

@@ -2,10 +2,10 @@
  * Projection of states onto what a predicate reads. A predicate that reads nothing else has one value in all states with
  * the same projection. If two states have the same projection, so have their renamings.
  */
-import type { Action } from '../../../../../protocols/model/index.js'
-import { contextIdentity, type RoleFact, slot, type VectorPair, type Views } from '../../../../semantics/index.js'
-import { sumOf } from '../../../../wire/collections.js'
-import { NumberedPairs, NumberedTexts } from '../../numbered.js'
+import type { Action } from '../../../../protocols/model/index.js'
+import { contextIdentity, type RoleFact, slot, type VectorPair, type Views } from '../../../semantics/index.js'
+import { sumOf } from '../../../wire/collections.js'
+import { NumberedPairs, NumberedTexts } from '../numbered.js'
 
 /** Arguments of a predicate: one state, or for a step property two states and the action between them. */
 export interface Subject {

@@ -4,28 +4,21 @@
  * when it is evaluated. The core skips both only where their results are the same as before.
  */
 
-import type { StatePredicate } from '../../../../properties/index.js'
-import {
-  type CodedAction,
-  copyOf,
-  type Model,
-  PairMemo,
-  RoleViews,
-  type VectorPair,
-} from '../../../../semantics/index.js'
-import type { ReductionReport } from '../../../../wire/report.js'
-import { hashOf } from '../../../contentRuns/valueHashes.js'
-import type { Orbits } from '../../../core/coreJudging.js'
-import type { Renamed } from '../../../core/coreMemory.js'
-import type { Journal } from '../../../core/journal.js'
-import type { MoveLists, StepListener } from '../../../core/moveLists.js'
-import type { Reduction } from '../../../parts.js'
-import { pairIn, type StateTest } from '../../../vectorPairs.js'
-import { ReductionRefused } from '../../refusal.js'
-import type { Reads } from '../predicates/projection.js'
-import { erasedKey } from '../renamedValues.js'
-import type { Symmetry } from '../symmetry.js'
+import type { StatePredicate } from '../../../properties/index.js'
+import { type CodedAction, copyOf, type Model, PairMemo, RoleViews, type VectorPair } from '../../../semantics/index.js'
+import type { ReductionReport } from '../../../wire/report.js'
+import { hashOf } from '../../contentRuns/valueHashes.js'
+import type { Orbits } from '../../core/coreJudging.js'
+import type { Renamed } from '../../core/coreMemory.js'
+import type { Journal } from '../../core/journal.js'
+import type { MoveLists, StepListener } from '../../core/moveLists.js'
+import type { Reduction } from '../../parts.js'
+import { pairIn, type StateTest } from '../../vectorPairs.js'
+import { ReductionRefused } from '../refusal.js'
+import type { Reads } from './projection.js'
+import { erasedKey } from './renamedValues.js'
 import { Shapes } from './shapes.js'
+import type { Symmetry } from './symmetry.js'
 
 export class CoreSymmetry implements Reduction, Orbits, StepListener {
   readonly report: ReductionReport

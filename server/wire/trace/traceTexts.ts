@@ -1,0 +1,55 @@
+/** Texts about a trace as a whole: its title, its length and its loop. */
+import { walked } from '../exploring/exploring.js'
+import { number } from '../text/amounts.js'
+import { l10n } from '../text/l10n.js'
+import { lengthText } from './mergedTicks.js'
+import type { Trace } from './trace.js'
+
+/** Returns the title of a trace: `Counterexample: election safety`, `Log: run.jsonl`, `A walk`. */
+export const traceTitle = ({ purpose, property }: Pick<Trace, 'purpose' | 'property'>): string =>
+  purpose === 'witness' && property === walked ? l10n.t('A walk') : `${purposeText(purpose)}: ${property}`
+
+const purposeText = (purpose: Trace['purpose']): string =>
+  ({ violation: l10n.t('Counterexample'), witness: l10n.t('Witness'), record: l10n.t('Log') })[purpose]
+
+// Descriptions of a trace's length, and of whether a shorter one exists.
+
+/** Returns `no shorter one exists`; empty if this is not known. */
+export const shortestText = ({ shortest }: Pick<Trace, 'shortest'>): string =>
+  shortest ? l10n.t('no shorter one exists') : ''
+
+/** Returns `12 steps; no shorter one exists.`; empty if the trace has only its initial state. */
+export function lengthSentence(trace: Pick<Trace, 'steps' | 'loop' | 'shortest'>): string {
+  if (trace.steps.length === 0) return ''
+  const loop = loopTexts(trace)
+  return loop ? `${loop.length}.` : `${[lengthText(trace), shortestText(trace)].filter(Boolean).join('; ')}.`
+}
+
+interface LoopTexts {
+  /** Length of the trace: `3 steps, then 4 that repeat for ever`. */
+  readonly length: string
+  /** Text before the first step of the loop. */
+  readonly begins: string
+  /** Text after the last step. */
+  readonly ends: string
+}
+
+/**
+ * Descriptions of a trace's loop, for texts and drawings.
+ * Returns the descriptions; `undefined` if the trace has no loop.
+ */
+export function loopTexts({ steps, loop }: Pick<Trace, 'steps' | 'loop'>): LoopTexts | undefined {
+  if (loop === undefined) return undefined
+  const repeated = steps.length - loop
+  const stem = l10n.count(loop, 'step')
+  if (repeated === 0) return { length: stem, begins: '', ends: l10n.t('this state lasts for ever') }
+  const isOne = repeated === 1
+  return {
+    length:
+      loop === 0
+        ? l10n.t(isOne ? '1 step that repeats for ever' : '{0} steps that repeat for ever', number(repeated))
+        : l10n.t(isOne ? '{0}, then 1 that repeats for ever' : '{0}, then {1} that repeat for ever', stem, repeated),
+    begins: l10n.t('repeats for ever'),
+    ends: l10n.t(loop === 0 ? 'back to the initial state' : 'back to the state after step {0}', loop),
+  }
+}
