@@ -34,9 +34,10 @@ class DisplacedState {
   }
 }
 
-class DisplacedNode {
+class DisplacedNode implements AnyNode {
   readonly id: AnyNode['id']
   readonly up: boolean
+  readonly present: boolean
   readonly byzantine: boolean
   readonly value: AnyNode['value']
   readonly context: AnyNode['context']
@@ -52,6 +53,7 @@ class DisplacedNode {
   constructor(node: AnyNode, numbers: MovableNumbers, by: Displacement) {
     this.id = node.id
     this.up = node.up
+    this.present = node.present
     this.byzantine = node.byzantine
     this.value = node.value
     this.context = numbers.moved(node.context, by)

@@ -84,6 +84,19 @@ function taskOf({ properties, statistics }: CheckReport, borders: Borders): Beyo
   }
 }
 
+const onlyWithinText = (property: string | undefined): string => `“${property}” holds only within the bound`
+
+/** Adds the runs beyond the bound that only a search with a finer tick has found, for properties that still hold. */
+export function withFinerRuns(report: CheckReport, finer: CheckReport, tick: number): CheckReport {
+  return (finer.beyondBound ?? []).reduce((merged, trace) => {
+    const { properties, beyondBound = [] } = merged
+    const isKnown = beyondBound.some(({ property }) => property === trace.property)
+    if (isKnown || properties[trace.property!]?.verdict !== 'holds') return merged
+    const warnings = finer.warnings?.filter((text) => text.startsWith(onlyWithinText(trace.property)))
+    return withWarnings({ ...merged, beyondBound: [...beyondBound, { tick, ...trace }] }, new Set(warnings))
+  }, report)
+}
+
 function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckReport {
   const { run, finding } = shown
   const { property } = finding
@@ -91,7 +104,7 @@ function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckRepor
   const steps = plural(trace.steps.length, 'step')
   const rounding = roundingText({ model: run.model, stepFacts: stepFactsOf(run.model) })
   if (exceeds === 'declared') {
-    const warning = `“${property}” holds only within the bound: a run of ${steps} leaves the bound and violates it.${rounding}`
+    const warning = `${onlyWithinText(property)}: a run of ${steps} leaves the bound and violates it.${rounding}`
     return withWarnings({ ...report, beyondBound: [...(report.beyondBound ?? []), trace] }, new Set([warning]))
   }
   const { kind } = report.properties[property]

@@ -17,6 +17,7 @@ import { betweenTicksText, finerTickText, foundWithTickText, looseTiesText, prob
 import { type Attempt, catchProtocolError, only, type Proposals, propose, type Rule } from '../attempt.js'
 import { type Evidence, noEvidence } from '../evidence.js'
 import { exhaustive, mergeVerdicts } from '../merge.js'
+import { withFinerRuns } from './beyondBound.js'
 
 /** An optional search with a finer tick is made only if it is expected to have at most this many states. */
 const fewStates = 5000
@@ -69,6 +70,8 @@ class TickRefinement {
   readonly #levels: Level[]
   /** What the searches with finer ticks have assumed. */
   readonly #assumed: Assumption[] = []
+  /** Their reports, by tick. */
+  readonly #reports = new Map<number, CheckReport>()
 
   /** @param report report of the search with the protocol's own `tick` */
   constructor(
@@ -107,10 +110,9 @@ class TickRefinement {
         limits = cut?.limits ?? []
       }
     }
-    return withAssumptions(
-      mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#verdicts),
-      this.#assumed,
-    )
+    let merged = mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#verdicts)
+    for (const [finerTick, finer] of this.#reports) merged = withFinerRuns(merged, finer, finerTick)
+    return withAssumptions(merged, this.#assumed)
   }
 
   *#search(variant: Protocol, names: readonly string[], grain: number | undefined, maxStates?: number) {
@@ -148,6 +150,7 @@ class TickRefinement {
       const [finer, evidence] = yield* this.#search(withTick(this.attempt.protocol, tick), wanted, grain, states)
       if (finer instanceof ProtocolError) return { fault: finer.message }
       this.#assumed.push(...foundAssumptions(finer))
+      this.#reports.set(tick, finer)
       const found = wanted.filter((name) => finer.properties[name].trace)
       for (const name of found) {
         const shown = finer.properties[name]

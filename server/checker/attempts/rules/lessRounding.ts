@@ -9,6 +9,7 @@ import { roundedAwayText } from '../../sentences.js'
 import { catchProtocolError, only, propose, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
 import { exhaustive, mergeVerdicts, shownByRun } from '../merge.js'
+import { withFinerRuns } from './beyondBound.js'
 import { laterOptions } from './finerTicks.js'
 
 /** Refining stops once the tick is this many times finer, because a real run would survive every refinement. */
@@ -35,6 +36,7 @@ export const roundLess: Rule = (attempt) => ({
           { kind: 'finerTick', tick },
         ])
       }
+      report = withFinerRuns(report, found, tick)
       open = evidence.isRounded ? Object.keys(shownByRun(found)) : []
     }
     return report
