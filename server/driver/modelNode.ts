@@ -5,7 +5,7 @@
  */
 import type { EventObject } from 'xstate'
 import { type Model, outcomesOf, type Step } from '../semantics/index.js'
-import { appendTo, sumOf } from '../wire/collections.js'
+import { appendTo, bisect, sumOf } from '../wire/collections.js'
 import { eventText } from '../wire/text/values.js'
 import { wordOf, wordsOf } from './bodies.js'
 
@@ -51,13 +51,7 @@ const nameOf = ({ local, waiting, owed }: Candidate): string => `${local}|${wait
 
 /** Index of the first number that is not below `least`, in an ascending list. */
 function lowerBound(least: number, numbers: readonly number[]): number {
-  let [from, to] = [0, numbers.length]
-  while (from < to) {
-    const middle = (from + to) >> 1
-    if (numbers[middle] < least) from = middle + 1
-    else to = middle
-  }
-  return from
+  return bisect(0, numbers.length, (at) => numbers[at] >= least)
 }
 
 const addressed = (to: number, word: string): string => `${to} ${word}`

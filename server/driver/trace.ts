@@ -20,7 +20,7 @@ import {
 import type { Happening, Run } from '../simulator/index.js'
 import { lanesOf, type ShownAction, shownAction, shownInput, shownPartition, shownTimer } from '../traces/index.js'
 import type { NameAbout } from '../wire/actionKinds.js'
-import { appendTo } from '../wire/collections.js'
+import { appendTo, bisect } from '../wire/collections.js'
 import { shortened } from '../wire/text/amounts.js'
 import { toJson } from '../wire/text/json.js'
 import { chosenText, stepText } from '../wire/text/steps.js'
@@ -55,7 +55,7 @@ function drawn(run: Run, visible: Visible, caption: Caption, events: number | un
   const { length } = drawing.observed
   // A history is judged only now and then, so the violation may have happened long before.
   const broken =
-    historyOf(length)?.text === undefined ? undefined : firstOf(length, (count) => !!historyOf(count)?.text)
+    historyOf(length)?.text === undefined ? undefined : bisect(1, length, (count) => !!historyOf(count)?.text)
   const end = broken === undefined ? all.length : drawing.observed[broken - 1].step
   const history = historyOf(broken ?? length)
   const conflicting = (history?.operations ?? []).flatMap(({ invoked, conflicting }) => (conflicting ? [invoked] : []))
@@ -93,17 +93,6 @@ function withCone(steps: readonly TraceStep[]): readonly TraceStep[] {
     ...step,
     inCone: nodeOf(step) === node || step.sent.some(({ id }) => received.has(id)),
   }))
-}
-
-/** Binary search: the least number from 1 to `most` that passes a monotonic test. */
-function firstOf(most: number, test: (count: number) => boolean): number {
-  let [from, to] = [1, most]
-  while (from < to) {
-    const middle = (from + to) >> 1
-    if (test(middle)) to = middle
-    else from = middle + 1
-  }
-  return from
 }
 
 class Drawing {

@@ -1,4 +1,5 @@
 import type { Sequential } from '../semantics/index.js'
+import { listed } from '../wire/text/amounts.js'
 import { operationText, valueText } from '../wire/text/values.js'
 import { type Demand, Linearization } from './linearize.js'
 import type { Operation } from './operations.js'
@@ -128,7 +129,7 @@ export function conflictText(operations: readonly Operation[], conflict: Conflic
     return `${name(last)} ${happened}, and no order of the ${operations.length} operations until then allows that.`
   }
   const endedBefore = (some: readonly Culprit[]) =>
-    `${list(some.map((one) => name(one) + returned(one)))} ${some.length > 1 ? 'were' : 'was'} over before`
+    `${listed(some.map((one) => name(one) + returned(one)))} ${some.length > 1 ? 'were' : 'was'} over before`
   const direct = before(last)
   const named = new Set(direct)
   const links: string[] = []
@@ -152,6 +153,3 @@ export function conflictText(operations: readonly Operation[], conflict: Conflic
   const ending = others ? ' No order fits, no matter when the other operations took effect.' : ' No order fits.'
   return `${name(last)} ${happened}${because}.${ending}`
 }
-
-const list = (items: readonly string[]): string =>
-  items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items[items.length - 1]}`

@@ -1,4 +1,5 @@
 import { ProtocolError } from '../../protocols/model/index.js'
+import { bisect } from '../wire/collections.js'
 
 /** An event of a recorded history. Events are in the order in which they were recorded. */
 export type HistoryEvent = {
@@ -92,18 +93,14 @@ export function shortestFailing(
 ): Operation[] {
   const ends = operations.flatMap(({ responded }) => (responded === undefined ? [] : [responded])).sort((a, b) => a - b)
   let low = 0
-  let high = ends.length - 1
+  const high = ends.length - 1
   if (likely !== undefined && ends.includes(likely)) {
     const prefix = upTo(operations, likely)
     if (fails(prefix)) return prefix
     low = Math.min(ends.indexOf(likely) + 1, high)
   }
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (fails(upTo(operations, ends[middle]))) high = middle
-    else low = middle + 1
-  }
-  return upTo(operations, ends[low])
+  const first = bisect(low, high, (at) => fails(upTo(operations, ends[at])))
+  return upTo(operations, ends[first])
 }
 
 /** The history truncated after the event with index `event`. */

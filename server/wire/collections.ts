@@ -37,3 +37,23 @@ export function sumOf<T>(items: Iterable<T>, amountOf: (item: T) => number): num
   for (const item of items) sum += amountOf(item)
   return sum
 }
+
+/**
+ * Binary search for the first integer in [low, high) that passes a test; `high` if none does.
+ * All integers after one that passes must pass, too.
+ */
+export function bisect(low: number, high: number, passes: (index: number) => boolean): number {
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (passes(middle)) high = middle
+    else low = middle + 1
+  }
+  return low
+}
+
+/** A copy of a typed array that is twice as long, padded with zeros. */
+export function doubled<A extends Uint8Array | Int32Array | Float64Array>(array: A): A {
+  const larger = new (array.constructor as new (length: number) => A)(2 * array.length)
+  larger.set(array)
+  return larger
+}

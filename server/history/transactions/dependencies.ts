@@ -4,8 +4,9 @@
  */
 import type { IsolationLevel } from '../../../protocols/model/index.js'
 import type { Move, Moves, Task } from '../../semantics/index.js'
+import { bisect } from '../../wire/collections.js'
 import { Graph } from './graph.js'
-import { type Access, firstIndex, isWrite, type Transaction, type Version } from './transaction.js'
+import { type Access, isWrite, type Transaction, type Version } from './transaction.js'
 
 /** Why one transaction comes before another. */
 export interface Dependency {
@@ -159,7 +160,7 @@ export class Dependencies {
       graph.edge(hubs[at], node)
       if (at > 0) graph.edge(hubs[at - 1], hubs[at])
       const { responded = Number.POSITIVE_INFINITY } = transaction.recorded
-      const next = firstIndex(transactions, ({ recorded }) => recorded.invoked > responded)
+      const next = bisect(0, transactions.length, (other) => transactions[other].recorded.invoked > responded)
       if (next < hubs.length) graph.edge(node, hubs[next], realTime)
     })
   }

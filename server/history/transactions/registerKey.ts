@@ -1,11 +1,10 @@
 import type { Change, TransactionStep as Step } from '../../semantics/index.js'
-import { getOrMake } from '../../wire/collections.js'
+import { bisect, getOrMake } from '../../wire/collections.js'
 import type { Shape } from './shapes.js'
 import {
   type Access,
   type BadRead,
   byTransaction,
-  firstIndex,
   isCommitted,
   isWrite,
   markSeen,
@@ -131,7 +130,7 @@ function firstWriteAfter(writes: readonly Access[]): (write: Access) => Access[]
   const first = [...writes]
   for (let at = first.length - 2; at >= 0; at--) if (endOf(first[at + 1]) < endOf(first[at])) first[at] = first[at + 1]
   return (write) => {
-    const at = firstIndex(writes, ({ transaction }) => transaction.recorded.invoked > endOf(write))
+    const at = bisect(0, writes.length, (other) => writes[other].transaction.recorded.invoked > endOf(write))
     return first.slice(at, at + 1)
   }
 }

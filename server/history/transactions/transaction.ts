@@ -67,14 +67,3 @@ export interface TracedKey extends Part {
   /** @param inRealTime true if a write that ended before another one began comes first */
   versions(inRealTime: boolean): Version[]
 }
-
-/** Binary search: the index of the first item that passes a test, which all later items pass, too. */
-export function firstIndex<T>(items: readonly T[], passes: (item: T) => boolean): number {
-  let [low, high] = [0, items.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (passes(items[middle])) high = middle
-    else low = middle + 1
-  }
-  return low
-}

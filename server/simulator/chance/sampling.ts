@@ -4,6 +4,7 @@
  */
 import type { Distribution, Keys } from '../../../protocols/model/index.js'
 import type { Random } from '../../search/index.js'
+import { bisect } from '../../wire/collections.js'
 
 /** Draws a number, 0 or more. */
 export type Sampler = (random: Random) => number
@@ -115,14 +116,7 @@ export function keySamplerOf(keys: Keys | undefined): Sampler {
   }
   return (random) => {
     const wanted = random.unit() * sum
-    let low = 0
-    let high = count - 1
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (upTo[middle] > wanted) high = middle
-      else low = middle + 1
-    }
-    return low
+    return bisect(0, count - 1, (key) => upTo[key] > wanted)
   }
 }
 

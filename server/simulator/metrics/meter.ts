@@ -1,6 +1,7 @@
 /** Measures a run. Counters grow with its events; samples at regular intervals make up the time series. */
 import type { EventObject } from 'xstate'
 import { allMetrics, type Measured, type Metric, type NodeOfRole } from '../../../protocols/model/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import { hasSeries } from '../../wire/simulation/metrics.js'
 import type { HeatOverTime, Series } from '../../wire/simulation/simulation.js'
 import type { Span, StateSpan } from '../../wire/simulation/spans.js'
@@ -117,12 +118,7 @@ export class Meter {
 
   /** The id of a state's name. */
   numberOf(name: string): number {
-    let number = this.#numbers.get(name)
-    if (number === undefined) {
-      number = this.#names.push(name) - 1
-      this.#numbers.set(name, number)
-    }
-    return number
+    return getOrMake(this.#numbers, name, () => this.#names.push(name) - 1)
   }
 
   /** Increments a counter. @param counter one of {@link Counter} */

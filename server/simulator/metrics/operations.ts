@@ -1,6 +1,7 @@
 /** Operations as clients see them: latencies, and periods without answers. */
 import type { EventObject } from 'xstate'
 import { type HistoryObservation, historyObservation } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import type { Span } from '../../wire/simulation/spans.js'
 import { toMillis } from '../run/time.js'
 import { HdrHistogram } from './histogram.js'
@@ -113,11 +114,7 @@ export class Operations {
 
   #remember(observation: EventObject, node: number, place: number): Known {
     const event = historyObservation(observation, this.ids[node]) as HistoryObservation
-    let asked = this.#asked.get(event.process)
-    if (!asked) {
-      asked = { type: '', since: 0, isOpen: false }
-      this.#asked.set(event.process, asked)
-    }
+    const asked = getOrMake(this.#asked, event.process, () => ({ type: '', since: 0, isOpen: false }))
     const known = { observation, asked, type: event.type === 'invoke' ? typeOf(event.operation) : '' }
     this.#known[place] = known
     return known
@@ -134,12 +131,7 @@ export class Operations {
   }
 
   #ofType(type: string): HdrHistogram {
-    let histogram = this.#byType.get(type)
-    if (!histogram) {
-      histogram = new HdrHistogram(['latency of <operation>', type])
-      this.#byType.set(type, histogram)
-    }
-    return histogram
+    return getOrMake(this.#byType, type, () => new HdrHistogram(['latency of <operation>', type]))
   }
 
   #endSilence(now: number): void {

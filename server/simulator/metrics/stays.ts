@@ -1,6 +1,6 @@
 /** Measures how long nodes are in their states. */
 import type { NodeOfRole } from '../../../protocols/model/index.js'
-import { sumOf } from '../../wire/collections.js'
+import { doubled, sumOf } from '../../wire/collections.js'
 import type { StateSpan } from '../../wire/simulation/spans.js'
 import { toMillis } from '../run/time.js'
 import type { Numbers } from './series.js'
@@ -19,7 +19,7 @@ export class Stays {
   /** Microseconds in a state, by role and state. */
   readonly #spent: number[][]
   /** Spans for drawing, with four numbers each: node, state, start and end. */
-  #spans = new Float64Array(0)
+  #spans = new Float64Array(64)
   #spanCount = 0
 
   /**
@@ -91,18 +91,12 @@ export class Stays {
     spent[state] = (spent[state] ?? 0) + (now - since)
     if (this.overTime && node < maxNodes && this.#spanCount < maxSpans && now > since) {
       const at = 4 * this.#spanCount++
-      if (at === this.#spans.length) this.#grow()
+      if (at === this.#spans.length) this.#spans = doubled(this.#spans)
       const spans = this.#spans
       spans[at] = node
       spans[at + 1] = state
       spans[at + 2] = since
       spans[at + 3] = now
     }
-  }
-
-  #grow(): void {
-    const larger = new Float64Array(Math.max(1024, 2 * this.#spans.length))
-    larger.set(this.#spans)
-    this.#spans = larger
   }
 }

@@ -11,7 +11,7 @@ import {
   noChange,
   type TimerChange,
 } from '../../semantics/index.js'
-import { sumOf } from '../../wire/collections.js'
+import { doubled, sumOf } from '../../wire/collections.js'
 import { clockStart } from '../../wire/text/times.js'
 import { samplerOf } from '../chance/sampling.js'
 import type { Setting } from '../setting.js'
@@ -111,15 +111,10 @@ export class Timers {
 
   #fresh(): number {
     if (this.#used === this.node.length) {
-      const grow = <A extends Int32Array | Float64Array>(array: A): A => {
-        const larger = new (array.constructor as new (length: number) => A)(2 * array.length)
-        larger.set(array)
-        return larger
-      }
-      this.node = grow(this.node)
-      this.#due = grow(this.#due)
-      this.#order = grow(this.#order)
-      this.version = grow(this.version)
+      this.node = doubled(this.node)
+      this.#due = doubled(this.#due)
+      this.#order = doubled(this.#order)
+      this.version = doubled(this.version)
     }
     return this.#used++
   }

@@ -1,3 +1,5 @@
+import { doubled } from '../../wire/collections.js'
+
 /**
  * Queue of future events in the order of their times. Events with equal times keep the order in which they were added.
  * The queue is a heap with four children per node, in flat arrays, so that the inner loop allocates nothing.
@@ -86,11 +88,7 @@ export class EventQueue {
   }
 
   #grow(): void {
-    const keys = new Float64Array(2 * this.#keys.length)
-    keys.set(this.#keys)
-    this.#keys = keys
-    const events = new Int32Array(2 * this.#events.length)
-    events.set(this.#events)
-    this.#events = events
+    this.#keys = doubled(this.#keys)
+    this.#events = doubled(this.#events)
   }
 }

@@ -1,5 +1,7 @@
 /** Messages in flight and inputs that wait at a node, in slots that are reused. */
 
+import { doubled } from '../../wire/collections.js'
+
 /** Value of `otherCopy` for a slot without a second copy. */
 export const noCopy = -1
 
@@ -62,19 +64,9 @@ export class Flights {
       this.to = doubled(this.to)
       this.otherCopy = doubled(this.otherCopy)
       this.version = doubled(this.version)
-      const since = new Float64Array(2 * this.since.length)
-      since.set(this.since)
-      this.since = since
-      const taken = new Uint8Array(2 * this.#taken.length)
-      taken.set(this.#taken)
-      this.#taken = taken
+      this.since = doubled(this.since)
+      this.#taken = doubled(this.#taken)
     }
     return this.#used++
   }
-}
-
-function doubled(array: Int32Array): Int32Array<ArrayBuffer> {
-  const larger = new Int32Array(2 * array.length)
-  larger.set(array)
-  return larger
 }
