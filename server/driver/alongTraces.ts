@@ -8,12 +8,12 @@ import { join } from 'node:path'
 import { nodesOf, type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { type EmbeddingOptions, type Options, PacedRuns, type Run } from '../simulator/index.js'
 import type { CheckReport } from '../wire/report.js'
-import type { Judgement, SimulatedProperty, SimulationReport } from '../wire/simulation/simulation.js'
+import type { SimulatedProperty, SimulationReport } from '../wire/simulation/simulation.js'
 import { plural } from '../wire/text/amounts.js'
 import { branchText } from '../wire/text/transitions.js'
 import type { Trace, TraceStep } from '../wire/trace/trace.js'
 import { Comparison } from './comparison.js'
-import { beside, startingLike } from './counterexample.js'
+import { type Answer, beside, startingLike } from './counterexample.js'
 import { drivenRun, type Place } from './drivenRun.js'
 import { type DriveOptions, defaultDurationMs, drivenOptions, followsModel } from './options.js'
 import { Following } from './pace/following.js'
@@ -26,12 +26,6 @@ import { Visible } from './visible.js'
 /** Is it a report, and not a single trace? */
 export const isReport = (follow: Trace | CheckReport | undefined): follow is CheckReport =>
   follow !== undefined && Object(follow).type === 'check'
-
-/** Verdict on the programs of one run. */
-interface Answer {
-  readonly judgement: Judgement
-  readonly text: string
-}
 
 /**
  * Options of the runs along the traces of a report.

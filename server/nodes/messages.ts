@@ -1,5 +1,5 @@
 /** Messages between programs: one JSON object in each line, as nodes for Maelstrom read and print them. */
-import { type Body, jsonText, parseJson } from '../driver/index.js'
+import { type Body, jsonText, parseJson, readLines } from '../driver/index.js'
 import { shortened } from '../wire/text/amounts.js'
 
 export interface WireMessage {
@@ -16,8 +16,6 @@ export const snapshotAnswer = 'xstate.snapshot_ok'
 
 /** Number of characters that an error quotes. */
 const maxQuoted = 200
-/** Maximum number of characters in a line. */
-const maxCharacters = 2 ** 24
 
 export const lineOf = (message: WireMessage): string => `${jsonText(message)}\n`
 
@@ -41,21 +39,13 @@ export function readMessages(
   receive: (message: WireMessage) => void,
   fail: (fault: string) => void,
 ): void {
-  let rest = ''
   const take = (line: string) => {
     if (!line.trim()) return
     const message = messageIn(line.trimEnd())
     if (typeof message === 'string') fail(message)
     else receive(message)
   }
-  stream.setEncoding('utf8')
-  stream.on('data', (text: string) => {
-    const lines = (rest + text).split('\n')
-    rest = lines.pop() ?? ''
-    for (const line of lines) take(line)
-    if (rest.length <= maxCharacters) return
-    fail('A line is too long. A message is one line.')
-    rest = ''
-  })
-  stream.on('end', () => take(rest))
+  const tooLong = () => fail('A line is too long. A message is one line.')
+  const openLine = readLines(stream, () => {}, take, tooLong)
+  stream.on('end', () => take(openLine()))
 }

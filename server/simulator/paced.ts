@@ -3,13 +3,14 @@
  * simulation. The caller advances the run, and injects the messages of the programs.
  */
 import type { Protocol } from '../../protocols/model/index.js'
-import { now, pure, skippedWarnings } from '../semantics/index.js'
+import { now, pure } from '../semantics/index.js'
 import type { Cause } from '../wire/simulation/campaign.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../wire/simulation/simulation.js'
 import { Coverage } from './campaign/coverage.js'
 import { RunCoverage } from './campaign/runCoverage.js'
 import { Tally } from './campaign/tally.js'
-import { numbersOf, recordOf, summaryOf } from './record/record.js'
+import { resultOf } from './campaign/work.js'
+import { recordOf } from './record/record.js'
 import { reportOf } from './report.js'
 import { Run, type RunData } from './run/run.js'
 import { toMillis } from './run/time.js'
@@ -102,19 +103,14 @@ export class PacedRuns {
    * @param causeOf builds the counterexample for a property that no earlier run violated
    */
   add(run: Run, causeOf: (violation: Run['violations'][number]) => Cause): void {
-    const numbers = numbersOf(run)
-    const summary = summaryOf(run, numbers)
-    const plan = { number: this.#tally.count, seed: run.seed }
-    const isFirstViolation = summary.violations.length > 0 && this.#tally.violating === 0
+    const isFirstViolation = run.violations.length > 0 && this.#tally.violating === 0
     if (this.#shown === undefined || isFirstViolation) this.#shown = recordOf(run)
     for (const violation of run.violations) {
       if (!this.#causes.has(violation.property)) this.#causes.set(violation.property, causeOf(violation))
     }
-    const fresh = this.#machines.taken()
-    this.#coverage.add(fresh)
-    const histograms = run.meter?.histograms ?? []
-    const warnings = skippedWarnings(run.memory.model.nodes)
-    this.#tally.add({ plan, summary, measured: numbers.measured, histograms, fresh, warnings })
+    const result = resultOf(run, { number: this.#tally.count, seed: run.seed }, this.#machines)
+    this.#coverage.add(result.fresh)
+    this.#tally.add(result)
   }
 
   /** The report of all runs so far, of which there is at least one. */

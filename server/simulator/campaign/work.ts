@@ -92,11 +92,7 @@ export class Work {
         if (actions) this.#known.set(property, { setting, start: run.start, timeline: run.timeline, actions, at, text })
       }
     }
-    const numbers = numbersOf(run)
-    const summary = { ...summaryOf(run, numbers), ...(plan.chaos && { chaos: { ...plan.chaos } }) }
-    const { measured } = numbers
-    const warnings = skippedWarnings(run.memory.model.nodes)
-    return { plan, summary, measured, warnings, histograms: run.meter?.histograms ?? [], fresh: this.coverage.taken() }
+    return resultOf(run, plan, this.coverage)
   }
 
   /** Makes the results of the next runs independent of the runs before. */
@@ -139,4 +135,13 @@ export class Work {
   #settingOf({ chaos }: Plan): Setting {
     return chaos ? new Setting(this.protocol, { ...this.options, chaos }, this.setting) : this.setting
   }
+}
+
+/** Sums up a run that has ended, and takes what it has added to the coverage. */
+export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
+  const numbers = numbersOf(run)
+  const summary = { ...summaryOf(run, numbers), ...(plan.chaos && { chaos: { ...plan.chaos } }) }
+  const { measured } = numbers
+  const warnings = skippedWarnings(run.memory.model.nodes)
+  return { plan, summary, measured, warnings, histograms: run.meter?.histograms ?? [], fresh: coverage.taken() }
 }
