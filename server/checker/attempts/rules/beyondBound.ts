@@ -88,13 +88,15 @@ const onlyWithinText = (property: string | undefined): string => `“${property}
 
 /** Adds the runs beyond the bound that only a search with a finer tick has found, for properties that still hold. */
 export function withFinerRuns(report: CheckReport, finer: CheckReport, tick: number): CheckReport {
-  return (finer.beyondBound ?? []).reduce((merged, trace) => {
+  let merged = report
+  for (const trace of finer.beyondBound ?? []) {
     const { properties, beyondBound = [] } = merged
     const isKnown = beyondBound.some(({ property }) => property === trace.property)
-    if (isKnown || properties[trace.property!]?.verdict !== 'holds') return merged
+    if (isKnown || properties[trace.property!]?.verdict !== 'holds') continue
     const warnings = finer.warnings?.filter((text) => text.startsWith(onlyWithinText(trace.property)))
-    return withWarnings({ ...merged, beyondBound: [...beyondBound, { tick, ...trace }] }, new Set(warnings))
-  }, report)
+    merged = withWarnings({ ...merged, beyondBound: [...beyondBound, { tick, ...trace }] }, new Set(warnings))
+  }
+  return merged
 }
 
 function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckReport {
