@@ -11,7 +11,7 @@ import type {
   Signature,
   SignatureHelp,
 } from '../questions.js'
-import { snippetsAt } from '../snippets.js'
+import { snippetsAt } from '../snippetOffers.js'
 import { summaryOfType } from '../summary.js'
 import { nodeAt } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'

@@ -3,7 +3,8 @@ import { test } from 'node:test'
 import ts from 'typescript'
 import { offsetAt } from '../../../server/language/answers/places.js'
 import { analyseCells, parseCell } from '../../../server/language/cells.js'
-import { snippets, snippetsAt } from '../../../server/language/snippets.js'
+import { snippetsAt } from '../../../server/language/snippetOffers.js'
+import { snippets } from '../../../server/language/snippets.js'
 
 /** Text that a snippet inserts, with its default values. */
 const inserted = (body: string): string =>

@@ -1,0 +1,79 @@
+/** The snippets that fit a place in a cell, each with the changes that declare the names in it. */
+import ts from 'typescript'
+import { rangeOfText } from './answers/places.js'
+import type { LinkedCell } from './cell.js'
+import { plainName } from './machines/reading/follow.js'
+import type { SnippetOffer } from './questions.js'
+import { type Snippet, snippets } from './snippets.js'
+import { nodeAt } from './syntax.js'
+
+interface Insertion {
+  readonly at: number
+  readonly text: string
+}
+
+/** @param file syntax of the cell's module */
+export function snippetsAt(cell: LinkedCell, file: ts.SourceFile, offset: number): SnippetOffer[] {
+  const node = nodeAt(file, offset)
+  const forms = formsAt(node, offset)
+  return snippets
+    .filter(({ form }) => forms.includes(form))
+    .map(({ prefix, description, body, xstate = [], kit = [], kind }) => {
+      const imports = [importOf(cell, file, 'xstate', xstate), importOf(cell, file, 'protocol-notebook', kit)].flat()
+      const atTop = imports.flatMap(({ at, text }) => (at === 0 ? [text] : []))
+      const insertions = [
+        ...(atTop.length > 0 ? [{ at: 0, text: atTop.join('') + (cell.imports.length > 0 ? '' : '\n') }] : []),
+        ...imports.filter(({ at }) => at > 0),
+        ...(kind ? kindOf(node, kind) : []),
+      ]
+      const changes = insertions.map(({ at, text }) => ({
+        range: rangeOfText(cell.text, { start: at, length: 0 }),
+        newText: text,
+      }))
+      return { prefix, description, body, changes }
+    })
+}
+
+function formsAt(node: ts.Node, offset: number): readonly Snippet['form'][] {
+  const line = node.getSourceFile().text.slice(0, offset).split('\n').at(-1) ?? ''
+  const isInText = ts.isStringLiteralLike(node) || ts.isTemplateExpression(node) || /(?:^|\s)\/[/*]|^\s*\*/.test(line)
+  const isAfterDot = /(?<!\.)\.\s*[\w$]*$/.test(line)
+  if (isInText || isAfterDot || ts.findAncestor(node, (each) => ts.isTypeNode(each) || ts.isImportDeclaration(each)))
+    return []
+  const around = ts.isIdentifier(node) ? node.parent : node
+  if (ts.isObjectLiteralExpression(around) || ts.isShorthandPropertyAssignment(around)) {
+    return /:\s*$/.test(line) ? ['expression'] : ['member']
+  }
+  if (ts.isSourceFile(around) || ts.isBlock(around) || ts.isExpressionStatement(around))
+    return ['statement', 'expression']
+  return 'name' in around && around.name === node ? [] : ['expression']
+}
+
+/** Imports the names that are not in the cell's scope yet, extending its import of `module` if it has one. */
+function importOf(cell: LinkedCell, file: ts.SourceFile, module: string, names: readonly string[]): Insertion[] {
+  const isKnown = (name: string) => cell.visible.has(name) || cell.declarations.some((each) => each.name === name)
+  const missing = names.filter((name) => !isKnown(name.replace('type ', ''))).join(', ')
+  if (missing === '') return []
+  const last = file.statements
+    .filter(ts.isImportDeclaration)
+    .filter(({ moduleSpecifier: from }) => ts.isStringLiteral(from) && from.text === module)
+    .flatMap(({ importClause: clause }) => (clause?.phaseModifier ? [] : (clause?.namedBindings ?? [])))
+    .flatMap((bindings) => (ts.isNamedImports(bindings) ? [...bindings.elements] : []))
+    .at(-1)
+  return [last ? { at: last.end, text: `, ${missing}` } : { at: 0, text: `import { ${missing} } from '${module}'\n` }]
+}
+
+/** Adds a property constructor to the parameter of the enclosing `properties: ({ always }) => ...`. */
+function kindOf(node: ts.Node, kind: string): Insertion[] {
+  const declared = ts.findAncestor(
+    node,
+    (each) => ts.isPropertyAssignment(each) && plainName(each.name) === 'properties',
+  )
+  const value = declared && (declared as ts.PropertyAssignment).initializer
+  if (!value || !ts.isFunctionLike(value)) return []
+  const pattern = value.parameters[0]?.name
+  if (!pattern) return [{ at: value.parameters.pos, text: `{ ${kind} }` }]
+  if (!ts.isObjectBindingPattern(pattern) || pattern.elements.some(({ name }) => name.getText() === kind)) return []
+  const last = pattern.elements.at(-1)
+  return [last ? { at: last.end, text: `, ${kind}` } : { at: pattern.elements.pos, text: ` ${kind} ` }]
+}
