@@ -2,8 +2,8 @@
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { clockOfNode } from '../../../protocols/model/index.js'
-import type { IdFormat } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
+import type { IdFormat } from '../../wire/idFormat.js'
 import { importerIn } from '../bundles.js'
 
 /** Exports of a module, by name. */

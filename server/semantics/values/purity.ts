@@ -9,11 +9,11 @@ import { syncBuiltinESMExports } from 'node:module'
 import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import { guardOfEngine } from '../../../protocols/model/validation/machineNames.js'
+import type { IdFormat } from '../../wire/idFormat.js'
 import { nodeChooser } from '../choices/nodeChooser.js'
 import { WorldGuard } from '../effects/worldGuard.js'
 import { mixPair } from '../interning/hash.js'
 import { currentSources, hasClock, nodeClock, withoutClocks } from '../timers/nodeClock.js'
-import type { IdFormat } from './ids/formats.js'
 
 /** A machine did something that cannot be explored. The message says what to write instead. */
 export class ImpureError extends Error {

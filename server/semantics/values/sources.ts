@@ -2,10 +2,11 @@
 
 import type { Role } from '../../../protocols/model/index.js'
 import { choose } from '../../../protocols/model/index.js'
+import type { IdFormat } from '../../wire/idFormat.js'
 import type { Names } from '../actors/names.js'
 import { mixPair } from '../interning/hash.js'
 import type { Substitutions } from '../substitutions.js'
-import { type IdFormat, idPrefixOf } from './ids/formats.js'
+import { idPrefixOf } from './ids/formats.js'
 import { NodeIds } from './ids/nodeIds.js'
 
 export interface SourceOptions extends Pick<Role, 'now' | 'random'> {

@@ -1,11 +1,9 @@
 /** Ids that look like real ones, and depend only on a node and a number. */
 import { createHash } from 'node:crypto'
 import type { Protocol, RunStep } from '../../../../protocols/model/index.js'
+import type { IdFormat } from '../../../wire/idFormat.js'
 import { withCheckDigits } from '../../../wire/text/ids.js'
 import { textsIn } from '../../actors/names.js'
-
-/** A version of UUIDs (RFC 9562), or the random characters of `nanoid`. */
-export type IdFormat = { readonly uuid: 1 | 4 | 6 | 7 } | { readonly alphabet: string; readonly size: number }
 
 /** Do these ids hold the time, so that those of one node ascend? */
 export const isTimeBased = (format: IdFormat): boolean => 'uuid' in format && format.uuid !== 4

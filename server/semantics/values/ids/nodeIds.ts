@@ -8,12 +8,13 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { isPlainObject } from '../../../code/objects.js'
+import type { IdFormat } from '../../../wire/idFormat.js'
 import { type Names, textsIn } from '../../actors/names.js'
 import { isContainer } from '../../actors/refs.js'
 import { partsOf, withParts } from '../identity/parts.js'
 import { engineName } from '../instances/opaque.js'
 import { keysIn } from '../orders.js'
-import { generateId, type IdFormat, isTimeBased } from './formats.js'
+import { generateId, isTimeBased } from './formats.js'
 
 /** Key of the ids among the floors of a node. */
 export const idsKey = '$id'
