@@ -139,7 +139,7 @@ class DrivenRun {
           this.#release()
           if (this.timeWaits) this.#catchUp()
         },
-        said: (line) => hear((run) => note(run, node, `${id}: ${line}`)),
+        said: (line) => hear((run) => note(run, node, `${id}: ${line}`, line)),
         failed: (reason) => {
           this.#failed ??= reason
           this.#act((run) => broke(run, node, reason))
@@ -441,9 +441,9 @@ class DrivenRun {
   }
 }
 
-/** Adds a text to the record of a run. */
-const note = (run: Run, node: number, text: string): void =>
-  void run.log.recorded?.push({ at: run.now, type: 'world', node, text })
+/** Adds a text to the record of a run. @param stderr the program's line that the text quotes */
+const note = (run: Run, node: number, text: string, stderr?: string): void =>
+  void run.log.recorded?.push({ at: run.now, type: 'world', node, text, stderr })
 
 /** Ends the run because a program has failed. */
 function broke(run: Run, node: number, reason: string): void {

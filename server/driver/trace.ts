@@ -220,8 +220,7 @@ class Drawing {
       case 'partition':
         return this.#still(event, shownPartition(this.#model, event.blocked))
       case 'world': {
-        const said = event.text.replace(`${id(event.node)}: `, '')
-        const label = shortened(said, maxLabel)
+        const label = shortened(event.stderr ?? event.text, maxLabel)
         const last = this.#last
         const step = this.#still(event, { action: { type: 'event', node: id(event.node), label }, text: event.text })
         this.#last = last

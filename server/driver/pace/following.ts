@@ -186,7 +186,7 @@ export class Following implements Pace {
     const instead = [...new Set(sent)].slice(0, 4).join('; ') || `nothing within ${moment(this.timeoutMs)}`
     const node = this.#steps.ids.indexOf(from)
     const said = run.log.recorded?.findLast((each) => each.type === 'world' && each.node === node)
-    const words = said?.type === 'world' ? ` Its last line on stderr: ${said.text.replace(`${from}: `, '')}` : ''
+    const words = said?.type === 'world' ? ` Its last line on stderr: ${said.stderr ?? said.text}` : ''
     const text = `${from} diverges at ${place}. The model ${expected}, the program sends ${instead}.${words}`
     this.departure = this.#hasChosen(from)
       ? { isDecisive: false, isByChoice: true, text: `${text} ${otherChoice}` }

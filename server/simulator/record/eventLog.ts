@@ -23,8 +23,8 @@ export type Happening = {
   | { readonly type: 'restart' | 'join' | 'leave'; readonly node: number }
   /** `blocked`: all links that are cut from now on. */
   | { readonly type: 'partition'; readonly blocked: readonly (readonly [number, number])[] }
-  /** A change of a node's clock or speed, or of the links from the node. */
-  | { readonly type: 'world'; readonly node: number; readonly text: string }
+  /** A change of a node's clock or speed, or of the links from the node. `stderr`: a line that its program wrote. */
+  | { readonly type: 'world'; readonly node: number; readonly text: string; readonly stderr?: string }
   | { readonly type: 'lie'; readonly node: number; readonly to: number; readonly message: EventObject }
 )
 
