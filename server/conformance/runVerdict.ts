@@ -162,7 +162,8 @@ export function writtenStepText(step: RunStep): string {
     ...(step.state === undefined ? [] : [stateText(step.state)]),
     ...Object.entries(step.context ?? {}).map(([key, value]) => `${key} ${valueText(value)}`),
   ]
-  // Lower-case the first word, because the text is embedded in a sentence.
-  const text = stepText(step).replace(/^(?:The network|Time) /, (start) => start.toLowerCase())
+  // The text is embedded in a sentence, so only the name of a node or a message keeps its capital.
+  const beginsWithName = nodeOf(step) !== undefined || 'lose' in step
+  const text = beginsWithName ? stepText(step) : stepText(step).replace(/^./, (first) => first.toLowerCase())
   return `${text}${after.length > 0 ? ` (${after.join(', ')})` : ''}`
 }

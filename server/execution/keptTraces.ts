@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { readText } from '../../notebooks/format/index.js'
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { conforms } from '../conformance/index.js'
+import { conforms, UntranslatedEntry } from '../conformance/index.js'
 import { readLog } from '../exchange/logs/readLog.js'
 import { recordedStart, recordedSteps } from '../exchange/recorded.js'
 import { appendTo } from '../wire/collections.js'
@@ -112,7 +112,7 @@ async function taking(protocol: Protocol, { name, text }: KeptTrace, signal: Abo
     const options = { hidden: [], order: 'written', ...(signal && { signal }) } as const
     const report = await conforms({ ...protocol, properties: {} } as Protocol, log, options)
     const [found] = Object.values(report.properties)
-    const trace = found.trace && withoutLines(found.trace)
+    const trace = found.trace && withoutLines(found.trace, log)
     const difference = found.verdict === 'holds' && trace ? differenceFrom(log, trace) : undefined
     const { verdict, text: told } = difference ? { verdict: 'violated' as const, text: difference } : found
     return { verdict, text: told, ...(trace && { trace }) }
@@ -121,15 +121,16 @@ async function taking(protocol: Protocol, { name, text }: KeptTrace, signal: Abo
     // here.
     const { message } = error as Error
     if (!message.startsWith(file)) throw error
-    return { verdict: 'violated', text: message.replace(/ [^.]*conforms\(protocol.*$/s, '') }
+    return { verdict: 'violated', text: error instanceof UntranslatedEntry ? error.problem : message }
   }
 }
 
 /** The trace without its file positions, which are only needed to report a mismatch. */
-const withoutLines = (trace: Trace): Trace => ({
-  ...trace,
-  steps: trace.steps.map((step) => ({ ...step, text: step.text.replace(/ \(line \d+\)$/, '') })),
-})
+function withoutLines(trace: Trace, { entries }: SystemLog): Trace {
+  const places = new Set(entries.map(({ place }) => place))
+  const strip = (text: string) => text.replace(/ \(([^()]*)\)$/, (end, place) => (places.has(place) ? '' : end))
+  return { ...trace, steps: trace.steps.map((step) => ({ ...step, text: strip(step.text) })) }
+}
 
 /** Compares what the nodes send with what the file's sentences say they send. @returns the first difference */
 function differenceFrom({ entries, file }: SystemLog, { steps }: Trace): string | undefined {

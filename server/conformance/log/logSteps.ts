@@ -14,6 +14,16 @@ import { nodeKeys } from '../fits.js'
 import type { LoggedEvent } from '../loggedOperations.js'
 import type { LoggedFact, LogNames, LogReading } from './logReading.js'
 
+/** An entry that means nothing in the protocol. The advice says how an option of `conforms` can translate it. */
+export class UntranslatedEntry extends ProtocolError {
+  constructor(
+    readonly problem: string,
+    advice: string,
+  ) {
+    super(`${problem} ${advice}`)
+  }
+}
+
 /** A protocol step that a log records, with its location in the log. */
 export interface LoggedStep {
   readonly step: RunStep
@@ -122,8 +132,9 @@ function guessed(entry: LogEntry, log: TranslatedLog, translate: Translation): R
     return { deliver: text, to: host, from: log.entries[cause].host, ...after }
   if (translate.knowsTimer(text)) return { timer: text, at: host, ...after }
   if (Object.keys(after).length > 0) return { at: host, ...after }
-  throw new ProtocolError(
-    `${log.file}, ${place}: it is unclear what “${text}”${host && ` of ${host}`} means in the protocol. Translate it into a step, or into undefined to skip it: conforms(protocol, log, { entry: (entry) => entry.text === ${JSON.stringify(text)} ? { at: entry.host } : undefined }).`,
+  throw new UntranslatedEntry(
+    `${log.file}, ${place}: it is unclear what “${text}”${host && ` of ${host}`} means in the protocol.`,
+    `Translate it into a step, or into undefined to skip it: conforms(protocol, log, { entry: (entry) => entry.text === ${JSON.stringify(text)} ? { at: entry.host } : undefined }).`,
   )
 }
 
@@ -173,8 +184,9 @@ class Translation {
     if (found !== undefined) return found
     const { nodes, protocol } = this.#model
     const ids = nodes.map(({ id }) => id)
-    throw new ProtocolError(
-      `${this.#log.file}, ${place}: ${JSON.stringify(theirs)} is not a node of "${protocol.name}"; there are ${ids.join(', ')}. Say which node it is: conforms(protocol, log, { names: { nodes: { ${JSON.stringify(theirs)}: '${ids[0]}' } } }).`,
+    throw new UntranslatedEntry(
+      `${this.#log.file}, ${place}: ${JSON.stringify(theirs)} is not a node of "${protocol.name}"; there are ${ids.join(', ')}.`,
+      `Say which node it is: conforms(protocol, log, { names: { nodes: { ${JSON.stringify(theirs)}: '${ids[0]}' } } }).`,
     )
   }
 
