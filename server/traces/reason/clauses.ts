@@ -12,7 +12,7 @@ import {
   placesIn,
   type StateView,
 } from './facts.js'
-import { besides, differingIn, placeKey, placeText } from './places.js'
+import { besides, differingIn, down, placeKey, placeText } from './places.js'
 import { code, few, groupsOf, isLong, keyWithValue, mostNames, shortValue } from './words.js'
 
 /** The states that facts are about. */
@@ -176,7 +176,7 @@ function placePhrases(facts: readonly Fact[], all: readonly Fact[], { tense, sta
   const missed = lacked.flatMap(({ kind, name }) => (kind === 'matches' ? name : []))
   const place = placeText(node, missed.length > 0 ? besides(missed) : differingIn(peers))
   const isDown = states.every((state) => !nodeIn(state, facts[0].node!).up)
-  if (isDown && (isSteady || lacked.length === 0)) return [be(isSteady ? place : 'down')]
+  if (isDown && (isSteady || lacked.length === 0)) return [be(isSteady ? place : down)]
   if (held.length > 0 && lacked.length === 0) return [be(few(held.map(nameOf)))]
   if (lacked.length === 0) return [be(facts.some(({ name }) => name === 'value') ? place : facts[0].name)]
   const not = few(lacked.map(nameOf), 'or')

@@ -6,7 +6,7 @@ import { shortened } from '../../wire/text/amounts.js'
 import { clausesOf } from './clauses.js'
 import type { Predicate } from './deciding.js'
 import { type Fact, isSameIn, keyOf, nodeIn, type StateView } from './facts.js'
-import { placeKey } from './places.js'
+import { namesIn, placeKey } from './places.js'
 import type { Story, Told } from './story.js'
 import { code, few, groupsOf } from './words.js'
 
@@ -26,7 +26,7 @@ export function neverTrue(story: Story, property: Liveness, loop: number): Told 
   const fulfilled = states.findLastIndex((state) => property.predicate(state as never))
   const asked = states.findIndex((state, index) => index > fulfilled && property.antecedent(state as never))
   const condition = asked < 0 ? undefined : story.why(property.antecedent, asked)
-  const isSaid = condition?.text.match(/`.*?`|\bdown\b/g)?.every((name) => wrong.text.includes(name))
+  const isSaid = condition && namesIn(condition.text)?.every((name) => wrong.text.includes(name))
   if (!condition || isSaid) return withStart(wrong)
   const when = asked === 0 ? 'at the start' : `after step ${asked}`
   const then =

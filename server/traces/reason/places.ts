@@ -6,9 +6,15 @@ import { code } from './words.js'
 /** Splits the text of a state into one path per parallel region, such as `role.leader`. */
 const pathsOf = (text: string): string[] => text.split(' | ')
 
+/** The state of a crashed node. It is not in backticks, because no machine has it. */
+export const down = 'down'
+
+/** The names of states, keys and events that a text shows. */
+export const namesIn = (text: string) => text.match(new RegExp(`\`.*?\`|\\b${down}\\b`, 'g'))
+
 /** Comparison key of a node's state. Unlike {@link placeText}, it is never truncated. */
 export const placeKey = ({ up, present, value }: InnerNodeView): string =>
-  up ? `up ${stateText(value)}` : present ? 'down' : 'absent'
+  up ? `up ${stateText(value)}` : present ? down : 'absent'
 
 /**
  * Names a node's state: "`leader`", "down".
