@@ -8,7 +8,7 @@ import { lassoTraceOf } from '../traces/index.js'
 import { assumptionText } from '../wire/assumptions.js'
 import type { PathDemand } from '../wire/propertyKinds.js'
 import type { PropertyReport } from '../wire/report.js'
-import { plural } from '../wire/text/amounts.js'
+import { distanceText } from '../wire/trace/reason.js'
 import { boundsOf } from './actors/bounds.js'
 import { fairnessAssumptions, fairRunsText } from './fairnessText.js'
 import { allVisited, roundingText, stoppedAt } from './sentences.js'
@@ -43,13 +43,12 @@ export function pathVerdict(
       : ''
     // A search that was cut may have missed a violation with fewer steps.
     const isShortest = search.shortest && unknown === undefined && search.outside === 0 && !overdrawnTimer(search)
-    const length = stem
-      ? ` It takes ${plural(stem, 'step')} to get there.${isShortest ? ' There is no shorter way.' : ''}`
-      : ''
+    const trace = lassoTraceOf(search, violation, text, isShortest)
+    const length = stem ? distanceText(trace) : ''
     return {
       verdict: 'violated',
       text: `${text}${fair}${length}${overload}${roundingText(search)}${assumed}`,
-      trace: lassoTraceOf(search, violation, text, isShortest),
+      trace,
     }
   }
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }

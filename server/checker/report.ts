@@ -30,6 +30,7 @@ import {
   type Verdict,
 } from '../wire/report.js'
 import { listed, number, plural, rounded } from '../wire/text/amounts.js'
+import { distanceText } from '../wire/trace/reason.js'
 import { boundsOf } from './actors/bounds.js'
 import { gapsOf } from './actors/gaps.js'
 import { actorWarnings, timerWarnings } from './actors/warnings.js'
@@ -194,7 +195,7 @@ function judge(
     const trace = traceOf(search, finding, isGoal ? 'witness' : 'violation', text, shown)
     const steps = plural(trace.steps.length, 'step')
     const shortest = trace.shortest ? ' There is no shorter way to get there.' : ''
-    const length = trace.steps.length > 0 ? ` It takes ${steps}.${shortest}` : ''
+    const length = trace.steps.length > 0 ? distanceText(trace) : ''
     return isGoal
       ? {
           verdict: 'holds',

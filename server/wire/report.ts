@@ -250,7 +250,7 @@ export interface CheckReport<P extends string = string> {
    */
   readonly warnings?: readonly string[]
   /** Runs that leave a declared bound, and violate a property that holds within it. Each has one of the `warnings`. */
-  readonly beyondBound?: readonly Trace[]
+  readonly beyondBound?: readonly (Trace & { readonly warning: string })[]
   /** `violated` if any property is violated; otherwise `unknown` if any is unknown; otherwise `holds`. */
   readonly verdict: Verdict
   /** True if every property has its expected verdict. */

@@ -81,6 +81,10 @@ export function storedWarnings({ assumptions, properties }: Report): string[] {
   return [...impossible.map((phrase) => `${capital(phrase)}.`), ...new Set(rounded)]
 }
 
+/** The sentences of a verdict about the length of its trace. */
+export const storedDistanceText = (text: string): string =>
+  / It takes [^.]*\.( There is no shorter way[^.]*\.)?/.exec(text)?.[0] ?? ''
+
 /** The nodes that a band of a cut marks: only `server1` for "server1 is cut off". */
 export const storedCutOff = (text: string, nodes: readonly string[]): readonly string[] =>
   text.endsWith('cut off') ? [text.split(' ')[0]] : nodes

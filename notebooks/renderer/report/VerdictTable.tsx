@@ -1,7 +1,9 @@
 /** Table of verdicts, with a button for each counterexample or witness. */
 
 import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
+import { storedDistanceText } from '../../../server/wire/storedReports.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
+import { distanceText } from '../../../server/wire/trace/reason.js'
 import { Code } from './Code.js'
 import { expectationText, toneOf, verdictText } from './headline.js'
 import { ToneIcon } from './ToneIcon.js'
@@ -13,15 +15,15 @@ interface Props extends Shown {
   readonly said: readonly string[]
 }
 
-/** Matches the sentences about a trace's length, which are redundant while the trace is open. */
-const length = / It takes [^.]*\.( There is no shorter way[^.]*\.)?/
-
 export function VerdictTable({ report, said, ...shown }: Props) {
   const properties = Object.entries<PropertyReport>(report.properties)
   if (!properties.length) return null
-  const texts = properties.map(([name, { text }]) =>
-    said.reduce((rest, part) => rest.replace(part, ''), name === shown.open ? text.replace(length, '') : text).trim(),
-  )
+  const texts = properties.map(([name, { text, trace }]) => {
+    const distance = trace && (report.assumed ? distanceText(trace) : storedDistanceText(text))
+    // An open trace shows its own length.
+    const redundant = distance && name === shown.open ? [distance, ...said] : said
+    return redundant.reduce((rest, part) => rest.replace(part, ''), text).trim()
+  })
   return (
     <section>
       <h4>{l10n.t('Properties')}</h4>

@@ -25,6 +25,13 @@ export function verdictText({ text, trace }: { readonly text: string; readonly t
   return `${trace.reason} ${remarksOf({ ...trace, text: text.replace(caption, '') })}`.trim()
 }
 
+/** The sentences of a verdict that say how many steps lead to the violation, or to its loop. Each follows a space. */
+export function distanceText({ steps, loop, shortest }: Trace): string {
+  return loop === undefined
+    ? ` It takes ${plural(steps.length, 'step')}.${shortest ? ' There is no shorter way to get there.' : ''}`
+    : ` It takes ${plural(loop, 'step')} to get there.${shortest ? ' There is no shorter way.' : ''}`
+}
+
 /** Maximum number of steps outside the causal cone to list. If there are more, only their count is given. */
 const mostNamed = 3
 

@@ -6,6 +6,7 @@ import { traceOfRun } from '../../../traces/index.js'
 import { withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport } from '../../../wire/report.js'
 import { plural } from '../../../wire/text/amounts.js'
+import { distanceText } from '../../../wire/trace/reason.js'
 import { withWarnings } from '../../report.js'
 import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
 import type { Attempt, Proposals, Rule } from '../attempt.js'
@@ -84,8 +85,6 @@ function taskOf({ properties, statistics }: CheckReport, borders: Borders): Beyo
   }
 }
 
-const onlyWithinText = (property: string | undefined): string => `“${property}” holds only within the bound`
-
 /** Adds the runs beyond the bound that only a search with a finer tick has found, for properties that still hold. */
 export function withFinerRuns(report: CheckReport, finer: CheckReport, tick: number): CheckReport {
   let merged = report
@@ -93,8 +92,7 @@ export function withFinerRuns(report: CheckReport, finer: CheckReport, tick: num
     const { properties, beyondBound = [] } = merged
     const isKnown = beyondBound.some(({ property }) => property === trace.property)
     if (isKnown || properties[trace.property!]?.verdict !== 'holds') continue
-    const warnings = finer.warnings?.filter((text) => text.startsWith(onlyWithinText(trace.property)))
-    merged = withWarnings({ ...merged, beyondBound: [...beyondBound, { tick, ...trace }] }, new Set(warnings))
+    merged = withWarnings({ ...merged, beyondBound: [...beyondBound, { tick, ...trace }] }, new Set([trace.warning]))
   }
   return merged
 }
@@ -106,8 +104,9 @@ function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckRepor
   const steps = plural(trace.steps.length, 'step')
   const rounding = roundingText({ model: run.model, stepFacts: stepFactsOf(run.model) })
   if (exceeds === 'declared') {
-    const warning = `${onlyWithinText(property)}: a run of ${steps} leaves the bound and violates it.${rounding}`
-    return withWarnings({ ...report, beyondBound: [...(report.beyondBound ?? []), trace] }, new Set([warning]))
+    const warning = `“${property}” holds only within the bound: a run of ${steps} leaves the bound and violates it.${rounding}`
+    const beyondBound = [...(report.beyondBound ?? []), { ...trace, warning }]
+    return withWarnings({ ...report, beyondBound }, new Set([warning]))
   }
   const { kind } = report.properties[property]
   const note = exceeds === 'messages' ? moreMessagesText : 'This run has more live children than the default `max`.'
@@ -115,7 +114,7 @@ function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckRepor
     [property]: {
       kind,
       verdict: 'violated',
-      text: `${trace.text} It takes ${steps}.${rounding} ${note}`,
+      text: `${trace.text}${distanceText(trace)}${rounding} ${note}`,
       trace,
       ...(exceeds === 'messages' && { anyMessages: true }),
     },
