@@ -309,7 +309,7 @@ const wordingOf = ({ kind }: Assumption): Wording<Assumption> => wordings[kind]
 export const assumptionText = (assumption: Assumption): string => wordingOf(assumption).text(assumption)
 
 /** The assumptions in short, for one line: the nodes, then the most surprising. */
-export function briefTexts(assumed: readonly Assumption[]): string[] {
+function briefTexts(assumed: readonly Assumption[]): string[] {
   const ticks = assumed.flatMap((each) => ('tick' in each ? each.tick : []))
   const shown: Assumption[] = assumed.filter(({ kind }) => kind !== 'finerTick')
   if (ticks.length > 0) shown.push({ kind: 'finerTick', tick: Math.min(...ticks) })
@@ -324,10 +324,11 @@ function isFault(assumption: Assumption): boolean {
   return ['messageFault', 'crash', 'partition', 'byzantine'].includes(assumption.kind)
 }
 
-/** The two fields in which a report has its assumptions. */
+/** The fields in which a report has its assumptions. */
 interface Assuming {
   readonly assumptions: readonly string[]
   readonly assumed?: readonly Assumption[]
+  readonly briefAssumptions?: readonly string[]
 }
 
 /** A report's assumptions in full: the nodes, then the most surprising. Without records, they keep their order. */
@@ -341,7 +342,7 @@ export function rankedTexts({ assumptions, assumed = [] }: Assuming): string[] {
 export function assuming(records: readonly Assumption[]): Required<Assuming> {
   const joined = distinct(records).map((record, _, all) => withAllNames(record, all))
   const assumed = distinct(joined)
-  return { assumptions: assumed.map(assumptionText), assumed }
+  return { assumptions: assumed.map(assumptionText), assumed, briefAssumptions: briefTexts(assumed) }
 }
 
 /** The round trip also drops keys that are `undefined`, so a report equals its stored copy. */

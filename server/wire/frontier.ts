@@ -73,6 +73,8 @@ export interface FrontierReport<P extends string = string> {
   readonly assumptions: readonly string[]
   /** The same assumptions as records, in the same order. Stored reports of earlier releases lack them. */
   readonly assumed?: readonly Assumption[]
+  /** The assumptions in short, for one line: the nodes, then the most surprising. */
+  readonly briefAssumptions?: readonly string[]
   readonly asExpected: boolean
   readonly properties: { readonly [K in P]: FrontierProperty }
   readonly statistics: {

@@ -28,7 +28,7 @@ const tracesOf = {
     ...Object.entries(report.properties).flatMap(([property, { trace }]) =>
       trace ? [{ report, property, trace }] : [],
     ),
-    ...(report.beyondBound ?? []).map((trace) => reportedTrace(report, trace, 'beyond the bound', report.assumptions)),
+    ...(report.beyondBound ?? []).map((trace) => reportedTrace(report, trace, 'beyond the bound', [])),
   ],
   frontier: (report: FrontierReport) =>
     Object.values<FrontierProperty>(report.properties).flatMap(({ minimal }) =>

@@ -12,6 +12,10 @@ export function LazyPlots({ value }: { value: PlotGroup | SimulationReport | Swe
   return <LazyDrawing draw={({ drawPlots }, place) => drawPlots(place, value)} />
 }
 
+export function LazyCoverage({ report }: { report: SimulationReport }) {
+  return <LazyDrawing draw={({ drawCoverage }, place) => drawCoverage(place, report)} />
+}
+
 export function LazyLivePlots({ value: { cell, progress } }: { value: LiveOutput }) {
   const host = useHost()
   return (

@@ -1,4 +1,4 @@
-/** Entry of the file that draws plots and scenes. `LazyPlots` and `LazyLivePlots` load it when they need it. */
+/** Entry of the file that draws plots and scenes. The placeholders of LazyPlots.tsx load it when they need it. */
 import { render, type VNode } from 'preact'
 import type { PlotGroup } from '../../../server/wire/simulation/plot.js'
 import type { SimulationProgress, SimulationReport, SweepReport } from '../../../server/wire/simulation/simulation.js'
@@ -6,6 +6,7 @@ import { l10n } from '../../../server/wire/text/l10n.js'
 import { Live } from '../scenes/Live.js'
 import { sceneStyle } from '../scenes/sceneStyle.js'
 import { addAuthorsPlots } from './authorsPlots.js'
+import { CoverageView } from './CoverageView.js'
 import { PlotGrid } from './PlotGrid.js'
 import { plotStyle } from './plotStyle.js'
 import { ReportPlots } from './ReportPlots.js'
@@ -33,6 +34,9 @@ function drawLive(
   return drawn(element, <Live first={first} onProgress={onProgress} />)
 }
 
+const drawCoverage = (element: HTMLElement, report: SimulationReport): (() => void) =>
+  drawn(element, <CoverageView report={report} />)
+
 function drawn(element: HTMLElement, view: VNode): () => void {
   render(
     <>
@@ -45,5 +49,5 @@ function drawn(element: HTMLElement, view: VNode): () => void {
 }
 
 /** Functions that this file exports to the renderer. */
-export const drawing = { drawPlots, drawLive, translate: l10n.use } as const
+export const drawing = { drawPlots, drawLive, drawCoverage, translate: l10n.use } as const
 export type Drawing = typeof drawing

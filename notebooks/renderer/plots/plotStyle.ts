@@ -68,4 +68,10 @@ export const plotStyle = `
   .pn-plot { ${forcedHues} }
   .pn-canvas svg { forced-color-adjust: none; }
 }
+.pn-curves { display: flex; flex-wrap: wrap; gap: 8px 24px; margin-top: 8px; }
+.pn-curves figure { margin: 0; width: min(100%, 320px); } .pn-curves figcaption { font-size: 12px; }
+.pn-curves svg { width: 100%; height: auto; display: block; }
+.pn-curves rect { fill: var(--vscode-charts-blue, currentColor); } .pn-curves rect:hover { fill: var(--pn-focus); }
+.pn-curves line { stroke: var(--pn-muted); } .pn-curves text { fill: var(--pn-muted); font-size: 10px; }
+@media (forced-colors: active) { .pn-curves rect { fill: CanvasText; } }
 `

@@ -8,7 +8,6 @@ import {
   growthRemedyText,
   growthText,
 } from '../../../server/wire/estimate.js'
-import { tracesOfReport } from '../../../server/wire/outputTraces.js'
 import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
 import { capital } from '../../../server/wire/text/amounts.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
@@ -140,7 +139,8 @@ const remaining = (estimate: Estimate): string =>
   estimate.states ? l10n.t('Remaining work: {0}.', estimateText(estimate)) : `${capital(estimateText(estimate))}.`
 
 /** A property has both kinds of traces if a finer tick violates it inside the bound. Then its own one counts. */
-const tracesOf = (report: CheckReport): Traces =>
-  Object.fromEntries(
-    tracesOfReport(report).map(({ property, trace }) => [property, report.properties[property]?.trace ?? trace]),
-  )
+function tracesOf({ properties, beyondBound = [] }: CheckReport): Traces {
+  const own = Object.entries(properties).flatMap(([name, { trace }]) => (trace ? [[name, trace]] : []))
+  const beyond = beyondBound.map((trace) => [trace.property, properties[trace.property]?.trace ?? trace])
+  return Object.fromEntries([...own, ...beyond])
+}

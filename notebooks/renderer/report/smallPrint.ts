@@ -1,13 +1,13 @@
 /** The small print of a verdict: its assumptions in one line, and its warnings. */
-import { assumptionText, briefTexts } from '../../../server/wire/assumptions.js'
 import type { CheckReport, LimitReport } from '../../../server/wire/report.js'
 import { storedBriefTexts, storedWarnings } from '../../../server/wire/storedReports.js'
 import { capital } from '../../../server/wire/text/amounts.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { neverTaken } from '../../../server/wire/text/transitions.js'
 
-export const briefAssumptions = (report: Pick<CheckReport, 'assumptions' | 'assumed' | 'properties'>): string[] =>
-  report.assumed ? briefTexts(report.assumed) : storedBriefTexts(report)
+export const briefAssumptions = (
+  report: Pick<CheckReport, 'assumptions' | 'briefAssumptions' | 'properties'>,
+): readonly string[] => report.briefAssumptions ?? storedBriefTexts(report)
 
 /** Warnings about a report, most serious first, with identifiers in backticks. Reached limits are not included. */
 export function warningsOf(report: CheckReport): string[] {
@@ -23,15 +23,15 @@ export function warningsOf(report: CheckReport): string[] {
 
 /** Faults that cannot happen, and runs that rounded times may have caused. */
 function assumptionWarnings(report: CheckReport): string[] {
-  const { assumed, properties } = report
+  const { assumptions, assumed, properties } = report
   if (!assumed) return storedWarnings(report)
-  const impossible = assumed.filter(({ kind }) => kind === 'impossibleFault')
+  const impossible = assumptions.filter((_, index) => assumed[index].kind === 'impossibleFault')
   const isRounded = assumed.some(({ kind }) => kind === 'roundedTimes')
   const findings = Object.values(properties)
     .filter(({ trace }) => isRounded && trace?.steps.length)
     .map(({ verdict }) => (verdict === 'violated' ? 'the violation' : 'this run'))
   return [
-    ...impossible.map((fault) => `${capital(assumptionText(fault))}.`),
+    ...impossible.map((fault) => `${capital(fault)}.`),
     ...[...new Set(findings)].map((finding) => `With a smaller \`tick\` ${finding} may disappear.`),
   ]
 }

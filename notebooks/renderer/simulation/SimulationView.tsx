@@ -7,7 +7,7 @@ import type { SimulatedProperty, SimulationReport } from '../../../server/wire/s
 import { number } from '../../../server/wire/text/amounts.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { Statecharts } from '../chart/Statecharts.js'
-import { LazyPlots } from '../plots/LazyPlots.js'
+import { LazyCoverage, LazyPlots } from '../plots/LazyPlots.js'
 import { Code } from '../report/Code.js'
 import { Assumptions } from '../report/frame/Assumptions.js'
 import { Details } from '../report/frame/Details.js'
@@ -19,7 +19,6 @@ import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
 import { CausesTable } from './CausesTable.js'
-import { CoverageView } from './CoverageView.js'
 import { drivenKey, firstKeyOf, propertyOf, tracesOf } from './causes.js'
 import { JudgementTable, judgementText } from './JudgementTable.js'
 import { simulationHeadline, toneOfJudged } from './simulationHeadline.js'
@@ -57,7 +56,7 @@ export function SimulationView({ report }: { report: SimulationReport }) {
         title={l10n.t('The simulated world')}
         assumptions={share ? [simulatedText(report), ...report.world] : report.world}
       />
-      <CoverageView report={report} />
+      <LazyCoverage report={report} />
     </>
   )
   return (

@@ -15,10 +15,4 @@ export const campaignStyle = `
 .pn-causes details > code { display: block; margin: 2px 0 2px 14px; overflow-wrap: anywhere; }
 .pn-causes tbody tr { border-bottom: 1px solid var(--pn-border); }
 .pn-causes td:last-child { text-align: right; } .pn-causes td:last-child button { margin: 1px 0; }
-.pn-curves { display: flex; flex-wrap: wrap; gap: 8px 24px; margin-top: 8px; }
-.pn-curves figure { margin: 0; width: min(100%, 320px); } .pn-curves figcaption { font-size: 12px; }
-.pn-curves svg { width: 100%; height: auto; display: block; }
-.pn-curves rect { fill: var(--vscode-charts-blue, currentColor); } .pn-curves rect:hover { fill: var(--pn-focus); }
-.pn-curves line { stroke: var(--pn-muted); } .pn-curves text { fill: var(--pn-muted); font-size: 10px; }
-@media (forced-colors: active) { .pn-curves rect { fill: CanvasText; } }
 `
