@@ -1,6 +1,7 @@
 /** Finds the names that a cell uses and does not declare. A walk over the syntax tree keeps track of the scopes. */
 import ts from 'typescript'
 import type { Meaning, ModuleImport, Reference } from './cell.js'
+import { nodesIn } from './syntax.js'
 import {
   type Declare,
   declareBinding,
@@ -103,7 +104,8 @@ function scopeOf(node: ts.Node): Map<string, Meaning> | undefined {
   } else if (ts.isMappedTypeNode(node)) {
     declare(node.typeParameter.name, 'type')
   } else if (ts.isConditionalTypeNode(node)) {
-    declareInferred(node.extendsType, declare)
+    const inferred = nodesIn(node.extendsType).filter(ts.isInferTypeNode)
+    for (const { typeParameter } of inferred) declare(typeParameter.name, 'type')
   } else if (ts.isEnumDeclaration(node)) {
     for (const { name } of node.members) if (ts.isIdentifier(name)) declare(name, 'value')
   } else if (ts.isForStatement(node) || ts.isForInStatement(node) || ts.isForOfStatement(node)) {
@@ -123,11 +125,6 @@ function declareTypeParameters(
 ): void {
   for (const parameter of parameters ?? [])
     if (ts.isTypeParameterDeclaration(parameter)) declare(parameter.name, 'type')
-}
-
-function declareInferred(type: ts.Node, declare: Declare): void {
-  if (ts.isInferTypeNode(type)) declare(type.typeParameter.name, 'type')
-  ts.forEachChild(type, (child) => declareInferred(child, declare))
 }
 
 /** True if an identifier refers to a name in scope. False for a property, a label, or the name in a declaration. */

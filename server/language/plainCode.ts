@@ -1,5 +1,6 @@
 /** Strips comments and normalises whitespace, so that code which differs only in those compares equal. */
 import ts from 'typescript'
+import { nodesIn } from './syntax.js'
 
 export interface PlainCode {
   /**
@@ -54,14 +55,11 @@ const gaps = /(?:\s|\/\/.*|\/\*[\s\S]*?\*\/)+/g
 /** Strings, templates and regular expressions, in their order. Only they can contain text that looks like a comment. */
 function literalsIn(source: string): readonly ts.TextRange[] {
   const file = ts.createSourceFile('code.ts', source, ts.ScriptTarget.ESNext, false, ts.ScriptKind.TS)
-  const found: ts.TextRange[] = []
-  const visit = (node: ts.Node): void => {
-    if (ts.isLiteralExpression(node) || ts.isTemplateMiddleOrTemplateTail(node) || ts.isTemplateHead(node))
-      found.push({ pos: node.getStart(file), end: node.end })
-    else ts.forEachChild(node, visit)
-  }
-  visit(file)
-  return found
+  return nodesIn(file)
+    .filter(
+      (node) => ts.isLiteralExpression(node) || ts.isTemplateMiddleOrTemplateTail(node) || ts.isTemplateHead(node),
+    )
+    .map((node) => ({ pos: node.getStart(file), end: node.end }))
 }
 
 /** Code whose outputs differ from run to run, although it depends on nothing else. */

@@ -1,5 +1,6 @@
 /** Finds nodes of syntax trees. */
 import ts from 'typescript'
+import type { TextSpan } from './cell.js'
 
 /** The innermost node at an offset. A word that ends at the offset counts, because the caret follows the typed text. */
 export function nodeAt(root: ts.Node, offset: number): ts.Node {
@@ -24,6 +25,25 @@ export function nodesIn(root: ts.Node): ts.Node[] {
   return found
 }
 
+/** The nodes whose text includes a range, the outermost first. The trivia before a node counts as its text. */
+export function nodesAround(root: ts.Node, { start, end }: TextSpan): ts.Node[] {
+  const found: ts.Node[] = []
+  const visit = (node: ts.Node): void => {
+    if (node.pos > start || node.end < end) return
+    found.push(node)
+    ts.forEachChild(node, visit)
+  }
+  visit(root)
+  return found
+}
+
+/** True if a node, or any node within it, passes a test. */
+export const contains = (root: ts.Node, test: (node: ts.Node) => boolean): boolean => nodesIn(root).some(test)
+
+/** True if an identifier within a node has this name, be it a variable, a key or a member. */
+export const containsName = (root: ts.Node, name: string): boolean =>
+  contains(root, (node) => ts.isIdentifier(node) && node.text === name)
+
 /** Name of the callee: `send` for `send(...)` and for `kit.send(...)`; `''` if it has none. */
 export function calledName(call: ts.CallExpression): string {
   const expression = unwrapped(call.expression)
@@ -47,3 +67,11 @@ export function unwrapped<T extends ts.Node>(node: T): T | ts.Expression {
     ts.isNonNullExpression(node)
   return isWrapped ? unwrapped(node.expression) : node
 }
+
+export type MethodCall = ts.CallExpression & { readonly expression: ts.PropertyAccessExpression }
+
+/** All calls of the form `receiver.name(...)` within a node. */
+export const methodCallsIn = (root: ts.Node): MethodCall[] =>
+  nodesIn(root).filter(
+    (node): node is MethodCall => ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression),
+  )

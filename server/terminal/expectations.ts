@@ -3,7 +3,7 @@
 import ts from 'typescript'
 import { plainName } from '../language/machines/reading/follow.js'
 import { Bindings } from '../language/sideEffects/bindings.js'
-import { unwrapped } from '../language/syntax.js'
+import { nodesIn, unwrapped } from '../language/syntax.js'
 
 /** Result of a property that the cell does not expect. */
 export interface Unexpected {
@@ -72,18 +72,13 @@ interface Call {
 }
 
 function callsIn(file: ts.SourceFile): Call[] {
-  const found: Call[] = []
   const bindings = new Bindings([file])
-  const visit = (node: ts.Node): void => {
-    if (ts.isCallExpression(node)) {
-      const callee = ts.isPropertyAccessExpression(node.expression) ? node.expression.name : node.expression
-      const name = bindings.importOf(node.expression)?.name ?? callee.getText()
-      if (Object.hasOwn(calls, name)) found.push({ node, ...calls[name] })
-    }
-    ts.forEachChild(node, visit)
-  }
-  visit(file)
-  return found
+  return nodesIn(file).flatMap((node) => {
+    if (!ts.isCallExpression(node)) return []
+    const callee = ts.isPropertyAccessExpression(node.expression) ? node.expression.name : node.expression
+    const name = bindings.importOf(node.expression)?.name ?? callee.getText()
+    return Object.hasOwn(calls, name) ? [{ node, ...calls[name] }] : []
+  })
 }
 
 const mayRepeat = (node: ts.Node): boolean =>

@@ -1,6 +1,7 @@
 /** Finds out whether the author plots the results of a cell. If so, its reports collapse their default plots. */
 import ts from 'typescript'
 import type { LinkedCell } from '../../language/cells.js'
+import { contains, nodesIn } from '../../language/syntax.js'
 import type { CellOutput } from '../../wire/output.js'
 
 /** The output of a cell, marked as `plotted` if it is a simulation or a sweep that the notebook plots. */
@@ -22,9 +23,6 @@ export function isPlotted(cell: LinkedCell, cells: readonly LinkedCell[]): boole
 
 const syntaxOf = ({ text }: LinkedCell) => ts.createSourceFile('cell.ts', text, ts.ScriptTarget.Latest)
 
-const contains = (node: ts.Node, test: (node: ts.Node) => boolean): boolean =>
-  test(node) || (ts.forEachChild(node, (child) => contains(child, test)) ?? false)
-
 const awaits = (statement: ts.Node): boolean => contains(statement, ts.isAwaitExpression)
 
 const makesPlots = (cell: LinkedCell): boolean =>
@@ -33,13 +31,12 @@ const makesPlots = (cell: LinkedCell): boolean =>
 /** Variables that a statement declares, assigns to, or adds to: `a` in `const a = ...`, `a[i] = ...`, `a.push(...)`. */
 function namesWrittenBy(statement: ts.Node): string[] {
   const names: (string | undefined)[] = []
-  contains(statement, (node) => {
+  for (const node of nodesIn(statement)) {
     if (ts.isVariableDeclaration(node) || ts.isBindingElement(node)) names.push(rootOf(node.name))
     if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.EqualsToken)
       names.push(rootOf(node.left))
     if (ts.isPropertyAccessExpression(node) && /^(push|set|add)$/.test(node.name.text)) names.push(rootOf(node))
-    return false
-  })
+  }
   return names.filter((name) => name !== undefined)
 }
 

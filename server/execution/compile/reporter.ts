@@ -1,6 +1,7 @@
 /** Copies a function so that the copy reports the values of its sub-expressions. See `twins.ts`. */
 import ts from 'typescript'
 import { plainCode } from '../../language/plainCode.js'
+import { contains } from '../../language/syntax.js'
 import type { ExpressionKind, SubExpression } from '../../traces/index.js'
 import { shortened } from '../../wire/text/amounts.js'
 
@@ -43,9 +44,8 @@ export function isOrdinary(literal: LiteralFunction): boolean {
     node.kind === ts.SyntaxKind.SuperKeyword ||
     ts.isAwaitExpression(node) ||
     ts.isMetaProperty(node) ||
-    (ts.isIdentifier(node) && node.text === 'arguments') ||
-    (ts.forEachChild(node, isOwn) ?? false)
-  return !isOwn(literal.body)
+    (ts.isIdentifier(node) && node.text === 'arguments')
+  return !contains(literal.body, isOwn)
 }
 
 const silent = (): ts.EmitFlags =>

@@ -9,6 +9,7 @@
  */
 
 import ts from 'typescript'
+import { contains } from '../../language/syntax.js'
 import { propertyKinds, traitsOf } from '../../wire/propertyKinds.js'
 import { isLiteralFunction, isOrdinary, type LiteralFunction, type Source, twinCall } from './reporter.js'
 
@@ -77,9 +78,7 @@ export function addTwins(file: ts.SourceFile, source: Source): ts.SourceFile {
 function declaresProperties(made: ts.SignatureDeclaration): boolean {
   const { name } = (ts.isMethodDeclaration(made) ? made : made.parent) as { name?: ts.Node }
   if (name && ts.isIdentifier(name) && name.text === 'properties') return true
-  const calls = (node: ts.Node): boolean =>
-    (ts.isCallExpression(node) && isKind(node.expression)) || (ts.forEachChild(node, calls) ?? false)
-  return calls(made)
+  return contains(made, (node) => ts.isCallExpression(node) && isKind(node.expression))
 }
 
 /** Functions that a statement declares as constants: `const f = () => ...`. */

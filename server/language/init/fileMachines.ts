@@ -4,7 +4,7 @@ import ts from 'typescript'
 import type { FileMachine } from '../../wire/editor/firstNotebook.js'
 import type { Value } from '../machines/reading/follow.js'
 import { hiddenNames } from '../project/hiddenNames.js'
-import { unwrapped } from '../syntax.js'
+import { containsName, unwrapped } from '../syntax.js'
 import { Code } from './code.js'
 import { type MachineCalls, machineCalls } from './machineParts.js'
 
@@ -33,9 +33,7 @@ export const plainMachine = ({ name, start, obstacle, exportAt }: FoundMachine):
 
 /** True if a machine names another machine of its file, for example as its child. */
 export function uses({ declared, calls }: FoundMachine, other: FoundMachine): boolean {
-  const names = (node: ts.Node): boolean =>
-    ts.isIdentifier(node) ? node.text === other.name : !!ts.forEachChild(node, names)
-  return [declared, ...calls.implementations.map(({ node }) => node)].some(names)
+  return [declared, ...calls.implementations.map(({ node }) => node)].some((node) => containsName(node, other.name))
 }
 
 /** The machines of a file, in source order. If it has none, its exported configurations count as machines. */

@@ -1,5 +1,5 @@
 /** The code of a machine: all functions that run in its steps. */
-import ts from 'typescript'
+import type ts from 'typescript'
 import type { Effect, Guard, Machine } from '../machines/machine.js'
 import { effectsOfState } from '../machines/messages.js'
 import type { Code, Place } from '../machines/reading/place.js'
@@ -52,9 +52,3 @@ export const placeIn = (code: Place, node: ts.Node): Place => ({
  * cell.
  */
 export const isWithin = (code: Code, node: ts.Node): boolean => node.getSourceFile() === code.node.getSourceFile()
-
-/** Calls a function for a node and everything in it. */
-export function visitAll(node: ts.Node, visit: (node: ts.Node) => void): void {
-  visit(node)
-  ts.forEachChild(node, (child) => visitAll(child, visit))
-}

@@ -5,6 +5,7 @@
 import ts from 'typescript'
 import type { TextSpan } from '../cell.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
+import { nodesAround } from '../syntax.js'
 import type { Problem } from './lint.js'
 
 /** Codes of rules about unknown names. TypeScript reports an unknown name as a type error of the whole transition. */
@@ -40,16 +41,11 @@ interface PropertyRange {
 }
 
 /** Properties whose values contain a range, the outermost first. */
-function propertiesAround(file: ts.SourceFile, { start, end }: TextSpan): PropertyRange[] {
-  const found: PropertyRange[] = []
-  const visit = (node: ts.Node): void => {
-    if (node.pos > start || node.end < end) return
-    if (ts.isPropertyAssignment(node) && node.initializer.pos <= start) {
-      const key = { start: node.name.getStart(file), end: node.name.end }
-      found.push({ key, alone: ts.isStringLiteralLike(node.initializer) })
-    }
-    ts.forEachChild(node, visit)
-  }
-  visit(file)
-  return found
-}
+const propertiesAround = (file: ts.SourceFile, range: TextSpan): PropertyRange[] =>
+  nodesAround(file, range)
+    .filter(ts.isPropertyAssignment)
+    .filter(({ initializer }) => initializer.pos <= range.start)
+    .map(({ name, initializer }) => ({
+      key: { start: name.getStart(file), end: name.end },
+      alone: ts.isStringLiteralLike(initializer),
+    }))

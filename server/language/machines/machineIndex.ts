@@ -12,6 +12,7 @@
  */
 import ts from 'typescript'
 import type { CellSource } from '../cell.js'
+import { nodesIn } from '../syntax.js'
 import type { Machine, Setup } from './machine.js'
 import { effectsOfState } from './messages.js'
 import { type StateTest, stateTests } from './names/stateTests.js'
@@ -194,15 +195,9 @@ function byOrigin<T>(items: readonly T[], machinesOf: (item: T) => Machine[]): (
 }
 
 /** All calls in a text. A call comes before the calls within it. */
-const callsIn = bySyntax((file: ts.SourceFile): readonly ts.CallExpression[] => {
-  const found: ts.CallExpression[] = []
-  const visit = (node: ts.Node): void => {
-    if (ts.isCallExpression(node)) found.push(node)
-    ts.forEachChild(node, visit)
-  }
-  visit(file)
-  return found
-})
+const callsIn = bySyntax((file: ts.SourceFile): readonly ts.CallExpression[] =>
+  nodesIn(file).filter(ts.isCallExpression),
+)
 
 /** Syntax nodes of a machine's states and actions. */
 const nodesOf = ({ states, implementations }: Machine): ts.Node[] => [
@@ -242,7 +237,7 @@ const literalsIn = bySyntax((file: ts.SourceFile): readonly ts.StringLiteralLike
   const add = (node: ts.Node | undefined) => {
     if (node && ts.isStringLiteralLike(node)) found.push(node)
   }
-  const visit = (node: ts.Node): void => {
+  for (const node of nodesIn(file)) {
     if (ts.isBinaryExpression(node) && isComparison(node.operatorToken.kind)) {
       if (isType(node.left)) add(node.right)
       if (isType(node.right)) add(node.left)
@@ -260,9 +255,7 @@ const literalsIn = bySyntax((file: ts.SourceFile): readonly ts.StringLiteralLike
       const types = ts.isUnionTypeNode(node.type) ? node.type.types : [node.type]
       for (const type of types) if (ts.isLiteralTypeNode(type)) add(type.literal)
     }
-    ts.forEachChild(node, visit)
   }
-  visit(file)
   return found
 })
 

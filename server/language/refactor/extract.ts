@@ -2,6 +2,7 @@
 import ts from 'typescript'
 import type { Effect, Guard, Machine } from '../machines/machine.js'
 import type { Code } from '../machines/reading/place.js'
+import { contains } from '../syntax.js'
 import { inserted, propertyOf, type Refactoring, type Span, touches } from './refactoring.js'
 
 export function extractToSetup(machine: Machine, span: Span): Refactoring[] {
@@ -72,13 +73,11 @@ function optionsOf(node: ts.Node): ts.ObjectLiteralExpression | undefined {
 }
 
 /** True if the code reads a variable called `event`. */
-function readsEvent(node: ts.Node): boolean {
-  if (ts.isIdentifier(node) && node.text === 'event') {
-    const { parent } = node
-    return !(ts.isPropertyAccessExpression(parent) && parent.name === node)
-  }
-  return ts.forEachChild(node, (child) => readsEvent(child) || undefined) ?? false
-}
+const readsEvent = (code: ts.Node): boolean =>
+  contains(code, (node) => {
+    if (!ts.isIdentifier(node) || node.text !== 'event') return false
+    return !(ts.isPropertyAccessExpression(node.parent) && node.parent.name === node)
+  })
 
 function unused({ implementations }: Machine, what: 'guard' | 'action'): string {
   const taken = new Set(implementations.filter(({ kind }) => kind === what).map(({ name }) => name.name))

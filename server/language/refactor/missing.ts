@@ -6,6 +6,7 @@ import type { EventType, Machine, StateNode, Target } from '../machines/machine.
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { neighboursOf } from '../machines/names/stateNeighbours.js'
 import type { Name } from '../machines/reading/place.js'
+import { nodesAround } from '../syntax.js'
 import { inserted, keyText, propertyOf, type Refactoring, type Span, touches } from './refactoring.js'
 
 /** Adds the state that a target or an `initial` names, if it does not exist. */
@@ -106,13 +107,5 @@ function typeAdded({ files }: MachineIndex, { setup }: Machine, name: Name, fiel
 const quoted = ({ name }: Name): string => `'${name.replace(/['\\]/g, '\\$&')}'`
 
 /** Type literal that declares an event. */
-function literalAround(file: ts.SourceFile | undefined, { type }: EventType): ts.TypeLiteralNode | undefined {
-  let found: ts.TypeLiteralNode | undefined
-  const visit = (node: ts.Node): void => {
-    if (node.pos > type.start || node.end < type.end) return
-    if (ts.isTypeLiteralNode(node)) found = node
-    ts.forEachChild(node, visit)
-  }
-  if (file) visit(file)
-  return found
-}
+const literalAround = (file: ts.SourceFile | undefined, { type }: EventType): ts.TypeLiteralNode | undefined =>
+  file && nodesAround(file, type).findLast(ts.isTypeLiteralNode)

@@ -3,7 +3,7 @@
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
 import { type LinkedCell, tooDeep } from '../cells.js'
-import { calledName } from '../syntax.js'
+import { calledName, nodesIn } from '../syntax.js'
 import { words } from './effects.js'
 import { usesHarmlessNames } from './harmless.js'
 
@@ -91,7 +91,7 @@ export function reachOf(cell: LinkedCell): Reach {
     const unknown = reachingMembers.get(name)
     if (unknown) unknowns.add(unknown)
   }
-  const visit = (node: ts.Node): void => {
+  for (const node of nodesIn(file)) {
     if (ts.isIdentifier(node)) visitName(node)
     else if (ts.isStringLiteralLike(node) || ts.isTemplateHead(node)) {
       const { parent } = node
@@ -106,9 +106,7 @@ export function reachOf(cell: LinkedCell): Reach {
       const name = node.moduleSpecifier && ts.isStringLiteral(node.moduleSpecifier) ? node.moduleSpecifier.text : ''
       if (readsFiles(name) && !importsOnlyWriters(node)) unknowns.add('files')
     } else if (ts.isMetaProperty(node) && node.keywordToken === ts.SyntaxKind.ImportKeyword) unknowns.add('world')
-    ts.forEachChild(node, visit)
   }
-  visit(file)
   for (const { fileName } of file.referencedFiles) specifiers.push(fileName.replace(/^(?![./])/, './'))
   // A declaration file never runs, so it has no run-time dependencies.
   if (/\.d\.[cm]?ts$/.test(cell.id)) unknowns.clear()

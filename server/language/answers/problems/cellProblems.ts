@@ -8,6 +8,7 @@ import { type Found, findImport } from '../../project/findImport.js'
 import { importGraphOf } from '../../project/importGraph.js'
 import { isXState, xstateAt } from '../../project/xstateCopy.js'
 import type { CellProblem, RelatedPlace } from '../../questions.js'
+import { nodesAround } from '../../syntax.js'
 import type { CellModule, NotebookProgram } from '../../types/notebookProgram.js'
 import { errorsIn } from './causes.js'
 import { unusedImportsOf } from './unusedImports.js'
@@ -64,12 +65,9 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
  */
 function isOfNestedImport({ code, file, start }: ts.Diagnostic): boolean {
   if (code !== cannotFindModule || !file || start === undefined) return false
-  const visit = (node: ts.Node): boolean => {
-    if (start < node.pos || start >= node.end) return false
-    const isImport = ts.isImportDeclaration(node) || ts.isExportDeclaration(node)
-    return (isImport && !ts.isSourceFile(node.parent)) || ts.forEachChild(node, visit) === true
-  }
-  return visit(file)
+  return nodesAround(file, { start, end: start + 1 }).some(
+    (node) => (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) && !ts.isSourceFile(node.parent),
+  )
 }
 
 /**

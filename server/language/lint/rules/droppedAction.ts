@@ -1,8 +1,8 @@
 import ts from 'typescript'
 import type { Code } from '../../machines/reading/place.js'
 import { bindingOf } from '../../machines/reading/scopes.js'
-import { unwrapped } from '../../syntax.js'
-import { actionsOf, isWithin, placeIn, visitAll } from '../codeOf.js'
+import { contains, unwrapped } from '../../syntax.js'
+import { actionsOf, isWithin, placeIn } from '../codeOf.js'
 import { isFunction } from '../functions.js'
 import type { Edit, Fix, Rule } from '../rule.js'
 
@@ -83,12 +83,6 @@ const declares = ({ name }: ts.ParameterDeclaration | ts.BindingElement, text: s
   ts.isIdentifier(name)
     ? name.text === text
     : name.elements.some((each) => ts.isBindingElement(each) && declares(each, text))
-
-function contains(node: ts.Node, test: (node: ts.Node) => boolean): boolean {
-  let isFound = false
-  visitAll(node, (inner) => (isFound ||= test(inner)))
-  return isFound
-}
 
 /** Quick fix that wraps a plain function in `enqueueActions`, and enqueues the actions that it discards. */
 function enqueueAll(action: Code, calls: readonly ts.CallExpression[]): Fix | undefined {

@@ -1,7 +1,7 @@
 import ts from 'typescript'
 import { matchesType } from '../../machines/messages.js'
 import { bySyntax } from '../../machines/reading/bySyntax.js'
-import { visitAll } from '../codeOf.js'
+import { nodesIn } from '../../syntax.js'
 import { areAllMessagesKnown, handles, knownRoles, messagesSentBy, raisedBy } from '../conversation.js'
 import type { Rule } from '../rule.js'
 import { meantType } from '../unknown.js'
@@ -58,14 +58,11 @@ export const unsentMessage: Rule = {
 }
 
 /** All strings in calls that simulate, because workloads and timelines name events there. */
-const givenInSimulations = bySyntax((file: ts.SourceFile): readonly string[] => {
-  const found: string[] = []
-  visitAll(file, (node) => {
-    if (!ts.isCallExpression(node) || !/^(simulate|sweep|scenario|workload\b.*)$/s.test(node.expression.getText(file)))
-      return
-    visitAll(node, (inner) => {
-      if (ts.isStringLiteralLike(inner)) found.push(inner.text)
-    })
-  })
-  return found
-})
+const givenInSimulations = bySyntax((file: ts.SourceFile): readonly string[] =>
+  nodesIn(file)
+    .filter(ts.isCallExpression)
+    .filter(({ expression }) => /^(simulate|sweep|scenario|workload\b.*)$/s.test(expression.getText(file)))
+    .flatMap(nodesIn)
+    .filter(ts.isStringLiteralLike)
+    .map(({ text }) => text),
+)

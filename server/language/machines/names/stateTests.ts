@@ -1,5 +1,6 @@
 /** Finds places where properties ask for the state of a node: `node.matches('leader')`, `node.hasTag('busy')`. */
 import ts from 'typescript'
+import { calledName, type MethodCall, methodCallsIn } from '../../syntax.js'
 import type { Machine, Target } from '../machine.js'
 import { bySyntax } from '../reading/bySyntax.js'
 import type { DeclaredProtocol } from '../reading/declaredProtocol.js'
@@ -54,20 +55,12 @@ function predicatesOf(protocol: DeclaredProtocol): Code[] {
   return [...parts, ...(within ? [within] : [])].filter(({ node }) => ts.isFunctionLike(node))
 }
 
-type MethodCall = ts.CallExpression & { readonly expression: ts.PropertyAccessExpression }
-
-const testCallsIn = bySyntax((within: ts.Node) => {
-  const found: { readonly call: MethodCall; readonly kind: StateTest['kind'] }[] = []
-  const visit = (node: ts.Node): void => {
-    if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) {
-      const { text } = node.expression.name
-      if (text === 'matches' || text === 'hasTag') found.push({ call: node as MethodCall, kind: text })
-    }
-    ts.forEachChild(node, visit)
-  }
-  visit(within)
-  return found
-})
+const testCallsIn = bySyntax((within: ts.Node) =>
+  methodCallsIn(within).flatMap((call) => {
+    const kind = calledName(call)
+    return kind === 'matches' || kind === 'hasTag' ? [{ call, kind } as const] : []
+  }),
+)
 
 function testsOf(reader: Reader, call: MethodCall, kind: StateTest['kind'], machine: Machine | undefined): StateTest[] {
   const [first] = call.arguments

@@ -1,5 +1,6 @@
 /** Reads actions: their names, and the arguments of action creators of XState and of the library. */
 import ts from 'typescript'
+import { containsName, nodesIn } from '../../syntax.js'
 import type { Effect, Guard, Sending, SendKind, SentMessage, Use } from '../machine.js'
 import type { Frame, Value } from './follow.js'
 import { guardOf, namedUse } from './guards.js'
@@ -212,11 +213,7 @@ function enqueued(reader: Reader, code: ts.Node, of: Value | undefined): Effect 
   const visitFunction = (value: Value): void => {
     if (seen.has(value.node)) return
     seen.add(value.node)
-    const visit = (node: ts.Node): void => {
-      if (ts.isCallExpression(node)) call(node, value.frame)
-      ts.forEachChild(node, visit)
-    }
-    ts.forEachChild(value.node, visit)
+    for (const node of nodesIn(value.node).filter(ts.isCallExpression)) call(node, value.frame)
   }
   const call = (node: ts.CallExpression, frame: Frame | undefined): void => {
     const { expression } = node
@@ -229,7 +226,7 @@ function enqueued(reader: Reader, code: ts.Node, of: Value | undefined): Effect 
     } else if (isPart(reader, expression, 'check')) {
       const guard = first && guardOf(reader, { node: first, frame })
       if (guard) checks.push(guard)
-    } else if (node.arguments.some((argument) => !ts.isFunctionLike(argument) && mentions(argument, 'enqueue'))) {
+    } else if (node.arguments.some((argument) => !ts.isFunctionLike(argument) && containsName(argument, 'enqueue'))) {
       const called = reader.follower.calledFunction({ node, frame })
       if (called) visitFunction(called)
       else reader.giveUp('actions', { node, frame })
@@ -250,22 +247,12 @@ function isPart(reader: Reader, node: ts.Node, part: string): boolean {
   return meaning.declaration.path.at(-1) === part || (meaning.declaration.path.length === 0 && node.text === part)
 }
 
-function mentions(node: ts.Node, name: string): boolean {
-  if (ts.isIdentifier(node) && node.text === name) return true
-  return ts.forEachChild(node, (child) => mentions(child, name)) ?? false
-}
-
 /** Actors that functions within an `assign` spawn by name: `spawn('worker')`. */
 function spawnsIn(reader: Reader, within: ts.Node, frame: Frame | undefined): Use[] {
-  const found: Use[] = []
-  const visit = (node: ts.Node): void => {
-    if (ts.isCallExpression(node) && isPart(reader, node.expression, 'spawn')) {
-      const [first] = node.arguments
-      const name = first && reader.name({ node: first, frame })
-      if (name) found.push({ kind: 'actor', name })
-    }
-    ts.forEachChild(node, visit)
-  }
-  visit(within)
-  return found
+  return nodesIn(within).flatMap((node): Use[] => {
+    if (!ts.isCallExpression(node) || !isPart(reader, node.expression, 'spawn')) return []
+    const [first] = node.arguments
+    const name = first && reader.name({ node: first, frame })
+    return name ? [{ kind: 'actor', name }] : []
+  })
 }

@@ -1,5 +1,6 @@
 /** Reads the faults of protocols and simulations, with the changes of `.with(...)`. */
 import ts from 'typescript'
+import { calledName, methodCallsIn } from '../../syntax.js'
 import type { DeclaredCrash, DeclaredFault, DeclaredProtocol } from './declaredProtocol.js'
 import { messagesOf } from './effects.js'
 import type { Value } from './follow.js'
@@ -78,20 +79,10 @@ export function crashesOfSimulation(reader: Reader, options: Value): DeclaredCra
  * down.
  */
 function crashesOfTimeline(reader: Reader, timeline: ts.Node): DeclaredCrash[] {
-  const found: { readonly who: ts.Expression | undefined; readonly ends: boolean }[] = []
-  let restarts = false
-  const visit = (node: ts.Node): void => {
-    if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) {
-      const { text } = node.expression.name
-      const { parent } = node
-      const ends = ts.isPropertyAccessExpression(parent) && parent.name.text === 'for'
-      if (text === 'crash') found.push({ who: node.arguments[0], ends })
-      if (text === 'restart') restarts = true
-    }
-    ts.forEachChild(node, visit)
-  }
-  visit(timeline)
-  return found.map(({ who, ends }) => {
+  const callsOf = (method: string) => methodCallsIn(timeline).filter((call) => calledName(call) === method)
+  const restarts = callsOf('restart').length > 0
+  return callsOf('crash').map(({ parent, arguments: [who] }) => {
+    const ends = ts.isPropertyAccessExpression(parent) && parent.name.text === 'for'
     const name = who && reader.name({ node: who, frame: undefined })?.name
     return { restarts: ends || restarts, ...(name !== undefined && { nodes: [name] }) }
   })
