@@ -43,12 +43,6 @@ export function sendingsOf(state: StateNode, machine: Machine = state.machine): 
   return doneBy(machine, effectsOfState(state)).filter((effect) => effect.kind === 'send-message')
 }
 
-/** Transitions of a machine for an event type. Wildcards are left out. */
-export const transitionsFor = (machine: Machine, type: string): Transition[] =>
-  machine.states.flatMap(({ transitions }) =>
-    transitions.filter(({ trigger }) => trigger.kind === 'event' && trigger.type.name === type),
-  )
-
 /** Event types that a machine has transitions for, in the order of the text. `*` and `prefix.*` stay as written. */
 export function handledTypes(machine: Machine): string[] {
   const types = machine.states.flatMap(({ transitions }) =>

@@ -1,6 +1,6 @@
 /** Types for what static analysis finds in a call of `protocol(...)` or `.with(...)`. */
 import type { Machine, SentMessage } from '../machine.js'
-import type { Code, Name, Place } from './place.js'
+import type { Code, Name } from './place.js'
 
 export interface DeclaredProtocol extends Code {
   /** Variable that holds the protocol, or function that makes it. */
@@ -26,10 +26,8 @@ export interface DeclaredProtocol extends Code {
 export interface DeclaredRole {
   readonly name: Name
   readonly machine?: Machine
-  readonly machineAt?: Code
   /** Number of nodes. 1 if the text has no `count`, `undefined` if `count` is not a literal. */
   readonly count?: number
-  readonly countAt?: Place
   readonly durable: readonly Name[]
   /** Value of `durable`; `undefined` if the role has none. */
   readonly durableAt?: Code

@@ -94,11 +94,8 @@ function readRole(declared: Declared, { name, value }: Member, base: DeclaredPro
     ...(before ?? { durable: [], count: 1 }),
     name,
     body: reader.code(reader.follower.follow(value).node),
-    ...(machineAt && { machineAt: reader.code(machineAt.node), ...(machine ? { machine } : { machine: undefined }) }),
-    ...(countAt && {
-      countAt: reader.place(countAt.node),
-      count: count && ts.isNumericLiteral(count) ? Number(count.text) : undefined,
-    }),
+    ...(machineAt && { machine }),
+    ...(countAt && { count: count && ts.isNumericLiteral(count) ? Number(count.text) : undefined }),
     ...(durable && {
       durable: reader.names(durable, 'durable').names,
       durableAt: reader.code(reader.follower.follow(durable).node),

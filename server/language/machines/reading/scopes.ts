@@ -56,17 +56,14 @@ const isScope = (node: ts.Node): boolean =>
   ts.isCatchClause(node)
 
 /** Names that a scope declares for the code within it. */
-const bindingsOf = bySyntax((scope: ts.Node): Bindings => {
+export const bindingsOf = bySyntax((scope: ts.Node): Bindings => {
   const found = new Map<string, NameDeclaration>()
   bind(scope, found)
   return found
 })
 
-/** Names that a text declares at its top level. */
-export const topLevelOf = (file: ts.SourceFile): Bindings => bindingsOf(file)
-
 /** Declaration of a name at the top level of a text. */
-const declarationIn = (file: ts.SourceFile, name: string): NameDeclaration | undefined => topLevelOf(file).get(name)
+const declarationIn = (file: ts.SourceFile, name: string): NameDeclaration | undefined => bindingsOf(file).get(name)
 
 /** Declaration that a file exports under a name, or the files that it re-exports the name from. */
 export function exportedFrom(

@@ -3,7 +3,7 @@ import ts from 'typescript'
 import { appendTo } from '../../../wire/collections.js'
 import type { CellSource } from '../../cell.js'
 import { bySyntax } from './bySyntax.js'
-import { type BindingPath, bindingOf, exportedFrom, type NameDeclaration, topLevelOf } from './scopes.js'
+import { type BindingPath, bindingOf, bindingsOf, exportedFrom, type NameDeclaration } from './scopes.js'
 
 /**
  * Returns the text of an imported file. Its id is the URI or path that is used in `Place.source`. For a package it
@@ -54,7 +54,7 @@ export class Sources {
     this.#texts = texts
     this.#cells = new Map(cells.map((cell, index) => [this.#add(cell), index]))
     for (const [file, index] of this.#cells) {
-      for (const [name, declaration] of topLevelOf(file)) {
+      for (const [name, declaration] of bindingsOf(file)) {
         appendTo(this.#declared, name, { index, file, declaration })
       }
     }

@@ -2,14 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { libraryFiles } from '../../../../server/language/machines/libraryFiles.js'
 import { indexMachines } from '../../../../server/language/machines/machineIndex.js'
-import {
-  doneBy,
-  handledTypes,
-  matchesType,
-  sendingsOf,
-  transitionsFor,
-  usesOf,
-} from '../../../../server/language/machines/messages.js'
+import { doneBy, handledTypes, matchesType, sendingsOf, usesOf } from '../../../../server/language/machines/messages.js'
 import type { Place } from '../../../../server/language/machines/reading/place.js'
 import { codeOf } from '../../../../server/language/notebookFile.js'
 import { longTest, test } from '../../../effort.js'
@@ -259,7 +252,10 @@ test('event types that a machine handles, by name and by wildcard', () => {
     'remove',
   ])
   assert.deepEqual(
-    transitionsFor(machine, 'vote').map(({ from }) => from.key),
+    machine.states
+      .flatMap(({ transitions }) => transitions)
+      .filter(({ trigger }) => trigger.kind === 'event' && trigger.type.name === 'vote')
+      .map(({ from }) => from.key),
     ['', 'candidate'],
   )
   assert.deepEqual(
