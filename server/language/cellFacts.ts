@@ -2,6 +2,7 @@
 import ts from 'typescript'
 import type { CellFacts, CellVariable } from '../wire/editor/cellFacts.js'
 import { type CellSource, parseCell } from './cells.js'
+import { listedBy, originalName, specifierOf } from './imports.js'
 import { bySyntax } from './machines/reading/bySyntax.js'
 import { calledName, nodesIn, unwrapped } from './syntax.js'
 
@@ -74,17 +75,13 @@ function readRun(call: ts.CallExpression): CellFacts['runs'] {
   return [{ name, subject: unwrapped(subject).getText(), hasOptions: options !== undefined, isAwaited }]
 }
 
-const isFromLibrary = ({ moduleSpecifier: from }: { readonly moduleSpecifier?: ts.Expression }): boolean =>
-  !!from && ts.isStringLiteral(from) && from.text.startsWith('protocol-notebook')
+const isFromLibrary = (node: ts.Node): boolean => !!specifierOf(node)?.text.startsWith('protocol-notebook')
 
 /** Does a file import or re-export one of the {@link runFunctions}, or the whole library? */
 export const importsRuns = ({ statements }: ts.SourceFile): boolean =>
-  statements.some((node) => {
-    if (!(ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) || !isFromLibrary(node)) return false
-    const named = ts.isImportDeclaration(node) ? node.importClause?.namedBindings : node.exportClause
-    if (!named || !('elements' in named)) return true
-    return named.elements.some((each) => runFunctions.includes((each.propertyName ?? each.name).text))
-  })
+  statements
+    .filter(isFromLibrary)
+    .some((node) => listedBy(node)?.some((each) => runFunctions.includes(originalName(each))) ?? true)
 
 /** Name of the function that a statement such as `await check(raft)` calls without keeping the result. */
 export function calledBy(statement: ts.Statement): string | undefined {

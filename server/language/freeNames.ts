@@ -55,23 +55,13 @@ export function freeNames(file: ts.SourceFile): Found {
 
   const noteImport = (node: ts.Node): void => {
     const found = importOf(node)
-    if (found)
-      imports.push({ ...found, start: found.node.getStart(file), end: found.node.end, specifier: found.node.text })
+    if (!found) return
+    const { node: literal, typeOnly, dynamic } = found
+    imports.push({ specifier: literal.text, typeOnly, dynamic, start: literal.getStart(file), end: literal.end })
   }
 
   visit(file)
-  return {
-    references,
-    imports: imports.map(({ specifier, typeOnly, dynamic, start, end }) => ({
-      specifier,
-      typeOnly,
-      dynamic,
-      start,
-      end,
-    })),
-    topLevelAwait,
-    reachesOut,
-  }
+  return { references, imports, topLevelAwait, reachesOut }
 }
 
 /** Names that a node declares for the code within it; `undefined` if the node opens no scope. */

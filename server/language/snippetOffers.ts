@@ -2,6 +2,7 @@
 import ts from 'typescript'
 import { rangeOfText } from './answers/places.js'
 import type { LinkedCell } from './cell.js'
+import { importInsertion } from './imports.js'
 import { plainName } from './machines/reading/follow.js'
 import type { SnippetOffer } from './questions.js'
 import { type Snippet, snippets } from './snippets.js'
@@ -53,14 +54,7 @@ function formsAt(node: ts.Node, offset: number): readonly Snippet['form'][] {
 function importOf(cell: LinkedCell, file: ts.SourceFile, module: string, names: readonly string[]): Insertion[] {
   const isKnown = (name: string) => cell.visible.has(name) || cell.declarations.some((each) => each.name === name)
   const missing = names.filter((name) => !isKnown(name.replace('type ', ''))).join(', ')
-  if (missing === '') return []
-  const last = file.statements
-    .filter(ts.isImportDeclaration)
-    .filter(({ moduleSpecifier: from }) => ts.isStringLiteral(from) && from.text === module)
-    .flatMap(({ importClause: clause }) => (clause?.phaseModifier ? [] : (clause?.namedBindings ?? [])))
-    .flatMap((bindings) => (ts.isNamedImports(bindings) ? [...bindings.elements] : []))
-    .at(-1)
-  return [last ? { at: last.end, text: `, ${missing}` } : { at: 0, text: `import { ${missing} } from '${module}'\n` }]
+  return missing === '' ? [] : [importInsertion(file, module, missing)]
 }
 
 /** Adds a property constructor to the parameter of the enclosing `properties: ({ always }) => ...`. */

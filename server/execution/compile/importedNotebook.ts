@@ -10,6 +10,7 @@ import ts from 'typescript'
 import { readText } from '../../../notebooks/format/index.js'
 import { calledBy } from '../../language/cellFacts.js'
 import { analyseCells, type LinkedCell } from '../../language/cells.js'
+import { listedBy, originalName, specifierOf } from '../../language/imports.js'
 import { codeCellsOf, isNotebook } from '../../language/notebookFile.js'
 import { findImport } from '../../language/project/findImport.js'
 import { cellsThatChange, withUsedCells } from '../../language/sideEffects/neededCells.js'
@@ -87,13 +88,12 @@ function importsOf(path: string): string[] {
 export function nameImports(file: ts.SourceFile, { factory }: ts.TransformationContext): ts.SourceFile {
   const statements = file.statements.map((statement) => {
     if (!ts.isImportDeclaration(statement) && !ts.isExportDeclaration(statement)) return statement
-    const { moduleSpecifier, modifiers, attributes } = statement
-    if (!moduleSpecifier || !ts.isStringLiteral(moduleSpecifier) || !isNotebook(moduleSpecifier.text)) return statement
-    const named = ts.isImportDeclaration(statement) ? statement.importClause?.namedBindings : statement.exportClause
-    if (!named || !(ts.isNamedImports(named) || ts.isNamedExports(named))) return statement
-    const elements: readonly (ts.ImportSpecifier | ts.ExportSpecifier)[] = named.elements
-    const names = elements.filter((each) => !each.isTypeOnly).map((each) => (each.propertyName ?? each.name).text)
-    const specifier = factory.createStringLiteral(`${moduleSpecifier.text}#${names.join(',')}`)
+    const { modifiers, attributes } = statement
+    const from = specifierOf(statement)?.text
+    const listed = listedBy(statement)
+    if (!from || !isNotebook(from) || !listed) return statement
+    const names = listed.filter((each) => !each.isTypeOnly).map(originalName)
+    const specifier = factory.createStringLiteral(`${from}#${names.join(',')}`)
     return ts.isImportDeclaration(statement)
       ? factory.updateImportDeclaration(statement, modifiers, statement.importClause, specifier, attributes)
       : factory.updateExportDeclaration(

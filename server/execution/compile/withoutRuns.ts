@@ -3,6 +3,7 @@
  * so the statements that run it are removed.
  */
 import ts from 'typescript'
+import { importsFrom } from '../../language/imports.js'
 
 /**
  * Removes the top-level statements that start or drive an actor, that await anything after an actor was created, or
@@ -57,12 +58,9 @@ export function withoutRuns(file: ts.SourceFile, context: ts.TransformationConte
 }
 
 function namesFromLibrary(file: ts.SourceFile): Set<string> {
-  const bindings = file.statements
-    .filter(ts.isImportDeclaration)
-    .filter(
-      ({ moduleSpecifier }) => ts.isStringLiteral(moduleSpecifier) && moduleSpecifier.text === 'protocol-notebook',
-    )
-    .flatMap(({ importClause }) => importClause?.namedBindings ?? [])
+  const bindings = importsFrom(file, 'protocol-notebook').flatMap(
+    ({ importClause }) => importClause?.namedBindings ?? [],
+  )
   return new Set(
     bindings.flatMap((each) => (ts.isNamedImports(each) ? [...each.elements] : [each]).map(({ name }) => name.text)),
   )

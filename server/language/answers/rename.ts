@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path'
 import ts from 'typescript'
+import { listedBy } from '../imports.js'
 import type { Renamed, Renaming, TextChange } from '../questions.js'
 import { isName } from '../syntax.js'
 import { notebookOf } from '../types/importedNotebooks.js'
@@ -116,14 +117,7 @@ function importedDeclarations(program: NotebookProgram, path: string, offset: nu
   const file = program.program.getSourceFile(path)
   for (const statement of file?.statements ?? []) {
     if (statement.pos > offset || statement.end <= offset) continue
-    const bindings = ts.isImportDeclaration(statement)
-      ? statement.importClause?.namedBindings
-      : ts.isExportDeclaration(statement)
-        ? statement.exportClause
-        : undefined
-    if (!bindings || !(ts.isNamedImports(bindings) || ts.isNamedExports(bindings))) return undefined
-    const elements: readonly (ts.ImportSpecifier | ts.ExportSpecifier)[] = bindings.elements
-    const specifier = elements.find((element) => element.name.getStart(file) === offset && !element.propertyName)
+    const specifier = listedBy(statement)?.find((each) => each.name.getStart(file) === offset && !each.propertyName)
     if (!specifier) return undefined
     if (ts.isExportSpecifier(specifier) && !specifier.parent.parent.moduleSpecifier) return []
     return declarationOf(program, specifier)

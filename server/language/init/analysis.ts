@@ -1,5 +1,6 @@
 /** Static analysis of a machine: its syntax, its types, and how its code uses values. */
 import ts from 'typescript'
+import { specifierOf } from '../imports.js'
 import type { Value } from '../machines/reading/follow.js'
 import { membersOf } from '../summary.js'
 import { Clues } from './clues.js'
@@ -29,11 +30,7 @@ export class MachineAnalysis {
     const checker = program.getTypeChecker()
     this.checker = checker
     this.code = new Code(file, (specifier, importer) => {
-      const literal = importer.statements
-        .map((each) =>
-          ts.isImportDeclaration(each) || ts.isExportDeclaration(each) ? each.moduleSpecifier : undefined,
-        )
-        .find((each) => each && ts.isStringLiteral(each) && each.text === specifier)
+      const literal = importer.statements.map(specifierOf).find((each) => each?.text === specifier)
       const imported = literal && checker.getSymbolAtLocation(literal)?.declarations?.find(ts.isSourceFile)
       return imported?.isDeclarationFile ? undefined : imported
     })

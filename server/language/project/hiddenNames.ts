@@ -3,6 +3,7 @@
  * its top-level declarations.
  */
 import ts from 'typescript'
+import { listedBy } from '../imports.js'
 
 /** Values that a file with a machine declares at its top level, and does not export under their names. */
 export function hiddenNames(file: ts.SourceFile): string[] {
@@ -15,9 +16,8 @@ export function hiddenNames(file: ts.SourceFile): string[] {
     if (isExported || has(statement, ts.SyntaxKind.DeclareKeyword)) continue
     for (const { name } of declarationsIn(statement)) if (name && ts.isIdentifier(name)) names.add(name.text)
   }
-  for (const statement of file.statements) {
-    const clause = ts.isExportDeclaration(statement) ? statement.exportClause : undefined
-    if (clause && ts.isNamedExports(clause)) for (const { name } of clause.elements) names.delete(name.text)
+  for (const statement of file.statements.filter(ts.isExportDeclaration)) {
+    for (const { name } of listedBy(statement) ?? []) names.delete(name.text)
   }
   return [...names]
 }

@@ -1,6 +1,7 @@
 /** Finds the declaration that a name means, in cells and in files, without types. */
 
 import ts from 'typescript'
+import { originalName } from '../imports.js'
 import { unwrapped } from '../syntax.js'
 
 export class Bindings {
@@ -36,7 +37,7 @@ export class Bindings {
     const declared = ts.isIdentifier(root) ? this.declarationOf(root) : undefined
     const specifier = declared && ts.findAncestor(declared, ts.isImportDeclaration)?.moduleSpecifier
     if (!specifier || !ts.isStringLiteral(specifier)) return undefined
-    const imported = ts.isImportSpecifier(declared) ? (declared.propertyName ?? declared.name).text : undefined
+    const imported = ts.isImportSpecifier(declared) ? originalName(declared) : undefined
     return { from: specifier.text, name: imported ?? (ts.isPropertyAccessExpression(value) ? value.name.text : '') }
   }
 }

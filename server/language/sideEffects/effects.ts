@@ -5,6 +5,7 @@
 
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
+import { specifierOf } from '../imports.js'
 import { isXState } from '../project/xstateCopy.js'
 import { nodesIn, unwrapped } from '../syntax.js'
 import { type Bindings, baseOf, constantValue } from './bindings.js'
@@ -88,8 +89,8 @@ export class Effects {
     // Defining a function has no effect. `#isHiddenEffect` covers what it may do when the library calls it.
     if (ts.isFunctionLike(node) || (ts.isTypeNode(node) && !ts.isExpressionWithTypeArguments(node))) return false
     if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) {
-      const specifier = node.moduleSpecifier
-      return this.#importsAct && !!specifier && ts.isStringLiteral(specifier) && !isLibrary(specifier.text)
+      const specifier = specifierOf(node)
+      return this.#importsAct && !!specifier && !isLibrary(specifier.text)
     }
     if (ts.isTaggedTemplateExpression(node) || ts.isDecorator(node) || ts.isExternalModuleReference(node)) return true
     const target = changedBy(node)

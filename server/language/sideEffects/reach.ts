@@ -3,6 +3,7 @@
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
 import { type LinkedCell, tooDeep } from '../cells.js'
+import { listedBy, originalName, specifierOf } from '../imports.js'
 import { calledName, nodesIn } from '../syntax.js'
 import { words } from './effects.js'
 import { usesHarmlessNames } from './harmless.js'
@@ -103,8 +104,7 @@ export function reachOf(cell: LinkedCell): Reach {
       if (expression.kind === ts.SyntaxKind.ImportKeyword || isCallee(expression, 'require')) load(node.arguments[0])
     } else if (ts.isExternalModuleReference(node)) load(node.expression)
     else if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) {
-      const name = node.moduleSpecifier && ts.isStringLiteral(node.moduleSpecifier) ? node.moduleSpecifier.text : ''
-      if (readsFiles(name) && !importsOnlyWriters(node)) unknowns.add('files')
+      if (readsFiles(specifierOf(node)?.text ?? '') && !importsOnlyWriters(node)) unknowns.add('files')
     } else if (ts.isMetaProperty(node) && node.keywordToken === ts.SyntaxKind.ImportKeyword) unknowns.add('world')
   }
   for (const { fileName } of file.referencedFiles) specifiers.push(fileName.replace(/^(?![./])/, './'))
@@ -120,9 +120,8 @@ const readsFiles = (specifier: string): boolean =>
   isBuiltin(specifier) && !filelessModules.has(specifier.replace(/^node:|\/.*/g, ''))
 
 function importsOnlyWriters(node: ts.ImportDeclaration | ts.ExportDeclaration): boolean {
-  const { name, namedBindings } = (ts.isImportDeclaration(node) && node.importClause) || {}
-  if (name || !namedBindings || !ts.isNamedImports(namedBindings)) return false
-  return namedBindings.elements.every((each) => writingFunction.test((each.propertyName ?? each.name).text))
+  if (!ts.isImportDeclaration(node) || node.importClause?.name) return false
+  return listedBy(node)?.every((each) => writingFunction.test(originalName(each))) ?? false
 }
 
 const isCallee = (node: ts.Node, name: string): boolean =>

@@ -3,6 +3,7 @@
  * types of the copy, so that the file itself stays as its own project sees it.
  */
 import ts from 'typescript'
+import { listedBy, originalName } from '../imports.js'
 import { hiddenNames } from '../project/hiddenNames.js'
 import type { ImportedModule } from './importedNotebooks.js'
 
@@ -19,11 +20,10 @@ export class OpenedFiles {
 
   /** Path of the copy of a file, if an import names something hidden; else `undefined`. */
   resolve(file: string, { parent }: ts.StringLiteralLike): string | undefined {
-    const bindings = parent && ts.isImportDeclaration(parent) ? parent.importClause?.namedBindings : undefined
-    if (!bindings || !ts.isNamedImports(bindings) || file.includes('/node_modules/')) return undefined
+    const listed = parent && ts.isImportDeclaration(parent) ? listedBy(parent) : undefined
+    if (!listed || file.includes('/node_modules/')) return undefined
     const copy = this.moduleAt(openedPath(file))
-    const isHidden = ({ name, propertyName = name }: ts.ImportSpecifier) => copy?.names.includes(propertyName.text)
-    return bindings.elements.some(isHidden) ? copy?.path : undefined
+    return listed.some((each) => copy?.names.includes(originalName(each))) ? copy?.path : undefined
   }
 
   moduleAt(path: string): (ImportedModule & { readonly names: readonly string[] }) | undefined {

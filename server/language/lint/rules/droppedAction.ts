@@ -1,4 +1,5 @@
 import ts from 'typescript'
+import { importInsertion } from '../../imports.js'
 import type { Code } from '../../machines/reading/place.js'
 import { bindingOf } from '../../machines/reading/scopes.js'
 import { contains, unwrapped } from '../../syntax.js'
@@ -138,19 +139,12 @@ const isOfLoop = ({ parent }: ts.Node): boolean =>
 
 function importOf(action: Code): Edit[] {
   const file = action.node.getSourceFile()
-  const named = file.statements
-    .filter(ts.isImportDeclaration)
-    .filter(
-      ({ moduleSpecifier, importClause }) => /^.xstate.$/.test(moduleSpecifier.getText()) && !importClause?.isTypeOnly,
-    )
-    .flatMap(({ importClause }) => importClause?.namedBindings ?? [])
-    .flatMap((bindings) => (ts.isNamedImports(bindings) ? [...bindings.elements] : []))
   if (
     contains(file, (node) => ts.isIdentifier(node) && node.text === 'enqueueActions' && bindingOf(node) !== undefined)
   )
     return []
-  const last = named.at(-1)
-  return [last ? at(action, last.end, ', enqueueActions') : at(action, 0, "import { enqueueActions } from 'xstate'\n")]
+  const insertion = importInsertion(file, 'xstate', 'enqueueActions')
+  return [at(action, insertion.at, insertion.text)]
 }
 
 const at = ({ source }: Code, position: number, text: string): Edit => ({

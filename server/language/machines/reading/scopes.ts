@@ -1,5 +1,6 @@
 /** Finds the declarations of names in a scope: the top level of a text, a block, or the parameters of a function. */
 import ts from 'typescript'
+import { listedBy, originalName, specifierOf } from '../../imports.js'
 import { declareStatement } from '../../types/declarations.js'
 import { bySyntax } from './bySyntax.js'
 
@@ -80,19 +81,14 @@ export function exportedFrom(
       return { declaration, elsewhere }
     }
     if (!ts.isExportDeclaration(statement)) continue
-    const from = statement.moduleSpecifier && ts.isStringLiteral(statement.moduleSpecifier) && statement.moduleSpecifier
-    const clause = statement.exportClause
-    if (!clause) {
-      if (from) elsewhere.push({ from: from.text, as: name })
-    } else if (ts.isNamedExports(clause)) {
-      for (const element of clause.elements) {
-        if (element.name.text !== name) continue
-        const as = (element.propertyName ?? element.name).text
-        if (from) return { elsewhere: [{ from: from.text, as }] }
-        const declaration = declarationIn(file, as)
-        return declaration ? { declaration, elsewhere: [] } : { elsewhere: [] }
-      }
-    }
+    const from = specifierOf(statement)
+    if (from && !statement.exportClause) elsewhere.push({ from: from.text, as: name })
+    const listed = listedBy(statement)?.find((each) => each.name.text === name)
+    if (!listed) continue
+    const as = originalName(listed)
+    if (from) return { elsewhere: [{ from: from.text, as }] }
+    const declaration = declarationIn(file, as)
+    return declaration ? { declaration, elsewhere: [] } : { elsewhere: [] }
   }
   const declaration = declarationIn(file, name)
   return declaration ? { declaration, elsewhere: [] } : { elsewhere }
@@ -164,8 +160,7 @@ function bindImport(statement: ts.ImportDeclaration, found: Map<string, NameDecl
     found.set(namedBindings.name.text, { kind: 'import', specifier, name: '*', node: namedBindings })
   } else {
     for (const element of namedBindings.elements) {
-      const imported = (element.propertyName ?? element.name).text
-      found.set(element.name.text, { kind: 'import', specifier, name: imported, node: element })
+      found.set(element.name.text, { kind: 'import', specifier, name: originalName(element), node: element })
     }
   }
 }

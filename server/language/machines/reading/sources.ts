@@ -2,6 +2,7 @@
 import ts from 'typescript'
 import { appendTo } from '../../../wire/collections.js'
 import type { CellSource } from '../../cell.js'
+import { specifierOf } from '../../imports.js'
 import { bySyntax } from './bySyntax.js'
 import { type BindingPath, bindingOf, bindingsOf, exportedFrom, type NameDeclaration } from './scopes.js'
 
@@ -135,9 +136,5 @@ export class Sources {
 const isPackage = (specifier: string): boolean => !/^\.{0,2}\//.test(specifier)
 
 const specifiersOf = bySyntax((file: ts.SourceFile): readonly string[] =>
-  file.statements.flatMap((statement) => {
-    if (!ts.isImportDeclaration(statement) && !ts.isExportDeclaration(statement)) return []
-    const { moduleSpecifier } = statement
-    return moduleSpecifier && ts.isStringLiteral(moduleSpecifier) ? [moduleSpecifier.text] : []
-  }),
+  file.statements.flatMap((statement) => specifierOf(statement)?.text ?? []),
 )

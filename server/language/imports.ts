@@ -1,0 +1,32 @@
+/** Reads the statements `import ... from` and `export ... from`. */
+import ts from 'typescript'
+
+type ListedName = ts.ImportSpecifier | ts.ExportSpecifier
+
+/** The string that names the module of an import or a re-export; `undefined` for any other node. */
+export function specifierOf(node: ts.Node): ts.StringLiteral | undefined {
+  const specifier = ts.isImportDeclaration(node) || ts.isExportDeclaration(node) ? node.moduleSpecifier : undefined
+  return specifier && ts.isStringLiteral(specifier) ? specifier : undefined
+}
+
+/** The names between the braces of an import or an export; `undefined` if the node has no such list. */
+export function listedBy(node: ts.Node): readonly ListedName[] | undefined {
+  if (!ts.isImportDeclaration(node) && !ts.isExportDeclaration(node)) return undefined
+  const list = ts.isImportDeclaration(node) ? node.importClause?.namedBindings : node.exportClause
+  return list && 'elements' in list ? list.elements : undefined
+}
+
+/** `a` for `a`, and for `a as b`. */
+export const originalName = ({ name, propertyName }: ListedName): string => (propertyName ?? name).text
+
+export const importsFrom = (file: ts.SourceFile, module: string): ts.ImportDeclaration[] =>
+  file.statements.filter(ts.isImportDeclaration).filter((each) => specifierOf(each)?.text === module)
+
+/** The insertion that imports names. It extends the file's import of `module`, if there is one. */
+export function importInsertion(file: ts.SourceFile, module: string, names: string): { at: number; text: string } {
+  const last = importsFrom(file, module)
+    .filter(({ importClause }) => !importClause?.phaseModifier)
+    .flatMap((each) => listedBy(each) ?? [])
+    .at(-1)
+  return last ? { at: last.end, text: `, ${names}` } : { at: 0, text: `import { ${names} } from '${module}'\n` }
+}
