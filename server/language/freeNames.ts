@@ -1,7 +1,7 @@
 /** Finds the names that a cell uses and does not declare. A walk over the syntax tree keeps track of the scopes. */
 import ts from 'typescript'
 import type { Meaning, ModuleImport, Reference } from './cell.js'
-import { nodesIn } from './syntax.js'
+import { hasModifier, nodesIn } from './syntax.js'
 import {
   type Declare,
   declareBinding,
@@ -197,6 +197,5 @@ function awaits(node: ts.Node): boolean {
 function namesOuterValue(node: ts.Node): boolean {
   if (ts.isImportEqualsDeclaration(node)) return !node.isTypeOnly && ts.isExternalModuleReference(node.moduleReference)
   if (ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node) || ts.isPropertyDeclaration(node)) return false
-  const modifiers = ts.canHaveModifiers(node) ? ts.getModifiers(node) : undefined
-  return modifiers?.some(({ kind }) => kind === ts.SyntaxKind.DeclareKeyword) ?? false
+  return hasModifier(node, ts.SyntaxKind.DeclareKeyword)
 }

@@ -75,3 +75,12 @@ export const methodCallsIn = (root: ts.Node): MethodCall[] =>
   nodesIn(root).filter(
     (node): node is MethodCall => ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression),
   )
+
+/** The names in a pattern such as `a`, `{ a, b: c }` or `[a, ...b]`. */
+export const boundNames = (pattern: ts.BindingName): ts.Identifier[] =>
+  ts.isIdentifier(pattern)
+    ? [pattern]
+    : pattern.elements.flatMap((element) => (ts.isBindingElement(element) ? boundNames(element.name) : []))
+
+export const hasModifier = (node: ts.Node, kind: ts.ModifierSyntaxKind): boolean =>
+  ts.canHaveModifiers(node) && !!ts.getModifiers(node)?.some((modifier) => modifier.kind === kind)

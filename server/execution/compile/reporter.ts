@@ -1,7 +1,7 @@
 /** Copies a function so that the copy reports the values of its sub-expressions. See `twins.ts`. */
 import ts from 'typescript'
 import { plainCode } from '../../language/plainCode.js'
-import { contains } from '../../language/syntax.js'
+import { boundNames, contains, hasModifier } from '../../language/syntax.js'
 import type { ExpressionKind, SubExpression } from '../../traces/index.js'
 import { shortened } from '../../wire/text/amounts.js'
 
@@ -38,7 +38,7 @@ export function twinCall(named: ts.Expression, literal: LiteralFunction, source:
  */
 export function isOrdinary(literal: LiteralFunction): boolean {
   if (!literal.body || literal.asteriskToken) return false
-  if (literal.modifiers?.some(({ kind }) => kind === ts.SyntaxKind.AsyncKeyword)) return false
+  if (hasModifier(literal, ts.SyntaxKind.AsyncKeyword)) return false
   const isOwn = (node: ts.Node): boolean =>
     node.kind === ts.SyntaxKind.ThisKeyword ||
     node.kind === ts.SyntaxKind.SuperKeyword ||
@@ -83,7 +83,7 @@ class Reporter {
   #function(literal: LiteralFunction, place: Place): ts.Expression {
     const outer = this.#names
     this.#names = new Map(outer)
-    for (const name of literal.parameters.flatMap(({ name }) => boundNames(name))) this.#names.delete(name)
+    for (const { text } of literal.parameters.flatMap(({ name }) => boundNames(name))) this.#names.delete(text)
     const { body } = literal
     const copied = ts.isBlock(body!)
       ? this.#factory.updateBlock(
@@ -390,11 +390,6 @@ function kindOfOperator(operator: ts.SyntaxKind): ExpressionKind | undefined {
       return undefined
   }
 }
-
-const boundNames = (name: ts.BindingName): string[] =>
-  ts.isIdentifier(name)
-    ? [name.text]
-    : name.elements.flatMap((element) => (ts.isBindingElement(element) ? boundNames(element.name) : []))
 
 /** Source text without line breaks, as one writes it in one line: `f(a, b)`, not `f( a, b, )`. */
 const inOneLine = (text: string): string =>

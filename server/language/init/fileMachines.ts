@@ -4,7 +4,7 @@ import ts from 'typescript'
 import type { FileMachine } from '../../wire/editor/firstNotebook.js'
 import type { Value } from '../machines/reading/follow.js'
 import { hiddenNames } from '../project/hiddenNames.js'
-import { containsName, unwrapped } from '../syntax.js'
+import { containsName, hasModifier, unwrapped } from '../syntax.js'
 import { Code } from './code.js'
 import { type MachineCalls, machineCalls } from './machineParts.js'
 
@@ -100,8 +100,7 @@ interface Declared {
 }
 
 function declaredBy(statement: ts.Statement): Declared[] {
-  const has = (kind: ts.SyntaxKind) =>
-    ts.canHaveModifiers(statement) && ts.getModifiers(statement)?.some((modifier) => modifier.kind === kind)
+  const has = (kind: ts.ModifierSyntaxKind) => hasModifier(statement, kind)
   const declared = (name: string, node: ts.Node): Declared => ({
     name,
     node,

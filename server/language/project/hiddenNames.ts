@@ -4,16 +4,15 @@
  */
 import ts from 'typescript'
 import { listedBy } from '../imports.js'
+import { hasModifier } from '../syntax.js'
 
 /** Values that a file with a machine declares at its top level, and does not export under their names. */
 export function hiddenNames(file: ts.SourceFile): string[] {
   if (!file.text.includes('createMachine') || file.isDeclarationFile) return []
-  const has = (statement: ts.Statement, kind: ts.SyntaxKind) =>
-    ts.canHaveModifiers(statement) && ts.getModifiers(statement)?.some((modifier) => modifier.kind === kind)
   const names = new Set<string>()
   for (const statement of file.statements) {
-    const isExported = has(statement, ts.SyntaxKind.ExportKeyword)
-    if (isExported || has(statement, ts.SyntaxKind.DeclareKeyword)) continue
+    const isExported = hasModifier(statement, ts.SyntaxKind.ExportKeyword)
+    if (isExported || hasModifier(statement, ts.SyntaxKind.DeclareKeyword)) continue
     for (const { name } of declarationsIn(statement)) if (name && ts.isIdentifier(name)) names.add(name.text)
   }
   for (const statement of file.statements.filter(ts.isExportDeclaration)) {

@@ -2,6 +2,7 @@
 
 import ts from 'typescript'
 import { originalName } from '../imports.js'
+import { bySyntax } from '../machines/reading/bySyntax.js'
 import { unwrapped } from '../syntax.js'
 
 export class Bindings {
@@ -54,12 +55,8 @@ export function baseOf(node: ts.Expression): ts.Expression {
   return ts.isPropertyAccessExpression(value) || ts.isElementAccessExpression(value) ? baseOf(value.expression) : value
 }
 
-const scopes = new WeakMap<ts.Node, ReadonlyMap<string, ts.Node>>()
-
 /** Names that a node declares for the code within it. A `var` counts only in its block. */
-function declaredBy(scope: ts.Node): ReadonlyMap<string, ts.Node> {
-  const known = scopes.get(scope)
-  if (known) return known
+const declaredBy = bySyntax((scope: ts.Node): ReadonlyMap<string, ts.Node> => {
   const names = new Map<string, ts.Node>()
   const visit = (node: ts.Node): void => {
     const { name } = node as ts.NamedDeclaration
@@ -67,9 +64,8 @@ function declaredBy(scope: ts.Node): ReadonlyMap<string, ts.Node> {
     if (holding.has(node.kind)) ts.forEachChild(node, visit)
   }
   if (!holding.has(scope.kind)) ts.forEachChild(scope, visit)
-  scopes.set(scope, names)
   return names
-}
+})
 
 const kinds = (text: string): ReadonlySet<ts.SyntaxKind> =>
   new Set(text.split(/\s+/).map((name) => ts.SyntaxKind[name as keyof typeof ts.SyntaxKind]))

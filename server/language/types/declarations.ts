@@ -1,6 +1,7 @@
 /** Finds the names that the statements of a scope declare. */
 import ts from 'typescript'
 import type { Declaration, Meaning } from '../cell.js'
+import { boundNames, hasModifier } from '../syntax.js'
 
 export const meansValue = (meaning: Meaning): boolean => meaning !== 'type'
 export const meansType = (meaning: Meaning): boolean => meaning !== 'value'
@@ -13,8 +14,7 @@ export function declarationsOf(file: ts.SourceFile): Declaration[] {
   const found = new Map<string, Declaration>()
   const exportedNames = namesExportedByLists(file)
   for (const statement of file.statements) {
-    const modifiers = ts.canHaveModifiers(statement) ? (ts.getModifiers(statement) ?? []) : []
-    const has = (kind: ts.SyntaxKind) => modifiers.some((modifier) => modifier.kind === kind)
+    const has = (kind: ts.ModifierSyntaxKind) => hasModifier(statement, kind)
     // `export default function f` exports the function as `default`, not as `f`.
     const exported = has(ts.SyntaxKind.ExportKeyword) && !has(ts.SyntaxKind.DefaultKeyword)
     const declare: Declare = (identifier, meaning) => {
@@ -77,8 +77,7 @@ export function declareVars(node: ts.Node, declare: Declare): void {
 
 /** Calls `declare` for each name in a pattern such as `a`, `{ a, b: c }` or `[a, ...b]`. */
 export function declareBinding(name: ts.BindingName, declare: Declare): void {
-  if (ts.isIdentifier(name)) declare(name, 'value')
-  else for (const element of name.elements) if (ts.isBindingElement(element)) declareBinding(element.name, declare)
+  for (const each of boundNames(name)) declare(each, 'value')
 }
 
 /** True if a list is declared with `let`, `const` or `using`. */

@@ -2,7 +2,7 @@ import ts from 'typescript'
 import { importInsertion } from '../../imports.js'
 import type { Code } from '../../machines/reading/place.js'
 import { bindingOf } from '../../machines/reading/scopes.js'
-import { contains, unwrapped } from '../../syntax.js'
+import { boundNames, contains, unwrapped } from '../../syntax.js'
 import { actionsOf, isWithin, placeIn } from '../codeOf.js'
 import { isFunction } from '../functions.js'
 import type { Edit, Fix, Rule } from '../rule.js'
@@ -80,10 +80,8 @@ const hasFunctions = (node: ts.Node): boolean =>
   ts.isObjectLiteralExpression(node) &&
   node.properties.some((each) => isFunction(ts.isPropertyAssignment(each) ? each.initializer : each))
 
-const declares = ({ name }: ts.ParameterDeclaration | ts.BindingElement, text: string): boolean =>
-  ts.isIdentifier(name)
-    ? name.text === text
-    : name.elements.some((each) => ts.isBindingElement(each) && declares(each, text))
+const declares = ({ name }: ts.ParameterDeclaration, text: string): boolean =>
+  boundNames(name).some((each) => each.text === text)
 
 /** Quick fix that wraps a plain function in `enqueueActions`, and enqueues the actions that it discards. */
 function enqueueAll(action: Code, calls: readonly ts.CallExpression[]): Fix | undefined {

@@ -1,6 +1,7 @@
 /** Finds the declarations of names in a scope: the top level of a text, a block, or the parameters of a function. */
 import ts from 'typescript'
 import { listedBy, originalName, specifierOf } from '../../imports.js'
+import { boundNames } from '../../syntax.js'
 import { declareStatement } from '../../types/declarations.js'
 import { bySyntax } from './bySyntax.js'
 
@@ -102,25 +103,23 @@ function bind(scope: ts.Node, found: Map<string, NameDeclaration>): void {
   } else if (ts.isFunctionLike(scope)) {
     bindTypeParameters(scope.typeParameters, found)
     scope.parameters.forEach((parameter, index) => {
-      bindPattern(parameter.name, [], (name, path) => {
-        found.set(name.text, { kind: 'parameter', name, of: scope, index, path })
-      })
+      for (const name of boundNames(parameter.name)) {
+        found.set(name.text, { kind: 'parameter', name, of: scope, index, path: pathTo(name) })
+      }
     })
   } else if (ts.isTypeAliasDeclaration(scope) || ts.isInterfaceDeclaration(scope)) {
     bindTypeParameters(scope.typeParameters, found)
   } else if (ts.isForOfStatement(scope) && ts.isVariableDeclarationList(scope.initializer)) {
-    for (const declared of scope.initializer.declarations) {
-      bindPattern(declared.name, [], (name, path) => {
-        found.set(name.text, { kind: 'element', name, of: scope.expression, path })
-      })
+    for (const name of scope.initializer.declarations.flatMap(({ name }) => boundNames(name))) {
+      found.set(name.text, { kind: 'element', name, of: scope.expression, path: pathTo(name) })
     }
   } else if (ts.isForStatement(scope) && scope.initializer && ts.isVariableDeclarationList(scope.initializer)) {
     for (const declared of scope.initializer.declarations) {
-      bindPattern(declared.name, [], (name) => found.set(name.text, { kind: 'other', node: declared }))
+      for (const name of boundNames(declared.name)) found.set(name.text, { kind: 'other', node: declared })
     }
   } else if (ts.isCatchClause(scope) && scope.variableDeclaration) {
     const node = scope.variableDeclaration
-    bindPattern(node.name, [], (name) => found.set(name.text, { kind: 'other', node }))
+    for (const name of boundNames(node.name)) found.set(name.text, { kind: 'other', node })
   }
 }
 
@@ -129,11 +128,11 @@ function bindStatements(statements: readonly ts.Statement[], found: Map<string, 
     if (ts.isVariableStatement(statement)) {
       const isConstant = (statement.declarationList.flags & ts.NodeFlags.Const) !== 0
       for (const declared of statement.declarationList.declarations) {
-        bindPattern(declared.name, [], (name, path) => {
-          const from = declared.initializer
-          const constant = isConstant && from !== undefined
-          found.set(name.text, constant ? { kind: 'variable', name, from, path } : { kind: 'other', node: declared })
-        })
+        const from = declared.initializer
+        for (const name of boundNames(declared.name)) {
+          if (isConstant && from) found.set(name.text, { kind: 'variable', name, from, path: pathTo(name) })
+          else found.set(name.text, { kind: 'other', node: declared })
+        }
       }
     } else if (ts.isFunctionDeclaration(statement)) {
       if (statement.name) found.set(statement.name.text, { kind: 'function', node: statement })
@@ -173,24 +172,15 @@ function bindTypeParameters(
 }
 
 /**
- * Calls `declare` for each name in a pattern such as `a` or `{ a, b: [c] }`, with the path to its part of the value.
+ * Path to the part of a value that a name in a pattern stands for: `['b', 0]` for `c` in `{ a, b: [c] }`.
  * The path of a rest element or of a computed key ends with `'...'`.
  */
-function bindPattern(
-  pattern: ts.BindingName,
-  path: BindingPath,
-  declare: (name: ts.Identifier, path: BindingPath) => void,
-): void {
-  if (ts.isIdentifier(pattern)) {
-    declare(pattern, path)
-    return
-  }
-  pattern.elements.forEach((element, index) => {
-    if (!ts.isBindingElement(element)) return
-    const key = ts.isObjectBindingPattern(pattern) ? keyOf(element) : index
-    // A rest element stands for no single part of the value.
-    bindPattern(element.name, element.dotDotDotToken || key === undefined ? [...path, '...'] : [...path, key], declare)
-  })
+function pathTo({ parent: element }: ts.BindingName): BindingPath {
+  if (!ts.isBindingElement(element)) return []
+  const pattern = element.parent
+  const key = ts.isObjectBindingPattern(pattern) ? keyOf(element) : pattern.elements.indexOf(element)
+  // A rest element stands for no single part of the value.
+  return [...pathTo(pattern), element.dotDotDotToken || key === undefined ? '...' : key]
 }
 
 function keyOf({ propertyName, name }: ts.BindingElement): string | undefined {
