@@ -1,4 +1,4 @@
-/** Finds nodes of syntax trees. */
+/** Finds and reads nodes of syntax trees. */
 import ts from 'typescript'
 import type { TextSpan } from './cell.js'
 
@@ -44,11 +44,17 @@ export const contains = (root: ts.Node, test: (node: ts.Node) => boolean): boole
 export const containsName = (root: ts.Node, name: string): boolean =>
   contains(root, (node) => ts.isIdentifier(node) && node.text === name)
 
-/** Name of the callee: `send` for `send(...)` and for `kit.send(...)`; `''` if it has none. */
+/** Name of the callee: `send` for `send(...)` and for `kit.send(...)`; `''` if it has none, or a private one. */
 export function calledName(call: ts.CallExpression): string {
-  const expression = unwrapped(call.expression)
-  const name = ts.isPropertyAccessExpression(expression) ? expression.name : expression
-  return ts.isIdentifier(name) ? name.text : ''
+  const name = lastName(call.expression) ?? ''
+  return name.startsWith('#') ? '' : name
+}
+
+/** `votes` for `votes` and for `context.votes`; `undefined` for any other kind of expression. */
+export function lastName(node: ts.Node): string | undefined {
+  const inner = unwrapped(node)
+  if (ts.isIdentifier(inner)) return inner.text
+  return ts.isPropertyAccessExpression(inner) ? inner.name.text : undefined
 }
 
 /** True if a variable may have this name. */
@@ -58,15 +64,23 @@ export function isName(text: string): boolean {
   return !isReserved && /^[\p{ID_Start}$_][\p{ID_Continue}$\u200c\u200d]*$/u.test(text)
 }
 
+type Wrapper = ts.ParenthesizedExpression | ts.AsExpression | ts.SatisfiesExpression | ts.NonNullExpression
+
+export const isWrapper = (node: ts.Node): node is Wrapper =>
+  ts.isParenthesizedExpression(node) ||
+  ts.isAsExpression(node) ||
+  ts.isSatisfiesExpression(node) ||
+  ts.isNonNullExpression(node)
+
 /** The expression without the parentheses and type assertions around it. */
-export function unwrapped<T extends ts.Node>(node: T): T | ts.Expression {
-  const isWrapped =
-    ts.isParenthesizedExpression(node) ||
-    ts.isAsExpression(node) ||
-    ts.isSatisfiesExpression(node) ||
-    ts.isNonNullExpression(node)
-  return isWrapped ? unwrapped(node.expression) : node
-}
+export const unwrapped = <T extends ts.Node>(node: T): T | ts.Expression =>
+  isWrapper(node) ? unwrapped(node.expression) : node
+
+export const withoutParentheses = (node: ts.Expression): ts.Expression =>
+  ts.isParenthesizedExpression(node) ? withoutParentheses(node.expression) : node
+
+export const isLiteralFunction = (node: ts.Node): node is ts.ArrowFunction | ts.FunctionExpression =>
+  ts.isArrowFunction(node) || ts.isFunctionExpression(node)
 
 export type MethodCall = ts.CallExpression & { readonly expression: ts.PropertyAccessExpression }
 

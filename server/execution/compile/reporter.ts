@@ -1,14 +1,11 @@
 /** Copies a function so that the copy reports the values of its sub-expressions. See `twins.ts`. */
 import ts from 'typescript'
 import { plainCode } from '../../language/plainCode.js'
-import { boundNames, contains, hasModifier } from '../../language/syntax.js'
+import { boundNames, contains, hasModifier, isLiteralFunction } from '../../language/syntax.js'
 import type { ExpressionKind, SubExpression } from '../../traces/index.js'
 import { shortened } from '../../wire/text/amounts.js'
 
 export type LiteralFunction = ts.ArrowFunction | ts.FunctionExpression | ts.FunctionDeclaration
-
-export const isLiteralFunction = (node: ts.Node): node is ts.ArrowFunction | ts.FunctionExpression =>
-  ts.isArrowFunction(node) || ts.isFunctionExpression(node)
 
 /** Source file of a function, and the context in which new syntax is made. */
 export interface Source {

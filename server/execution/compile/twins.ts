@@ -9,9 +9,9 @@
  */
 
 import ts from 'typescript'
-import { contains } from '../../language/syntax.js'
+import { contains, isLiteralFunction } from '../../language/syntax.js'
 import { propertyKinds, traitsOf } from '../../wire/propertyKinds.js'
-import { isLiteralFunction, isOrdinary, type LiteralFunction, type Source, twinCall } from './reporter.js'
+import { isOrdinary, type LiteralFunction, type Source, twinCall } from './reporter.js'
 
 /** Kinds of properties that take predicates, as in `always(p)` or `kinds.always(p)`. */
 const kinds = new Set(Object.keys(propertyKinds).filter((kind) => traitsOf(kind).judges))

@@ -1,7 +1,7 @@
 /** Finds counters and lists that grow with each write. */
 
 import ts from 'typescript'
-import { unwrapped } from '../syntax.js'
+import { lastName, unwrapped } from '../syntax.js'
 import type { Write } from './context.js'
 import { type Functions, isFunction } from './functions.js'
 
@@ -41,10 +41,7 @@ function isAppend(node: ts.Expression, key: string): boolean {
 }
 
 /** True for `context.votes`, and for `votes` if the context is destructured. */
-function isNamed(node: ts.Node, key: string): boolean {
-  const inner = ts.isExpression(node) ? unwrapped(node) : node
-  return ts.isPropertyAccessExpression(inner) ? inner.name.text === key : ts.isIdentifier(inner) && inner.text === key
-}
+const isNamed = (node: ts.Node, key: string): boolean => lastName(node) === key
 
 /** Condition that decides whether a part of a node runs; `undefined` if there is none. */
 function conditionOf(node: ts.Node): ts.Expression | undefined {

@@ -3,6 +3,7 @@ import ts from 'typescript'
 import type { Edit } from '../lint/rule.js'
 import type { DeclaredProtocol, DeclaredRole } from '../machines/reading/declaredProtocol.js'
 import { plainName } from '../machines/reading/follow.js'
+import { isLiteralFunction, withoutParentheses } from '../syntax.js'
 import { inserted, keyText, type Refactoring, type Span, touches } from './refactoring.js'
 
 interface Template {
@@ -106,10 +107,9 @@ function kindsOf(
 
 /** Object literal that a function returns; `undefined` if it returns anything else. */
 function returnedBy(node: ts.Node): ts.ObjectLiteralExpression | undefined {
-  if (!ts.isArrowFunction(node) && !ts.isFunctionExpression(node) && !ts.isMethodDeclaration(node)) return undefined
+  if (!isLiteralFunction(node) && !ts.isMethodDeclaration(node)) return undefined
   const { body } = node
   const result = body && ts.isBlock(body) ? body.statements.filter(ts.isReturnStatement).at(-1)?.expression : body
-  let bare = result
-  while (bare && ts.isParenthesizedExpression(bare)) bare = bare.expression
+  const bare = result && withoutParentheses(result)
   return bare && ts.isObjectLiteralExpression(bare) ? bare : undefined
 }

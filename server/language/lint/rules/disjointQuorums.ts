@@ -1,5 +1,5 @@
 import ts from 'typescript'
-import { unwrapped } from '../../syntax.js'
+import { lastName, unwrapped } from '../../syntax.js'
 import { codeOfAll, isWithin, placeIn } from '../codeOf.js'
 import type { Rule } from '../rule.js'
 
@@ -113,10 +113,4 @@ function calculated(kind: ts.SyntaxKind, a: number, b: number): number | undefin
   if (kind === ts.SyntaxKind.MinusToken) return a - b
   if (kind === ts.SyntaxKind.AsteriskToken) return a * b
   return kind === ts.SyntaxKind.SlashToken ? a / b : undefined
-}
-
-function lastName(expression: ts.Expression): string | undefined {
-  const node = unwrapped(expression)
-  if (ts.isIdentifier(node)) return node.text
-  return ts.isPropertyAccessExpression(node) ? node.name.text : undefined
 }

@@ -2,7 +2,7 @@ import ts from 'typescript'
 import { importInsertion } from '../../imports.js'
 import type { Code } from '../../machines/reading/place.js'
 import { bindingOf } from '../../machines/reading/scopes.js'
-import { boundNames, contains, unwrapped } from '../../syntax.js'
+import { boundNames, contains, isLiteralFunction, unwrapped } from '../../syntax.js'
 import { actionsOf, isWithin, placeIn } from '../codeOf.js'
 import { isFunction } from '../functions.js'
 import type { Edit, Fix, Rule } from '../rule.js'
@@ -43,8 +43,7 @@ const dynamic: { readonly [creator: string]: number | undefined } = {
 /** Turns `({ event }) => assign({ n: event.n })` into `assign(({ event }) => ({ n: event.n }))`. */
 function unwrap(action: Code, call: ts.CallExpression): Fix | undefined {
   const { node } = action
-  if (!(ts.isArrowFunction(node) || ts.isFunctionExpression(node)) || soleExpressionOf(node.body) !== call)
-    return undefined
+  if (!isLiteralFunction(node) || soleExpressionOf(node.body) !== call) return undefined
   const creator = call.expression.getText()
   const parameters = node.parameters.map((each) => each.getText()).join(', ')
   const usesParameters = (argument: ts.Node) =>
@@ -86,7 +85,7 @@ const declares = ({ name }: ts.ParameterDeclaration, text: string): boolean =>
 /** Quick fix that wraps a plain function in `enqueueActions`, and enqueues the actions that it discards. */
 function enqueueAll(action: Code, calls: readonly ts.CallExpression[]): Fix | undefined {
   const { node } = action
-  if (!(ts.isArrowFunction(node) || ts.isFunctionExpression(node))) return undefined
+  if (!isLiteralFunction(node)) return undefined
   const edits = enqueuing(action, node, calls)
   // Offer no fix if the function makes other calls: checks run `enqueueActions`, and the calls may have side effects.
   const isDropped = (inner: ts.Node) => calls.some((call) => inner.pos >= call.pos && inner.end <= call.end)
@@ -104,8 +103,7 @@ function enqueueAll(action: Code, calls: readonly ts.CallExpression[]): Fix | un
 
 function enqueue(action: Code, call: ts.CallExpression): Fix | undefined {
   const collect = ts.isCallExpression(action.node) ? action.node.arguments[0] : undefined
-  const edits =
-    collect && (ts.isArrowFunction(collect) || ts.isFunctionExpression(collect)) && enqueuing(action, collect, [call])
+  const edits = collect && isLiteralFunction(collect) && enqueuing(action, collect, [call])
   return edits ? { title: 'Pass it to `enqueue`', edits: merged(edits) } : undefined
 }
 

@@ -1,6 +1,6 @@
 import ts from 'typescript'
 import type { MachineIndex } from '../../machines/machineIndex.js'
-import { unwrapped } from '../../syntax.js'
+import { lastName } from '../../syntax.js'
 import { codeOf, isWithin, placeIn } from '../codeOf.js'
 import type { Rule } from '../rule.js'
 
@@ -49,13 +49,13 @@ function ordering(node: ts.Node): string | undefined {
   if (
     ts.isElementAccessExpression(node) &&
     ts.isNumericLiteral(node.argumentExpression) &&
-    nameOf(node.expression) === 'peers'
+    lastName(node.expression) === 'peers'
   ) {
     return 'This picks a peer by its position in the list'
   }
   if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return undefined
   const { name, expression } = node.expression
-  if (nameOf(expression) !== 'peers') return undefined
+  if (lastName(expression) !== 'peers') return undefined
   if (/^(sort|toSorted|indexOf|findIndex|at)$/.test(name.text)) return 'This depends on the order of the peers'
   return undefined
 }
@@ -66,10 +66,4 @@ const isComparison = (kind: ts.SyntaxKind): boolean =>
   kind === ts.SyntaxKind.LessThanEqualsToken ||
   kind === ts.SyntaxKind.GreaterThanEqualsToken
 
-const isId = (node: ts.Expression): boolean => ids.test(nameOf(node) ?? '')
-
-function nameOf(expression: ts.Expression): string | undefined {
-  const node = unwrapped(expression)
-  if (ts.isIdentifier(node)) return node.text
-  return ts.isPropertyAccessExpression(node) ? node.name.text : undefined
-}
+const isId = (node: ts.Expression): boolean => ids.test(lastName(node) ?? '')

@@ -2,6 +2,7 @@
  * Follows an expression to the place where its value is written: through names, imports, parts of objects and calls.
  */
 import ts from 'typescript'
+import { isWrapper, withoutParentheses } from '../../syntax.js'
 import type { NameDeclaration } from './scopes.js'
 import type { Meaning, Sources } from './sources.js'
 
@@ -154,10 +155,7 @@ export class Follower {
   }
 
   #step({ node, frame }: Value): Value | undefined {
-    if (ts.isParenthesizedExpression(node)) return { node: node.expression, frame }
-    if (ts.isAsExpression(node) || ts.isSatisfiesExpression(node) || ts.isNonNullExpression(node)) {
-      return { node: node.expression, frame }
-    }
+    if (isWrapper(node)) return { node: node.expression, frame }
     if (ts.isIdentifier(node)) return this.#named(node, frame)
     if (ts.isPropertyAccessExpression(node)) return this.#member(node.expression, node.name.text, frame)
     if (ts.isElementAccessExpression(node)) {
@@ -296,7 +294,3 @@ export const valueNode = (property: ts.ObjectLiteralElementLike): ts.Node =>
     : ts.isShorthandPropertyAssignment(property)
       ? property.name
       : property
-
-function withoutParentheses(node: ts.Expression): ts.Expression {
-  return ts.isParenthesizedExpression(node) ? withoutParentheses(node.expression) : node
-}
