@@ -98,3 +98,17 @@ export const boundNames = (pattern: ts.BindingName): ts.Identifier[] =>
 
 export const hasModifier = (node: ts.Node, kind: ts.ModifierSyntaxKind): boolean =>
   ts.canHaveModifiers(node) && !!ts.getModifiers(node)?.some((modifier) => modifier.kind === kind)
+
+/** The target of an assignment, of `++`, `--` or `delete`, or of a loop that declares no variable. */
+export function assignedBy(node: ts.Node): ts.Expression | undefined {
+  const { FirstAssignment, LastAssignment, PlusPlusToken, MinusMinusToken } = ts.SyntaxKind
+  if (ts.isBinaryExpression(node)) {
+    const { kind } = node.operatorToken
+    return kind >= FirstAssignment && kind <= LastAssignment ? node.left : undefined
+  }
+  if (ts.isPrefixUnaryExpression(node) || ts.isPostfixUnaryExpression(node))
+    return node.operator === PlusPlusToken || node.operator === MinusMinusToken ? node.operand : undefined
+  if (ts.isDeleteExpression(node)) return node.expression
+  const isLoop = ts.isForOfStatement(node) || ts.isForInStatement(node)
+  return isLoop && !ts.isVariableDeclarationList(node.initializer) ? node.initializer : undefined
+}

@@ -1,7 +1,7 @@
 /** Copies a function so that the copy reports the values of its sub-expressions. See `twins.ts`. */
 import ts from 'typescript'
 import { plainCode } from '../../language/plainCode.js'
-import { boundNames, contains, hasModifier, isLiteralFunction } from '../../language/syntax.js'
+import { assignedBy, boundNames, contains, hasModifier, isLiteralFunction } from '../../language/syntax.js'
 import type { ExpressionKind, SubExpression } from '../../traces/index.js'
 import { shortened } from '../../wire/text/amounts.js'
 
@@ -186,7 +186,7 @@ class Reporter {
       if (ts.isIdentifier(child) || ts.isFunctionLike(child) || ts.isClassLike(child)) return child
       return ts.isExpression(child) ? this.#within(child, place) : ts.visitEachChild(child, visit, context)
     }
-    return ts.isIdentifier(node) || ts.isFunctionLike(node) || ts.isClassLike(node) || isAssignment(node)
+    return ts.isIdentifier(node) || ts.isFunctionLike(node) || ts.isClassLike(node) || assignedBy(node)
       ? node
       : ts.visitEachChild(node, visit, context)
   }
@@ -348,15 +348,6 @@ const isStructured = (node: ts.Node): boolean =>
 
 const isTruth = (node: ts.Node): boolean =>
   node.kind === ts.SyntaxKind.TrueKeyword || node.kind === ts.SyntaxKind.FalseKeyword
-
-const isAssignment = (node: ts.Node): boolean =>
-  ts.isDeleteExpression(node) ||
-  ts.isPostfixUnaryExpression(node) ||
-  (ts.isPrefixUnaryExpression(node) &&
-    (node.operator === ts.SyntaxKind.PlusPlusToken || node.operator === ts.SyntaxKind.MinusMinusToken)) ||
-  (ts.isBinaryExpression(node) &&
-    node.operatorToken.kind >= ts.SyntaxKind.FirstAssignment &&
-    node.operatorToken.kind <= ts.SyntaxKind.LastAssignment)
 
 function kindOfOperator(operator: ts.SyntaxKind): ExpressionKind | undefined {
   switch (operator) {

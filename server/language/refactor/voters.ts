@@ -8,7 +8,7 @@ import type { EventType, Machine } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { effectsOfState } from '../machines/messages.js'
 import { plainName } from '../machines/reading/follow.js'
-import { unwrapped } from '../syntax.js'
+import { lastName, unwrapped } from '../syntax.js'
 
 /** Thrown for code that the refactoring does not understand. The refactoring then changes nothing. */
 class Unclear extends Error {}
@@ -163,8 +163,7 @@ class Replacement {
     // Fields of messages and declarations are not reads.
     if ((ts.isPropertyAssignment(parent) || ts.isPropertySignature(parent)) && parent.name === node) return
     if (!ts.isPropertyAccessExpression(parent) || parent.name !== node) throw new Unclear()
-    const of = unwrapped(parent.expression)
-    const name = ts.isIdentifier(of) ? of.text : ts.isPropertyAccessExpression(of) ? of.name.text : ''
+    const name = lastName(parent.expression) ?? ''
     if (name === 'event') return
     if (name !== 'context') throw new Unclear()
     this.#read(parent)

@@ -7,7 +7,7 @@ import { isBuiltin } from 'node:module'
 import ts from 'typescript'
 import { specifierOf } from '../imports.js'
 import { isXState } from '../project/xstateCopy.js'
-import { nodesIn, unwrapped } from '../syntax.js'
+import { assignedBy, nodesIn, unwrapped } from '../syntax.js'
 import { type Bindings, baseOf, constantValue } from './bindings.js'
 
 export const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
@@ -205,19 +205,6 @@ function changedBy(node: ts.Node): Change | undefined {
   if (target && (ts.isPropertyAccessExpression(target) || ts.isElementAccessExpression(target)))
     return { changed: unwrapped(target.expression), isObject: true }
   return target && { changed: target, isObject: false }
-}
-
-function assignedBy(node: ts.Node): ts.Expression | undefined {
-  const { FirstAssignment, LastAssignment, PlusPlusToken, MinusMinusToken } = ts.SyntaxKind
-  if (ts.isBinaryExpression(node)) {
-    const { kind } = node.operatorToken
-    return kind >= FirstAssignment && kind <= LastAssignment ? node.left : undefined
-  }
-  if (ts.isPrefixUnaryExpression(node) || ts.isPostfixUnaryExpression(node))
-    return node.operator === PlusPlusToken || node.operator === MinusMinusToken ? node.operand : undefined
-  if (ts.isDeleteExpression(node)) return node.expression
-  const isLoop = ts.isForOfStatement(node) || ts.isForInStatement(node)
-  return isLoop && !ts.isVariableDeclarationList(node.initializer) ? node.initializer : undefined
 }
 
 /** True for an expression that makes a new object. */
