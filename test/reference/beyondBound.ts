@@ -25,7 +25,9 @@ export function withinBound(protocol: Protocol, report: CheckReport): CheckRepor
       path.every((state) => {
         const view = viewOf(protocol, state)
         // This throws if `within` reads more of the messages than their number.
-        return within(view as never) || within({ ...view, messages: { length: 0 } } as never)
+        return (
+          within(view as never) || view.messages.some((_, length) => within({ ...view, messages: { length } } as never))
+        )
       }),
     )
     assert.ok(isOnlyCounted, 'a counterexample exceeds nothing but the number of messages')

@@ -74,8 +74,18 @@ export class BeyondSearch {
     const judge = new Judge(model, views)
     const bound = new MessageBound(unprepared(model.protocol).within ?? (() => true))
     const declared = judge.predicate('within', bound.within)
-    const lifted = task.countsMessages ? judge.predicate('within', (state) => bound.admitsAnyNumber(state)) : declared
-    this.#store = new TableStore(new Successors(model), task.isRelative ? model.relative : undefined)
+    const successors = new Successors(model)
+    let initialCount = 0
+    for (const start of successors.starts) {
+      successors.initialise(start)
+      const { configuration, network } = copyOf(successors)
+      const { messages } = views.of(configuration, network) as { messages: readonly unknown[] }
+      initialCount = Math.max(initialCount, messages.length)
+    }
+    const lifted = task.countsMessages
+      ? judge.predicate('within', (state) => bound.admitsAnyNumber(state, initialCount))
+      : declared
+    this.#store = new TableStore(successors, task.isRelative ? model.relative : undefined)
     this.#judge = judge
     this.#order = new ContentOrder(model)
     this.#tests = task.names.map((name) => new PropertyTest(name, judge, views))

@@ -115,12 +115,20 @@ export class MessageBound {
     return this.#evaluate(state).isInside
   }
 
-  /** Like {@link admits}, but no message counts against a `within` that only counts them. */
-  admitsAnyNumber(state: State): boolean {
+  /**
+   * Like {@link admits}, but no message counts against a `within` that only counts them.
+   *
+   * @param initialCount messages in flight at the start. So many may count for a `within` that demands some.
+   */
+  admitsAnyNumber(state: State, initialCount = 0): boolean {
     const declared = this.#evaluate(state)
     if (declared.read !== 'count') return declared.isInside
-    const uncounted = this.#evaluate(state, 0)
-    return (uncounted.read === 'contents' ? declared : uncounted).isInside
+    for (let count = Math.min(initialCount, state.messages.length); count >= 0; count--) {
+      const { read, isInside } = this.#evaluate(state, count)
+      if (read === 'contents') return declared.isInside
+      if (isInside) return true
+    }
+    return false
   }
 
   /** @param count what `messages.length` says in place of the true number */

@@ -125,6 +125,17 @@ test('a bound on the number of messages excuses no run, also where message sets 
     assert.deepEqual([properties.few.verdict, properties.few.anyMessages], ['violated', true])
 })
 
+test('a bound on both sides of the number of messages excuses no run that has more', async () => {
+  const machine = createMachine({ ...leader.config, entry: send('follower1', { type: 'beat' }) })
+  const busy = beats.with({
+    nodes: { leader: { machine } },
+    within: ({ messages }) => messages.length >= 1 && messages.length <= 2,
+  })
+  const report = await check(busy)
+  assert.deepEqual([report.verdict, report.properties.few.anyMessages], ['violated', true])
+  withinBound(busy as unknown as Protocol, report)
+})
+
 test('a `within` that reads a message anywhere, or demands messages, is neither left nor proved needless', async () => {
   const bounds: Within[] = [
     ({ messages }) => messages.filter(({ to }) => to === 'follower1').length <= 3,
