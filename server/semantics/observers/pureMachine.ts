@@ -80,6 +80,7 @@ export class PureMachine {
     if (this.#identities.note(context, event, after.snapshot.context)) {
       const isSame = (context: object, event: object) => this.place(run(context, event).snapshot).key === after.key
       this.#identities.verify(context, event, isSame, (error) => new MachineError(`${this.name} ${where}`, error))
+      if (!this.#identities.aliases.triesSharings(event)) this.substitutions.note({ kind: 'equalObjects' })
     }
     return after
   }

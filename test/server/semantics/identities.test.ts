@@ -242,3 +242,20 @@ test('the report says if equal objects had too many combinations to try', async 
     assert.deepEqual([verdict, assumed!.some(({ kind }) => kind === 'equalObjects')], ['holds', jobs === 8])
   }
 })
+
+test('the report also says so of a monitor', async () => {
+  const { machine } = printing(() => true, 8).nodes.printer
+  const model = declared(
+    {},
+    {
+      nodes: { user: { machine: createMachine({ on: { go: { actions: emit({ type: 'print' }) } } }) } },
+      inputs: { user: [{ event: { type: 'go' }, max: 8 }] },
+      properties: ({ monitor }: Any) => ({ jobs: monitor(machine) }),
+    },
+  )
+  const { assumed } = await check(model)
+  assert.deepEqual(
+    assumed!.find(({ kind }) => kind === 'equalObjects'),
+    { kind: 'equalObjects', role: 'monitor "jobs"' },
+  )
+})
