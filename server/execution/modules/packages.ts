@@ -81,8 +81,15 @@ const nextId = (idFormat: IdFormat): string => (crypto.randomUUID as (options: o
 const ofUuid =
   (uuid: 1 | 4 | 6 | 7) =>
   (make: Make): Make =>
-  (...args) =>
-    clockOfNode in globalThis ? nextId({ uuid }) : make(...args)
+  (...args) => {
+    if (!(clockOfNode in globalThis)) return make(...args)
+    const [options, buffer, offset] = args as [Record<string, unknown>?, unknown?, number?]
+    const fixedPart = options?.msecs ?? options?.random ?? options?.rng
+    if (fixedPart === undefined && !(buffer instanceof Uint8Array)) return nextId({ uuid })
+    // The package knows what its arguments mean, so only its random bytes are replaced.
+    const rng = () => Buffer.from(nextId({ uuid: 4 }).replaceAll('-', ''), 'hex')
+    return make({ rng, ...options }, buffer, offset)
+  }
 
 const urlAlphabet = '-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz'
 

@@ -60,17 +60,31 @@ function getRandomValues(array: Uint8Array): Uint8Array {
 const randomUUID = (options?: { readonly idFormat?: IdFormat }): string =>
   currentSources()?.id(options?.idFormat ?? { uuid: 4 }) ?? refuse('crypto.randomUUID()', onlyNodes)()
 
+/** Is a function with these arguments called by code that is checked, and without a callback? */
+const isOfStep = (args: readonly unknown[]): boolean => clockOfNode in globalThis && typeof args.at(-1) !== 'function'
+
 let areIdsReplaced = false
 
 /**
- * Replaces `randomUUID` of `node:crypto`, permanently. Packages keep the function when they are loaded, so this should
- * happen before user code runs.
+ * Replaces the sources of ids in `node:crypto`, permanently. Packages keep these functions when they are loaded, so this
+ * should happen before user code runs.
  */
 export function replaceIds(): void {
   if (areIdsReplaced) return
   areIdsReplaced = true
   const real = nodeCrypto.randomUUID
   nodeCrypto.randomUUID = (options) => (clockOfNode in globalThis ? crypto.randomUUID() : real(options))
+  const { randomBytes, randomInt } = nodeCrypto
+  Object.assign(nodeCrypto, {
+    randomBytes: (...args: [number]) =>
+      isOfStep(args) ? crypto.getRandomValues(Buffer.alloc(args[0])) : randomBytes(...args),
+    randomInt: (...args: [number, number]) => {
+      if (!isOfStep(args)) return randomInt(...args)
+      const [min, max] = args[1] === undefined ? [0, args[0]] : args
+      // The analysis of side effects reads this function, and knows `Math.random`.
+      return min + Math.floor(Math.random() * (max - min))
+    },
+  })
   syncBuiltinESMExports()
 }
 

@@ -15,14 +15,16 @@ const orderedChars = 3
 
 /**
  * @param variant 0 for the id itself. 1 for a substitute that differs in each random character, and sorts like it.
- *   Higher ones are unrelated.
+ *   Higher ones are unrelated. Negative ones begin like the id, so that they sort like it, and are otherwise unrelated.
  */
 export function generateId(format: IdFormat, node: number, number: number, variant: number): string {
   const [symbols, size] = 'uuid' in format ? [hexDigits, 32] : [[...new Set(format.alphabet)].sort(), format.size]
-  const seed = `${node} ${number} ${variant > 1 ? variant : 0}`
-  const bytes = createHash('shake256', { outputLength: 2 * size })
-    .update(seed)
-    .digest()
+  const bytesOf = (seed: number) =>
+    createHash('shake256', { outputLength: 2 * size })
+      .update(`${node} ${number} ${seed}`)
+      .digest()
+  const bytes = bytesOf(variant === 1 ? 0 : variant)
+  if (variant < 0) bytesOf(0).copy(bytes, 0, 0, 2 * orderedChars)
   const characters = Array.from({ length: size }, (_, at) => {
     let share = bytes.readUInt16BE(2 * at) / 2 ** 16
     // Successive ids fall and rise in turn, so code that takes them for sorted fails with two or three.
@@ -32,7 +34,7 @@ export function generateId(format: IdFormat, node: number, number: number, varia
     return symbols[(Math.floor(share * choices) + Number(variant === 1)) % symbols.length]
   }).join('')
   if (!('uuid' in format)) return characters
-  const uuid = uuidOf(format.uuid, characters, firstTimeMs + 2 * number + Number(variant > 0))
+  const uuid = uuidOf(format.uuid, characters, firstTimeMs + 2 * number + Number(variant !== 0))
   if (variant !== 1) return withCheckDigits(uuid)
   const lastGroup = generateId(format, node, number, 0).slice(-12)
   return uuid.slice(0, -12) + lastGroup.replace(/./g, (digit) => hexDigits[(hexDigits.indexOf(digit) + 1) % 16])

@@ -26,7 +26,7 @@ interface Id {
   readonly format: IdFormat
   readonly number: number
   /** The id, and those of its substitutes that were needed. */
-  readonly variants: string[]
+  readonly variants: Record<number, string>
   /** A text holds the id if it holds one of these. None if the id is so short that it might do so by chance. */
   readonly heads: readonly string[]
 }
@@ -48,8 +48,10 @@ const maxReusableIds = 16
 const maxCachedIds = 1000
 /** An id is recognised by a prefix with at least this many possible values. */
 const minHeadValues = 16 ** 6
-/** An id that a step makes and drops may have decided a single bit, which one substitute would show only half the time. */
-const substitutesOfDropped = 16
+/** A shorter id, such as a code of six digits, is recognised as a whole if it has this many. */
+const minWholeValues = 10 ** 6
+/** An id may have decided a single bit, which one substitute would show only half the time. */
+const substitutesPerStep = 16
 
 export class NodeIds {
   /** The formats that the node has asked for, each with its recent ids by number. */
@@ -110,9 +112,10 @@ export class NodeIds {
     const reusable = all.filter(({ number }) => number >= floor)
     if (reusable.length === 0) return floor
     const made = this.#made.filter(({ number }) => number >= floor)
-    const substitutes = foundIn(result, made).length < made.length ? substitutesOfDropped : 1
-    for (let variant = 1; variant <= substitutes; variant++)
-      if (!this.#isSameWith(variant, floor, reusable, outcome)) return above(all)
+    // Sorting the ids that the node keeps leaves no trace of them.
+    const keepsOrder = reusable.length > 1 && foundIn(result, made).length === made.length
+    for (let turn = 1; turn <= substitutesPerStep; turn++)
+      if (!this.#isSameWith(keepsOrder && turn > 1 ? -turn : turn, floor, reusable, outcome)) return above(all)
     return floor
   }
 
@@ -144,7 +147,7 @@ export class NodeIds {
     if (known) return known
     if (ids.size === maxCachedIds) ids.clear()
     const text = generateId(format, this.node, number, 0)
-    const id = { format, number, variants: [text], heads: headsOf(text, format) }
+    const id = { format, number, variants: { 0: text }, heads: headsOf(text, format) }
     ids.set(number, id)
     return id
   }
@@ -153,7 +156,8 @@ export class NodeIds {
 function headsOf(id: string, format: IdFormat): string[] {
   if (isTimeBased(format)) return spellingsOf(id)
   const symbols = 'uuid' in format ? 16 : new Set(format.alphabet.toLowerCase()).size
-  const length = Math.ceil(Math.log2(minHeadValues) / Math.log2(symbols))
+  if (symbols ** id.length < minWholeValues) return []
+  const length = Math.min(id.length, Math.ceil(Math.log2(minHeadValues) / Math.log2(symbols)))
   const heads = [...new Set(spellingsOf(id).map((text) => text.slice(0, length)))]
   return heads.every((head) => head.length === length) ? heads : []
 }

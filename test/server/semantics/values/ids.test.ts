@@ -1,6 +1,6 @@
 /** Generated ids look like real ones, and one comes again only if it has left no trace. */
 import assert from 'node:assert/strict'
-import { createHash } from 'node:crypto'
+import { createHash, randomBytes, randomInt } from 'node:crypto'
 import { assign, createMachine, emit, fromPromise, raise, stopChild } from 'xstate'
 import { choose, type Protocol, protocol, send, sync } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/index.js'
@@ -97,6 +97,37 @@ test('a single bit of a hash takes both values', async () => {
   }
 })
 
+test('a single bit of a stored id takes both values', async () => {
+  const bitsOfHashes = [...'abcd'].map((salt) => (id: string) => hash(salt + id) < '8')
+  for (const bitOf of [(id: string) => id < '8', ...bitsOfHashes]) {
+    const go = assign(({ context: { id, all } }: Any) => (id ? { id: null, all: [...all, bitOf(id)] } : { id: uuid() }))
+    assert.equal((await check(node({ go }, 20, ({ all }) => new Set(all).size < 2))).verdict, 'violated')
+  }
+})
+
+test('uuid gets the time and the buffer that a machine passes', async () => {
+  const { v4, v7 }: Any = withRepeatableIds('uuid', {
+    v4: ({ rng }: Any, buffer: Buffer) => buffer.fill(rng()),
+    v7: ({ msecs }: Any) => `at ${msecs}`,
+  })
+  assert.deepEqual(
+    await sequenceOf(
+      append(() => v7({ msecs: 0 })),
+      1,
+    ),
+    ['at 0'],
+  )
+  assert.equal(new Set(await sequenceOf(append(() => v4(undefined, Buffer.alloc(16)).join()))).size, 3)
+})
+
+test('randomInt and randomBytes give the random numbers of the role', async () => {
+  for (const isRare of [() => randomInt(1000) === 0, () => randomInt(5, 1000) === 5, () => randomBytes(1)[0] === 0]) {
+    const drawing = (role: object) => check(node({ go: keep(isRare) }, 1, ({ id }) => !id, { role }))
+    await assert.rejects(drawing({}), /random: \[0, 0.99\]/)
+    assert.equal((await drawing({ random: [0, 0.5] })).verdict, 'violated')
+  }
+})
+
 test('a receiver never gets the same hash twice, also after a crash', async () => {
   const actions = {
     go: send('p2', () => ({ type: 'key', key: hash(uuid()) })),
@@ -126,6 +157,7 @@ const loops: Record<string, unknown> = {
   'cut short': keep(() => `job-${uuid().slice(0, 8)}`),
   'in upper case without dashes': keep(() => uuid().replaceAll('-', '').toUpperCase()),
   'of nanoid': keep(() => nanoid()),
+  'of six digits': keep(() => customAlphabet('0123456789', 6)()),
   'as keys': keep(() => ({ [uuid()]: new Set([uuid(), uuid()]) })),
   'in an error': keep(() => new Error(uuid())),
   sorted: keep(() => [uuid(), uuid(), uuid()].sort()),
