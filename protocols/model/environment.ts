@@ -74,6 +74,11 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
     readonly restart?: boolean
     /** Whether a crash may fall between the messages of one step. Default: false. */
     readonly midStep?: boolean
+    /**
+     * Whether any message to a crashed node may be lost while the node is down, without spending `network.loss`.
+     * Default: false, so the messages wait for the restart.
+     */
+    readonly losesMessages?: boolean
   }
   /**
    * Partitions. A partition cuts links until it heals, which may happen at any moment. Messages on a cut link wait.

@@ -105,6 +105,7 @@ function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can, several: b
   }
   yield { kind: 'crash', max: crash.max, nodes: crash.nodes, restart: crash.restart !== false }
   if (crash.midStep && can('midStep')) yield { kind: 'midStep' }
+  if (crash.losesMessages && can('losesMessages')) yield { kind: 'losesMessages' }
   if (several) yield { kind: 'wholeSteps' }
   for (const [role, { durable }] of Object.entries(nodes)) {
     if (durable?.length) yield { kind: 'durable', role, keys: durable }
@@ -118,12 +119,13 @@ function ofPartitions({ faults: { partition } }: Protocol, impossible: readonly 
     : { kind: 'noFault', fault: 'partition' }
 }
 
-/** Neither a crash nor a partition loses a message by itself, although both may in a real network. */
+/** By default, neither a crash nor a partition loses a message, although both may in a real network. */
 function* ofHeldMessages(protocol: Protocol, impossible: readonly ImpossibleFault[]): Iterable<Assumption> {
   if (nodesOf(protocol).length < 2) return
   const { crash } = protocol.faults
   const mayBeLost = protocol.network.loss === 'unbounded'
-  if (crash?.max && crash.restart !== false && !impossible.some(({ fault }) => fault === 'crash')) {
+  const waitsForRestart = crash?.max && crash.restart !== false && !crash.losesMessages
+  if (waitsForRestart && !impossible.some(({ fault }) => fault === 'crash')) {
     yield { kind: 'heldMessages', until: 'restart', mayBeLost }
   }
   if (ofPartitions(protocol, impossible).kind === 'partition') yield { kind: 'heldMessages', until: 'heal', mayBeLost }

@@ -127,6 +127,17 @@ export class Model {
     return this.inputs.some(({ when }) => when !== undefined)
   }
 
+  /**
+   * May a message be lost because its receiver has crashed? Such a loss spends no budget. An order to start or to leave
+   * reaches a crashed node, so the crash does not lose it.
+   *
+   * @param local id of the receiver's local state
+   */
+  mayLoseToCrash(envelope: number, local: number): boolean {
+    if (!this.protocol.faults.crash?.losesMessages) return false
+    return !this.localStates.all[local].isReachable && !this.envelopes.all[envelope].order
+  }
+
   get nodes(): readonly Node[] {
     return this.localStates.nodes
   }

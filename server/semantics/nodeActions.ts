@@ -188,9 +188,10 @@ export class NodeActions extends LoadedState {
         configuration[node] = local
         if (!more) return false
       }
-      if (mayLose && isLast) {
+      const byCrash = step === undefined && this.model.mayLoseToCrash(envelope, local)
+      if ((mayLose || byCrash) && isLast) {
         network[node] = without
-        configuration[nodes] = surroundings.spend(now, slot.loss)
+        configuration[nodes] = byCrash ? now : surroundings.spend(now, slot.loss)
         this.changedLocals = configuration[nodes] === now ? 0 : componentBit(nodes)
         this.changedMailboxes = componentBit(node)
         const more = sink.successor(ActionKind.lose, envelope, position, undefined)

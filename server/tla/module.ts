@@ -141,6 +141,7 @@ function partsWithoutTla(protocol: Protocol): string[] {
   return [
     ...(timing.kind === 'asynchronous' ? [] : ['its `timing`']),
     ...Object.values(ofFaults).flatMap((part) => part || []),
+    ...(faults.crash?.losesMessages ? ['`faults.crash.losesMessages`'] : []),
     ...(membership ? ['`membership`'] : []),
     ...(capacity && Object.keys(capacity).length > 0 ? ['`capacity`'] : []),
     ...(budgetedTimers(protocol).length > 0 ? ['the budgets in `timers`'] : []),

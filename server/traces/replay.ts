@@ -393,7 +393,12 @@ export class Replay implements Replayed {
       case 'lose': {
         const { type, from, to, turnedAway } = action
         const message = this.messages.take(a, indexIn(b), false)
-        if (!turnedAway) return { action: { type, message }, text: stepText({ lose: action.message, from, to }) }
+        if (!turnedAway) {
+          const text = stepText({ lose: action.message, from, to })
+          return model.mayLoseToCrash(a, was[model.envelopes.all[a].to])
+            ? { action: { type, message, byCrash: true }, text: `${text}, because ${to} is down` }
+            : { action: { type, message }, text }
+        }
         const text = `${to} turns ${eventText(action.message)} from ${from} away, because its queue is full`
         return { action: { type, message, node: to }, text }
       }

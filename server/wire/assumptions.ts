@@ -9,6 +9,7 @@ export interface ImpossibleFault {
     | 'duplication'
     | 'crash'
     | 'midStep'
+    | 'losesMessages'
     | 'partition'
     | 'storage'
     | 'torn'
@@ -56,6 +57,7 @@ export type Assumption =
   | { kind: 'messageFault'; fault: 'loss' | 'duplicate'; max: number | 'unbounded' }
   | { kind: 'crash'; max: number; nodes?: readonly string[]; restart: boolean }
   | { kind: 'heldMessages'; until: 'restart' | 'heal'; mayBeLost: boolean }
+  | { kind: 'losesMessages' }
   | { kind: 'midStep' }
   | { kind: 'wholeSteps' }
   | { kind: 'durable'; role: string; keys: readonly string[] }
@@ -172,7 +174,7 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   heldMessages: {
     text: ({ until }) =>
       until === 'restart'
-        ? 'messages to a crashed node wait for its restart (the crash loses none)'
+        ? 'messages to a crashed node wait for its restart (the crash loses none without `faults.crash.losesMessages`)'
         : 'messages on a cut link wait until it heals (the partition loses none)',
     brief: ({ until, mayBeLost }) => !mayBeLost && `${until === 'restart' ? 'crashes' : 'partitions'} lose no messages`,
   },
@@ -236,6 +238,11 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
       `the size of ${listed(keys)} makes no difference ${probed}${apart === undefined ? '' : `, but no two of them are more than ${apart} apart`}`,
   },
   initialInputs: { text: ({ role, count }) => `each ${role} starts with any of ${count} inputs` },
+  losesMessages: {
+    text: () =>
+      'any message to a crashed node may be lost while it is down (`faults.crash.losesMessages`), which does not count as a loss of the network',
+    brief: () => 'crashes may lose messages',
+  },
   midStep: { text: () => 'a crash may come in the middle of a step, before any of its messages' },
   wholeSteps: {
     isFound: true,
@@ -404,6 +411,7 @@ const faultNames: Record<ImpossibleFault['fault'], string> = {
   duplication: 'duplication',
   crash: 'a crash',
   midStep: 'a crash in the middle of a step',
+  losesMessages: 'the loss of a message to a crashed node',
   partition: 'a partition',
   storage: 'a lost write to storage',
   torn: 'a torn write',

@@ -4,10 +4,12 @@ import fc from 'fast-check'
 import type { CheckOptions } from '../../server/checker/index.js'
 import { literal } from '../fuzz/source.js'
 import { Counts } from '../seeded.js'
-import { laws } from './laws.js'
+import { type LawName, laws } from './laws.js'
+import { withCrashLoss } from './random/drawProtocols.js'
 import { kinds } from './random/properties.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
 import { assertSameVerdicts, checked, outcomeOf } from './support/law.js'
+import { assertRunsKept } from './support/probes.js'
 
 const { protocols, verify } = laws.runsAreRuns.law
 
@@ -39,6 +41,9 @@ const reducedBy =
     return reduced && full && assertSameVerdicts(full, reduced, 'the reduction')
   }
 
+const losingToCrashes = (name: LawName): fc.Arbitrary<ProtocolSpec> =>
+  laws[name].law.protocols.filter(({ faults }) => faults.crash !== undefined).map((spec) => withCrashLoss(spec))
+
 export const combinations: Record<string, readonly [fc.Arbitrary<ProtocolSpec>, Compare]> = {
   'inputs that name nodes, with symmetry': [symmetric.map(withNamedInput), reducedBy({ symmetry: true })],
   'inputs that name nodes, with partial order': [symmetric.map(withNamedInput), reducedBy({ partialOrder: true })],
@@ -51,6 +56,14 @@ export const combinations: Record<string, readonly [fc.Arbitrary<ProtocolSpec>, 
     reducedBy({ partialOrder: true }),
   ],
   'midStep in simulations': [protocols.map(withMidStep), (spec, index) => verify({ spec, choice: 3 * index + 1 })],
+  'losesMessages as more behaviour': [
+    losingToCrashes('moreBehaviour'),
+    (spec, choice) => assertRunsKept({ spec: withCrashLoss(spec, false), choice }, 'losesMessages', { spec }),
+  ],
+  'losesMessages in simulations': [
+    losingToCrashes('runsAreRuns'),
+    (spec, index) => verify({ spec, choice: 3 * index + 1 }),
+  ],
 }
 
 export async function tryCombination(name: string, numRuns: number): Promise<Counts> {

@@ -213,7 +213,7 @@ type Part<Fault extends keyof Faults> = NonNullable<Faults[Fault]>
 function faults(targets: Names): Fields<Faults> {
   const nodes = listOf(nameOf(targets))
   return {
-    crash: object<Part<'crash'>>({ max: needed(whole(0)), nodes, restart: flag, midStep: flag }),
+    crash: object<Part<'crash'>>({ max: needed(whole(0)), nodes, restart: flag, midStep: flag, losesMessages: flag }),
     partition: object<Part<'partition'>>({ max: needed(whole(0)), nodes, shape: partitionShapes }),
     storage: object<Part<'storage'>>({ sync: needed(oneOf('automatic', 'explicit')), torn: flag, nodes }),
     byzantine: object<Part<'byzantine'>>({ nodes: needed(nodes), messages: needed(listOf(event)), max: whole(0) }),

@@ -36,11 +36,12 @@ const phrases: { readonly [K in keyof Part]?: (change: Part[K] & {}) => string |
   loss: (budget) => budgetText(budget, 'loss', 'losses'),
   duplication: (budget) => budgetText(budget, 'duplicate', 'duplicates'),
   links: () => 'other links',
-  crash: ({ max, nodes, restart, midStep }) =>
+  crash: ({ max, nodes, restart, midStep, losesMessages }) =>
     [
       `${max === undefined ? 'crashes' : amount(max, 'crash', 'crashes')}${ofNodes(nodes)}`,
       ...(midStep ? ['in the middle of a step'] : []),
       ...(restart === undefined ? [] : [restart ? 'with restart' : 'without restart']),
+      ...(losesMessages === undefined ? [] : [losesMessages ? 'losing messages' : 'losing no messages']),
     ].join(' '),
   partition: ({ max, nodes, shape }) =>
     `${max === undefined ? 'partitions' : amount(max, 'partition', 'partitions')}${ofNodes(nodes)}${shape ? ` (${[shape].flat().join(', ')})` : ''}`,

@@ -40,6 +40,7 @@ function declaredFaults(protocol: Protocol): Record<Fault, boolean> {
     duplication: allows(network.duplication),
     crash: allows(faults.crash),
     midStep: faults.crash?.midStep === true,
+    losesMessages: faults.crash?.losesMessages === true,
     partition: allows(faults.partition),
     storage: faults.storage?.sync === 'explicit',
     torn: faults.storage?.torn === true,
@@ -79,6 +80,7 @@ function reasonsIn(protocol: Protocol): Reasons {
     duplication: noLink,
     crash: nobody(crash?.nodes),
     midStep: crashing.length === 0 && 'no node may crash',
+    losesMessages: (crashing.length === 0 && 'no node may crash') || noLink,
     storage: noLostWrite,
     torn:
       (storage?.sync !== 'explicit' && "it needs `sync: 'explicit'`") ||

@@ -9,7 +9,7 @@ import type { Reasons } from './declared.js'
 /** @param search must be complete */
 export function reasonsFrom(search: Search): Reasons {
   const { model } = search
-  const { protocol, localStates, nodes } = model
+  const { protocol, localStates, nodes, envelopes } = model
   const { crash, clockSkew, storage } = protocol.faults
   const hasFaults = Object.values({ ...protocol.faults, ...protocol.membership }).some(Boolean)
   const occurring = model.hasConditions ? inStates(search, hasFaults) : inTables(model)
@@ -25,10 +25,16 @@ export function reasonsFrom(search: Search): Reasons {
   const hasClocks = model.clock?.timing.skew !== undefined
   const { join, leave } = protocol.membership ?? {}
   const unspent = (component: number) => isNeverSpent(search, component) && 'no reachable state allows it'
+  const neverCrashes =
+    crash && ((never(crash.nodes, ({ up }) => up) && 'none of its nodes is ever up') || unspent(slot.crash))
+  const noneToLose = () =>
+    !envelopes.all.some(({ from, to, order }) => nodes[to].mayCrash && !order && envelopes.arrives(from, to)) &&
+    'no message is ever sent to a node that may crash'
   return {
     loss: nothingSent || unspent(slot.loss),
     duplication: nothingSent || (allWait && 'no message is ever handled') || unspent(slot.duplication),
-    crash: crash && ((never(crash.nodes, ({ up }) => up) && 'none of its nodes is ever up') || unspent(slot.crash)),
+    crash: neverCrashes,
+    losesMessages: crash?.losesMessages && (neverCrashes || nothingSent || noneToLose()),
     midStep: crash?.midStep && never(crash.nodes, ({ isSending }) => isSending) && 'no node that may crash ever sends',
     storage: noCrash,
     torn: noCrash,

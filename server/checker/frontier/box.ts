@@ -176,10 +176,11 @@ export class Box {
   }
 }
 
-/** Does an action spend the budget of a fault? Turning a message away from a full queue spends none. */
+/** Does an action spend the budget of a fault? A loss to a full queue or to a crash spends none. */
 function spends(action: TraceAction, fault: FaultKind): boolean {
+  if (action.type === 'lose' && ('node' in action || action.byCrash)) return false
   const { budget, option } = actionTraits(actionName(action))
-  return budget !== undefined && option?.[1] === fault && !(action.type === 'lose' && 'node' in action)
+  return budget !== undefined && option?.[1] === fault
 }
 
 const total = (point: Point): number => point.reduce((sum, amount) => sum + amount, 0)

@@ -48,7 +48,9 @@ export function frontierReport(
     upTo,
     ...assuming([
       ...sharedAssumptions(box, impossible),
-      ...assumptionsOf(box.at(points[points.length - 1])).filter(({ kind }) => kind === 'heldMessages'),
+      ...assumptionsOf(box.at(points[points.length - 1]), false, impossible).filter(
+        ({ kind }) => kind === 'heldMessages' || kind === 'losesMessages',
+      ),
       ...assumed,
       ...(isBounded ? [{ kind: 'childBound' } as const] : []),
     ]),

@@ -35,11 +35,15 @@ export function hiddenStepsOf(
   const timed = model.clock !== undefined
   const allUnnoticed = allowed.every((kind) => unnoticed.includes(kind))
   const isQueue = model.mailboxes.discipline === 'fifo'
-  const loses = allowed.includes('lose') && (budget(slot.loss) !== 0 || model.queues !== undefined)
+  // With unbounded loss, a crash loses nothing that the network could not lose later.
+  const crashLoses = model.protocol.faults.crash?.losesMessages === true && budget(slot.loss) >= 0
+  const loses = allowed.includes('lose') && (budget(slot.loss) !== 0 || crashLoses || model.queues !== undefined)
   // A byzantine node sends no second copy of a message that is still in flight, so a loss can
   // make its next step possible.
   // A machine may notice that its full queue turns a message away.
-  const canDelayLoss = loses && !timed && !model.queues && model.lies.length === 0 && (!isQueue || allUnnoticed)
+  // A message that holds up a fifo link can be lost to a crash only until the restart.
+  const canDelayLoss =
+    loses && !timed && !model.queues && model.lies.length === 0 && (!isQueue || (allUnnoticed && !crashLoses))
   const cuts = model.partitions.length > 0 && (timed || mentions('heal'))
   const needed: { readonly [kind in RunStepKind]?: boolean } = {
     lose: loses && !canDelayLoss,

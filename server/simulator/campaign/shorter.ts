@@ -10,7 +10,7 @@ import type { CheckReport } from '../../wire/report.js'
 import type { ShorterRun } from '../../wire/simulation/campaign.js'
 import { listed, plural } from '../../wire/text/amounts.js'
 import type { Trace } from '../../wire/trace/trace.js'
-import type { Happening } from '../record/eventLog.js'
+import { countSpent, type Happening } from '../record/eventLog.js'
 import { same } from '../shrinking/same.js'
 import type { SmallTrace } from '../shrinking/shrinking.js'
 
@@ -105,7 +105,7 @@ const lengthOf = ({ steps }: Trace): number =>
 
 /** The protocol with one property, and with the faults and inputs of a run as its limits. */
 function boundedBy(protocol: Protocol, property: string, actions: readonly Happening[]): Protocol {
-  const count = (type: Happening['type']) => actions.filter((action) => action.type === type).length
+  const count = (type: Happening['type']) => countSpent(actions, type)
   const nodes = nodesOf(protocol)
   const inputs: Record<string, { event: EventObject; max: number }[]> = {}
   for (const action of actions) {

@@ -15,6 +15,8 @@ export type Happening = {
       readonly to: number
       /** The message without its field `from`. */
       readonly message: EventObject
+      /** Marks a loss that `faults.crash.losesMessages` allows, and that therefore needs its crash. */
+      readonly byCrash?: true
     }
   | { readonly type: 'timer'; readonly node: number; readonly timer: string }
   /** `asked`: request of a workload that the input belongs to. */
@@ -69,3 +71,7 @@ export class EventLog {
     return digits(this.#a ^ this.count) + digits(this.#b)
   }
 }
+
+/** The budget that the actions of a type need. A loss to a crash needs none. */
+export const countSpent = (actions: readonly Happening[], type: Happening['type']): number =>
+  actions.filter((action) => action.type === type && !('byCrash' in action)).length

@@ -47,6 +47,8 @@ export class Traffic {
   readonly stations: readonly Station[]
   /** Remaining loss budget for messages whose receiver is down or whose link is cut. Once it is spent, they wait. */
   #losses: number
+  /** True if a crashed node loses its messages, whatever the budget. */
+  readonly #crashLoses: boolean
   /** `undefined` if messages may overtake each other. */
   readonly #lanes: Lanes | undefined
   /** Slots of messages whose service time is over, but that wait for an earlier message on their FIFO link. */
@@ -79,6 +81,7 @@ export class Traffic {
     this.links = new Links(options.network ?? {}, setting.latency, everywhere, setting.names, isFifo)
     this.stations = nodes.map((node) => new Station(setting.nodeOptions(node), setting.hasDeclaredQueue(node)))
     this.#losses = lossesOf(setting)
+    this.#crashLoses = protocol.faults.crash?.losesMessages === true && options.network?.unreachable !== 'wait'
     this.#lanes = isFifo ? new Lanes() : undefined
     this.#keeps = protocol.network.unhandled === 'keep'
     this.#parked = nodes.map(() => new Set())
@@ -124,7 +127,7 @@ export class Traffic {
     const { memory, now } = this.run
     const { from, to, order } = memory.model.envelopes.all[this.flights.envelope[slot]]
     const passage = this.links.passage(from, to, now)
-    if (passage === 'lose') this.lose(slot)
+    if (passage === 'lose' || this.#isLostToCrash(this.flights.envelope[slot])) this.lose(slot)
     else if (passage === 'wait') this.#hold(slot, this.#waits())
     else if (order) this.run.presence.obey(to, () => this.#deliver(slot))
     else if (!this.run.isUp(to)) this.#hold(slot, this.#waitsFor(to))
@@ -182,7 +185,11 @@ export class Traffic {
     const station = this.stations[node]
     for (const slot of [...station.served, ...station.aside, ...station.waiting]) {
       if (this.flights.envelope[slot] < 0) this.flights.remove(slot)
-      else if (this.#waitsFor(node)) {
+      else if (this.#crashLoses && !this.run.isAbsent(node)) {
+        // The message arrives again when the node is down, so that its loss follows the crash, as in a check.
+        this.flights.version[slot]++
+        this.schedule.arrival(this.run.now, slot)
+      } else if (this.#waitsFor(node)) {
         // Invalidate the scheduled end of service: the message is served from the beginning after the restart.
         this.flights.version[slot]++
         this.#park(slot)
@@ -378,7 +385,13 @@ export class Traffic {
     const { log, memory, now } = this.run
     if (!log.recorded) return
     const { from, to, sent } = memory.model.envelopes.all[envelope]
-    log.recorded.push({ at: now, type, from, to, message: sent })
+    const byCrash = type === 'lose' && this.#isLostToCrash(envelope)
+    log.recorded.push({ at: now, type, from, to, message: sent, ...(byCrash && { byCrash }) })
+  }
+
+  #isLostToCrash(envelope: number): boolean {
+    const { model } = this.run.memory
+    return this.#crashLoses && model.mayLoseToCrash(envelope, this.run.state[model.envelopes.all[envelope].to])
   }
 
   /** Messages in flight or waiting, for the playback of the run. */

@@ -21,7 +21,7 @@ import {
   withMidStep,
   withOutcome,
 } from '../../semantics/index.js'
-import type { Happening } from '../record/eventLog.js'
+import { countSpent, type Happening } from '../record/eventLog.js'
 import { same } from './same.js'
 
 /** The actions that could be taken, both as recorded and in the checker's encoding. */
@@ -41,7 +41,7 @@ interface Applied {
  * also a run of this one.
  */
 export function relaxed(protocol: Protocol, property: string, actions: readonly Happening[]): Protocol {
-  const count = (type: Happening['type']) => actions.filter((action) => action.type === type).length
+  const count = (type: Happening['type']) => countSpent(actions, type)
   const roles = Object.entries(protocol.nodes).flatMap(([role, { count = 1 }]) => new Array<string>(count).fill(role))
   const inputs: Record<string, { event: EventObject; max: 'unbounded' }[]> = {}
   for (const action of actions) {
@@ -50,7 +50,7 @@ export function relaxed(protocol: Protocol, property: string, actions: readonly 
     const known = inputs[roles[action.node]]
     if (!known.some(({ event }) => same(event, action.event))) known.push({ event: action.event, max: 'unbounded' })
   }
-  const { partition: _, crash: __, clockSkew: ___, ...faults } = protocol.faults
+  const { partition: _, crash, clockSkew: __, ...faults } = protocol.faults
   const { loss: _loss, duplication: _duplication, ...network } = protocol.network
   const properties = protocol.properties as Record<string, Property<never>>
   return {
@@ -62,7 +62,7 @@ export function relaxed(protocol: Protocol, property: string, actions: readonly 
     capacity: undefined,
     inputs,
     network: { ...network, loss: { max: count('lose') }, duplication: { max: count('duplicate') } },
-    faults: { ...faults, crash: { max: count('crash') } },
+    faults: { ...faults, crash: { max: count('crash'), ...(crash?.losesMessages && { losesMessages: true }) } },
     ...(count('join') + count('leave') > 0 && {
       membership: { ...protocol.membership, join: { max: count('join') }, leave: { max: count('leave') } },
     }),
@@ -217,7 +217,14 @@ export class Schedule {
   }
 
   /** Delivers, duplicates or loses the recorded message or, if it is not in flight, one of the same type and link. */
-  #message({ type, from, to, message, picks }: Happening & { readonly type: 'deliver' | 'duplicate' | 'lose' }) {
+  #message({
+    type,
+    from,
+    to,
+    message,
+    picks,
+    byCrash,
+  }: Happening & { readonly type: 'deliver' | 'duplicate' | 'lose' }) {
     const { mailboxes, envelopes, localStates, protocol } = this.model
     const { configuration, network } = this.#successors
     const mailbox = network[to]
@@ -235,6 +242,7 @@ export class Schedule {
     if (position < 0) return undefined
     const envelope = mailboxes.at(mailbox, position)
     if (type === 'lose') {
+      if (byCrash && !this.model.mayLoseToCrash(envelope, configuration[to])) return undefined
       network[to] = mailboxes.without(mailbox, position)
       return { coded: { kind: ActionKind.lose, a: envelope, b: position } }
     }

@@ -57,7 +57,8 @@ export type TraceAction =
   | { readonly type: 'deliver'; readonly message: string; readonly node: NodeId; readonly handled: boolean }
   /** The message is delivered, and a copy stays in the network. */
   | { readonly type: 'duplicate'; readonly message: string; readonly node: NodeId; readonly handled: boolean }
-  | { readonly type: 'lose'; readonly message: string }
+  /** `byCrash`: the receiver is down, and `faults.crash.losesMessages` allows the loss. */
+  | { readonly type: 'lose'; readonly message: string; readonly byCrash?: true }
   /** The node turns the message away, because its queue is full. */
   | { readonly type: 'lose'; readonly message: string; readonly node: NodeId }
   /** `isOutcome`: a promise settles, or a callback sends an event. `timer` then says so: "charge rejects". */

@@ -139,6 +139,12 @@ export const protocolSpec: fc.Arbitrary<ProtocolSpec> = drawn.map(({ counts, rol
   } as ProtocolSpec),
 )
 
+/** Sets whether the crashes of a protocol, if it has any, lose messages. It takes no draw, so seeds keep their protocols. */
+export const withCrashLoss = (spec: ProtocolSpec, losesMessages = true): ProtocolSpec => ({
+  ...spec,
+  faults: { ...spec.faults, crash: spec.faults.crash && { ...spec.faults.crash, losesMessages } },
+})
+
 /** Drops what the library refuses: names of nodes that do not exist, and options that exclude each other. */
 function accepted(spec: ProtocolSpec): ProtocolSpec {
   const { network, faults, membership, capacity, data } = spec

@@ -9,6 +9,8 @@ const pinned: Record<string, Pinned> = {
   'midStep with symmetry': { compared: 30, refused: 56, skipped: 14 },
   'histories with partial order': { compared: 41, refused: 57, skipped: 2 },
   'midStep in simulations': { compared: 58, refused: 5, skipped: 37 },
+  'losesMessages as more behaviour': { compared: 75, refused: 9, skipped: 16 },
+  'losesMessages in simulations': { compared: 53, refused: 4, skipped: 43 },
 }
 
 for (const name of Object.keys(combinations)) {
