@@ -27,6 +27,7 @@ import { RelativeTimes } from './timers/relativeTimes.js'
 import { budgetedTimers, TimerBudgets } from './timers/timerBudgets.js'
 import { given } from './values/instances/opaque.js'
 import type { ForgottenOrders } from './values/orders.js'
+import { pure } from './values/purity.js'
 import { CanonicalValues } from './values/values.js'
 
 export class Model {
@@ -111,7 +112,9 @@ export class Model {
         : new RelativeTimes(this, this.clock.unit, this.clock.timing.horizon)
     this.relative = this.times ?? (protocol.growing && new RelativeNumbers(this, protocol.growing))
     this.datesMatter = earlier?.datesMatter ?? false
-    this.lies = byzantineMessagesOf(protocol, this.localStates, this.envelopes, this.topology)
+    // This starts the machines of the Byzantine nodes, and a caller may not have its guard against effects on yet.
+    const findLies = () => byzantineMessagesOf(protocol, this.localStates, this.envelopes, this.topology)
+    this.lies = protocol.faults.byzantine ? pure(findLies) : []
     this.surroundings = new Surroundings(protocol, [
       ...budgetsOf(this.inputs),
       ...budgetedTimers(protocol).map(({ max }) => max),

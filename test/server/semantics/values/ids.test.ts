@@ -216,3 +216,12 @@ test('texts shorten generated UUIDs, and no others', async () => {
     `pay(key order-${id.slice(0, 8)}…, timed …${timed.slice(-8)}, own ${own})`,
   )
 })
+
+test('the start of a Byzantine node gets generated ids in a replay, too', async () => {
+  const lying = protocol({
+    name: 'lying',
+    nodes: { p: { machine: createMachine({}) }, q: { machine: createMachine({ context: () => ({ id: uuid() }) }) } },
+    faults: { byzantine: { nodes: ['q'], messages: [{ type: 'lie' }] } },
+  })
+  assert.equal((await replay(lying, [{ byzantine: 'lie', at: 'q1', to: 'p1' }])).verdict, 'holds')
+})
