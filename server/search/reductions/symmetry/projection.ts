@@ -105,6 +105,15 @@ export class Projection {
     const { localStates, nodes, values } = this.views.model
     const { role } = nodes[localStates.all[local].node]
     const facts = [...this.reads.facts].filter((fact) => fact.role === role)
-    return JSON.stringify(facts.map(({ fact }) => values.of(fact.dataIn(this.views.node(local))).name))
+    return JSON.stringify(facts.map((fact) => values.of(dataOf(fact, this.views.node(local))).name))
   }
+}
+
+/**
+ * The value of a key is in a list, which is empty if the key is missing. Stored checkpoints rely on these lists: the
+ * choice of representatives depends on how many values have been interned before it.
+ */
+function dataOf({ fact }: RoleFact, node: ReturnType<Views['node']>): unknown {
+  if (fact.kind !== 'key') return fact.dataIn(node)
+  return Object.hasOwn(node.context, fact.name) ? [fact.valueIn(node)] : []
 }
