@@ -52,7 +52,7 @@ export function CheckView({ report }: { report: CheckReport }) {
   const isCut = !opened.trace && limits.length > 0
   const cuts = isCut ? [] : [...limits.map(limitText), ...(report.growing ? [growingText(report.growing)] : [])]
   const warnings = <Warnings texts={[...cuts, ...warningsOf(report)]} />
-  const offered = isGood || !hasLine ? (opened.open ?? traced.at(0)) : undefined
+  const offered = isGood || !hasLine ? (traced.find((name) => name === opened.open) ?? traced.at(0)) : undefined
   const assumed = briefAssumptions(report).join(' · ')
   const beyond = (report.beyondBound ?? []).map(({ property }) => (
     <TraceButton of={property} what={l10n.t('“{0}” beyond the bound', property)} {...shown} />
