@@ -5,8 +5,8 @@ import { costs, sum } from '../run/costs.mjs'
 import { setUp, suites } from '../run/parts.mjs'
 
 const cores = 2
-/** The tenth minute goes to `npm ci`, and to waiting. */
-const maxShortCpuSeconds = 9 * 60 * cores
+/** The rest of the ten minutes goes to installations, to waiting, and to a machine that is slower on some days. */
+const maxShortCpuSeconds = 7.5 * 60 * cores
 const maxLongCpuSeconds = 60 * 60 * cores
 const maxFileCpuSeconds = 15
 const maxLongPartCpuSeconds = 5 * 60
