@@ -11,7 +11,7 @@ import { protocolSpec, withinSpec } from './random/drawProtocols.js'
 import { messageTypes, type Rule } from './random/machines.js'
 import { definitionOf, type ProtocolSpec, traitsOf, withActorOptions } from './random/protocols.js'
 import { boundsMessages, readsContents, type WithinSpec, withinOf } from './random/within.js'
-import { assertNothingHidden, checked, isBoundedHolds, type Law } from './support/law.js'
+import { assertNothingHidden, checked, isBoundedHolds, type Law, unlessRefused } from './support/law.js'
 
 /** The part of a bound that excuses runs: all of it, but for a number of messages whose contents it does not read. */
 const binding = (within: WithinSpec): WithinSpec => (readsContents(within) ? within : { ...within, length: undefined })
@@ -58,7 +58,13 @@ async function assertWarnings(report: CheckReport, spec: ProtocolSpec): Promise<
       warnings.some((text) => text.includes(name)),
       `no warning names "${name}"`,
     )
-    const violated = await violatedBy(trace, spec)
+    const violated = await unlessRefused(() => violatedBy(trace, spec))
+    if (!violated) {
+      // The bound may have kept the check from a step that is refused. A replay looks at all steps of its last state.
+      const free = withInvariants({ ...spec, within: undefined }, spec.within!)
+      assert.equal(await checked(free, { complete: true }), undefined, 'only the replay is refused without the bound')
+      continue
+    }
     assert.ok(violated.includes('inside'), `the warning about "${name}" has a run inside the bound`)
     assert.ok(
       kind !== 'always' || violated.includes(name),
