@@ -104,10 +104,14 @@ const fixture = (name) => fs.readFileSync(path.join(import.meta.dirname, 'fixtur
 
 // a notebook that expects its surviving mutants by name
 const door = fixture('door.protocol.md')
-const doubt = (text) => jsonFor('door.protocol.md', text, 'run', '--no-cache', '--types', 'ignore')
+const jsonOfRun = (name, text) => jsonFor(name, text, 'run', '--no-cache', '--types', 'ignore')
+const doubt = (text) => jsonOfRun('door.protocol.md', text)
 const { mutants } = doubt(door).notebooks[0].doubts[0]
 const survivors = mutants.filter(({ outcome }) => outcome !== 'killed').map(({ name }) => name)
 write('doubt.json', doubt(door.replace('expect: []', `expect: ${JSON.stringify(survivors)}`)))
+
+// assumptions as records, and the facts of a proof
+write('ballot.json', jsonOfRun('ballot.protocol.md', fixture('ballot.protocol.md')))
 
 write('history.json', jsonFor('history.edn', fixture('history.edn'), 'history', '--model', 'register'))
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { gunzipSync } from 'node:zlib'
 import { effort, isLong, longTest, scaledTest, test } from '../../out/test/effort.js'
 import { recordedFile, recordedJson, releases } from '../../out/test/promises/releases.js'
@@ -119,6 +120,25 @@ for (const version of releases) {
     const { out, code } = run('history', '--json', '--model', 'register', file('history.edn'))
     assert.equal(code, 1)
     assert.deepEqual(fieldsMissing(read('history.json'), JSON.parse(out)), [])
+  })
+
+  // This release had neither records of assumptions nor proofs.
+  if (version === '0.2.0-cbde541b') continue
+
+  longTest(of('every assumption has its record, and the JSON of a proof has every field'), () => {
+    const { out, code } = run('run', '--json', '--no-cache', '--types', 'ignore', file('ballot.protocol.md'))
+    assert.equal(code, 0, out)
+    const [then, now] = [read('ballot.json'), JSON.parse(out)].map(({ notebooks }) => notebooks[0].checks)
+    assert.ok(then[0].properties['one leader'].proof.reasons.length > 0)
+    for (const [index, check] of then.entries()) {
+      assert.deepEqual(fieldsMissing(check, now[index]), [])
+      // A record may gain fields.
+      const isKept = (record) => now[index].assumed.some((each) => isDeepStrictEqual(each, { ...each, ...record }))
+      assert.deepEqual(
+        check.assumed.filter((record) => !isKept(record)),
+        [],
+      )
+    }
   })
 }
 
