@@ -63,7 +63,7 @@ export class Shrinker {
       .catch((error) => {
         // A failure while shrinking, such as a full disk, must not lose the violation.
         if (!error?.syscall) throw error
-        this.place.keeper.warnings.push(
+        this.place.keeper.warnings.add(
           `The counterexample for "${property}" could not be shrunk further: ${error.message}.`,
         )
       })

@@ -5,7 +5,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { rm } from 'node:fs/promises'
-import { nodeEnvironment, treeKiller } from './launch.js'
+import { killTimeoutMs, nodeEnvironment, treeKiller } from './launch.js'
 
 // Source of the keeper process, which kills programs as `killTree` does. It is a string because the kernel is bundled
 // into one file, from which the keeper needs nothing else.
@@ -23,8 +23,9 @@ process.stdin.on('data', (text) => {
 })
 process.stdin.on('end', () => {
   for (const pid of pids) {
-    if (killer) spawnSync(killer, [...args, String(pid)], { stdio: 'ignore', windowsHide: true })
-    else try { process.kill(-pid, 'SIGKILL') } catch {}
+    const options = { stdio: 'ignore', windowsHide: true, timeout: ${killTimeoutMs} }
+    if (killer && spawnSync(killer, [...args, String(pid)], options).status === 0) continue
+    try { process.kill(killer ? pid : -pid, 'SIGKILL') } catch {}
   }
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 })
 })
@@ -32,7 +33,7 @@ process.stdin.on('end', () => {
 
 export class Keeper {
   /** One message for each cleanup that failed. */
-  readonly warnings: string[] = []
+  readonly warnings = new Set<string>()
   readonly #process: ChildProcess
 
   /** @param folder temporary folder to remove at the end */
@@ -63,7 +64,7 @@ export class Keeper {
     await exit
     // Remove the folder again: if the keeper failed to, this reports why.
     await rm(this.folder, { recursive: true, force: true }).catch(({ message }) =>
-      this.warnings.push(`The temporary folder "${this.folder}" could not be removed: ${message}.`),
+      this.warnings.add(`The temporary folder "${this.folder}" could not be removed: ${message}.`),
     )
   }
 }

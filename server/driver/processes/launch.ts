@@ -2,7 +2,12 @@
  * Starts a program so that it can be killed together with the processes that it starts. On POSIX systems it leads a
  * process group. Windows has no such groups and no signals: there `taskkill` follows the tree of processes.
  */
-import { type ChildProcessWithoutNullStreams, type SpawnOptionsWithoutStdio, spawnSync } from 'node:child_process'
+import {
+  type ChildProcess,
+  type ChildProcessWithoutNullStreams,
+  type SpawnOptionsWithoutStdio,
+  spawnSync,
+} from 'node:child_process'
 import { win32 } from 'node:path'
 import spawn from 'cross-spawn'
 
@@ -38,21 +43,43 @@ export function treeKiller(platform: NodeJS.Platform, { SystemRoot = 'C:\\Window
   return platform === 'win32' ? [win32.join(SystemRoot, 'System32', 'taskkill.exe'), '/T', '/F', '/PID'] : []
 }
 
-/** Kills a program and the processes that it has started. */
-export function killTree({ pid, exitCode, signalCode }: ChildProcessWithoutNullStreams): void {
-  if (pid === undefined) return
-  const [killer, ...args] = treeKiller(process.platform, process.env)
+/** How long `taskkill` may run, and how long a killed program may take to end. */
+export const killTimeoutMs = 10_000
+
+/**
+ * Kills a program and the processes that it has started.
+ *
+ * @returns false if `taskkill` has failed, so that only the program itself was killed
+ */
+export function killTree(
+  { pid, exitCode, signalCode }: ChildProcess,
+  [killer, ...args]: readonly string[] = treeKiller(process.platform, process.env),
+): boolean {
+  if (pid === undefined) return true
   if (!killer) signalGroup(pid, 'SIGKILL')
   // Kill only a running process: the pid of one that has exited may have been reused.
-  else if (exitCode === null && signalCode === null)
-    spawnSync(killer, [...args, String(pid)], { stdio: 'ignore', windowsHide: true })
+  else if (exitCode === null && signalCode === null) {
+    const { status } = spawnSync(killer, [...args, String(pid)], {
+      stdio: 'ignore',
+      windowsHide: true,
+      timeout: killTimeoutMs,
+    })
+    // `taskkill` also fails for a program that has just exited, which is no cause for a warning.
+    return status === 0 || !signal(pid, 'SIGKILL')
+  }
+  return true
 }
 
 /** Signals a program and the processes that it has started. Does nothing on Windows. */
-export function signalGroup(pid: number, signal: NodeJS.Signals): void {
+export function signalGroup(pid: number, name: NodeJS.Signals): void {
+  if (process.platform !== 'win32') signal(-pid, name)
+}
+
+/** @returns false if the process has already exited, or if the system forbids the signal */
+function signal(pid: number, name: NodeJS.Signals): boolean {
   try {
-    if (process.platform !== 'win32') process.kill(-pid, signal)
+    return process.kill(pid, name)
   } catch {
-    // Every process in the group has already exited.
+    return false
   }
 }

@@ -8,7 +8,7 @@ import { number } from '../../wire/text/amounts.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
 import { jsonText } from './exactJson.js'
 import type { Keeper } from './keeper.js'
-import { type Command, killTree, launch, signalGroup } from './launch.js'
+import { type Command, killTimeoutMs, killTree, launch, signalGroup } from './launch.js'
 import { type Body, lineOf, messageIn, quoted, readLines } from './lines.js'
 
 export interface ProgramOptions {
@@ -82,8 +82,10 @@ export class Program {
   #pausing: NodeJS.Timeout | undefined
   /** Generation counter, incremented on each start and stop. Output and exits of earlier generations are ignored. */
   #turn = 0
-  /** Resolved when all processes of this node have ended. */
+  /** Resolved when all processes of this node have ended, or have outlived the attempt to kill them. */
   #ended: Promise<void> = Promise.resolve()
+  /** Kills the latest process. */
+  #kill = () => {}
 
   constructor(
     readonly options: ProgramOptions,
@@ -195,12 +197,31 @@ export class Program {
     })
   }
 
-  /** Cleans up after a process. @returns a promise for the moment at which it has ended, and its output is read */
+  /**
+   * Cleans up after a process.
+   *
+   * @returns a promise for the moment at which it has ended and its output is read, or at which killing it has failed
+   */
   #watch(child: ChildProcessWithoutNullStreams): Promise<void> {
     const { pid, stdout, stderr } = child
     if (pid !== undefined) this.keeper.started(pid)
     return new Promise((resolve) => {
+      const { id } = this.options
+      const { warnings } = this.keeper
       let grace: NodeJS.Timeout | undefined
+      let deadline: NodeJS.Timeout | undefined
+      const giveUp = () => {
+        if (pid === undefined || (child.exitCode ?? child.signalCode) !== null) return
+        warnings.add(`${id} could not be killed, and may still run. End process ${pid} yourself.`)
+        for (const pipe of child.stdio) pipe?.destroy()
+        child.unref()
+        resolve()
+      }
+      this.#kill = () => {
+        if (!killTree(child)) warnings.add(`taskkill failed for ${id}, so processes that it has started may still run.`)
+        // If this thread was busy, the timer fires before the news of the exit is read.
+        deadline = setTimeout(() => setImmediate(giveUp), killTimeoutMs).unref()
+      }
       const exited = () => {
         if (pid === undefined) return resolve()
         // The program's child processes may still be running.
@@ -215,6 +236,7 @@ export class Program {
       child.on('exit', exited).on('error', exited)
       child.on('close', () => {
         clearTimeout(grace)
+        clearTimeout(deadline)
         resolve()
       })
     })
@@ -284,7 +306,7 @@ export class Program {
     this.#waiting = undefined
     this.#unfinished = 0
     this.#process = undefined
-    if (child) killTree(child)
+    if (child) this.#kill()
   }
 
   /** Suspends the program periodically, so that it takes `factor` times as long. 1 is full speed. */
@@ -302,7 +324,7 @@ export class Program {
     pause(true)
   }
 
-  /** Kills the program, and waits until it has ended. */
+  /** Kills the program, and waits until it has ended, or until it is clear that it cannot be killed. */
   async end(): Promise<void> {
     this.stop()
     await this.#ended

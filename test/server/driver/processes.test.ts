@@ -76,6 +76,23 @@ longTest('a daemon that keeps the pipes of its program open does not hold up the
   assert.match(JSON.stringify(report), /server1 ended by itself \(exit code 7\)/)
 })
 
+longTest('a program that cannot be killed costs a warning, also if it is still starting', async (context) => {
+  const files = [fileFor(context), fileFor(context)]
+  const starting = `require('node:fs').writeFileSync(${JSON.stringify(files[1])}, ''); setInterval(() => {}, 1000)`
+  // So the system treats a program that has become another user's, as with sudo.
+  context.mock.method(process, 'kill', () => {
+    throw Object.assign(new Error('kill EPERM'), { code: 'EPERM' })
+  })
+  const interrupted = async (server: string[], file: string) => {
+    const interrupt = new AbortController()
+    const driven = drive(store, { program: { server }, duration: 600_000, signal: interrupt.signal })
+    while (!existsSync(file)) await sleep(20)
+    interrupt.abort()
+    assert.match(String((await driven).warnings), /server1 could not be killed, and may still run\. End process \d+/)
+  }
+  await Promise.all([interrupted(silent(files[0]), files[0]), interrupted(['node', '-e', starting], files[1])])
+})
+
 test('a command that the system refuses at once is an error of its node', async () => {
   const server = [join(process.execPath, 'below-a-file')]
   await assert.rejects(drive(store, { program: { server } }), /server1 cannot start: .*below-a-file/)

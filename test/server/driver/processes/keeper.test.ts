@@ -7,5 +7,5 @@ import { Keeper } from '../../../../server/driver/processes/keeper.js'
 test('a folder that cannot be removed costs a warning', async () => {
   const keeper = new Keeper(join(tmpdir(), 'too long'.repeat(100)))
   await keeper.end()
-  assert.match(String(keeper.warnings), /^The temporary folder ".*" could not be removed: ENAMETOOLONG/)
+  assert.match([...keeper.warnings].join(), /^The temporary folder ".*" could not be removed: ENAMETOOLONG/)
 })

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
 import { test } from 'node:test'
-import { launch, spawnArguments, treeKiller } from '../../../../server/driver/processes/launch.js'
+import { killTree, launch, spawnArguments, treeKiller } from '../../../../server/driver/processes/launch.js'
 
 test('arguments arrive as they are', async () => {
   const args = ['two words', '"quoted"', 'a&b|c', '%PATH%', '$HOME', 'end\\', '']
@@ -37,4 +38,13 @@ test('Windows kills a tree with its own taskkill, and other systems kill a proce
   assert.deepEqual(treeKiller('win32', { SystemRoot: 'D:\\Windows' }), taskkill)
   assert.deepEqual(treeKiller('darwin', {}), [])
   assert.equal(spawnArguments(['server'], {}, 'darwin')[2].detached, true)
+})
+
+test('if taskkill fails or is missing, the program itself is killed', async () => {
+  for (const killer of [[process.execPath, '-e', 'process.exit(1)'], ['no-such-taskkill']]) {
+    const child = launch(['node', '-e', 'setInterval(() => {}, 1000)'], {})
+    assert.equal(killTree(child, killer), false)
+    await once(child, 'close')
+    assert.equal(killTree(child, killer), true)
+  }
 })
