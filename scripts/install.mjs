@@ -1,8 +1,8 @@
 /** Installs packages on demand, so that `npm ci` leaves them out. */
-import { spawnSync } from 'node:child_process'
 import crypto from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
+import spawn from 'cross-spawn'
 
 /** Runs `npm ci` in a folder the first time, and whenever its lock file has changed. */
 export function installModules(folder, what, finish = () => {}) {
@@ -20,11 +20,10 @@ export function installModules(folder, what, finish = () => {}) {
 
 /** Runs a command, and throws if it fails. */
 export function run(command, args, cwd, env = {}) {
-  const { status, error } = spawnSync(command, args, {
+  const { status, error } = spawn.sync(command, args, {
     cwd,
     env: { ...process.env, ...env },
     stdio: ['ignore', 'inherit', 'inherit'],
-    shell: process.platform === 'win32',
   })
   if (status !== 0)
     throw new Error(`"${command} ${args.join(' ')}" failed in ${cwd}: ${error?.message ?? `exit code ${status}`}`)

@@ -1,8 +1,8 @@
 /** The extension as a package, as users install it. */
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
+import spawn from 'cross-spawn'
 import { repository } from './locations.mjs'
 
 /** Path of the package that `npm run package` makes. */
@@ -18,7 +18,6 @@ export async function packageVsix() {
   const child = spawn('npm', ['run', '--silent', 'package', '--', ...unpublished], {
     cwd: repository,
     stdio: ['ignore', 'pipe', 'inherit'],
-    shell: process.platform === 'win32',
   })
   const printed = child.stdout.toArray()
   const [status] = await once(child, 'exit')

@@ -1,9 +1,9 @@
 /** An empty project into which npm has installed the package, without a network. */
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { after } from 'node:test'
+import spawn from 'cross-spawn'
 import { repository, scratchFolder } from '../../scripts/locations.mjs'
 
 export const project = scratchFolder('protocol-notebook-installed')
@@ -14,11 +14,7 @@ export const file = (name) => path.join(project, name)
 process.env.XDG_CACHE_HOME = file('cache')
 
 export function run(command, ...args) {
-  const { stdout, stderr, status } = spawnSync(command, args, {
-    cwd: project,
-    encoding: 'utf8',
-    shell: process.platform === 'win32',
-  })
+  const { stdout, stderr, status } = spawn.sync(command, args, { cwd: project, encoding: 'utf8' })
   return { code: status, out: stdout, errors: stderr }
 }
 

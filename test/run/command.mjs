@@ -1,5 +1,5 @@
-import { spawn } from 'node:child_process'
 import path from 'node:path'
+import spawn from 'cross-spawn'
 import { repository } from '../../scripts/locations.mjs'
 
 const preloaded = JSON.stringify(path.join(import.meta.dirname, 'optimiseLater.cjs'))
@@ -18,7 +18,6 @@ export function runCommand([name, ...args], env) {
       cwd: repository,
       env: { ...process.env, ...env },
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-      shell: process.platform === 'win32',
     })
     let told
     let output = ''
