@@ -1,5 +1,5 @@
 /** Ids that look like real ones, and depend only on a node and a number. */
-import { createHash } from 'node:crypto'
+import { shake256 } from '@noble/hashes/sha3.js'
 import type { IdFormat } from '../../../wire/idFormat.js'
 import { withCheckDigits } from '../../../wire/text/ids.js'
 
@@ -20,10 +20,7 @@ const orderedChars = 3
  */
 export function generateId(format: IdFormat, node: number, number: number, variant: number): string {
   const [symbols, size] = 'uuid' in format ? [hexDigits, 32] : [[...new Set(format.alphabet)].sort(), format.size]
-  const bytesOf = (seed: number) =>
-    createHash('shake256', { outputLength: 2 * size })
-      .update(`${node} ${number} ${seed}`)
-      .digest()
+  const bytesOf = (seed: number) => hashOf(`${node} ${number} ${seed}`, 2 * size)
   const bytes = bytesOf(variant === 1 ? 0 : variant)
   if (variant < 0) bytesOf(0).copy(bytes, 0, 0, 2 * orderedChars)
   const characters = Array.from({ length: size }, (_, at) => {
@@ -43,6 +40,13 @@ export function generateId(format: IdFormat, node: number, number: number, varia
   if (variant !== 1) return withCheckDigits(uuid)
   const lastGroup = generateId(format, node, number, 0).slice(-12)
   return uuid.slice(0, -12) + lastGroup.replace(/./g, (digit) => hexDigits[(hexDigits.indexOf(digit) + 1) % 16])
+}
+
+/** Checkpoints depend on these bytes. They do not come from `node:crypto`, which has no SHAKE in desktop VS Code. */
+function hashOf(text: string, length: number): Buffer {
+  // Under Jest, a Buffer may not be an instance of the global `Uint8Array`, which the library asks for.
+  const message = new Uint8Array(Buffer.from(text))
+  return Buffer.from(shake256(message, { dkLen: length }))
 }
 
 const firstTimeMs = Date.UTC(2025, 0, 1)

@@ -15,6 +15,7 @@ import { cover } from '../../../../server/execution/cover.js'
 import { withRepeatableIds } from '../../../../server/execution/modules/packages.js'
 import { walkOf } from '../../../../server/explorer/explore.js'
 import { NewIncident } from '../../../../server/search/index.js'
+import { generateId } from '../../../../server/semantics/values/ids/formats.js'
 import { tlaOf } from '../../../../server/tla/index.js'
 import { eventText } from '../../../../server/wire/text/values.js'
 import { longTest, test } from '../../../effort.js'
@@ -71,6 +72,18 @@ test('each source gives distinct ids of its own format', async () => {
     assert.equal(new Set(ids.filter((id) => format.test(id))).size, 3, `${format}: ${ids}`)
     assert.ok(make === uuid || make() === 'real')
   }
+})
+
+test('ids and their substitutes have the values of release 0.3.0, on which checkpoints depend', () => {
+  const uuids = ([1, 4, 6, 7] as const).map((uuid) => ({ uuid }))
+  // The last one needs several blocks of the hash.
+  const formats = [...uuids, { alphabet: 'abc', size: 5 }, { alphabet: '0123456789abcdefXYZ', size: 200 }]
+  const ids: string[] = []
+  for (const format of formats)
+    for (const node of [0, 2])
+      for (const number of [1, 2, 1000])
+        for (const variant of [-2, -1, 0, 1, 2]) ids.push(generateId(format, node, number, variant))
+  assert.equal(hash(ids.join()), 'e715e05eb8d18abcc20dc18d9c686750451bba0aef1593aa8dfa5bf82f215ac9')
 })
 
 test('random ids neither rise nor fall, those with a time rise, and the report names the one order', async () => {
