@@ -23,7 +23,16 @@ export interface SentWork {
 const compress = promisify(deflate)
 const decompress = promisify(inflate)
 
-export const packed = (value: object): Promise<Uint8Array> => compress(serialize(value), { level: 1 })
+/** Position of the version of V8's format, in the output of `serialize`. */
+const versionAt = 1
+
+export function packed(value: object): Promise<Uint8Array> {
+  const bytes = serialize(value)
+  // Desktop VS Code may have a later V8 than the workers, which refuse a version that they do not know. Version 16
+  // differs from 15 only for buffers above 4 GiB.
+  if (bytes[versionAt] === 16) bytes[versionAt] = 15
+  return compress(bytes, { level: 1 })
+}
 
 export const unpacked = async (bytes: Uint8Array): Promise<object> => deserialize(await decompress(bytes))
 
