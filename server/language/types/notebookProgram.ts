@@ -8,6 +8,7 @@ import { isNotebook } from '../notebookFile.js'
 import { assetExtensions } from '../project/assets.js'
 import { findImport } from '../project/findImport.js'
 import type { EditedFiles } from './editedFiles.js'
+import { baseLib, hostLibs } from './hostLibs.js'
 import { type ImportedModule, ImportedNotebooks } from './importedNotebooks.js'
 import { ModuleResolver } from './moduleResolver.js'
 import { OpenedFiles, openedPath } from './openedFiles.js'
@@ -234,7 +235,7 @@ export class NotebookProgram {
     const host = {
       getCompilationSettings: () => this.#options,
       getCurrentDirectory: () => posix.dirname(this.#path),
-      getDefaultLibFileName: () => posix.join(this.#lib, 'lib.es2023.d.ts'),
+      getDefaultLibFileName: () => posix.join(this.#lib, baseLib),
       getProjectVersion: () => String(this.#version),
       getScriptFileNames: () => [
         this.#bundlerPath,
@@ -290,7 +291,7 @@ function optionsFor(path: string, { packages }: TypesLayout): ts.CompilerOptions
   const options: ts.CompilerOptions = {
     strict: true,
     target: ts.ScriptTarget.ESNext,
-    lib: ['lib.es2023.d.ts'],
+    lib: hostLibs(),
     module: ts.ModuleKind.ESNext,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
     moduleDetection: ts.ModuleDetectionKind.Force,

@@ -69,9 +69,10 @@ export class ResultCache {
 
   /** @param asked cells that the user wants to run */
   runOf(file: string, cells: readonly FileCell[], asked: readonly FileCell[]): KnownRun {
-    const { version, arch, platform } = process
+    // The versions of Node.js and V8 also decide which types the cells have.
+    const { versions, arch, platform } = process
     const { locale } = new Intl.NumberFormat().resolvedOptions()
-    const host = [this.#program, version, arch, platform, locale, availableParallelism()]
+    const host = [this.#program, versions.node, versions.v8, arch, platform, locale, availableParallelism()]
     const chosen = asked.map((cell) => cells.indexOf(cell))
     return new KnownRun(this.#folder, JSON.stringify([host, chosen]), file, cells)
   }

@@ -37,6 +37,7 @@ import {
 } from './wording/members.js'
 import {
   defaultImport,
+  laterBuiltIn,
   typeAsValue,
   unknownExport,
   unknownModule,
@@ -84,6 +85,7 @@ const ourTypes = /\b(?:\w+Report|\w*Statistics|Verdict|Protocol|NodeView)\b/
 type Wording = (found: Found) => Worded
 
 const wordingsOfAnyCode: readonly Wording[] = [
+  laterBuiltIn,
   unknownName,
   unknownExport,
   defaultImport,

@@ -32,6 +32,13 @@ export function unknownName(found: Found): Worded {
   return undefined
 }
 
+/** TypeScript advises another `lib`, which a notebook cannot choose. */
+export function laterBuiltIn({ cause }: Found): Worded {
+  const fault = /^(.+\.) Do you need to change your target library\?.* to '?es\w+'? or later/.exec(cause)?.[1]
+  if (!fault) return undefined
+  return { message: `${fault} Cells have the types of Node.js ${process.versions.node}, which runs them.` }
+}
+
 /** The name is part of what a function around it gets. */
 export function fromArgument({ checker, node }: Found, name: string): string | undefined {
   for (const around of functionsAround(node)) {

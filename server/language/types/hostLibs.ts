@@ -1,0 +1,44 @@
+/**
+ * Chooses TypeScript's declarations of the built-ins that cells can call. A kernel runs on the same executable as this
+ * process. Its version number says too little, because Electron has a later V8 than the Node.js that it names.
+ */
+import { runInNewContext } from 'node:vm'
+
+/** What every supported Node.js has. */
+export const baseLib = 'lib.es2023.d.ts'
+
+/** Later declarations, each with the one of its members that V8 got last. */
+const witnesses = {
+  'es2024.arraybuffer': 'ArrayBuffer.prototype.transfer',
+  'es2024.collection': 'Map.groupBy',
+  'es2024.object': 'Object.groupBy',
+  'es2024.promise': 'Promise.withResolvers',
+  'es2024.regexp': 'RegExp.prototype.unicodeSets',
+  'es2024.sharedmemory': 'SharedArrayBuffer.prototype.grow',
+  'es2024.string': 'String.prototype.isWellFormed',
+  'es2025.collection': 'Set.prototype.union',
+  'es2025.float16': 'Float16Array',
+  'es2025.intl': 'Intl.DurationFormat',
+  'es2025.iterator': 'Iterator.from',
+  'es2025.promise': 'Promise.try',
+  'es2025.regexp': 'RegExp.escape',
+  'esnext.array': 'Array.fromAsync',
+  'esnext.collection': 'Map.prototype.getOrInsert',
+  'esnext.disposable': 'DisposableStack',
+  'esnext.error': 'Error.isError',
+  'esnext.sharedmemory': 'Atomics.pause',
+  'esnext.typedarrays': 'Uint8Array.fromBase64',
+}
+
+/** Does the object have a member at this path? The member itself is not read, because it may be a getter. */
+function has(owner: object, [key, ...rest]: readonly string[]): boolean {
+  return key in owner && (rest.length === 0 || has(Reflect.get(owner, key), rest))
+}
+
+/** The value of the compiler option `lib`. */
+export function hostLibs(): string[] {
+  // A new context has no polyfills of this process, and neither has a kernel.
+  const builtIns: object = runInNewContext('globalThis')
+  const present = Object.entries(witnesses).filter(([, path]) => has(builtIns, path.split('.')))
+  return [baseLib, ...present.map(([name]) => `lib.${name}.d.ts`)]
+}
