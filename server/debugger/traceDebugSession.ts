@@ -26,7 +26,7 @@ import { Debuggee, type DebuggingEditor } from './debuggee.js'
 import { type Arrival, Navigation } from './navigation.js'
 import { chainTo, deliveriesFrom, lastStepOf, type Run, startLine, stepLine } from './run.js'
 import { awaitsIn, placeAt, reasonAt, startOf } from './sourcePlaces.js'
-import { type Moment, scopesOf, type Variable, type Watched } from './variables.js'
+import { isList, type Moment, pageOf, scopesOf, type Variable, type Watched } from './variables.js'
 
 /** Capabilities that the debugger reports to the editor. */
 const capabilities = (): DebugProtocol.Capabilities => ({
@@ -279,11 +279,12 @@ export class TraceDebugSession extends DebugSession {
     }))
   }
 
-  async #below({ variablesReference }: DebugProtocol.VariablesArguments): Promise<DebugProtocol.Variable[]> {
+  async #below(args: DebugProtocol.VariablesArguments): Promise<DebugProtocol.Variable[]> {
+    const { variablesReference } = args
     const below = this.#variables.get(variablesReference) ?? this.#consoleVariables.get(variablesReference)
     if (!below) return []
     const handles = variablesReference >= 1e9 ? this.#consoleVariables : this.#variables
-    return (await below()).map((variable) => this.#variable(variable, handles))
+    return pageOf(await below(), args).map((variable) => this.#variable(variable, handles))
   }
 
   #variable(variable: Variable, handles = this.#variables): DebugProtocol.Variable {
@@ -296,9 +297,7 @@ export class TraceDebugSession extends DebugSession {
       ...(expression && { evaluateName: expression }),
       variablesReference: inner ? handles.create(inner) : 0,
       ...(watched && { presentationHint: { attributes: ['canHaveObjectId'] } }),
-      ...(members?.every((member, index) => member.name === String(index)) && {
-        indexedVariables: members.length,
-      }),
+      ...(members && isList(members) && { indexedVariables: members.length }),
     }
   }
 

@@ -37,6 +37,19 @@ export interface Variable extends ShownValue {
   readonly below?: () => readonly Variable[] | Promise<readonly Variable[]>
 }
 
+/** True if the children of a variable are *indexed*, in the words of the Debug Adapter Protocol. Others are *named*. */
+export const isList = (children: readonly Variable[]): boolean =>
+  children.every(({ name }, index) => name === String(index))
+
+/** The children that an editor asks for. A `count` of 0 means all. */
+export function pageOf(
+  children: readonly Variable[],
+  { filter, start = 0, count }: DebugProtocol.VariablesArguments,
+): readonly Variable[] {
+  if (filter && filter !== (isList(children) ? 'indexed' : 'named')) return []
+  return children.slice(start, count ? start + count : undefined)
+}
+
 export interface Scope {
   readonly name: string
   readonly hint?: DebugProtocol.Scope['presentationHint']

@@ -359,3 +359,26 @@ test('a trace that begins in the middle of a run keeps the step numbers, and exp
   await assert.rejects(session.value('server'), /The trace has only steps 4,001 to 4,003 of the run/)
   await assert.rejects(session.ask('possible'), /the kernel needs a run from its start/)
 })
+
+test('the children of a variable come in the pages that the editor asks for', async () => {
+  const session = await start()
+  const evaluate = (expression: string) => session.ask('evaluate', { expression, context: 'watch' })
+  const names = async ({ variablesReference }: { variablesReference: number }, page: object): Promise<string[]> => {
+    const { variables } = await session.ask('variables', { variablesReference, ...page })
+    return variables.map(({ name }: { name: string }) => name)
+  }
+  const range = (from: number, to: number) => Array.from({ length: to - from }, (_, index) => String(from + index))
+
+  const list = await evaluate('Array.from({ length: 150 }, (_, index) => index)')
+  assert.equal(list.indexedVariables, 150)
+  assert.deepEqual(await names(list, { filter: 'indexed', start: 0, count: 100 }), range(0, 100))
+  assert.deepEqual(await names(list, { filter: 'indexed', start: 100, count: 50 }), range(100, 150))
+  assert.deepEqual(await names(list, { start: 140, count: 0 }), range(140, 150))
+  assert.deepEqual(await names(list, { start: 150, count: 10 }), [])
+  assert.deepEqual(await names(list, { filter: 'named' }), [])
+  assert.deepEqual(await names(list, {}), range(0, 150))
+
+  const object = await evaluate('({ a: 1, b: 2, c: 3 })')
+  assert.deepEqual(await names(object, { filter: 'named', start: 1, count: 1 }), ['b'])
+  assert.deepEqual(await names(object, { filter: 'indexed' }), [])
+})
