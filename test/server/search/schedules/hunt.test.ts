@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { ProtocolError } from '../../../../protocols/model/index.js'
+import { createMachine } from 'xstate'
+import { protocol as define, ProtocolError } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { unlessRefused } from '../../../laws/support/law.js'
@@ -49,7 +50,24 @@ for (const { name, buggy, property } of realBugs.filter(({ name }) => /^(ccf|pax
   })
 }
 
-scaledTest('a hunt never says that something holds, and what it finds can be followed', async () => {
+for (const order of ['hunt', 'random', 'priority'] as const) {
+  test(`with order '${order}', reachable holds by its witness, and a true invariant stays unknown`, async () => {
+    const lamp = createMachine({ initial: 'off', states: { off: { after: { 1: 'on' } }, on: { after: { 1: 'off' } } } })
+    const lamps = define({
+      name: 'Lamp',
+      nodes: { lamp: { machine: lamp, count: 4 } },
+      properties: ({ always, reachable }) => ({
+        lit: reachable(({ lamp }) => lamp.some((node) => node.matches('on'))),
+        up: always(({ lamp }) => lamp.every((node) => node.up)),
+      }),
+    })
+    const { lit, up } = (await check(lamps, { order, threads: 1, states: 8 })).properties
+    assert.deepEqual([lit.verdict, up.verdict], ['holds', 'unknown'])
+    assert.ok(lit.trace)
+  })
+}
+
+scaledTest('a hunt decides only what a run shows, and what it finds can be followed', async () => {
   const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, fc.nat(), async (spec, seed) => {
     const protocol = protocolOf(spec)
