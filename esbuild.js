@@ -18,6 +18,7 @@ import { build, context } from 'esbuild'
 import ts from 'typescript'
 import { writeDeclarations } from './publicApi.js'
 import { importSource } from './scripts/importSource.mjs'
+import { noticesFor } from './scripts/notices/notices.mjs'
 
 const root = dirname(fileURLToPath(import.meta.url))
 const declarations = join(root, 'out/api')
@@ -245,22 +246,6 @@ function copy(from, name, to) {
   copyFileSync(join(from, name), target)
 }
 
-/** The licences of all packages that are in a bundle or whose declarations are copied. */
-function writeNotices(metafiles) {
-  const inputs = metafiles.flatMap(({ inputs }) => Object.keys(inputs))
-  // A package may be inside another one.
-  const bundled = inputs.flatMap((input) => /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(input)?.[0] ?? [])
-  const copied = [...typedPackages, 'typescript'].map((name) => `node_modules/${name}`)
-  const notices = [...new Set([...bundled, ...copied])].sort().map((path) => {
-    const folder = join(root, path)
-    const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-    const file = readdirSync(folder).find((each) => /^licen[cs]e/i.test(each))
-    const text = file ? readFileSync(join(folder, file), 'utf8').trim() : `Licence: ${license}`
-    return `${name} ${version}\n\n${text}\n`
-  })
-  writeFileSync(join(root, 'dist/third-party-notices.txt'), notices.join(`\n${'-'.repeat(80)}\n\n`))
-}
-
 rmSync(join(root, 'dist'), { recursive: true, force: true })
 const missing = bundles.filter(({ entry }) => !existsSync(join(root, entry)))
 const present = bundles.filter((bundle) => !missing.includes(bundle))
@@ -272,7 +257,8 @@ if (watch) {
   built.forEach(({ status }, index) => {
     if (status === 'rejected') faults.push(`dist/${present[index].file} was not built: see above`)
   })
-  writeNotices(built.flatMap(({ value }) => value?.metafile ?? []))
+  const inputs = built.flatMap(({ value }) => Object.keys(value?.metafile.inputs ?? {}))
+  writeFileSync(join(root, 'dist/third-party-notices.txt'), noticesFor(inputs, [...typedPackages, 'typescript']))
 }
 try {
   copyTypes()
