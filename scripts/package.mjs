@@ -4,6 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import spawn from 'cross-spawn'
 import { repository, scratchFolder } from './locations.mjs'
+import { withoutAddresses } from './marketplacePage.mjs'
 import { toolFile } from './tools/tools.mjs'
 import { vsixFile } from './vsix.mjs'
 
@@ -18,6 +19,10 @@ const copy = scratchFolder('protocol-notebook-package')
 process.once('exit', () => fs.rmSync(copy, { recursive: true, force: true }))
 fs.cpSync(repository, copy, { recursive: true, filter: (file) => !unshipped.includes(path.relative(repository, file)) })
 
-const options = ['--no-dependencies', '--allow-missing-repository', '--readme-path', 'extension/README.md']
+const page = 'extension/README.md'
+const read = (file) => fs.readFileSync(path.join(copy, file), 'utf8')
+if (!JSON.parse(read('package.json')).repository) fs.writeFileSync(path.join(copy, page), withoutAddresses(read(page)))
+
+const options = ['--no-dependencies', '--allow-missing-repository', '--readme-path', page]
 const args = ['package', ...options, '--out', vsixFile(), ...process.argv.slice(2)]
 process.exitCode = spawn.sync(vsce, args, { cwd: copy, stdio: 'inherit' }).status ?? 1
