@@ -36,6 +36,9 @@ export function registerGallery(context: ExtensionContext, server: Server, contr
   const copies = new Copies(context, gallery, `${env.uriScheme}://${context.extension.id}`)
   const solved = new SolvedExercises(context.globalState, gallery)
   const page = new GalleryPage(context, gallery, solved)
+  // The dev container sets this. A window that is reloaded has editors, and keeps them.
+  const isEmpty = window.tabGroups.all.every(({ tabs }) => tabs.length === 0)
+  if (process.env.PROTOCOL_NOTEBOOK_OPEN_GALLERY && isEmpty) void page.open()
   return Disposable.from(
     page,
     copies,
