@@ -5,6 +5,7 @@
 #   sh ../protocol-notebook/ci/check.sh [arguments of protocol-notebook run]
 #   sh ../protocol-notebook/ci/check.sh --merge [results.json of each shard]
 #
+# ADDRESS is what `git remote get-url origin` prints in your clone.
 # Without arguments, all notebooks of the current folder run. The results also go into the folder
 # protocol-results, for the services that show or keep them. The exit code is that of the run.
 set -eu

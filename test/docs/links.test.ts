@@ -14,7 +14,8 @@ import { anchorsOf, codeSpansOf, documents, linksOf, manual, root } from './page
 function targetOf(page: string, link: string): { file: string; anchor: string } | undefined {
   if (/^[a-z]+:/i.test(link)) return undefined
   const [path = '', anchor = ''] = decodeURI(link).split('#')
-  return { file: path ? posix.join(posix.dirname(page), path) : page, anchor }
+  const folder = path.startsWith('/') ? '.' : posix.dirname(page)
+  return { file: path ? posix.join(folder, path) : page, anchor }
 }
 
 const anchors = new Map(documents.map((page) => [page, anchorsOf(page)]))

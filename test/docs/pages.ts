@@ -16,7 +16,10 @@ const below = (folder: string): string[] =>
 export const manual = ['README.md', ...below('docs').filter((page) => !page.startsWith('docs/internals/'))]
 
 /** All documents whose links and anchors are tested. */
-export const documents = ['README.md', 'ARCHITECTURE.md', 'CHANGELOG.md', ...below('docs')]
+export const documents = [
+  ...['README.md', 'ARCHITECTURE.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'extension/README.md'],
+  ...below('docs'),
+]
 
 export const textOf = (page: string): string => readFileSync(join(root, page), 'utf8')
 
