@@ -23,6 +23,8 @@ const page = 'extension/README.md'
 const read = (file) => fs.readFileSync(path.join(copy, file), 'utf8')
 if (!JSON.parse(read('package.json')).repository) fs.writeFileSync(path.join(copy, page), withoutAddresses(read(page)))
 
-const options = ['--no-dependencies', '--allow-missing-repository', '--readme-path', page]
+// Otherwise vsce would make links to issues of the numbers in a trace, such as #1.
+const unlinked = ['--no-gitHubIssueLinking', '--no-gitLabIssueLinking']
+const options = ['--no-dependencies', '--allow-missing-repository', ...unlinked, '--readme-path', page]
 const args = ['package', ...options, '--out', vsixFile(), ...process.argv.slice(2)]
 process.exitCode = spawn.sync(vsce, args, { cwd: copy, stdio: 'inherit' }).status ?? 1
