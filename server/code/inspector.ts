@@ -38,8 +38,21 @@ export const closureOf = (value: AnyFunction): Closure =>
   })
 
 /** The innermost of the scopes that declare a variable. */
-export const scopeWith = (name: string, scopes: readonly Variables[]): Variables | undefined =>
-  scopes.find((scope) => Object.hasOwn(scope, name))
+export function scopeWith(name: string, scopes: readonly Variables[]): Variables | undefined {
+  const scope = scopes.find((each) => Object.hasOwn(each, name))
+  try {
+    if (scope) Object.getOwnPropertyDescriptor(scope, name)
+  } catch {
+    // From Node.js 22 on, V8 throws for a variable that is not initialised yet. The scope is a copy.
+    Reflect.deleteProperty(scope!, name)
+    Reflect.set(scope!, name, undefined)
+  }
+  return scope
+}
+
+/** All variables of a scope. `Object.entries` would throw for one that is not initialised. */
+export const variablesOf = (scope: Variables): [name: string, value: unknown][] =>
+  Object.keys(scope).map((name) => [name, scopeWith(name, [scope])![name]])
 
 /** A variable that identifies our own top-level scope in the bundle. */
 const scopeOfThisProgram = Symbol()

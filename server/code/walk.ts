@@ -1,6 +1,6 @@
 /** Walks what functions and objects lead to. */
 import { type AnyFunction, isNative, referencesOf } from './functions.js'
-import { closureOf, isOurBundle, type NamedValue, scopeWith } from './inspector.js'
+import { closureOf, isOurBundle, type NamedValue, scopeWith, urlOf } from './inspector.js'
 import { exportOf, isModule, isObject, neverRuns } from './objects.js'
 import { isStandIn } from './standIns.js'
 
@@ -11,7 +11,7 @@ import { isStandIn } from './standIns.js'
 export function capturedBy(value: AnyFunction, references = referencesOf(value)): NamedValue[] {
   // Many functions only read their arguments, which saves a slow call of the inspector.
   if (references.length === 0 && !isNative(value)) return []
-  const { scopes, bound } = closureOf(value)
+  const { scopes, bound, script } = closureOf(value)
   if (bound) return [bound[0], bound[1], ...bound[2]].map((part) => ['', part])
   const captured = new Map<string, unknown>()
   // The variables of our own bundle change while a check runs.
@@ -20,6 +20,8 @@ export function capturedBy(value: AnyFunction, references = referencesOf(value))
     const scope = scopeWith(name, ofAuthor)
     if (!scope) continue
     const found = scope[name]
+    // Node's own functions close over `process`, which leads to everything and keeps changing.
+    if (found === process && script && urlOf(script).startsWith('node:')) continue
     if (member && isModule(name, found)) captured.set(`${name}.${member}`, exportOf(found, member))
     else if (found !== value) captured.set(name, found)
   }

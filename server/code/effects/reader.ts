@@ -2,8 +2,10 @@
  * Static analysis of what a plain function may do. It parses the function's source and follows its calls into helpers,
  * methods and packages, getting the values of closures from V8's inspector.
  */
+
 import { EventEmitter } from 'node:events'
 import { type AnyFunction, referencesOf } from '../functions.js'
+import { variablesOf } from '../inspector.js'
 import { hasBuiltinMethods, hasSetter, isActorOf, isData, isObject, propertyOf } from '../objects.js'
 import { inspect, isStorageName } from '../standIns.js'
 import type { Class, FunctionNode } from '../syntax.js'
@@ -128,7 +130,7 @@ class Reader implements Meaning {
     const used = new Set(referencesOf(action).map(({ name }) => name))
     const isAlike = (value: unknown) =>
       isActorOf(this.system, value) || (value != null && isData(value) && !(isObject(value) && this.#isParticular))
-    const captured = scopes?.slice(0, -1).flatMap(Object.entries)
+    const captured = scopes?.slice(0, -1).flatMap(variablesOf)
     const isGeneral = captured?.every(([name, value]) => !used.has(name) || isAlike(value)) ?? false
     return { ...this.#found, isGeneral }
   }

@@ -6,7 +6,7 @@ import { types } from 'node:util'
 import { Origins } from '../../../code/effects/origins.js'
 import type { Reading } from '../../../code/effects/reader.js'
 import { type AnyFunction, mayContain, referencesOf, sourceOf } from '../../../code/functions.js'
-import { closureOf, isOurBundle } from '../../../code/inspector.js'
+import { closureOf, isOurBundle, variablesOf } from '../../../code/inspector.js'
 import { memoize, nameOf } from '../../../code/syntax.js'
 import { getOrMake } from '../../../wire/collections.js'
 import { unguarded } from '../../values/purity.js'
@@ -66,5 +66,5 @@ const capturedArguments = (action: AnyFunction): [string, unknown][] =>
   unguarded(() => closureOf(action).scopes)
     .slice(0, -1)
     .reverse()
-    .flatMap(Object.entries)
+    .flatMap(variablesOf)
     .filter(([name]) => isArgument(name))
