@@ -67,6 +67,15 @@ export function numbersIn(values: readonly unknown[]): number[] {
   return [...found].filter(Number.isFinite)
 }
 
+/** Does the code of an author lead to `util.inspect` or `util.format`? */
+export function leadsToInspect(values: readonly unknown[]): boolean {
+  let isFound = false
+  serialise(values, 'ordinary', (kind, text) => {
+    isFound ||= kind === 'known' && /^node:(util|sys)(\.(inspect|format|formatWithOptions))?$/.test(text)
+  })
+  return isFound
+}
+
 /** The objects and functions that values hold or close over. */
 export const objectsIn = (values: readonly unknown[]): unknown[] => serialise(values, 'ordinary', () => {})
 
@@ -138,12 +147,21 @@ function serialise(values: readonly unknown[], mode: Mode, write: Write): unknow
     write(Array.isArray(owner) ? 'list' : 'object', String(keys.length))
     for (const key of keys) {
       write('key', key)
-      visit(Reflect.get(owner, key))
+      visit(valueOrFault(owner, key))
     }
   }
 
   inspect(() => visit(values))
   return [...numbers.keys()]
+}
+
+/** A getter may throw, as those of Node's classes do when they are read from the prototype. */
+function valueOrFault(owner: object, key: string): unknown {
+  try {
+    return Reflect.get(owner, key)
+  } catch (error) {
+    return String(error)
+  }
 }
 
 export const isOurs = (value: object): boolean => isFunction(value) && closureOf(value).scopes.some(isOurBundle)

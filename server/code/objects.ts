@@ -102,7 +102,3 @@ export const xstateMembers: ReadonlySet<unknown> = new Set(['resolve', 'retryRes
 /** Its other members, which hold what the author has passed. */
 export const argumentsOfBuiltIn = (value: object): [string, unknown][] =>
   Object.entries(value).filter(([key]) => !xstateMembers.has(key))
-
-/** `util.inspect` and `util.format` bypass the outermost proxy, so the traps belong to a second one inside it. */
-export const withTraps = <T extends object>(object: T, traps: ProxyHandler<NoInfer<T>>): T =>
-  new Proxy(new Proxy<T>(object, traps), {})

@@ -3,7 +3,7 @@
  * read is missed. A read is reported before it is answered, so it counts even if it throws and the error is caught.
  */
 
-import { withTraps } from '../code/objects.js'
+import { withTraps } from '../code/traps.js'
 import { toJson } from '../wire/text/json.js'
 import type { Model } from './model.js'
 import { type InnerNodeView as Node, Views } from './view.js'

@@ -1,5 +1,5 @@
 import type { EnvelopeView } from '../../../protocols/model/index.js'
-import { withTraps } from '../../code/objects.js'
+import { withTraps } from '../../code/traps.js'
 
 /**
  * Messages in flight. The array is filled when a property reads a message, but not when it reads only `length`.

@@ -12,6 +12,7 @@
 import { Serializer } from 'node:v8'
 import type { AnyFunction } from '../../code/functions.js'
 import { callersOf, expressionAt } from '../../code/scripts.js'
+import { mayBypassTraps } from '../../code/traps.js'
 import { arranged, Choices } from './reruns/choices.js'
 import { RerunCosts } from './reruns/costs.js'
 import { mayListUnnoticed } from './reruns/hiddenListing.js'
@@ -109,6 +110,7 @@ export class ForgottenOrders {
   /** Wraps the object in a Proxy that detects key iteration, if its keys occur in several orders. */
   watched(object: object, keys: readonly string[]): object {
     if (!this.mayMove(keys)) return object
+    if (this.#protocol && mayBypassTraps(this.#protocol)) throw new OrderMatters()
     const ownKeys = (): string[] => readKeys(natives.keys(object), this, ownKeys)
     const noting = new Proxy(object, { ownKeys })
     // `util.inspect` bypasses the traps of one Proxy, so wrap twice: the inner Proxy still sees the access.

@@ -208,8 +208,12 @@ for (const [what, ways, value] of [
       const forgotten = new ForgottenOrders()
       forgotten.learn('collections')
       forgotten.learn(['a', 'b', 'c'])
-      const { value: shown } = new CanonicalValues(forgotten).of(value)
-      assert.throws(() => pure(() => inAnyOrder(() => see(shown))), OrderMatters)
+      // Node.js 26 inspects a proxy without its traps, so there only the protocol's code shows it.
+      if (way.startsWith('inspect')) forgotten.serve({ see })
+      assert.throws(() => {
+        const { value: shown } = new CanonicalValues(forgotten).of(value)
+        pure(() => inAnyOrder(() => see(shown)))
+      }, OrderMatters)
     })
   }
 }
