@@ -2,7 +2,6 @@
  * Static analysis of what a plain function may do. It parses the function's source and follows its calls into helpers,
  * methods and packages, getting the values of closures from V8's inspector.
  */
-
 import { EventEmitter } from 'node:events'
 import { type AnyFunction, referencesOf } from '../functions.js'
 import { variablesOf } from '../inspector.js'

@@ -28,6 +28,9 @@ export interface KernelListener {
   died(reason: string): void
 }
 
+/** Electron's V8 compresses pointers, so no flag gives it a larger heap. */
+const electronHeapBytes = 4 * 2 ** 30
+
 /** Characters kept from the end of stderr, where V8 says why it crashed. */
 const stderrTailLength = 16_384
 
@@ -171,7 +174,7 @@ function kernelEnvironment(): NodeJS.ProcessEnv {
 }
 
 const isOutOfMemory = (stderrTail: string): boolean =>
-  stderrTail.includes(memoryExceeded) || /heap out of memory|Array buffer allocation failed/.test(stderrTail)
+  stderrTail.includes(memoryExceeded) || /(heap|process) out of memory|Array buffer allocation failed/.test(stderrTail)
 
 function reasonOfDeath(
   cause: NodeJS.Signals | 'memory' | 'stuck' | null,
@@ -180,6 +183,8 @@ function reasonOfDeath(
 ): string {
   if (cause === 'memory') {
     const limit = bytes(memoryLimitBytes)
+    if (process.versions.electron && memoryLimitBytes > electronHeapBytes)
+      return `needed more than the kernel's ${limit} of memory, or than the ${bytes(electronHeapBytes)} that VS Code allows for JavaScript objects. Bound the model (within, depth, inFlight), store less data, or run the notebook in a terminal, with --memory.`
     return `needed more than the kernel's ${limit} of memory. Bound the model (within, depth, inFlight), store less data, or raise the memory limit.`
   }
   if (cause === 'stuck') return 'did not stop when it was interrupted, so its kernel was ended.'
