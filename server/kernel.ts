@@ -5,9 +5,8 @@
 import { isMainThread } from 'node:worker_threads'
 import { startKernel } from './execution/kernel/startKernel.js'
 import { startThread } from './execution/kernel/thread.js'
-import { replaceIds, watchNatives } from './semantics/index.js'
+import { patchProcess } from './semantics/index.js'
 
-watchNatives()
-replaceIds()
+patchProcess()
 if (isMainThread) startKernel()
 else startThread()

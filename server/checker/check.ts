@@ -1,7 +1,7 @@
 import { type Machines, type Protocol, ProtocolError, type View } from '../../protocols/model/index.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { type CheckOptions, checkFields, prepared, type SearchOptions } from '../search/index.js'
-import { placed, refuseUnknownOrder } from '../semantics/index.js'
+import { holdingPatches, placed, refuseUnknownOrder } from '../semantics/index.js'
 import { printable } from '../text/index.js'
 import type { CheckReport } from '../wire/report.js'
 import { type Attempt, only } from './attempts/attempt.js'
@@ -53,7 +53,7 @@ export async function checkWith<R extends Machines, P extends string>(
   let checked: CheckReport
   try {
     const first = firstAttempt(declared, { ...options, untilViolation })
-    checked = await new AttemptLoop({ ...helpers, machines, warnings }).run(first)
+    checked = await holdingPatches(() => new AttemptLoop({ ...helpers, machines, warnings }).run(first))
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
   } finally {

@@ -85,6 +85,7 @@ export function assignedBy(node: AnyNode): AnyNode[] {
 /** Methods that change their collection or date. */
 export const mutators = new Set([
   ...'push pop shift unshift splice sort reverse fill copyWithin add set delete clear'.split(' '),
+  ...'getOrInsert getOrInsertComputed setFromBase64 setFromHex'.split(' '),
   ...Object.getOwnPropertyNames(Date.prototype).filter((name) => name.startsWith('set')),
 ])
 

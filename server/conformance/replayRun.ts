@@ -14,6 +14,7 @@ import { withImpliedProperty } from '../properties/index.js'
 import {
   callCarriersOf,
   type Fitted,
+  holdingPatches,
   idModeOf,
   inTask,
   isNameOfHeld,
@@ -158,7 +159,7 @@ interface Task extends Written {
  */
 async function placing(protocol: Protocol, callers: string, judge: () => Promise<CheckReport>): Promise<CheckReport> {
   try {
-    return await judge()
+    return await holdingPatches(judge)
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
   }

@@ -5,7 +5,7 @@
  */
 import { join } from 'node:path'
 import { isProgramOnly, nodesOf, orderOf, ProtocolError } from '../../protocols/model/index.js'
-import { now, pure } from '../semantics/index.js'
+import { holdingPatches, now, pure } from '../semantics/index.js'
 import { Directed, type Happening, type PacedRuns, type Run } from '../simulator/index.js'
 import { getOrMake } from '../wire/collections.js'
 import { bytes, number, plural } from '../wire/text/amounts.js'
@@ -62,7 +62,7 @@ export async function drivenRun(
 ): Promise<{ readonly run: Run; readonly timeWaits: boolean }> {
   const driven = new DrivenRun(paced, visible, place)
   try {
-    const run = await driven.toTheEnd(seed)
+    const run = await holdingPatches(() => driven.toTheEnd(seed))
     return { run, timeWaits: driven.timeWaits }
   } finally {
     await driven.end()

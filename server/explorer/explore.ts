@@ -4,7 +4,7 @@ import { type Machines, type Protocol, ProtocolError, type RunStep, type View } 
 import { call, listOf, signal } from '../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { runStep } from '../conformance/index.js'
-import { inTask, placed } from '../semantics/index.js'
+import { holdingPatches, inTask, placed } from '../semantics/index.js'
 import type { Exploration } from '../wire/exploring/exploring.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { Walk } from './walk.js'
@@ -32,7 +32,7 @@ export async function explore<R extends Machines, P extends string>(
   protocol: Protocol<R, P>,
   options: ExploreOptions<R> = {},
 ): Promise<Exploration> {
-  const walk = await walkOf(protocol as unknown as Protocol, options as ExploreOptions)
+  const walk = await holdingPatches(() => walkOf(protocol as unknown as Protocol, options as ExploreOptions))
   return inTask(() => walk.exploration(''))
 }
 

@@ -1,4 +1,5 @@
 /** `protocol-notebook node FILE`: runs the machine of one node as a program. */
+import { holdingPatches } from '../semantics/index.js'
 import { type CommandOptions, commandEnd, type EndCode, fault, separateStreams } from './commandEnd.js'
 import { loadProtocol } from './loadedProtocol.js'
 import { LoopbackServer, Peer } from './loopback.js'
@@ -69,7 +70,7 @@ export async function runNode(command: NodeCommand, { signal }: CommandOptions):
   } catch (error) {
     fail(error)
   }
-  const code = await end.reached
+  const code = await holdingPatches(() => end.reached)
   program?.end()
   wire?.close()
   return code

@@ -119,6 +119,7 @@ export {
   type OperationsProperty,
 } from './observers/recordedHistory.js'
 export { Refinement } from './observers/refinement.js'
+export { holdingPatches } from './patches.js'
 export {
   contextIdentity,
   FactViews,
@@ -173,8 +174,7 @@ export {
   OrderMatters,
   type OrderRead,
   runOnProxies,
-  watchNatives,
 } from './values/orders.js'
-export { BlockedEffect, guarded, ImpureError, pure, refuseStep, replaceIds, unguarded } from './values/purity.js'
+export { BlockedEffect, guarded, ImpureError, patchProcess, pure, refuseStep, unguarded } from './values/purity.js'
 export { CanonicalValues, NotPlainError } from './values/values.js'
 export { type InnerNodeView, Views } from './view.js'

@@ -7,7 +7,7 @@ import {
   type SimulationOptions,
   type TimedFault,
 } from '../../protocols/model/index.js'
-import { inTask, placed, withStackOf } from '../semantics/index.js'
+import { holdingPatches, inTask, placed, withStackOf } from '../semantics/index.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../wire/simulation/simulation.js'
 import { Campaign } from './campaign/campaign.js'
 import type { OtherMachines, ThreadPool } from './campaign/runner.js'
@@ -68,11 +68,13 @@ export async function campaignOf<R extends Machines, P extends string>(
   const merged = resolveOptions(chosen, options as unknown as Options)
   try {
     const others = merged.cluster ? await machines?.() : undefined
-    const campaign = await inTask(
-      () => new Campaign(chosen, merged, { progress, threadPool: threadPool?.(), machines: others }),
-    )
-    const report = (await campaign.report()) as unknown as Simulation<P>
-    return { report, counted: campaign.counted }
+    return await holdingPatches(async () => {
+      const campaign = await inTask(
+        () => new Campaign(chosen, merged, { progress, threadPool: threadPool?.(), machines: others }),
+      )
+      const report = (await campaign.report()) as unknown as Simulation<P>
+      return { report, counted: campaign.counted }
+    })
   } catch (error) {
     if (error instanceof OptionError) error.stack = withStackOf(asked, `${error.name}: ${error.message}`)
     else if (error instanceof ProtocolError) placed(error, protocol.declaredAt, asked.stack ?? '')

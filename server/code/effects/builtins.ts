@@ -27,7 +27,7 @@ export const isWriting = (name: string): boolean =>
 
 /** Methods that call a function for each item. */
 export const iterators = words(`forEach map flatMap filter find findLast findIndex findLastIndex some every reduce
-  reduceRight sort toSorted replace replaceAll`)
+  reduceRight sort toSorted replace replaceAll getOrInsertComputed`)
 
 /** Methods that return an item. */
 export const pickers = words('get at find findLast pop shift deref')
@@ -95,8 +95,8 @@ function tableOfBuiltins(): NonNullable<typeof table> {
 
 /** Name of a global or of one of its functions: `Array.prototype.map`. */
 export function builtinName(value: unknown): string | undefined {
-  // The first check replaces the methods of collections, and an addon may have asked for the table before.
-  if (!table?.names.has(Map.prototype.keys)) table = tableOfBuiltins()
+  // Checks patch these when they need them, and the table may be older.
+  if (!table?.names.has(Map.prototype.keys) || !table.names.has(structuredClone)) table = tableOfBuiltins()
   return table.names.get(value)
 }
 

@@ -11,6 +11,12 @@ export function throughMethod(meaning: Meaning, key: string, call: Call): Things
   const given = argumentsOf(call)
   const items = itemsOf(self)
   if (mutators.has(key)) meaning.write(self, anyKey, given, from, text.replace(/\.\w+$/, ''))
+  if (key === 'getOrInsert') return union(items, args[1] ?? nothing)
+  if (key === 'getOrInsertComputed') {
+    const made = meaning.call(args[1] ?? nothing, { self: nothing, args: args.slice(0, 1), isUsed: true, from, text })
+    meaning.write(self, anyKey, made, from, text.replace(/\.\w+$/, ''))
+    return union(items, made)
+  }
   if (iterators.has(key)) {
     const isReducing = key.startsWith('reduce')
     const first = isReducing ? (args[1] ?? items) : items

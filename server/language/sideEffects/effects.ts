@@ -25,7 +25,9 @@ const callingMethods = words(
   'every filter find findIndex findLast flatMap forEach from map reduce replace replaceAll some then toSorted',
 )
 /** Methods that change their object. */
-const changingMethods = words('add clear copyWithin delete fill pop push reverse set shift sort splice unshift')
+const changingMethods = words(
+  'add clear copyWithin delete fill getOrInsert getOrInsertComputed pop push reverse set shift sort splice unshift',
+)
 const changingGlobal = /^(?:Object\.(?:assign|defineProp\w+|freeze|seal|setPrototypeOf)|Reflect\.(?:set|de)\w*)$/
 /** Functions of XState that start actors or wait for them. */
 const actorFunctions = words('createActor interpret toPromise waitFor')

@@ -228,8 +228,11 @@ function append(records: Spool, predecessor: number, { configuration, network }:
 
 /** Frees dropped tables at once. Left to V8, their replacements would exceed the memory limit first. */
 export function collectGarbage(): void {
+  const isExposed = runInNewContext('typeof gc') === 'function'
   setFlagsFromString('--expose-gc')
   runInNewContext('gc')()
+  // Otherwise each later context of the host would have a global `gc`.
+  if (!isExposed) setFlagsFromString('--no-expose-gc')
 }
 
 const recentConfigurations = 1 << 15

@@ -2,34 +2,31 @@
  * The second line of defence: Node's functions that write files, open connections or start processes throw while the
  * code of a machine or a property runs, and in everything that this code has scheduled.
  *
- * They are patched once, at a lower level than the modules' exports, because a program may have imported those earlier.
+ * They are patched at a lower level than the modules' exports, because a program may have imported those earlier.
  */
-import { createHook, executionAsyncResource } from 'node:async_hooks'
 import { ChildProcess } from 'node:child_process'
 import { Socket as DatagramSocket } from 'node:dgram'
 import { constants, WriteStream } from 'node:fs'
 import { Server, Socket } from 'node:net'
 import { Worker } from 'node:worker_threads'
+import { addPatches, type Patch, withPatches, wrapping } from '../patches.js'
 import { interceptAddons, interceptSqlite } from './addons.js'
+import { Scheduled } from './scheduled.js'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
 
 const [writing, connecting, starting] = ['Writing a file', 'Using the network', 'Starting a process']
 
-const soon = queueMicrotask
 const { nextTick } = process
 
 export class WorldGuard {
   /** Whose code is running; `undefined` in a callback, where it depends on who scheduled it. */
   #running: 'machine' | 'engine' | undefined
-  /** Promises, timers and requests that the code of a machine has made. */
-  #scheduled: WeakSet<object> | undefined
   /** First blocked attempt in the current guarded call. */
   #refused: Error | undefined
-  #isInstalled = false
-  #isWatching = false
+  #hasPatches = false
   #swallowsRejections = true
-  readonly #hook = createHook({ init: (_id, type, _trigger, resource) => this.#made(type, resource) })
+  readonly #scheduled = new Scheduled((type, resource) => this.#made(type, resource))
 
   /**
    * @param refusal makes the error for an attempt, such as "Writing a file"
@@ -45,25 +42,15 @@ export class WorldGuard {
 
   /** Runs machine or property code. A blocked attempt makes the call throw, even if that code catches the error. */
   guarded<T>(work: () => T): T {
-    if (!this.#isWatching) this.#watch()
+    if (!this.#hasPatches) addPatches(this.#patches())
+    this.#hasPatches = true
     interceptSqlite((what, addon) => this.#check(what, addon))
     try {
-      const result = this.#as('machine', work)
+      const result = withPatches(() => this.#scheduled.watch(() => this.#as('machine', work)))
       if (this.#refused) throw this.#refused
       return result
     } finally {
       this.#refused = undefined
-    }
-  }
-
-  /** Like {@link guarded}, for callers that have not replaced `fetch`, which could use a connection that is open. */
-  guardedWithFetch<T>(work: () => T): T {
-    const { fetch } = globalThis
-    this.#guard(globalThis, ['fetch'], connecting)
-    try {
-      return this.guarded(work)
-    } finally {
-      globalThis.fetch = fetch
     }
   }
 
@@ -75,12 +62,6 @@ export class WorldGuard {
     } finally {
       this.#swallowsRejections = true
     }
-  }
-
-  /** Watches from now on. A step that drains the microtasks would otherwise end the watch while it runs. */
-  keepWatching(): void {
-    this.#scheduled ??= new WeakSet()
-    if (!this.#isWatching) this.#watch()
   }
 
   /** Throws an error that the code of a machine cannot swallow. */
@@ -104,25 +85,11 @@ export class WorldGuard {
   }
 
   get #isOfMachine(): boolean {
-    return this.#running ? this.#running === 'machine' : (this.#scheduled?.has(executionAsyncResource()) ?? false)
-  }
-
-  #watch(): void {
-    if (!this.#isInstalled) this.#install()
-    this.#isWatching = true
-    // The async hook slows down every promise, so disable it again unless a machine has scheduled something.
-    soon(() => {
-      // Guard `fetch` too: it may queue a request on an open connection, which would be sent outside guarded code.
-      if (this.#scheduled) return this.#guard(globalThis, ['fetch'], connecting)
-      this.#hook.disable()
-      this.#isWatching = false
-    })
-    this.#hook.enable()
+    return this.#running ? this.#running === 'machine' : this.#scheduled.isRunning
   }
 
   #made(type: string, resource: object): void {
     if (!this.#isOfMachine || type === 'INSPECTORJSBINDING') return
-    this.#scheduled ??= new WeakSet()
     this.#scheduled.add(resource)
     // Swallow rejections: nothing awaits a machine's promise, and an unhandled rejection would end the process.
     if (this.#swallowsRejections && resource instanceof Promise)
@@ -137,67 +104,88 @@ export class WorldGuard {
     throw error
   }
 
-  #guard(owner: object, keys: readonly string[], what: string, isHarmless?: Method): void {
-    const check = () => this.#check(what)
-    for (const key of keys) {
-      const real = (owner as Record<string, Method | undefined>)[key]
-      if (typeof real !== 'function') continue
-      const value = new Proxy(real, {
-        apply(target, self, args) {
-          if (!isHarmless?.apply(self, args)) check()
-          return Reflect.apply(target, self, args)
-        },
-      })
-      Reflect.defineProperty(owner, key, { value, configurable: true, writable: true })
+  #patches(): Patch[] {
+    const guard = (owner: object, keys: readonly string[], what: string, isHarmless?: Method): Patch[] => {
+      const apply = (target: Method, self: unknown, args: unknown[]): unknown => {
+        if (!isHarmless?.apply(self, args)) this.#check(what)
+        return Reflect.apply(target, self, args)
+      }
+      return wrapping<Method>(owner, keys, (real) => new Proxy(real, { apply }))
     }
-  }
-
-  /** `dns.promises` keeps the binding's functions when it loads. But each request gets a callback before it is sent. */
-  #guardLookups(requests: object): void {
-    const check = () => this.#check(connecting)
-    // Another copy of the engine may have its guard here.
-    const earlier = Object.getOwnPropertyDescriptor(requests, 'oncomplete')?.set
-    Reflect.defineProperty(requests, 'oncomplete', {
-      configurable: true,
-      set(value: unknown) {
-        check()
-        earlier?.call(this, value)
-        Object.defineProperty(this, 'oncomplete', { value, configurable: true, writable: true })
-      },
-    })
-  }
-
-  #install(): void {
-    this.#isInstalled = true
-    const guard = this.#guard.bind(this)
     const files = bindingOf('fs')
     const named = (pattern: RegExp) => Object.keys(files).filter((key) => pattern.test(key))
-    guard(
-      files,
-      named(/^(rename|unlink|rm|mk|copyFile|cpSync|ftruncate|(sym)?link$|[fl]?(chmod|chown|utimes))/),
-      writing,
-    )
-    guard(files, named(/^write/), writing, (descriptor) => descriptor === 1 || descriptor === 2)
-    guard(files, named(/^open/), writing, (_, flags) => ((flags as number) & changing) === 0)
-    guard(WriteStream.prototype, ['write', 'end'], writing)
-    guard(Socket.prototype, ['connect', 'write', 'end'], connecting, isOutput)
-    guard(Server.prototype, ['listen'], connecting)
-    guard(DatagramSocket.prototype, ['bind', 'connect', 'send'], connecting)
+    const changes = named(/^(rename|unlink|rm|mk|copyFile|cpSync|ftruncate|(sym)?link$|[fl]?(chmod|chown|utimes))/)
+    // Node.js 26 writes whole files and copies folders through these classes.
+    const jobs = named(/^(?!Read).*Job$/).map((name): { prototype: object } => Reflect.get(files, name))
     const resolver = bindingOf('cares_wrap') as Record<string, { prototype: object } | undefined>
     const channel = resolver.ChannelWrap?.prototype ?? {}
     const queries = Object.getOwnPropertyNames(channel).filter((key) => /^(query|getHostByAddr)/.test(key))
-    guard(channel, queries, connecting)
-    for (const request of [resolver.GetAddrInfoReqWrap, resolver.GetNameInfoReqWrap])
-      if (request) this.#guardLookups(request.prototype)
-    guard(ChildProcess.prototype, ['spawn'], starting)
-    guard(bindingOf('spawn_sync'), ['spawn'], starting)
-    guard(process, ['exit', 'abort', 'kill'], 'Ending a process')
-    // `Worker` itself cannot be replaced, so intercept the constructor of its base class.
-    const construct = (target: new () => object, args: unknown[], newTarget: new () => object) => {
-      this.#check('Starting a worker')
-      return Reflect.construct(target, args, newTarget)
+    const lookups = [resolver.GetAddrInfoReqWrap, resolver.GetNameInfoReqWrap].filter((each) => each !== undefined)
+    return [
+      ...guard(files, changes, writing),
+      ...guard(files, named(/^write/), writing, (descriptor) => descriptor === 1 || descriptor === 2),
+      ...guard(files, named(/^open/), writing, (_, flags) => ((flags as number) & changing) === 0),
+      ...jobs.flatMap((job) => guard(job.prototype, ['run'], writing)),
+      ...guard(WriteStream.prototype, ['write', 'end'], writing),
+      ...guard(Socket.prototype, ['connect', 'write', 'end'], connecting, isOutput),
+      ...guard(Server.prototype, ['listen'], connecting),
+      ...guard(DatagramSocket.prototype, ['bind', 'connect', 'send'], connecting),
+      // It may queue a request on an open connection, which would be sent outside guarded code.
+      ...guard(globalThis, ['fetch'], connecting),
+      ...guard(channel, queries, connecting),
+      ...lookups.map(({ prototype }) => lookupPatch(prototype, () => this.#check(connecting))),
+      ...guard(ChildProcess.prototype, ['spawn'], starting),
+      ...guard(bindingOf('spawn_sync'), ['spawn'], starting),
+      ...guard(process, ['exit', 'abort', 'kill'], 'Ending a process'),
+      workerPatch(() => this.#check('Starting a worker')),
+    ]
+  }
+}
+
+/** `dns.promises` keeps the binding's functions when it loads. But each request gets a callback before it is sent. */
+function lookupPatch(requests: object, check: () => void): Patch {
+  const key = 'oncomplete'
+  /** Another copy of the engine may have its guard here. */
+  let earlier: PropertyDescriptor | undefined
+  let isSetting = false
+  function set(this: object, value: unknown): void {
+    // That copy may have this guard as its earlier one, too.
+    if (isSetting) return
+    check()
+    isSetting = true
+    try {
+      earlier?.set?.call(this, value)
+    } finally {
+      isSetting = false
     }
-    Object.setPrototypeOf(Worker, new Proxy(Object.getPrototypeOf(Worker), { construct }))
+    Object.defineProperty(this, key, { value, configurable: true, writable: true })
+  }
+  return {
+    isInPlace: () => Object.getOwnPropertyDescriptor(requests, key)?.set === set,
+    install() {
+      earlier = Object.getOwnPropertyDescriptor(requests, key)
+      Reflect.defineProperty(requests, key, { configurable: true, set })
+    },
+    remove: () => (earlier ? Reflect.defineProperty(requests, key, earlier) : Reflect.deleteProperty(requests, key)),
+  }
+}
+
+/** `Worker` itself cannot be replaced, so this intercepts the constructor of its base class. */
+function workerPatch(check: () => void): Patch {
+  const bases = new WeakMap<object, object>()
+  const construct = (target: new () => object, args: unknown[], newTarget: new () => object): object => {
+    check()
+    return Reflect.construct(target, args, newTarget)
+  }
+  return {
+    isInPlace: () => bases.has(Object.getPrototypeOf(Worker)),
+    install() {
+      const base = Object.getPrototypeOf(Worker)
+      const guarded = new Proxy(base, { construct })
+      bases.set(guarded, base)
+      Object.setPrototypeOf(Worker, guarded)
+    },
+    remove: () => Object.setPrototypeOf(Worker, bases.get(Object.getPrototypeOf(Worker))!),
   }
 }
 

@@ -5,6 +5,7 @@ import { inspect } from 'node:util'
 import { promiseHooks } from 'node:v8'
 import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
+import { swap, withPatches } from '../patches.js'
 import { BlockedEffect, guard, ImpureError } from '../values/purity.js'
 import { type NodeTimer, Sleep } from './sleep.js'
 
@@ -177,15 +178,21 @@ export class Host {
 
   /** Runs the function. Afterwards, none of its timers is left. */
   run(work: () => void): void {
-    const present = replacements.filter(([owner, key]) => key in owner)
-    const outer = present.map(([owner, key]) => owner[key])
+    withPatches(() => this.#runReplaced(work))
+    const awaited = this.#requests.find(({ resource, type }) => !type.endsWith('REQUEST') || 'ondone' in resource)
+    if (awaited) this.guest.abort(awaited.error)
+  }
+
+  #runReplaced(work: () => void): void {
+    const restorers: (() => void)[] = []
     const { stackTraceLimit } = Error
     hook.enable()
     const stopNoticingWaits = promiseHooks.onInit((_, parent) => this.#noticeWait(parent))
     try {
       // The user's line may lie below many frames of Node.js and of packages.
       Error.stackTraceLimit = 30
-      for (const [at, [owner, key, replace]] of present.entries()) owner[key] = replace(outer[at], this)
+      for (const [owner, key, replace] of replacements)
+        if (key in owner) restorers.push(swap(owner, key, replace(owner[key], this)))
       current = this
       guard.guardedWithRejections(work)
     } catch (error) {
@@ -193,12 +200,11 @@ export class Host {
     } finally {
       current = undefined
       stopNoticingWaits()
-      for (const [at, [owner, key]] of present.entries()) owner[key] = outer[at]
+      hook.disable()
+      for (const restore of restorers) restore()
       Error.stackTraceLimit = stackTraceLimit
       for (const sleep of this.#sleeps) sleep.clear()
     }
-    const awaited = this.#requests.find(({ resource, type }) => !type.endsWith('REQUEST') || 'ondone' in resource)
-    if (awaited) this.guest.abort(awaited.error)
   }
 
   /** What a refused function has started may still fail later, which must not end the process. */

@@ -3,7 +3,7 @@
  * microtask, which is where all code after an `await` runs. So work that takes steps starts with {@link inTask}.
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { guard, unguarded } from '../values/purity.js'
+import { unguarded } from '../values/purity.js'
 
 const later = setImmediate
 
@@ -23,7 +23,6 @@ export function inTask<T>(work: () => T): Promise<T> {
       }
     }
     if (!(areTasksNeeded in globalThis)) return run()
-    guard.keepWatching()
     later(run)
   })
 }

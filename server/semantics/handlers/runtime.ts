@@ -14,7 +14,7 @@ import { positionIn, stackAt } from '../../code/scripts.js'
 import { getOrMake } from '../../wire/collections.js'
 import { currentSources, nodeClock } from '../timers/nodeClock.js'
 import { itemsIn } from '../values/orders.js'
-import { guard, ImpureError } from '../values/purity.js'
+import { ImpureError } from '../values/purity.js'
 import type { Sources } from '../values/sources.js'
 import { ClientState } from './clientState.js'
 import { copy, equalsStored, isMistake } from './data.js'
@@ -101,10 +101,7 @@ function attempt(code: UserCode, method: () => unknown): Settlement {
 let callsOutsideModels = 0
 
 const runtime: AsyncRuntime = {
-  enable() {
-    requireTasks()
-    guard.keepWatching()
-  },
+  enable: requireTasks,
   advance,
   attempt,
   blame: (error, culprit) => Object.assign(error, { stack: error + stackAt(positionIn(culprit)) }),

@@ -13,9 +13,10 @@ import { Serializer } from 'node:v8'
 import type { AnyFunction } from '../../code/functions.js'
 import { callersOf, expressionAt } from '../../code/scripts.js'
 import { mayBypassTraps } from '../../code/traps.js'
+import { addPatches, arePatchesKept, isPatched, withPatches, wrapping } from '../patches.js'
 import { arranged, Choices } from './reruns/choices.js'
 import { RerunCosts } from './reruns/costs.js'
-import { mayListUnnoticed } from './reruns/hiddenListing.js'
+import { keepsAny, mayListUnnoticed } from './reruns/hiddenListing.js'
 import { ordered, type Use, useOfIterator, useOfResult } from './reruns/uses.js'
 
 /** The read of an order that makes a search keep orders. */
@@ -53,9 +54,7 @@ export class ForgottenOrders {
    * @param ids keys that are treated as a group, such as node ids. Once one occurs in a second order, the others soon
    *   will, and each would restart the search.
    */
-  constructor(readonly ids: readonly string[] = []) {
-    watchNatives()
-  }
+  constructor(readonly ids: readonly string[] = []) {}
 
   /** True if equal Sets or Maps occur in several orders. Then all Sets and Maps are watched. */
   areCollectionsMoving = false
@@ -102,8 +101,14 @@ export class ForgottenOrders {
     return count >= 2
   }
 
-  /** Instruments a collection of a state; see {@link watched}. */
+  /**
+   * Instruments a collection of a state; see {@link watched}.
+   *
+   * @throws OrderMatters if the protocol could read its order unnoticed
+   */
   watchCollection(collection: Collection): void {
+    watchCollections()
+    if (this.#protocol && bypassesPatches(this.#protocol)) throw new OrderMatters()
     costsOf.set(watched(collection), this.costs)
   }
 
@@ -152,6 +157,7 @@ const maxFrames = 3
  */
 export function inAnyOrder<T>(run: () => T, isSame: (one: T, other: T) => boolean = Object.is): T {
   if (choices) return run()
+  if (!isPatched()) return withPatches(() => inAnyOrder(run, isSame))
   const before = reads
   const isInner = isRunning
   isRunning = true
@@ -252,7 +258,7 @@ function messageOf(run: () => unknown): string | undefined {
 
 type Collection = Set<unknown> | Map<unknown, unknown>
 
-/** Original functions of the host, from before {@link watchNatives} replaces them. */
+/** Original functions of the host, without patches. */
 const natives = {
   Set,
   Map,
@@ -339,46 +345,58 @@ const joining = (method: Method): Method =>
     return passedOn(this, method.apply(this, args) as Collection)
   }
 
-let areNativesWatched = false
+/** Gives a wrapper the name and the length of its method. */
+const disguised =
+  (wrap: (method: Method) => Method) =>
+  (method: Method): Method =>
+    Object.defineProperties(wrap(method), Object.getOwnPropertyDescriptors(method))
+
+const readers = ['entries', 'forEach', 'keys', 'values', Symbol.iterator]
+const joiners = ['difference', 'intersection', 'symmetricDifference', 'union']
+
+/** The functions that read the order of a collection, without their patches. */
+const originals = new Set<unknown>([
+  natives.clone,
+  ...[Set, Map].flatMap(({ prototype }) => [...readers, ...joiners].map((key) => Reflect.get(prototype, key))),
+])
+
+const bypassing = new WeakMap<object, boolean>()
+
+/** In a process of our own, the patches are older than all user code. */
+function bypassesPatches(protocol: object): boolean {
+  if (!bypassing.has(protocol)) bypassing.set(protocol, !arePatchesKept() && keepsAny(protocol, originals))
+  return bypassing.get(protocol)!
+}
+
+let areCollectionsWatched = false
 
 /**
- * Replaces the host's functions that read collections, permanently. Code can take a method and call it on any
- * collection later, so this must happen before user code runs.
+ * Adds the patches of the methods that read collections. This waits until a protocol needs them, because V8 gives up its
+ * fast iteration of Sets and Maps for good once an iterator method has been replaced.
  */
-export function watchNatives(): void {
-  if (areNativesWatched) return
-  areNativesWatched = true
-  for (const { prototype } of [Set, Map]) {
-    replace(prototype, ['entries', 'forEach', 'keys', 'values', Symbol.iterator], reading)
-    replace(prototype, ['difference', 'intersection', 'symmetricDifference', 'union'], joining)
-  }
-  // The second argument, `transfer`, is ignored, because protocols transfer nothing.
-  replace(
-    globalThis,
-    ['structuredClone'],
-    (clone) =>
-      (...args) =>
-        isRunning || hasProxies ? copied(args[0], false) : clone(...args),
+export function watchCollections(): void {
+  if (areCollectionsWatched) return
+  areCollectionsWatched = true
+  addPatches(
+    [Set, Map].flatMap(({ prototype }) => [
+      ...wrapping(prototype, readers, disguised(reading)),
+      ...wrapping(prototype, joiners, disguised(joining)),
+    ]),
   )
-  const serializing = (write: Method): Method =>
-    function (value) {
-      return write.call(this, isRunning || hasProxies ? copied(value, true) : value)
-    }
-  replace(Serializer.prototype, ['writeValue'], serializing)
 }
 
-/** @param other makes the replacement of a method. A method with several names gets one replacement. */
-function replace(owner: object, names: readonly (string | symbol)[], other: (method: Method) => Method): void {
-  const made = new natives.Map<unknown, Method>()
-  for (const name of names) {
-    const property = Object.getOwnPropertyDescriptor(owner, name)
-    if (!property) continue
-    const { value: method } = property
-    const value = made.get(method) ?? Object.defineProperties(other(method), Object.getOwnPropertyDescriptors(method))
-    made.set(method, value)
-    Object.defineProperty(owner, name, { ...property, value })
+/** Wraps `structuredClone`. In a protocol its second argument, `transfer`, is ignored, because nothing is transferred. */
+export const cloning =
+  (clone: typeof structuredClone): typeof structuredClone =>
+  (value, options) =>
+    isRunning || hasProxies ? (copied(value, false) as typeof value) : clone(value, options)
+
+const serializing = (write: Method): Method =>
+  function (value) {
+    return write.call(this, isRunning || hasProxies ? copied(value, true) : value)
   }
-}
+
+addPatches(wrapping(Serializer.prototype, ['writeValue'], disguised(serializing)))
 
 /** Like the global constructor, but a copy of a watched collection is watched, too. XState itself calls it often. */
 const copyingWith = <C extends typeof Set | typeof Map>(global: C): C => {
@@ -413,7 +431,7 @@ export function runOnProxies<T>(run: () => T): T {
   const before = hasProxies
   hasProxies = true
   try {
-    return run()
+    return withPatches(run)
   } finally {
     hasProxies = before
   }

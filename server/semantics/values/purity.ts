@@ -4,8 +4,6 @@
  * world does, and the stack shows the place.
  */
 
-import nodeCrypto from 'node:crypto'
-import { syncBuiltinESMExports } from 'node:module'
 import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import { addonPrefix } from '../../../protocols/model/validation/effectsValidation.js'
@@ -17,9 +15,12 @@ import { browserStorages, isProvided } from '../effects/browserStorage.js'
 import { skipSuspects } from '../effects/suspects.js'
 import { WorldGuard } from '../effects/worldGuard.js'
 import { mixPair } from '../interning/hash.js'
+import { addPatches, keepPatches, swap, wrapping } from '../patches.js'
 import { currentSources, hasClock, nodeClock, withoutClocks } from '../timers/nodeClock.js'
-import { replaceClone } from './identity/clones.js'
+import { separating } from './identity/clones.js'
 import { currentRun } from './identity/lasting.js'
+import { cryptoPatches } from './ids/nodeCrypto.js'
+import { cloning, watchCollections } from './orders.js'
 
 /** A machine did something that cannot be explored. The message says what to write instead. */
 export class ImpureError extends Error {
@@ -103,36 +104,18 @@ function createObjectURL(file: unknown): string {
   return `blob:${crypto.randomUUID()}`
 }
 
-/** Is a function with these arguments called by code that is checked, and without a callback? */
-const isOfStep = (args: readonly unknown[]): boolean => clockOfNode in globalThis && typeof args.at(-1) !== 'function'
-
-let areIdsReplaced = false
+addPatches([
+  ...cryptoPatches,
+  ...wrapping<typeof structuredClone>(globalThis, ['structuredClone'], (real) => separating(cloning(real))),
+])
 
 /**
- * Replaces the sources of ids in `node:crypto`, permanently. Packages keep these functions when they are loaded, so this
- * should happen before user code runs.
+ * Patches the built-ins for good, in a process of our own. Packages keep functions when they are loaded, so this should
+ * happen before user code runs.
  */
-export function replaceIds(): void {
-  if (areIdsReplaced) return
-  areIdsReplaced = true
-  const real = nodeCrypto.randomUUID
-  nodeCrypto.randomUUID = (options) => (clockOfNode in globalThis ? crypto.randomUUID() : real(options))
-  const { randomBytes, randomInt } = nodeCrypto
-  Object.assign(nodeCrypto, {
-    randomBytes: (...args: [number]) =>
-      isOfStep(args)
-        ? (crypto.getRandomValues as typeof getRandomValues)(Buffer.alloc(args[0]), 'randomBytes')
-        : randomBytes(...args),
-    randomInt: (...args: [number, number]) => {
-      if (!isOfStep(args)) return randomInt(...args)
-      const [min, max] = args[1] === undefined ? [0, args[0]] : args
-      // Node.js throws for such a range.
-      if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || max <= min) return randomInt(...args)
-      // The analysis of side effects reads this function, and knows `Math.random`.
-      return min + Math.floor((Math.random as typeof mathRandom)({ intCount: max - min }) * (max - min))
-    },
-  })
-  syncBuiltinESMExports()
+export function patchProcess(): void {
+  watchCollections()
+  keepPatches()
 }
 
 const dateNow = (): number => now()
@@ -191,7 +174,7 @@ export const guard = new WorldGuard(
 )
 
 /** Runs work that may not use files, connections or processes. Unlike in {@link pure}, time and chance are real. */
-export const guarded = <T>(work: () => T): T => guard.guardedWithFetch(work)
+export const guarded = <T>(work: () => T): T => guard.guarded(work)
 
 // Expose the guard to `protocol(...)`, which runs the user's `context` function to validate the durable keys.
 Object.assign(globalThis, { [guardOfEngine]: guarded })
@@ -205,20 +188,13 @@ export const refuseStep = (error: Error): never =>
 
 /** Runs synchronous work that evaluates machines and properties. While it runs, everything impure throws an error. */
 export function pure<T>(work: () => T): T {
-  replaceIds()
-  replaceClone()
-  const replaced = [...replacements, ...storages.filter(({ key }) => !isProvided(key))]
-  const originals = replaced.map(({ owner, key }) => Object.getOwnPropertyDescriptor(owner, key))
-  for (const { owner, key, value } of replaced) {
-    Object.defineProperty(owner, key, { value, configurable: true, writable: true, enumerable: true })
-  }
-  try {
-    return guard.guarded(work)
-  } finally {
-    replaced.forEach(({ owner, key }, index) => {
-      const original = originals[index]
-      if (original) Object.defineProperty(owner, key, original)
-      else delete (owner as Record<string | symbol, unknown>)[key]
-    })
-  }
+  return guard.guarded(() => {
+    const replaced = [...replacements, ...storages.filter(({ key }) => !isProvided(key))]
+    const restorers = replaced.map(({ owner, key, value }) => swap(owner, key, value))
+    try {
+      return work()
+    } finally {
+      for (const restore of restorers) restore()
+    }
+  })
 }

@@ -357,8 +357,8 @@ export class CanonicalValues {
 
   /** Makes a Map or Set read-only. `Object.freeze` alone does not prevent changes of its items. */
   #unchangeable<T extends Map<unknown, unknown> | Set<unknown>>(collection: T): T {
-    for (const name of ['add', 'set', 'delete', 'clear']) {
-      if (name in collection) Object.defineProperty(collection, name, { value: refuse })
+    for (const name in changingMethods) {
+      if (name in collection) Object.defineProperty(collection, name, { value: changingMethods[name] })
     }
     if (this.forgotten?.areCollectionsMoving && collection.size > 1) this.forgotten.watchCollection(collection)
     return Object.freeze(collection)
@@ -427,6 +427,21 @@ const areEqual = (one: readonly unknown[], other: readonly unknown[]): boolean =
 function sort<T>(items: T[], compare: (a: T, b: T) => number): T[] {
   for (let i = 1; i < items.length; i++) if (compare(items[i - 1], items[i]) > 0) return items.sort(compare)
   return items
+}
+
+/** Only a missing key changes the Map. */
+function getPresent(this: Map<unknown, unknown>, key: unknown): unknown {
+  return this.has(key) ? this.get(key) : refuse.call(this)
+}
+
+/** What a frozen Set or Map has in the place of the methods that may change it. */
+const changingMethods: Readonly<Record<string, unknown>> = {
+  add: refuse,
+  set: refuse,
+  delete: refuse,
+  clear: refuse,
+  getOrInsert: getPresent,
+  getOrInsertComputed: getPresent,
 }
 
 function refuse(this: object): never {

@@ -8,18 +8,12 @@ import { currentSources } from '../../timers/nodeClock.js'
 import type { Sources } from '../sources.js'
 import { isObject, partsOf } from './parts.js'
 
-let isReplaced = false
-
-/** Replaces the global permanently. Outside of steps it works as before. */
-export function replaceClone(): void {
-  const clone = globalThis.structuredClone
-  if (isReplaced || !clone) return
-  isReplaced = true
-  globalThis.structuredClone = function structuredClone(value, options) {
+/** Wraps the global. Outside of steps it works as before. */
+export const separating = (clone: typeof structuredClone): typeof structuredClone =>
+  function structuredClone(value, options) {
     const sources = clockOfNode in globalThis && currentSources()
     return clone(sources ? (separated(value, sources, clone) as typeof value) : value, options)
   }
-}
 
 function separated(value: unknown, sources: Sources, clone: (value: object) => object): unknown {
   const copies = new Map<object, object>()

@@ -64,7 +64,9 @@ const isOfThis = (node: AnyNode): boolean =>
   node.type === 'MemberExpression' ? isOfThis(node.object) : node.type === 'ThisExpression'
 
 /** `sort` and the like are missing, because they mostly work on a copy. */
-const resizers = new Set('push pop shift unshift splice set add delete clear'.split(' '))
+const resizers = new Set(
+  'push pop shift unshift splice set add delete clear getOrInsert getOrInsertComputed'.split(' '),
+)
 
 /** Is it a change of a member of `this`, or a call that changes a collection? */
 const isChange = (node: AnyNode): boolean =>

@@ -1,13 +1,14 @@
 /**
  * `{ ...object }` makes a copy that no Proxy watches. A rerun still notices when `Object.keys`, `Object.values`,
- * `Object.entries` or `JSON.stringify` list the keys of the copy. This file looks for code that has another way.
+ * `Object.entries` or `JSON.stringify` list the keys of the copy. This file looks for code that has another way,
+ * and for code that can list the items of a collection without the patched functions.
  */
 import { types } from 'node:util'
 import { isProtocol } from '../../../../protocols/model/index.js'
 import { exportedName } from '../../../code/effects/builtins.js'
-import { isFunction, syntaxOf } from '../../../code/functions.js'
-import { privateFieldsOf } from '../../../code/inspector.js'
-import { isMachine, xstateMembers } from '../../../code/objects.js'
+import { isFunction, isNative, syntaxOf } from '../../../code/functions.js'
+import { closureOf, privateFieldsOf, urlOf } from '../../../code/inspector.js'
+import { isMachine, propertyOf, xstateMembers } from '../../../code/objects.js'
 import { type AnyNode, memberOf, operandsOf } from '../../../code/syntax.js'
 import { capturedBy, type Follow, walk } from '../../../code/walk.js'
 
@@ -58,7 +59,35 @@ export function mayListUnnoticed(protocol: object): boolean {
   return walk([protocol], visit, maxValues).length === maxValues || isFound
 }
 
-function partsOf(value: object): unknown[] {
+/**
+ * Has the code of the protocol kept one of these built-in functions while it had no patch, as `const clone =
+ * structuredClone` does? The walk is limited, so it may miss one deep in a package.
+ */
+export function keepsAny(protocol: object, originals: ReadonlySet<unknown>): boolean {
+  let functions = 0
+  let isFound = false
+  const visit = (value: object, follow: Follow): void => {
+    isFound ||= originals.has(value)
+    if (isFound || builtins.has(value) || types.isProxy(value) || value === globalThis) return
+    if (isFunction(value) && (exportedName(value) || functions++ > maxFunctions)) return
+    const captured = isFunction(value) ? capturedBy(value) : []
+    // Node.js keeps them all, but its ways to show a collection are watched otherwise.
+    if (isOfNode(captured.length > 0 ? value : propertyOf(value, 'constructor')?.value)) return
+    for (const part of partsOf(value, captured)) follow(part)
+  }
+  try {
+    walk([protocol], visit, maxValues)
+  } catch {
+    // A value that cannot be read may hold anything.
+    return true
+  }
+  return isFound
+}
+
+const isOfNode = (value: unknown): boolean =>
+  isFunction(value) && !isNative(value) && urlOf(closureOf(value).script ?? '').startsWith('node:')
+
+function partsOf(value: object, captured = isFunction(value) ? capturedBy(value) : []): unknown[] {
   // A search calls neither of these two.
   if (isProtocol(value)) return Object.values({ ...value, with: undefined, picture: undefined })
   if (isMachine(value)) return [value.config, value.implementations]
@@ -70,8 +99,8 @@ function partsOf(value: object): unknown[] {
   return [
     prototype,
     ...members,
-    ...(value instanceof Set || value instanceof Map ? value : []),
-    ...(isFunction(value) ? capturedBy(value).flat() : []),
+    ...(types.isSet(value) || types.isMap(value) ? value : []),
+    ...captured.flat(),
     ...(builtins.has(prototype) ? [] : privateFieldsOf(value).flat()),
   ]
 }

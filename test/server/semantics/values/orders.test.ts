@@ -11,8 +11,8 @@ import {
   ForgottenOrders,
   inAnyOrder,
   OrderMatters,
+  patchProcess,
   pure,
-  watchNatives,
 } from '../../../../server/semantics/index.js'
 import { effort, scaledTest, test, trials } from '../../../effort.js'
 import { Counts, seedOr } from '../../../seeded.js'
@@ -125,7 +125,7 @@ test('the keys of an object are watched once they have come in another order', (
   )
 })
 
-watchNatives()
+patchProcess()
 /** Methods that are stored before the tested functions run, as a cell of a notebook may do. */
 const { entries, forEach, keys, values } = Set.prototype
 const clone = structuredClone

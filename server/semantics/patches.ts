@@ -1,0 +1,149 @@
+/**
+ * Patches of the host's built-ins. The library runs inside other people's processes, so patches are in place only while
+ * something needs them. User code runs in {@link withPatches}, which is all that soundness needs. Long work also holds
+ * the patches, only to save installing them for each slice.
+ */
+
+/** A change of a built-in. Outside of checked code it must act like the original, because anyone may keep it. */
+export interface Patch {
+  /** False if it is not installed, or if something else has replaced it since, such as a spy. */
+  isInPlace(): boolean
+  install(): void
+  /** Called only while it is in place, so that it never undoes another party's change. */
+  remove(): void
+  /** Called after installing and removing, once for all patches that share this function. */
+  readonly publish?: () => void
+}
+
+type Owner = Record<PropertyKey, unknown>
+
+/** Sets a property without calling a setter. @returns a function that restores the property exactly */
+export function swap(owner: object, key: PropertyKey, value: unknown): () => void {
+  const before = Object.getOwnPropertyDescriptor(owner, key)
+  if (before?.writable) {
+    ;(owner as Owner)[key] = value
+    return () => {
+      ;(owner as Owner)[key] = before.value
+    }
+  }
+  Object.defineProperty(owner, key, { value, configurable: true, writable: true })
+  return () => void (before ? Object.defineProperty(owner, key, before) : Reflect.deleteProperty(owner, key))
+}
+
+/**
+ * Patches that wrap the functions under these keys, as far as the host has them.
+ *
+ * @param wrap called once for each function, so a wrapper keeps its identity from check to check
+ */
+export function wrapping<F extends object>(
+  owner: object,
+  keys: readonly PropertyKey[],
+  wrap: (real: F) => F,
+  publish?: () => void,
+): Patch[] {
+  const wrappers = new WeakMap<F, F>()
+  const patchOf = (key: PropertyKey): Patch => {
+    const restorers = new WeakMap<F, () => void>()
+    const current = () => (owner as Owner)[key] as F
+    return {
+      isInPlace: () => restorers.has(current()),
+      install() {
+        const real = current()
+        if (typeof real !== 'function') return
+        const wrapper = wrappers.get(real) ?? wrap(real)
+        wrappers.set(real, wrapper)
+        restorers.set(wrapper, swap(owner, key, wrapper))
+      },
+      remove: () => restorers.get(current())?.(),
+      publish,
+    }
+  }
+  return keys.filter((key) => key in owner).map(patchOf)
+}
+
+const needed: Patch[] = []
+/** Patches that stay until the last hold ends. */
+const installed = new Set<Patch>()
+let holds = 0
+let isInside = false
+let areKept = false
+
+/** Adds patches to those of {@link withPatches}. Inside of it, they take effect at once. */
+export function addPatches(patches: readonly Patch[]): void {
+  needed.push(...patches)
+  if (isInside) install()
+}
+
+/** Is this code running inside {@link withPatches}? */
+export const isPatched = (): boolean => isInside
+
+/** Runs synchronous work with all patches in place. */
+export function withPatches<T>(work: () => T): T {
+  if (isInside) return work()
+  const leave = enterPatches()
+  try {
+    return work()
+  } finally {
+    leave()
+  }
+}
+
+/** Like {@link withPatches}, for a callback that only hooks surround. @returns the function to call at its end */
+export function enterPatches(): () => void {
+  if (isInside) return () => {}
+  const displaced = install()
+  holds++
+  isInside = true
+  return () => {
+    isInside = false
+    // Two copies of the engine would otherwise wrap each other's wrappers without end.
+    remove(displaced)
+    release()
+  }
+}
+
+/** Runs asynchronous work. Patches that it installs stay until it has ended, and so has all work that overlaps it. */
+export async function holdingPatches<T>(work: () => Promise<T>): Promise<T> {
+  holds++
+  try {
+    return await work()
+  } finally {
+    release()
+  }
+}
+
+/** Installs the patches for good. For a process or a thread of our own. */
+export function keepPatches(): void {
+  areKept = true
+  holds++
+  install()
+}
+
+export const arePatchesKept = (): boolean => areKept
+
+function release(): void {
+  if (--holds > 0) return
+  remove([...installed])
+  installed.clear()
+}
+
+/** @returns the patches that had been installed before, and that something had replaced */
+function install(): Patch[] {
+  const missing = needed.filter((patch) => !patch.isInPlace())
+  const displaced = missing.filter((patch) => installed.has(patch))
+  for (const patch of missing) patch.install()
+  publish(missing)
+  // This includes a wrapper that a spy has put back after the last hold.
+  if (installed.size < needed.length) for (const patch of needed) installed.add(patch)
+  return displaced
+}
+
+function remove(patches: readonly Patch[]): void {
+  const present = patches.filter((patch) => patch.isInPlace())
+  for (const patch of present) patch.remove()
+  publish(present)
+}
+
+function publish(changed: readonly Patch[]): void {
+  if (changed.length > 0) for (const each of new Set(changed.map((patch) => patch.publish))) each?.()
+}
