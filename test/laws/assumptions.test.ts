@@ -7,6 +7,7 @@ import { assign, createMachine, fromCallback, fromPromise } from 'xstate'
 import { type Protocol, ProtocolError, protocol, send, synchronous } from '../../protocols/model/index.js'
 import { check, frontier } from '../../server/checker/index.js'
 import { pure } from '../../server/semantics/index.js'
+import { withPatches } from '../../server/semantics/patches.js'
 import { reportText } from '../../server/text/report.js'
 import { type Assumption, assumptionText } from '../../server/wire/assumptions.js'
 import { longTest, test } from '../effort.js'
@@ -37,11 +38,12 @@ async function addedKinds(model: Protocol): Promise<string[]> {
 }
 
 test('each built-in function that a check replaces is refused or recorded', async () => {
-  // Find the replacements by comparison, so that a new one is tested, too.
+  // Find the replacements by comparison, so that a new one is tested, too. Patches are in place on both sides: they
+  // substitute nothing by themselves.
   const own = (owner: object, key: string): unknown => Object.getOwnPropertyDescriptor(owner, key)?.value
   const replaced = [globalThis, Math, crypto, performance, process].flatMap((owner) =>
     pure(() => Object.getOwnPropertyNames(owner).map((key) => ({ owner, key, value: own(owner, key) }))).filter(
-      ({ key, value }) => typeof value === 'function' && value !== own(owner, key),
+      ({ key, value }) => typeof value === 'function' && value !== withPatches(() => own(owner, key)),
     ),
   )
   const recorded: Record<string, string[]> = {}
