@@ -1,4 +1,5 @@
 /** The public API: everything that notebooks and Node programs import from `protocol-notebook`. */
+import './execution/nodeOnly.js'
 import './execution/xstateVersion.js'
 import {
   type Measured as InternalMeasured,

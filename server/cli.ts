@@ -1,7 +1,9 @@
 /** Entry point of the `protocol-notebook` CLI. */
+import './execution/nodeOnly.js'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { serveAssistants } from './assistants/mcpCommand.js'
+import { allowPlugAndPlay } from './language/project/plugAndPlay.js'
 import { typesLayout } from './language/types/typesLayout.js'
 import { cacheFolder } from './terminal/cache/cacheFolder.js'
 import { commandLine } from './terminal/commandLine.js'
@@ -12,6 +14,7 @@ const bundled = join(here, 'kernel.cjs')
 const typesRoot = existsSync(bundled) ? join(here, 'types') : join(here, '../..')
 const { GITHUB_WORKSPACE: repository, GITHUB_STEP_SUMMARY: summaryFile } = process.env
 
+allowPlugAndPlay()
 runProcess((own) =>
   commandLine({
     ...own,

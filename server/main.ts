@@ -111,7 +111,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   const runOptions = {
     kernelPath: options?.kernelPath ?? places.kernel,
     memoryLimitBytes: options?.memoryLimit ?? 2 * 1024 ** 3,
-    trusted: followTrust(connection, options?.trusted ?? false),
+    trusted: followTrust(connection, options?.trusted ?? false, () => texts.changedOnDisk()),
   }
   firstNotebook.register(connection, types, runOptions)
   const assistant = new Assistant({ ...runOptions, parts, root: join(places.rules, '../..'), types: () => types })

@@ -6,6 +6,7 @@ import type { Draft, DraftRequest } from '../language/init/draft.js'
 import { notebookText } from '../language/init/notebookText.js'
 import { repair } from '../language/init/trial/repair.js'
 import type { Outcome, TrialHost } from '../language/init/trial/trials.js'
+import { xstateRefusalOf } from '../language/project/importGraph.js'
 import type { TypeService } from '../language/types/typeServiceThread.js'
 import type { FirstNotebook, MachineChoice, TrialStage } from '../wire/editor/firstNotebook.js'
 import { NotebookSession, type SessionOptions, silence } from './session.js'
@@ -21,12 +22,17 @@ export interface TrialOptions {
 /** A trial is bounded by its work and its processor time. This ends one whose code never returns. */
 const maxTrialMilliseconds = 120_000
 
-/** @returns `undefined` if TypeScript's thread has ended without an answer */
+/**
+ * @returns `undefined` if TypeScript's thread has ended without an answer
+ * @throws Error if the machine's version of XState is not supported
+ */
 export async function proposeNotebook(
   types: TypeService,
   choice: MachineChoice,
   options: TrialOptions,
 ): Promise<FirstNotebook | undefined> {
+  const refusal = xstateRefusalOf(choice.path)
+  if (refusal) throw new Error(refusal)
   // Open an empty, temporary notebook beside the file, so that types resolve as they will in the real one.
   const uri = randomUUID()
   types.update({ uri, path: `${choice.path}.protocol.md`, cells: [] })

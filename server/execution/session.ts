@@ -384,7 +384,7 @@ export class NotebookSession {
     this.#inquiries.failAll(new Error('the kernel has ended. Run the cell again.'))
     for (const [id, run] of this.#runs) this.#runs.set(id, { ...run, text: undefined, usable: false })
     const why = cause ? `${reason} ${cause.name}: ${cause.message.replace(/\.?$/, '.')}` : reason
-    const text = `${capital(cellName(this.#latest?.job.layout, this.#latest?.cell.id ?? ''))} ${why} Run all cells again.`
+    const text = `${capital(cellName(this.#latest?.job.layout, this.#latest?.cell.id ?? ''))} ${why}${why.endsWith('\n') ? '' : ' '}Run all cells again.`
     const running = this.#running
     if (running) {
       this.#reportTails()

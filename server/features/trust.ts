@@ -1,12 +1,20 @@
 /** Tracks whether the user trusts the workspace. In an untrusted workspace, no notebook code is evaluated. */
 import type { Connection } from 'vscode-languageserver/node'
+import { allowPlugAndPlay } from '../language/project/plugAndPlay.js'
 import { trustChanged } from '../wire/editor/messages.js'
 
-/** @returns a function that returns true while the workspace is trusted */
-export function followTrust(connection: Connection, trustedAtStart: boolean): () => boolean {
+/**
+ * @param onTrust called when the user grants trust, after which imports may lead to more packages
+ * @returns a function that returns true while the workspace is trusted
+ */
+export function followTrust(connection: Connection, trustedAtStart: boolean, onTrust: () => void): () => boolean {
   let trusted = trustedAtStart
+  if (trusted) allowPlugAndPlay()
   connection.onNotification(trustChanged.method, (change: { trusted: boolean }) => {
     trusted = change.trusted
+    if (!trusted) return
+    allowPlugAndPlay()
+    onTrust()
   })
   return () => trusted
 }

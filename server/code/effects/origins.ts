@@ -46,6 +46,8 @@ export class Origins {
     if (url.includes('/node_modules/xstate/') && !isMethod) return exported(callee.name)
     if (isOfAssertions(url)) return { kind: 'assertion' }
     if (isHarmlessInNode(url) || isOfPrinting(url)) return { kind: 'computation' }
+    // Yarn's Plug'n'Play replaces the functions of `fs` with its own.
+    if (url.endsWith('/.pnp.cjs')) return { kind: 'host' }
     if (url.startsWith('node:')) return { kind: url.endsWith('crypto/random') ? 'chance' : 'host' }
     return { kind: url.includes('/node_modules/') ? 'package' : 'author', node, ...closure }
   }

@@ -6,6 +6,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { Store } from '../../checker/index.js'
+import { addCommand } from '../../language/project/packageManager.js'
 import { fileAddress } from '../../wire/editor/fileAddress.js'
 import { importerIn } from '../bundles.js'
 
@@ -103,6 +104,6 @@ export async function clusterPackage(folder: string): Promise<ClusterPackage> {
     if (found.interfaceVersion === 2) return found as ClusterPackage
   }
   throw new ProtocolError(
-    `To share work with other machines, install ${name} from a clone of this version of Protocol Notebook: npm install PATH/TO/CLONE/server/cluster`,
+    `To share work with other machines, install ${name} from a clone of this version of Protocol Notebook: ${addCommand(folder)} PATH/TO/CLONE/server/cluster`,
   )
 }

@@ -1,7 +1,7 @@
 /** Compiles Vite's `import.meta.glob` to an object with an import for each file that matches. */
 import { dirname, join, relative } from 'node:path'
 import ts from 'typescript'
-import { foldersFrom } from '../../language/project/findImport.js'
+import { foldersFrom } from '../../language/project/packageManager.js'
 
 const { factory } = ts
 

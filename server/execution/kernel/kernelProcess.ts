@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import os from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { plugAndPlayOptions } from '../../language/project/plugAndPlay.js'
 import { bytes } from '../../wire/text/amounts.js'
 import type { EndCause, FromKernel, KernelStart, ToKernel } from './kernelMessages.js'
 import { graceMs, memoryExceeded } from './watchdog.js'
@@ -33,6 +34,7 @@ const electronHeapBytes = 4 * 2 ** 30
 
 /** Characters kept from the end of stderr, where V8 says why it crashed. */
 const stderrTailLength = 16_384
+const shownLineLength = 500
 
 export class KernelProcess {
   readonly #process: ChildProcess
@@ -45,6 +47,7 @@ export class KernelProcess {
   #isWorking = false
   /** Timer that kills the process, and the latest moment for that. Set while the kernel is expected to stop. */
   #deadline: { readonly timer: NodeJS.Timeout; readonly latest: number } | undefined
+  #isReady = false
   #isEnding = false
   #wasStuck = false
 
@@ -54,7 +57,7 @@ export class KernelProcess {
     this.#process = fork(kernelPath, [JSON.stringify(start)], {
       // A notebook that was never saved may have no folder.
       ...(existsSync(folder) && { cwd: folder }),
-      env: kernelEnvironment(),
+      env: kernelEnvironment(folder),
       // A larger young generation lets more objects die before the garbage collector has to copy them.
       execArgv: [
         '--max-semi-space-size=32',
@@ -115,6 +118,9 @@ export class KernelProcess {
 
   #note(message: FromKernel): void {
     switch (message.type) {
+      case 'ready':
+        this.#isReady = true
+        break
       case 'progress':
         this.#isWorking = true
         if (this.#deadline) this.#killAfter(graceMs.working)
@@ -158,29 +164,50 @@ export class KernelProcess {
         // for any processes that a cell has started.
         if (!this.#process.killed) await sleep(50)
         const cause = this.#cause ?? (isOutOfMemory(this.#stderrTail) ? 'memory' : this.#wasStuck ? 'stuck' : signal)
-        resolve(reasonOfDeath(cause, code, memoryLimitBytes))
+        const failedToStart = !this.#isReady && !isImposed(cause)
+        resolve(
+          failedToStart ? failureAtStart(cause, code, this.#stderrTail) : reasonOfDeath(cause, code, memoryLimitBytes),
+        )
       })
     })
   }
 }
 
-/** Environment of the user, without the variables that control this process or the editor. */
-function kernelEnvironment(): NodeJS.ProcessEnv {
+/**
+ * Environment of the user, without the variables that control this process or the editor, and with those
+ * that finding the folder's packages needs.
+ */
+function kernelEnvironment(folder: string): NodeJS.ProcessEnv {
   const environment = { ...process.env }
   for (const name of Object.keys(environment)) {
     if (/^(NODE_OPTIONS$|NODE_CHANNEL_|NODE_UNIQUE_ID$|NODE_V8_COVERAGE$|VSCODE_)/.test(name)) delete environment[name]
   }
-  return environment
+  const options = plugAndPlayOptions(folder)
+  return options === undefined ? environment : { ...environment, NODE_OPTIONS: options }
 }
 
 const isOutOfMemory = (stderrTail: string): boolean =>
   stderrTail.includes(memoryExceeded) || /(heap|process) out of memory|Array buffer allocation failed/.test(stderrTail)
 
-function reasonOfDeath(
-  cause: NodeJS.Signals | 'memory' | 'stuck' | null,
-  code: number | null,
-  memoryLimitBytes: number,
-): string {
+type Cause = NodeJS.Signals | 'memory' | 'stuck' | null
+
+const isFromOutside = (cause: Cause): boolean => cause === 'SIGTERM' || cause === 'SIGHUP' || cause === 'SIGKILL'
+
+/** True if a limit or a signal has ended the kernel, and not a failure of its own. */
+const isImposed = (cause: Cause): boolean => cause === 'memory' || cause === 'stuck' || isFromOutside(cause)
+
+/** No cell has run yet, so none is to blame. Only stderr knows the reason. */
+function failureAtStart(cause: Cause, code: number | null, stderr: string): string {
+  const start = `needs a kernel, which ended while it started (${cause ?? `exit code ${code}`})`
+  // Above an error, Node.js prints its line of source, which in a bundle may be of any length.
+  const lines = stderr.split(/\r?\n/).filter((line) => !/^\s+at |^[\s^]*$/.test(line))
+  const text = lines
+    .map((line) => (line.length > shownLineLength ? `${line.slice(0, shownLineLength)}…` : line))
+    .join('\n')
+  return text === '' ? `${start} and printed nothing.` : `${start}. It printed:\n${text}\n`
+}
+
+function reasonOfDeath(cause: Cause, code: number | null, memoryLimitBytes: number): string {
   if (cause === 'memory') {
     const limit = bytes(memoryLimitBytes)
     if (process.versions.electron && memoryLimitBytes > electronHeapBytes)
@@ -188,8 +215,7 @@ function reasonOfDeath(
     return `needed more than the kernel's ${limit} of memory. Bound the model (within, depth, inFlight), store less data, or raise the memory limit.`
   }
   if (cause === 'stuck') return 'did not stop when it was interrupted, so its kernel was ended.'
-  if (cause === 'SIGTERM' || cause === 'SIGHUP' || cause === 'SIGKILL')
-    return `lost its kernel, which was ended from outside (${cause}).`
+  if (isFromOutside(cause)) return `lost its kernel, which was ended from outside (${cause}).`
   if (cause === null && code !== 134) {
     return `ended the kernel (exit code ${code}), as process.exit does. Remove that call.`
   }

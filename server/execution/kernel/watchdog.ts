@@ -73,6 +73,9 @@ export function startWatchdog(
 ): (message: FromKernel) => void {
   const worker = new Worker(watch, {
     eval: true,
+    // Without the project's preloaded modules, for which its heap is too small.
+    env: {},
+    execArgv: [],
     workerData: {
       parent,
       limit: memoryLimitBytes + overheadBytes,

@@ -25,7 +25,12 @@ const strictness = new Set([
 
 const codeOf = (error: unknown): string => (error as { code?: string } | undefined)?.code ?? ''
 
-const isTooStrict = (error: unknown): boolean => error instanceof SyntaxError || strictness.has(codeOf(error))
+/** Yarn's loader of ES modules gives no code to its error about a missing dependency. */
+const isUndeclared = (error: unknown): boolean =>
+  process.versions.pnp !== undefined && / tried to access /.test(String(Object(error).message))
+
+const isTooStrict = (error: unknown): boolean =>
+  error instanceof SyntaxError || strictness.has(codeOf(error)) || isUndeclared(error)
 
 const importers = new Map<string, (specifier: string) => Promise<Exports>>()
 

@@ -6,7 +6,11 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { workerData } from 'node:worker_threads'
 import { isSupported } from '../../../protocols/model/validation/xstateVersions.js'
+import { allowPlugAndPlay } from '../../language/project/plugAndPlay.js'
 import { xstateAt } from '../../language/project/xstateCopy.js'
+
+// A kernel exists to run the project's code.
+allowPlugAndPlay()
 
 const load = createRequire(join(process.cwd(), 'notebook'))
 const version = xstateAt(process.cwd())?.version

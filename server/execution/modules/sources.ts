@@ -1,5 +1,6 @@
 /** Where modules get their code: from the parent of the kernel, which has the compiler, or from a record of its answers. */
 
+import { importingFolder } from '../../language/project/plugAndPlay.js'
 import { modifiedTime } from '../files.js'
 import type { Answer, Question } from '../kernel/kernelMessages.js'
 
@@ -24,7 +25,7 @@ export const localSources = (ask: Sources['ask'], record?: Map<string, Answer>):
     return answer
   },
   modified: modifiedTime,
-  packagesFor: (folder) => folder,
+  packagesFor: importingFolder,
 })
 
 /**
@@ -38,5 +39,5 @@ export const recordedSources = (record: Recorded, packages: string | undefined):
     throw new Error(`${'source' in question ? question.source : question.specifier} was not sent with the cells.`)
   },
   modified: () => 0,
-  packagesFor: (folder) => packages ?? folder,
+  packagesFor: (folder) => packages ?? importingFolder(folder),
 })

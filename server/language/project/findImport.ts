@@ -11,6 +11,9 @@ import { isSupported, unsupported } from '../../../protocols/model/validation/xs
 import { filePath } from '../../wire/editor/fileAddress.js'
 import { isNotebook, partOfNotebook } from '../notebookFile.js'
 import { assetKindOf, withoutQuery } from './assets.js'
+import { addCommand, foldersFrom } from './packageManager.js'
+import { packageLocator, plugAndPlayFault } from './plugAndPlay.js'
+import { systemFor } from './projectSystem.js'
 import { baseUrlOf, isInstalled, type Tsconfig, tsconfigOf } from './tsconfigs.js'
 import { isXState, type XStateCopy, xstateAt } from './xstateCopy.js'
 
@@ -59,7 +62,9 @@ export function findImport(
   const { notebook, part } = partOfNotebook(file) ?? { notebook: file, part: '' }
   const name = filePath(notebook) ?? notebook
   const config = tsconfigOf(importer, consulted)
-  const isThere = (path: string) => {
+  const locate = packageLocator(dirname(importer)) ?? String
+  const isThere = (asked: string) => {
+    const path = locate(asked)
     consulted.add(resolve(path))
     return exists(path)
   }
@@ -104,7 +109,7 @@ function pathOf(
   exists: (path: string) => boolean,
 ): string | undefined {
   const options = resolvingOptions(project)
-  const { readFile, realpath = String } = ts.sys
+  const { readFile, realpath = String } = systemFor(dirname(importer))
   const resolved = (specifier: string, more: ts.CompilerOptions, fileExists: (path: string) => boolean) => {
     const host = { fileExists, readFile, realpath }
     return ts.resolveModuleName(specifier, importer, { ...options, ...more }, host).resolvedModule?.resolvedFileName
@@ -140,7 +145,7 @@ function pathOf(
 
 const noAliases = { paths: undefined, baseUrl: undefined } as unknown as ts.CompilerOptions
 
-/** Explains why an import cannot be resolved. It suggests `npm install` only if the name can only be a package. */
+/** Explains why an import cannot be resolved. It suggests an installation only if the name can only be a package. */
 function missingImport(specifier: string, importer: string, config: Tsconfig | undefined): string {
   const folder = dirname(importer)
   if (isPath(specifier)) return `There is no file "${specifier}" in ${folder}. Correct the path.`
@@ -155,8 +160,11 @@ function advice(specifier: string, folder: string, config: Tsconfig | undefined)
   const base = config && baseUrlOf(config.options)
   if (base !== undefined && hasEntry(base, name.split('/')[0]))
     return `There is no such file under ${base}, the "baseUrl" of ${config?.path}. Correct the path.`
+  const fault = plugAndPlayFault(folder)
+  if (fault) return fault
+  const locate = packageLocator(folder) ?? String
   const installed = foldersFrom(folder)
-    .map((each) => join(each, 'node_modules', name))
+    .map((each) => locate(join(each, 'node_modules', name)))
     .find((each) => existsSync(each))
   if (installed) return `The package in ${installed} has no such file. Build the package, or correct the name.`
   if (config?.fault) return `It may be an alias, but ${config.path} is incomplete: ${config.fault}`
@@ -165,7 +173,7 @@ function advice(specifier: string, folder: string, config: Tsconfig | undefined)
   const isOwnFolder = [root, join(root, 'src')].some((each) => hasEntry(each, name.split('/')[0].replace(/^@/, '')))
   if (isOwnFolder || !/^(?:@[a-z\d][\w.-]*\/)?[a-z\d][\w.-]*$/i.test(name))
     return 'If it is an alias of your bundler, add it to "paths" in tsconfig.json. If it is a package, install your dependencies.'
-  return `Install it there (npm install ${name}), or correct the name.`
+  return `Install it there (${addCommand(folder)} ${name}), or correct the name.`
 }
 
 /** True if a pattern of tsconfig's `paths` matches the specifier or its package name. A bare `*` does not count. */
@@ -177,6 +185,3 @@ function isAliasOf(pattern: string, specifier: string, name: string): boolean {
 
 const hasEntry = (folder: string, name: string): boolean =>
   existsSync(folder) && readdirSync(folder).some((entry) => entry === name || parse(entry).name === name)
-
-export const foldersFrom = (folder: string): string[] =>
-  dirname(folder) === folder ? [folder] : [folder, ...foldersFrom(dirname(folder))]

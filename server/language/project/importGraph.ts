@@ -1,7 +1,10 @@
 /** Follows imports from file to file, without running anything. */
+import { dirname } from 'node:path'
 import ts from 'typescript'
+import { isSupported } from '../../../protocols/model/validation/xstateVersions.js'
 import { codeOf, isNotebook } from '../notebookFile.js'
 import { type Found, type FoundFile, findImport } from './findImport.js'
+import { isXState, xstateAt } from './xstateCopy.js'
 
 /** True if an import loads the file as a module, rather than as raw text, a URL or data. */
 export const isCode = ({ path, source }: FoundFile): boolean =>
@@ -22,4 +25,16 @@ export function outerImportsOf(start: string): [specifier: string, found: Found]
     }
   }
   return others
+}
+
+/**
+ * Why a file cannot load, if it or a file that it reaches imports an unsupported XState. Following all imports on each
+ * keystroke is too slow, so this looks only if such a version is installed near the file.
+ */
+export function xstateRefusalOf(path: string): string | undefined {
+  const copy = xstateAt(dirname(path))
+  if (!copy || isSupported(copy.version)) return undefined
+  for (const [specifier, found] of outerImportsOf(path))
+    if (isXState(specifier) && found.kind === 'refused') return found.message
+  return undefined
 }

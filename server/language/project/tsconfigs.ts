@@ -2,6 +2,7 @@
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import ts from 'typescript'
 import { stampOf } from './fileStamp.js'
+import { systemFor } from './projectSystem.js'
 
 export interface Tsconfig {
   readonly path: string
@@ -68,10 +69,11 @@ function parsed(path: string): Parsed {
     return file
   }
   let matches = (_file: string) => false
+  const system = systemFor(dirname(path))
   const result = ts.getParsedCommandLineOfConfigFile(path, undefined, {
-    ...ts.sys,
-    fileExists: (file) => ts.sys.fileExists(noted(file)),
-    readFile: (file) => ts.sys.readFile(noted(file)),
+    ...system,
+    fileExists: (file) => system.fileExists(noted(file)),
+    readFile: (file) => system.readFile(noted(file)),
     // Listing a large project is slow, so keep its include and exclude patterns and match single files on demand.
     readDirectory(root, extensions, excludes, includes) {
       matches = (file) => isMatched(file, root, extensions, excludes, includes)
@@ -88,7 +90,8 @@ function parsed(path: string): Parsed {
     references: (result?.projectReferences ?? []).map((each) => resolve(ts.resolveProjectReferencePath(each))),
     includes: (file) => result?.fileNames.some((name) => resolve(name) === file) || matches(file),
   }
-  known.set(path, project)
+  // No stamp changes when Plug'n'Play starts to provide a missing file.
+  if (!fault) known.set(path, project)
   return project
 }
 

@@ -1,6 +1,9 @@
 /** Finds the XState that a project has installed. The kernel uses this file, too, so it must not import TypeScript. */
 import { readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join, resolve } from 'node:path'
+import { unlessThrown } from '../../wire/errors.js'
+import { foldersFrom } from './packageManager.js'
+import { packageLocator } from './plugAndPlay.js'
 
 export interface XStateCopy {
   /** Path of the installed XState's `package.json`. */
@@ -15,11 +18,13 @@ export const isXState = (specifier: string): boolean => specifier === 'xstate' |
  * @param consulted receives the paths at which a copy was looked for
  */
 export function xstateAt(folder: string, consulted?: Set<string>): XStateCopy | undefined {
-  const manifest = join(folder, 'node_modules/xstate/package.json')
-  consulted?.add(manifest)
-  try {
-    return { manifest, version: String(JSON.parse(readFileSync(manifest, 'utf8')).version) }
-  } catch {
-    return dirname(folder) === folder ? undefined : xstateAt(dirname(folder), consulted)
+  const manifestIn = (each: string) => join(each, 'node_modules/xstate/package.json')
+  // Under Plug'n'Play, a package does not inherit the dependencies of the folders above it.
+  const locate = packageLocator(folder)
+  for (const manifest of locate ? [resolve(locate(manifestIn(folder)))] : foldersFrom(folder).map(manifestIn)) {
+    consulted?.add(manifest)
+    const version = unlessThrown(() => String(JSON.parse(readFileSync(manifest, 'utf8')).version))
+    if (version !== undefined) return { manifest, version }
   }
+  return undefined
 }

@@ -9,6 +9,7 @@ import { isSupported } from '../../../protocols/model/validation/xstateVersions.
 import { getOrMake } from '../../wire/collections.js'
 import { fileKey } from '../fileKey.js'
 import { findImport, resolvingOptions } from '../project/findImport.js'
+import { systemFor } from '../project/projectSystem.js'
 import { tsconfigOf } from '../project/tsconfigs.js'
 import { isXState, xstateAt } from '../project/xstateCopy.js'
 import type { TypesLayout } from './typesLayout.js'
@@ -70,10 +71,12 @@ export class ModuleResolver {
 
   #find(specifier: string, from: string, mode: ts.ResolutionMode): ts.ResolvedModuleFull | undefined {
     const { options, cache } = this.#projectOf(from)
+    const system = /^\.\.?\//.test(specifier) ? ts.sys : systemFor(dirname(from))
     const resolved = (name: string) =>
-      ts.resolveModuleName(name, from, options, ts.sys, cache, undefined, mode).resolvedModule
+      ts.resolveModuleName(name, from, options, system, cache, undefined, mode).resolvedModule
     const typed = resolved(specifier)
-    if (typed || isXState(specifier)) return typed
+    // The library's declarations mention packages that are only bundled, and searching on for them is slow.
+    if (typed || isXState(specifier) || this.isInside(fileKey(from))) return typed
     // The kernel also tries the extensions that bundlers try.
     const found = findImport(specifier, from)
     return found.kind === 'file' && found.source === found.path ? resolved(found.path) : undefined

@@ -7,6 +7,7 @@ import { fileKey } from '../fileKey.js'
 import { isNotebook } from '../notebookFile.js'
 import { assetExtensions } from '../project/assets.js'
 import { findImport } from '../project/findImport.js'
+import { systemFor } from '../project/projectSystem.js'
 import type { EditedFiles } from './editedFiles.js'
 import { baseLib, hostLibs } from './hostLibs.js'
 import { type ImportedModule, ImportedNotebooks } from './importedNotebooks.js'
@@ -60,6 +61,7 @@ export class NotebookProgram {
   readonly #included: string[] = []
   readonly #opened = new OpenedFiles((path) => this.read(path))
   #cells: readonly LinkedCell[] = []
+  #system: ts.System
   #focused: string | undefined
   #version = 0
 
@@ -78,6 +80,7 @@ export class NotebookProgram {
     this.#path = withSlashes(path)
     this.#lib = withSlashes(layout.lib)
     this.#edited = edited
+    this.#system = systemFor(dirname(path))
     const options = optionsFor(this.#path, layout)
     this.#bundlerPath = posix.join(this.#lib, 'protocol-notebook.bundlers.d.ts')
     this.#resolver = new ModuleResolver(this.#path, layout)
@@ -138,6 +141,7 @@ export class NotebookProgram {
 
   /** To be called when files beside the notebook have been created, deleted or changed. */
   filesChanged(): void {
+    this.#system = systemFor(dirname(this.#path))
     this.#resolver.forget()
     this.#imported.forget()
     // TypeScript resolves the imports of a file again only if the file has a new version.
@@ -219,7 +223,9 @@ export class NotebookProgram {
   /** Text of a file from an editor, or else from the disk. */
   read(path: string): string | undefined {
     if (path === this.#bundlerPath) return bundlerDeclarations
-    return (this.moduleAt(path) ?? this.importedAt(path))?.text ?? this.#edited.textOf(path) ?? ts.sys.readFile(path)
+    return (
+      (this.moduleAt(path) ?? this.importedAt(path))?.text ?? this.#edited.textOf(path) ?? this.#system.readFile(path)
+    )
   }
 
   dispose(): void {
@@ -265,10 +271,10 @@ export class NotebookProgram {
       useCaseSensitiveFileNames: () => ts.sys.useCaseSensitiveFileNames,
       fileExists: (path) => this.read(path) !== undefined,
       readFile: (path) => this.read(path),
-      directoryExists: ts.sys.directoryExists,
+      directoryExists: (path) => this.#system.directoryExists(path),
       getDirectories: ts.sys.getDirectories,
       readDirectory: ts.sys.readDirectory,
-      ...(ts.sys.realpath && { realpath: ts.sys.realpath }),
+      realpath: (path) => this.#system.realpath?.(path) ?? path,
       // TypeScript's types do not declare this method, but TypeScript calls it. It returns a folder whose packages can
       // be imported from anywhere.
       getGlobalTypingsCacheLocation: () => this.#packages,
@@ -302,7 +308,7 @@ function optionsFor(path: string, { packages }: TypesLayout): ts.CompilerOptions
     skipLibCheck: true,
     types: ['node'],
   }
-  const host = { ...ts.sys, getCurrentDirectory: () => posix.dirname(path) }
+  const host = { ...systemFor(dirname(path)), getCurrentDirectory: () => posix.dirname(path) }
   const own = ts.resolveTypeReferenceDirective('node', path, options, host).resolvedTypeReferenceDirective
   return own ? options : { ...options, typeRoots: [posix.join(withSlashes(packages), 'node_modules/@types')] }
 }

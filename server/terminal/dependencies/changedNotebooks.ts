@@ -3,8 +3,9 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve, sep } from 'node:path'
+import { lockFiles } from '../../language/project/packageManager.js'
 import { isInstalled } from '../../language/project/tsconfigs.js'
-import { dependenciesOf, lockFiles, manifests } from './dependencies.js'
+import { dependenciesOf, manifests } from './dependencies.js'
 import { realPathOf } from './realPaths.js'
 
 /**

@@ -9,8 +9,10 @@ import { EncodingError, readText } from '../../../notebooks/format/index.js'
 import { analyseCells, type CellSource } from '../../language/cells.js'
 import { codeCellsOf, codeOf, isNotebook } from '../../language/notebookFile.js'
 import { stampOf } from '../../language/project/fileStamp.js'
-import { type FoundFile, findImport, foldersFrom } from '../../language/project/findImport.js'
+import { type FoundFile, findImport } from '../../language/project/findImport.js'
 import { isCode } from '../../language/project/importGraph.js'
+import { foldersFrom, lockFiles } from '../../language/project/packageManager.js'
+import { pnpFileName } from '../../language/project/plugAndPlay.js'
 import { isInstalled, tsconfigOf } from '../../language/project/tsconfigs.js'
 import { type XStateCopy, xstateAt } from '../../language/project/xstateCopy.js'
 import { type Reach, reachOf, type Unknown } from '../../language/sideEffects/reach.js'
@@ -43,10 +45,7 @@ export interface Dependencies {
 }
 
 /** Files that say which packages are installed. */
-export const lockFiles = [
-  ...['package-lock.json', 'npm-shrinkwrap.json', 'yarn.lock', 'pnpm-lock.yaml', 'bun.lock', 'bun.lockb'],
-]
-export const manifests = ['package.json', 'pnpm-workspace.yaml', ...lockFiles]
+export const manifests = ['package.json', 'pnpm-workspace.yaml', pnpFileName, ...lockFiles]
 
 /** @param cells the notebook's code cells. Default: those in its file. */
 export function dependenciesOf(notebook: string, cells?: readonly CellSource[]): Dependencies {

@@ -1,4 +1,5 @@
 /** The closing summary of the text output: what is wrong, and how to inspect it. */
+import { addCommand } from '../../language/project/packageManager.js'
 import { listed, plural } from '../../wire/text/amounts.js'
 import { interruption } from '../ending/ending.js'
 import { endText, notRunIn } from './counts.js'
@@ -57,8 +58,10 @@ function placesOf(notebooks: readonly ExaminedNotebook[]): string {
 function wayToSee(findings: readonly Finding[], advice: string | undefined): string[] {
   const shown = findings.find(({ steps }) => steps.length > 0)
   if (!shown) return []
+  // Under Plug'n'Play, npx would not find the project's copy.
+  const launcher = addCommand(process.cwd()) === 'yarn add' ? 'yarn' : 'npx'
   return [
-    `To go through it step by step${advice ? `, ${advice}` : `: npx protocol-notebook run ${quoted(shown.file)} --verbose --traces traces`}`,
+    `To go through it step by step${advice ? `, ${advice}` : `: ${launcher} protocol-notebook run ${quoted(shown.file)} --verbose --traces traces`}`,
   ]
 }
 

@@ -2,11 +2,11 @@
 
 import { dirname } from 'node:path'
 import ts from 'typescript'
-import { isSupported } from '../../../../protocols/model/validation/xstateVersions.js'
 import type { LinkedCell, TextSpan } from '../../cell.js'
-import { type Found, findImport } from '../../project/findImport.js'
-import { outerImportsOf } from '../../project/importGraph.js'
-import { isXState, xstateAt } from '../../project/xstateCopy.js'
+import { findImport } from '../../project/findImport.js'
+import { xstateRefusalOf } from '../../project/importGraph.js'
+import { plugAndPlayFault } from '../../project/plugAndPlay.js'
+import { isXState } from '../../project/xstateCopy.js'
 import type { CellProblem, RelatedPlace } from '../../questions.js'
 import { nodesAround } from '../../syntax.js'
 import { syntaxFaultOf } from '../../syntaxFault.js'
@@ -47,7 +47,7 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
     : []
   const add = (diagnostic: ts.Diagnostic) => {
     const span = isOfNestedImport(diagnostic) ? undefined : spanIn(module, diagnostic)
-    if (span) problems.push(problemOf(program, cell, diagnostic, span))
+    if (span) problems.push(withPackageFault(problemOf(program, cell, diagnostic, span), module))
   }
   errorsIn(program, path).forEach(add)
   for (const suggestion of errorsOnly ? [] : program.service.getSuggestionDiagnostics(path)) {
@@ -59,6 +59,13 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
   if (!errorsOnly) problems.push(...unusedImportsOf(program, id))
   const distinct = new Map(problems.map((problem) => [`${problem.start} ${problem.code} ${problem.message}`, problem]))
   return [...distinct.values()].sort((a, b) => a.start - b.start || a.end - b.end)
+}
+
+/** Adds the reason to "Cannot find module", if no package can be found at all. */
+function withPackageFault(problem: CellProblem, { cell, path }: CellModule): CellProblem {
+  const isOfPackage = problem.code === cannotFindModule && cell.text[problem.start + 1] !== '.'
+  const fault = isOfPackage && plugAndPlayFault(dirname(path))
+  return fault ? { ...problem, message: `${problem.message} ${fault}` } : problem
 }
 
 /**
@@ -143,24 +150,13 @@ function readable(message: string): string {
 function otherXStateIn({ imports }: LinkedCell, path: string): CellProblem | undefined {
   for (const { specifier, typeOnly, start, end } of imports) {
     if (typeOnly || specifier === 'protocol-notebook' || isXState(specifier)) continue
-    const refused = xstatesOf(findImport(specifier, path)).find((each) => each.kind === 'refused')
-    if (refused) {
-      const { message } = refused
+    const found = findImport(specifier, path)
+    const message = found.kind === 'file' && xstateRefusalOf(found.path)
+    if (message)
       return { start, end, message, code, severity: 'error', unnecessary: false, deprecated: false, related: [] }
-    }
   }
   return undefined
 }
 
 /** TypeScript's "Cannot find module". Runs omit this code from their type errors, and report the import themselves. */
 const code = 2307
-
-/**
- * The XState imports reachable from an imported file. Following all imports on each keystroke is too slow, so this is
- * empty unless an unsupported version is installed near the file.
- */
-function xstatesOf(found: Found): Found[] {
-  const copy = found.kind === 'file' ? xstateAt(dirname(found.path)) : undefined
-  if (found.kind !== 'file' || !copy || isSupported(copy.version)) return []
-  return outerImportsOf(found.path).flatMap(([specifier, meant]) => (isXState(specifier) ? meant : []))
-}

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { execFileSync, fork } from 'node:child_process'
 import { once } from 'node:events'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { longTest, test } from '../../../effort.js'
 import { Recording } from '../recording.js'
@@ -99,3 +101,15 @@ function isAlive(pid: number): boolean {
     return false
   }
 }
+
+test('a kernel that dies at its start shows what it printed, and blames no cell', async (context) => {
+  const kernelPath = join(tmpdir(), 'protocol-notebook-missing', 'kernel.cjs')
+  const notebook = new Recording(context, { kernelPath })
+  notebook.edit(['1 + 1'])
+  await notebook.run()
+  const [{ message }] = notebook.errors
+  assert.match(message, /needs a kernel, which ended while it started \(exit code 1\)\. It printed:\n/)
+  assert.match(message, /^Error: Cannot find module .*kernel\.cjs/m)
+  assert.doesNotMatch(message, /process\.exit|^\s+at /m)
+  assert.deepEqual(notebook.statuses.at(-1), ['dead', message])
+})
