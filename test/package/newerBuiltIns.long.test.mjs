@@ -1,0 +1,23 @@
+/** Runs the tests of patched built-ins on a Node.js that has the newer ones. */
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import path from 'node:path'
+import { test } from 'node:test'
+import { installProgram } from '../../scripts/programs.mjs'
+
+const version = '26.10.0'
+const archiveUrl = `https://nodejs.org/dist/v${version}/node-v${version}-${process.platform}-${process.arch}.tar.gz`
+
+for (const [name, title] of [
+  ['newerBuiltIns', /getOrInsert.*randomUUIDv7/s],
+  ['guest.long', /the built-ins are restored/],
+]) {
+  test(`${name} passes on Node.js ${version}`, () => {
+    const node = path.join(installProgram({ name: 'nodejs', version, archiveUrl }), 'bin', 'node')
+    const file = path.join(import.meta.dirname, `../../out/test/server/semantics/guest/${name}.test.js`)
+    const env = { ...process.env, NODE_TEST_CONTEXT: undefined }
+    const { status, stdout, stderr } = spawnSync(node, [file], { env, encoding: 'utf8' })
+    assert.equal(status, 0, stdout + stderr)
+    assert.match(stdout, title)
+  })
+}
