@@ -1,8 +1,8 @@
 /** The VS Code that is installed on this machine. */
-import { spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import spawn from 'cross-spawn'
 import { findOnPath } from './locations.mjs'
 
 const macApp = 'Applications/Visual Studio Code.app/Contents/Resources/app/bin/code'
@@ -12,6 +12,7 @@ const usualPlaces = [
   '/usr/share/code/bin/code',
   '/snap/bin/code',
   path.join(process.env.LOCALAPPDATA ?? '', 'Programs', 'Microsoft VS Code', 'bin', 'code.cmd'),
+  path.join(process.env.ProgramFiles ?? '', 'Microsoft VS Code', 'bin', 'code.cmd'),
 ]
 
 /** Path of its command; `undefined` if there is none, or no desktop to show it on. */
@@ -32,9 +33,7 @@ export const uriSchemeOf = (command) =>
  * @returns did the command succeed?
  */
 export function runDesktopCode(command, args) {
-  const windows = process.platform === 'win32'
-  const quoted = windows ? args.map((arg) => `"${arg}"`) : args
-  return spawnSync(windows ? `"${command}"` : command, quoted, { stdio: 'inherit', shell: windows }).status === 0
+  return spawn.sync(command, args, { stdio: 'inherit' }).status === 0
 }
 
 /** Opens an address in the user's browser if there is a desktop. */

@@ -12,7 +12,8 @@ type FindPlace = (stack: string) => SourcePlace | undefined
 
 /** Outside a notebook, use the first stack frame that is not in a built-in, in Node or in a package. */
 let find: FindPlace = (stack) => {
-  const places = [...stack.matchAll(/^\s+at (?:.*\()?(.*?)\)?$/gm)].map(([, place]) => place)
+  // A path may have parentheses of its own, as in `Program Files (x86)`.
+  const places = [...stack.matchAll(/^\s+at (?:.*? \((.*)\)|(.*))$/gm)].map(([, named, bare]) => named ?? bare)
   const text = places.find((place) => !/^<anonymous>|^node:|node_modules/.test(place))
   return text === undefined ? undefined : { text }
 }

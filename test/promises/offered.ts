@@ -7,7 +7,7 @@ import path from 'node:path'
 import { programOffer } from './programOffer.js'
 
 const repository = path.resolve(import.meta.dirname, '../../..')
-const { apiReport } = await import(path.join(repository, 'publicApi.js'))
+const { apiReport } = await import(new URL('../../../publicApi.js', import.meta.url).href)
 
 /** The texts by their file names. Releases have the same files in `fixtures`. */
 export const offers: { readonly [file: string]: () => string } = {

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { repository } from '../../scripts/locations.mjs'
 
-export const compiledFile = (source) => path.join(repository, source.replace(/^(.*)\.ts$/, 'out/$1.js'))
+export const compiledFile = (source) => path.resolve(repository, source.replace(/^(.*)\.ts$/, 'out/$1.js'))
 
 /**
  * @param {string[]} sources paths from the root of the repository, which become the names of the suites

@@ -3,10 +3,10 @@
  * VS Code with the extension installed from its package. With `restricted`, the workspace is not trusted.
  * With PROTOCOL_NOTEBOOK_LONG it runs the tests whose titles end in @long, and otherwise the others.
  */
-import { spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { downloadAndUnzipVSCode, resolveCliPathFromVSCodeExecutablePath, runTests } from '@vscode/test-electron'
+import spawn from 'cross-spawn'
 import { isLong } from '../../out/test/effort.js'
 import { repository, scratchFolder } from '../../scripts/locations.mjs'
 import { tell } from './command.mjs'
@@ -61,7 +61,7 @@ async function findExecutable() {
 
 function install(executable, vsix, args) {
   const cli = executable === browserVSCode ? executable : resolveCliPathFromVSCodeExecutablePath(executable)
-  const { status } = spawnSync(cli, [...args.slice(1), '--install-extension', vsix, '--force'], { stdio: 'inherit' })
+  const { status } = spawn.sync(cli, [...args.slice(1), '--install-extension', vsix, '--force'], { stdio: 'inherit' })
   if (status !== 0) throw new Error(`${vsix} could not be installed`)
 }
 

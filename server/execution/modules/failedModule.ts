@@ -69,6 +69,6 @@ export function reasonOf(error: unknown): string {
   const { name, message } = cellErrorOf(error)
   if (name === 'ImportError') return message.replace(/\.$/, '')
   if (error instanceof SourceError) return `it needs another compiler (${name}: ${message.replace(/\.$/, '')})`
-  const place = /\n\s+at (?:.*\()?(.*:\d+):\d+\)?/.exec(String((error as Error | undefined)?.stack))?.[1]
+  const place = /\n\s+at (?:.*? \((?=.*\)$))?(.*:\d+):\d+\)?/m.exec(String((error as Error | undefined)?.stack))?.[1]
   return `${name}: ${message.replace(/\.$/, '')}${place ? ` (${place})` : ''}`
 }

@@ -48,7 +48,7 @@ test('mutants change the machine, but not a property that shares its helper', as
   assert.match(textOfReport('doubt', report), /^The check misses 3 mutants\n.* - \({ context }\) => Number/s)
   const written = report.mutants.map(({ place }) => {
     const [, file, line, column] = /^(.*):(\d+):(\d+)$/.exec(place!)!
-    return readFileSync(new URL(file, 'file:'), 'utf8')
+    return readFileSync(file.startsWith('file:') ? new URL(file) : file, 'utf8')
       .split('\n')
       [Number(line) - 1].slice(Number(column) - 1)
   })

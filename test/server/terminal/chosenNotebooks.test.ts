@@ -36,9 +36,6 @@ write('workspace.protocol.md', notebook("import { raft } from '@acme/protocols'"
 write('kit/limits.ts', 'export const limit = 1')
 write('logs/monday.jsonl', '')
 write('package.json', '{}')
-git('init', '--initial-branch=main')
-git('add', '.')
-git('commit', '--message=First')
 
 /** Notebooks that are chosen after a change of a file, which is taken back. */
 function afterChange(file: string, isCommitted = false) {
@@ -50,6 +47,9 @@ function afterChange(file: string, isCommitted = false) {
 }
 
 test('changes concern the notebooks that refer to them, and those that may', () => {
+  git('init', '--initial-branch=main')
+  git('add', '.')
+  git('commit', '--message=First')
   const always = 'workspace.protocol.md'
   assert.deepEqual(chosenNotebooks({ files: ['.'], changedSince: 'main' }), [always])
   assert.deepEqual(afterChange('alone.protocol.md'), ['alone.protocol.md', always])

@@ -47,7 +47,7 @@ test('every other spelling of a path or an address means the same file', () => {
       counts[isPlain ? 'compared' : 'skipped']++
       fc.pre(isPlain)
       assert.equal(filePath(fileAddress(path)), path)
-      assert.equal(fileKey(pathToFileURL(path).href), fileKey(path))
+      assert.equal(fileKey(pathToFileURL(path, { windows: false }).href), fileKey(path))
     }),
     { seed: 1 },
   )

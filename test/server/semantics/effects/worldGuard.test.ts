@@ -35,10 +35,11 @@ await once(server, 'listening')
 const { port } = server.address() as AddressInfo
 const socket = connect(port, '127.0.0.1')
 await once(socket, 'connect')
-after(() => {
+after(async () => {
   socket.destroy()
   server.close()
-  log.close()
+  // Windows removes no folder with an open file.
+  await new Promise((resolve) => log.close(resolve))
   rmSync(folder, { recursive: true })
 })
 
