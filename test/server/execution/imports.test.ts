@@ -47,16 +47,16 @@ test('packages come from the folder of the notebook, in both forms', async (cont
     `import old, { give, named } from 'old'
 import modern, { named as second } from '@scope/modern'
 import { part } from '@scope/modern/part'
-import { join } from 'node:path'
+import { basename } from 'node:path'
 import fs from 'fs'
-;[old.named, give(4), named, modern, second, part, join('a', 'b'), typeof fs.readFileSync]`,
+;[old.named, give(4), named, modern, second, part, basename('a/b'), typeof fs.readFileSync]`,
     `const { part: later } = await import('@scope/modern/part')
 later`,
   )
   assert.deepEqual(notebook.errors, [])
   assert.deepEqual(
     notebook.texts.map((text) => text.replace(/\s+/g, ' ')),
-    ["[ 1, 4, 1, 'modern', 2, 3, 'a/b', 'function' ]", '3'],
+    ["[ 1, 4, 1, 'modern', 2, 3, 'b', 'function' ]", '3'],
   )
 })
 

@@ -15,7 +15,7 @@ function write(file: string, text: string): string {
   const path = join(project, file)
   mkdirSync(dirname(path), { recursive: true })
   writeFileSync(path, text)
-  return path
+  return path.replaceAll('\\', '/') // as TypeScript spells it
 }
 
 test('where npm has installed the program, its declarations and the cells have the same XState', () => {

@@ -15,17 +15,16 @@ import { dirname, join } from 'node:path'
 
 export const notebook = (...cells: string[]) => cells.map((text) => `\`\`\`ts protocol\n${text}\n\`\`\`\n`).join('\n')
 
-/** A Git repository, which is the current folder until it is removed. */
+/** The current folder, until it is removed. Its first commit makes it a Git repository. */
 export class Project {
   readonly #before = process.cwd()
   readonly top = realpathSync(mkdtempSync(join(tmpdir(), 'protocol-notebook-')))
   /** Folders of the repository and its submodules, the innermost first. */
-  readonly #repositories: string[] = []
+  readonly #repositories = ['.']
 
   constructor() {
     mkdirSync(join(this.top, 'repository'))
     process.chdir(join(this.top, 'repository'))
-    this.repository('.')
     this.write('.gitignore', 'node_modules\ngenerated\n')
   }
 
@@ -42,6 +41,7 @@ export class Project {
   }
 
   commit(): void {
+    if (!existsSync('.git')) this.git('init', '--initial-branch=main')
     for (const folder of this.#repositories) {
       this.git('-C', folder, 'add', '--all')
       this.git('-C', folder, 'commit', '--allow-empty', '--message=Change')
@@ -142,7 +142,8 @@ const byChoice = (code: string, isKnown: boolean, choose: (at: Place, folder: st
 
 export const ways: { readonly [name: string]: Way } = {
   plain: inFile('./value.ts', true),
-  quoted: inFile('./ä "b"\t한.ts', true),
+  // Windows allows no quote or tab in a name.
+  quoted: inFile(process.platform === 'win32' ? './ä b 한.ts' : './ä "b"\t한.ts', true),
   ignored: inFile('./generated/value.ts', false),
   outside: inFile('../../../outside/value.ts', false),
   submodule: inFile('./sub/value.ts', true, undefined, (at) => at.project.repository(at.path('sub'))),
