@@ -9,12 +9,13 @@ import { findOnPath, repository } from './locations.mjs'
  * @param {{
  *   name: string,  of conda-forge's package
  *   version: string,
- *   archiveUrl: string,  of the makers' .tar.gz for this system, which holds one folder
+ *   archiveUrl: string,  of the makers' .tar.gz or .zip, which holds one folder
+ *   platform?: string,  as conda-forge names it, if the program is for another system than this one
  * }} program
  * @returns {string} its folder: a conda environment, or the folder of the archive
  */
-export function installProgram({ name, version, archiveUrl }) {
-  const folder = path.join(repository, '.programs', `${name}-${version}`)
+export function installProgram({ name, version, archiveUrl, platform }) {
+  const folder = path.join(repository, '.programs', [name, version, platform].filter(Boolean).join('-'))
   const stamp = path.join(folder, '.installed')
   if (fs.existsSync(stamp)) return folder
   const hasMicromamba = Boolean(findOnPath('micromamba'))
@@ -22,7 +23,7 @@ export function installProgram({ name, version, archiveUrl }) {
   console.log(`Installing ${name} ${version} from ${source} into .programs (once) ...`)
   fs.rmSync(folder, { recursive: true, force: true }) // what an interrupted installation has left
   try {
-    if (hasMicromamba) createEnvironment(`${name}==${version}`, folder)
+    if (hasMicromamba) createEnvironment(`${name}==${version}`, folder, platform)
     else unpack(archiveUrl, folder)
   } catch (cause) {
     const advice = hasMicromamba
@@ -34,16 +35,21 @@ export function installProgram({ name, version, archiveUrl }) {
   return folder
 }
 
-function createEnvironment(specification, folder) {
-  const channel = ['--override-channels', '--channel', 'conda-forge']
-  run('micromamba', ['create', '--yes', '--quiet', '--prefix', folder, ...channel, specification], repository)
+function createEnvironment(specification, folder, platform) {
+  const source = ['--override-channels', '--channel', 'conda-forge', ...(platform ? ['--platform', platform] : [])]
+  run('micromamba', ['create', '--yes', '--quiet', '--prefix', folder, ...source, specification], repository)
 }
 
 function unpack(url, folder) {
-  const archive = path.join(folder, 'download.tar.gz')
-  fs.mkdirSync(folder, { recursive: true })
+  const download = `${folder}.download`
+  const archive = path.join(download, 'archive')
+  fs.rmSync(download, { recursive: true, force: true })
+  fs.mkdirSync(download, { recursive: true })
   // Unlike Node's fetch, curl uses the proxy that the environment names.
-  run('curl', ['--fail', '--silent', '--show-error', '--location', '--output', archive, url], folder)
-  run('tar', ['-xzf', archive, '--strip-components=1', '--no-same-owner'], folder)
+  run('curl', ['--fail', '--silent', '--show-error', '--location', '--output', archive, url], download)
+  if (url.endsWith('.zip')) run('unzip', ['-q', archive], download)
+  else run('tar', ['-xzf', archive, '--no-same-owner'], download)
   fs.rmSync(archive)
+  fs.renameSync(path.join(download, fs.readdirSync(download)[0]), folder)
+  fs.rmdirSync(download)
 }

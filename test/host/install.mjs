@@ -53,6 +53,9 @@ export const installRedis = () => installCommand('redis-server')
 /** Installs the SAT solver that confirms our proofs. @returns its file */
 export const installCadical = () => installCommand('cadical')
 
+/** Installs Wine, which runs programs for Windows. @returns its file */
+export const installWine = () => installCommand('wine')
+
 /** @param name of the command, and of its Debian package */
 function installCommand(name) {
   const found = findOnPath(name)

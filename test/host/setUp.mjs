@@ -2,6 +2,9 @@
 import { installServer } from '../../scripts/vscode/install.mjs'
 import { installBrowser, installRedis } from './install.mjs'
 
-installServer()
-installBrowser()
-installRedis()
+if (process.platform === 'win32') console.log('The tests that need the browser VS Code or Redis do not run on Windows.')
+else {
+  installServer()
+  installBrowser()
+  installRedis()
+}

@@ -19,9 +19,19 @@ export function run(command, ...args) {
 }
 
 const { out: packed } = run('npm', 'pack', repository, '--ignore-scripts', '--json')
-export const [{ filename, files }] = JSON.parse(packed)
+// Wine's cmd.exe first echoes a comment of npm.cmd.
+export const [{ filename, files }] = JSON.parse(packed.slice(packed.search(/^\[/m)))
 const xstate = path.join(repository, 'node_modules', 'xstate')
-const { code, errors } = run('npm', 'install', '--offline', '--no-audit', '--no-fund', `./${filename}`, xstate)
+const { code, errors } = run(
+  'npm',
+  'install',
+  '--offline',
+  '--no-audit',
+  '--no-fund',
+  '--install-links',
+  `./${filename}`,
+  xstate,
+)
 assert.equal(code, 0, errors)
 
 export const cli = file('node_modules/protocol-notebook/dist/cli.js')

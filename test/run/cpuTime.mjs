@@ -31,8 +31,9 @@ function sample(mark, sampled) {
   for (const pid of fs.readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
     try {
       const { parent, ownTicks } = statusOf(pid)
-      const isRoot = () => Number(parent) === process.pid && fs.readFileSync(`/proc/${pid}/environ`).includes(mark)
-      if (sampled.has(pid) || sampled.has(parent) || isRoot()) sampled.set(pid, ownTicks)
+      // The parent of a process under Wine is init.
+      const isMarked = () => fs.readFileSync(`/proc/${pid}/environ`).includes(mark)
+      if (sampled.has(pid) || sampled.has(parent) || isMarked()) sampled.set(pid, ownTicks)
     } catch {
       // The process has ended.
     }

@@ -68,7 +68,7 @@ function partsOf(group, files, partOf) {
 const sharingFolders =
   /^(server\/(checker|execution|features|language|search|semantics|terminal)|server|notebooks)(?=\/)/
 
-function quickParts(quick = files.filter(isQuickFile)) {
+export function quickParts(quick = files.filter(isQuickFile)) {
   const narrow = (entries) => quickParts(quick.filter((file) => entries.includes(nameOf(file))))[0]
   const parts = partsOf('quick', quick, (file) => sharingFolders.exec(nameOf(file))?.[0] ?? 'others')
   return parts.map((part) => ({ ...part, narrow }))
@@ -81,11 +81,21 @@ function shortParts() {
   return [style, imports, unused, ...quickParts(), ...partsOf('slow', slow, nameOf), ...windows]
 }
 
-/** Runs a test file once for each notebook. */
-const notebookParts = (group, prefix, file, notebooks) =>
-  notebooks.map((notebook) => {
-    const name = `${prefix}:${notebook}`
-    return { name, group, entries: [name], command: commandFor([file]), env: { PROTOCOL_NOTEBOOK_SUBJECT: notebook } }
+/** code-server and Redis have no build for Windows. There `npm test` uses the package and the language server alone. */
+const shortPartsOnWindows = () => [
+  ...[style, imports, unused, ...quickParts()],
+  ...partsOf(
+    undefined,
+    files.filter((file) => folderOf(file) === 'windows'),
+    nameOf,
+  ),
+]
+
+/** Runs a test file once for each subject, such as a notebook. */
+const subjectParts = (group, prefix, file, subjects) =>
+  subjects.map((subject) => {
+    const name = `${prefix}:${subject}`
+    return { name, group, entries: [name], command: commandFor([file]), env: { PROTOCOL_NOTEBOOK_SUBJECT: subject } }
   })
 
 const compiled = (file) => import(new URL(`../../out/test/${file}`, import.meta.url))
@@ -119,7 +129,9 @@ async function longParts() {
   // The tests inside VS Code start as one suite.
   const long = files.filter((file) => (hasLongTests(file) && !longBatchOf(file)) || folderOf(file) === 'editor/trusted')
   const parts = partsOf('long', long, (file) => (isInEditor(file) ? folderOf(file) : nameOf(file)))
-  const single = [...parts, ...notebookParts('long', 'gallery', galleryRuns, large)].map((part) => ({
+  const batches = quickParts().map(({ name }) => name)
+  const onWindows = subjectParts('long', 'windows', 'test/windows/quick.mjs', batches)
+  const single = [...parts, ...subjectParts('long', 'gallery', galleryRuns, large), ...onWindows].map((part) => ({
     ...part,
     entries: [part.name],
     env: { ...part.env, ...longEnv },
@@ -129,8 +141,13 @@ async function longParts() {
 
 async function doubtParts() {
   const { subjects } = await compiled('notebooks/gallery/doubts/subjects.js')
-  return notebookParts(undefined, 'doubts', 'test/notebooks/gallery/doubts/run.ts', Object.keys(subjects))
+  return subjectParts(undefined, 'doubts', 'test/notebooks/gallery/doubts/run.ts', Object.keys(subjects))
 }
 
 /** @type {Record<string, () => Part[] | Promise<Part[]>>} */
-export const suites = { quick: () => [style, ...quickParts()], short: shortParts, long: longParts, doubts: doubtParts }
+export const suites = {
+  quick: () => [style, ...quickParts()],
+  short: process.platform === 'win32' ? shortPartsOnWindows : shortParts,
+  long: longParts,
+  doubts: doubtParts,
+}

@@ -1,0 +1,48 @@
+/** Wine, with Node.js for Windows in it. `node wine.mjs` installs both. */
+import fs from 'node:fs'
+import path from 'node:path'
+import { run } from '../../scripts/install.mjs'
+import { repository } from '../../scripts/locations.mjs'
+import { installProgram } from '../../scripts/programs.mjs'
+import { installWine } from './install.mjs'
+
+const version = '20.20.0'
+/** Wine's installation of Windows. */
+const prefix = path.join(repository, '.programs', 'wine')
+const nodeFolder = 'C:\\Program Files\\nodejs'
+
+export const wineVariables = {
+  WINEPREFIX: prefix,
+  WINEPATH: nodeFolder,
+  WINEDEBUG: '-all',
+  // Wine would offer to download .NET and a browser, and add entries to the desktop's menu.
+  WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
+  LC_ALL: 'C.UTF-8', // the encoding of file names
+  DISPLAY: undefined,
+  WAYLAND_DISPLAY: undefined,
+}
+
+const stamp = path.join(prefix, `.installed-${version}`)
+
+/** @returns the command that starts Node.js for Windows */
+export function nodeUnderWine() {
+  const wine = installWine()
+  if (!fs.existsSync(stamp)) {
+    fs.mkdirSync(path.dirname(prefix), { recursive: true })
+    // Tests that run at the same time must not both install. Wine's server would inherit an open lock.
+    run('flock', ['--close', `${prefix}.lock`, process.execPath, import.meta.filename], repository)
+  }
+  return [wine, `${nodeFolder}\\node.exe`]
+}
+
+function install() {
+  const archiveUrl = `https://nodejs.org/dist/v${version}/node-v${version}-win-x64.zip`
+  const node = installProgram({ name: 'nodejs', version, archiveUrl, platform: 'win-64' })
+  fs.rmSync(prefix, { recursive: true, force: true })
+  // The first program creates the prefix. Node.js needs Windows 10.
+  run(installWine(), ['winecfg', '-v', 'win10'], repository, wineVariables)
+  fs.cpSync(node, path.join(prefix, 'drive_c', 'Program Files', 'nodejs'), { recursive: true })
+  fs.writeFileSync(stamp, '')
+}
+
+if (process.argv[1] === import.meta.filename && !fs.existsSync(stamp)) install()
