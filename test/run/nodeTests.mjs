@@ -21,8 +21,10 @@ if (!sources[0].startsWith('test/package/')) {
 
 const file = isBatch ? writeBatch(sources) : compiledFile(sources[0])
 const counts = { passed: 0, failed: 0, durationsMs: sources.map(() => 1) }
+const unfinished = new Set(isBatch ? sources : [])
 const events = run({ files: [file], timeout: timeoutMs })
 events.on('test:pass', ({ name, details, skip, todo }) => {
+  unfinished.delete(name)
   if (sources.includes(name)) counts.durationsMs[sources.indexOf(name)] += details.duration_ms
   // Node.js reports a file without tests as a test that is named after it.
   if (details.type !== 'suite' && path.resolve(name) !== file && !skip && !todo) counts.passed++
@@ -33,6 +35,10 @@ events.on('test:fail', ({ details }) => {
 for await (const text of events.compose(new spec())) process.stdout.write(text)
 if (counts.passed + counts.failed === 0) {
   console.log('No test has run. A file that has only long tests is named *.long.test.ts.')
+  counts.failed++
+}
+if (counts.failed === 0 && unfinished.size > 0) {
+  console.log(`The process has ended before these files: ${[...unfinished].join(', ')}`)
   counts.failed++
 }
 process.stdout.write('', () => tell(counts))
