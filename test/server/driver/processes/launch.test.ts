@@ -42,7 +42,8 @@ test('Windows kills a tree with its own taskkill, and other systems kill a proce
 
 test('if taskkill fails or is missing, the program itself is killed', async () => {
   for (const killer of [[process.execPath, '-e', 'process.exit(1)'], ['no-such-taskkill']]) {
-    const child = launch(['node', '-e', 'setInterval(() => {}, 1000)'], {})
+    const child = launch(['node', '-e', 'console.log(); setInterval(() => {}, 1000)'], {})
+    await once(child.stdout, 'data')
     assert.equal(killTree(child, killer), false)
     await once(child, 'close')
     assert.equal(killTree(child, killer), true)
