@@ -3,18 +3,18 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { repository, scratchFolder } from '../../scripts/locations.mjs'
-import { nodeUnderWine, wineVariables } from './wine.mjs'
+import { nodeUnderWine } from './wine.mjs'
 
 /**
  * @param {string[]} args with paths from the root of the repository
  * @returns {{ status: number | null, output: string }}
  */
 export function runOnWindows(args, variables = {}) {
-  const isWindows = process.platform === 'win32'
-  const [command, ...before] = isWindows ? [process.execPath] : nodeUnderWine()
-  const env = { ...process.env, ...(isWindows ? {} : wineVariables), ...variables }
-  // Under Wine, Node.js cannot write to a pipe of the host.
   const scratch = scratchFolder('protocol-notebook-windows')
+  const node = process.platform === 'win32' ? { command: [process.execPath] } : nodeUnderWine(scratch)
+  const [command, ...before] = node.command
+  const env = { ...process.env, ...node.env, ...variables }
+  // Under Wine, Node.js cannot write to a pipe of the host.
   const log = path.join(scratch, 'output.txt')
   const descriptor = fs.openSync(log, 'w')
   const options = { cwd: repository, env, stdio: ['ignore', descriptor, descriptor] }

@@ -11,7 +11,7 @@ const version = '20.20.0'
 const prefix = path.join(repository, '.programs', 'wine')
 const nodeFolder = 'C:\\Program Files\\nodejs'
 
-export const wineVariables = {
+const wineVariables = {
   WINEPREFIX: prefix,
   WINEPATH: nodeFolder,
   WINEDEBUG: '-all',
@@ -24,15 +24,22 @@ export const wineVariables = {
 
 const stamp = path.join(prefix, `.installed-${version}`)
 
-/** @returns the command that starts Node.js for Windows */
-export function nodeUnderWine() {
+/**
+ * @param {string} folder becomes a prefix with the installed drives. So each test has a server of Wine of its own, whose
+ * CPU time counts as the test's
+ * @returns the command that starts Node.js for Windows, and its environment variables
+ */
+export function nodeUnderWine(folder) {
   const wine = installWine()
   if (!fs.existsSync(stamp)) {
     fs.mkdirSync(path.dirname(prefix), { recursive: true })
     // Tests that run at the same time must not both install. Wine's server would inherit an open lock.
     run('flock', ['--close', `${prefix}.lock`, process.execPath, import.meta.filename], repository)
   }
-  return [wine, `${nodeFolder}\\node.exe`]
+  for (const name of ['system.reg', 'user.reg', 'userdef.reg', '.update-timestamp'])
+    fs.copyFileSync(path.join(prefix, name), path.join(folder, name))
+  for (const name of ['dosdevices', 'drive_c']) fs.symlinkSync(path.join(prefix, name), path.join(folder, name))
+  return { command: [wine, `${nodeFolder}\\node.exe`], env: { ...wineVariables, WINEPREFIX: folder } }
 }
 
 function install() {
@@ -41,6 +48,7 @@ function install() {
   fs.rmSync(prefix, { recursive: true, force: true })
   // The first program creates the prefix. Node.js needs Windows 10.
   run(installWine(), ['winecfg', '-v', 'win10'], repository, wineVariables)
+  run('wineserver', ['--wait'], repository, wineVariables) // it saves the registry when it ends
   fs.cpSync(node, path.join(prefix, 'drive_c', 'Program Files', 'nodejs'), { recursive: true })
   fs.writeFileSync(stamp, '')
 }

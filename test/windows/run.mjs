@@ -23,6 +23,8 @@ export function assertPassOnWindows(context, files) {
     expected,
     `Expected to fail: ${JSON.stringify(expected)}\n${failures}\nFailed: ${JSON.stringify(failed)}`,
   )
+  // The exit code does not show a process that ends early, if some test is expected to fail.
+  if (files.length > 1) for (const file of files) assert.ok(output.includes(` ${file} (`), `${file} has not ended`)
   assert.equal(status, expected.length === 0 ? 0 : 1, output)
   context.diagnostic(`${passed} passed on Windows, and ${failed.length} need what Wine lacks`)
 }

@@ -128,7 +128,8 @@ import { store } from './examples/store.js'
 ${code}`
 
 test('a simulation runs on two threads', () => {
-  const cell = storeCell(`const { count, statistics } = await simulate(store, { duration: seconds(5), runs: 200, threads: 2 })
+  const cell =
+    storeCell(`const { count, statistics } = await simulate(store, { duration: seconds(5), runs: 200, threads: 2 })
     console.log(count, 'runs on', statistics.threads)`)
   assert.match(runCell(0, cell).out, /200 runs on 2/)
 })
