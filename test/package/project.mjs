@@ -22,16 +22,9 @@ const { out: packed } = run('npm', 'pack', repository, '--ignore-scripts', '--js
 // Wine's cmd.exe first echoes a comment of npm.cmd.
 export const [{ filename, files }] = JSON.parse(packed.slice(packed.search(/^\[/m)))
 const xstate = path.join(repository, 'node_modules', 'xstate')
-const { code, errors } = run(
-  'npm',
-  'install',
-  '--offline',
-  '--no-audit',
-  '--no-fund',
-  '--install-links',
-  `./${filename}`,
-  xstate,
-)
+// Wine has no links, so there npm has to copy XState.
+const flags = ['--offline', '--no-audit', '--no-fund', ...(process.platform === 'win32' ? ['--install-links'] : [])]
+const { code, errors } = run('npm', 'install', ...flags, `./${filename}`, xstate)
 assert.equal(code, 0, errors)
 
 export const cli = file('node_modules/protocol-notebook/dist/cli.js')
