@@ -4,7 +4,29 @@
  */
 const mark = Symbol.for('protocol-notebook.refusal')
 
-export const refusal = <E extends Error>(error: E): E => Object.defineProperty(error, mark, { value: true })
+/** What {@link heedingRefusals} has noted. Global, because a store and the check may come from two copies of the library. */
+const noted: { first?: Error } = ((globalThis as Record<symbol, object>)[mark] ??= {})
+
+/** Marks an error that is about to be thrown. No `catch` in the user's code can keep it from ending the check. */
+export function refusal<E extends Error>(error: E): E {
+  noted.first ??= error
+  return Object.defineProperty(error, mark, { value: true })
+}
+
+/** Runs the user's code. @throws the first refusal that arises in it, whatever that code has done about it */
+export function heedingRefusals<T>(work: () => T): T {
+  const outer = noted.first
+  noted.first = undefined
+  try {
+    const result = work()
+    if (noted.first) throw noted.first
+    return result
+  } catch (error) {
+    throw noted.first ?? error
+  } finally {
+    noted.first = outer
+  }
+}
 
 export const isMarkedRefusal = (error: unknown): boolean => error instanceof Error && mark in error
 

@@ -5,6 +5,7 @@ import { inspect } from 'node:util'
 import { promiseHooks } from 'node:v8'
 import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
+import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import { swap, withPatches } from '../patches.js'
 import { BlockedEffect, guard, ImpureError } from '../values/purity.js'
 import { type NodeTimer, Sleep } from './sleep.js'
@@ -194,7 +195,7 @@ export class Host {
       for (const [owner, key, replace] of replacements)
         if (key in owner) restorers.push(swap(owner, key, replace(owner[key], this)))
       current = this
-      guard.guardedWithRejections(work)
+      guard.guardedWithRejections(() => heedingRefusals(work))
     } catch (error) {
       this.guest.abort(error instanceof BlockedEffect ? reworded(error) : error)
     } finally {

@@ -1,6 +1,7 @@
 /** The engine's side of `fromAsync` and `service`. See docs/internals/async.md. */
 
 import { clockOfNode } from '../../../protocols/model/index.js'
+import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import {
   type Advanced,
   type AsyncRuntime,
@@ -91,7 +92,7 @@ function endlessLoop(handler: Handler, recording: Recording, node: string): Erro
 
 function attempt(code: UserCode, method: () => unknown): Settlement {
   try {
-    return { value: copy(watchOutsideState(code, method)) }
+    return { value: copy(watchOutsideState(code, () => heedingRefusals(method))) }
   } catch (error) {
     if (isMistake(error)) throw error
     return { error: copy(error) }
