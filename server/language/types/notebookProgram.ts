@@ -87,7 +87,9 @@ export class NotebookProgram {
     const libraries = this.#resolver.libraries()
     this.#libraries = Object.values(libraries)
     // If the libraries are not installed beside the notebook, TypeScript knows their import names only from `paths`.
-    this.#options = { ...options, paths: Object.fromEntries(Object.entries(libraries).map(([k, path]) => [k, [path]])) }
+    const paths = Object.fromEntries(Object.entries(libraries).map(([name, path]) => [name, [path]]))
+    // It ignores those on another drive than their base, which by default is the notebook's folder.
+    this.#options = { ...options, paths, pathsBasePath: withSlashes(layout.packages) }
     this.service = ts.createLanguageService(this.#host(cancellation), registry)
   }
 

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { after, afterEach, before, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import * as xstate from 'xstate'
 import { indexMachines } from '../../../server/language/machines/machineIndex.js'
@@ -14,6 +13,7 @@ import {
   transitionsOf,
   transitionText,
 } from '../../../server/semantics/index.js'
+import { fileAddress } from '../../../server/wire/editor/fileAddress.js'
 import { cellOutput, placesOfTrace } from '../../../server/wire/editor/messages.js'
 import type { TracePlaces } from '../../../server/wire/editor/places.js'
 import type { CellOutput } from '../../../server/wire/output.js'
@@ -118,7 +118,7 @@ test('each kind of step has its place, in cells and in the files they import', a
   const places = await editor.connection.sendRequest<TracePlaces>(placesOfTrace.method, asked)
   const textOf = (uri: string) => {
     const cell = notebook.cells.findIndex(({ document }) => document === uri)
-    return cell < 0 && fileURLToPath(uri) === file ? worker : notebook.texts[cell]
+    return cell < 0 && uri === fileAddress(file) ? worker : notebook.texts[cell]
   }
   const texts = places.steps.map((step) =>
     step.map(({ uri, range, kind }) => {
