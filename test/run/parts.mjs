@@ -68,7 +68,7 @@ function partsOf(group, files, partOf) {
 const sharingFolders =
   /^(server\/(checker|execution|features|language|search|semantics|terminal)|server|notebooks)(?=\/)/
 
-function quickParts(quick = files.filter(isQuickFile)) {
+export function quickParts(quick = files.filter(isQuickFile)) {
   const narrow = (entries) => quickParts(quick.filter((file) => entries.includes(nameOf(file))))[0]
   const parts = partsOf('quick', quick, (file) => sharingFolders.exec(nameOf(file))?.[0] ?? 'others')
   return parts.map((part) => ({ ...part, narrow }))
@@ -129,7 +129,9 @@ async function longParts() {
   // The tests inside VS Code start as one suite.
   const long = files.filter((file) => (hasLongTests(file) && !longBatchOf(file)) || folderOf(file) === 'editor/trusted')
   const parts = partsOf('long', long, (file) => (isInEditor(file) ? folderOf(file) : nameOf(file)))
-  const single = [...parts, ...subjectParts('long', 'gallery', galleryRuns, large)].map((part) => ({
+  const batches = quickParts().map(({ name }) => name)
+  const onWindows = subjectParts('long', 'windows', 'test/windows/quick.mjs', batches)
+  const single = [...parts, ...subjectParts('long', 'gallery', galleryRuns, large), ...onWindows].map((part) => ({
     ...part,
     entries: [part.name],
     env: { ...part.env, ...longEnv },
