@@ -9,7 +9,7 @@ import { findOnPath, repository } from './locations.mjs'
  * @param {{
  *   name: string,  of conda-forge's package
  *   version: string,
- *   archiveUrl: string,  of the makers' .tar.gz or .zip, which holds one folder
+ *   archiveUrl: string,  of the makers' .tar.gz or .zip
  *   platform?: string,  as conda-forge names it, if the program is for another system than this one
  * }} program
  * @returns {string} its folder: a conda environment, or the folder of the archive
@@ -50,6 +50,8 @@ function unpack(url, folder) {
   if (url.endsWith('.zip')) run('unzip', ['-q', archive], download)
   else run('tar', ['-xzf', archive, '--no-same-owner'], download)
   fs.rmSync(archive)
-  fs.renameSync(path.join(download, fs.readdirSync(download)[0]), folder)
-  fs.rmdirSync(download)
+  const [first, ...others] = fs.readdirSync(download, { withFileTypes: true })
+  const hasTopFolder = first.isDirectory() && others.length === 0
+  fs.renameSync(hasTopFolder ? path.join(download, first.name) : download, folder)
+  fs.rmSync(download, { recursive: true, force: true })
 }
