@@ -10,7 +10,7 @@ const allowed = {
   'server/threads': ['server/wire'],
   'server/charts': ['server/threads', 'server/wire'],
   'server/debugger': ['server/wire'],
-  'server/code': ['protocols/model'],
+  'server/code': ['protocols/model', 'server/wire'],
   'server/semantics': ['server/code', 'protocols/model', 'server/wire'],
   'server/history': ['server/semantics', 'protocols/model', 'server/wire'],
   'server/properties': ['server/code', 'server/semantics', 'server/history', 'protocols/model', 'server/wire'],

@@ -9,12 +9,13 @@ const version = '26.10.0'
 const archiveUrl = `https://nodejs.org/dist/v${version}/node-v${version}-${process.platform}-${process.arch}.tar.gz`
 
 for (const [name, title] of [
-  ['newerBuiltIns', /getOrInsert.*randomUUIDv7/s],
-  ['guest.long', /the built-ins are restored/],
+  ['semantics/guest/newerBuiltIns', /getOrInsert.*randomUUIDv7/s],
+  ['semantics/guest/guest.long', /the built-ins are restored/],
+  ['wire/globals', /classifies every global/],
 ]) {
   test(`${name} passes on Node.js ${version}`, () => {
     const node = path.join(installProgram({ name: 'nodejs', version, archiveUrl }), 'bin', 'node')
-    const file = path.join(import.meta.dirname, `../../out/test/server/semantics/guest/${name}.test.js`)
+    const file = path.join(import.meta.dirname, `../../out/test/server/${name}.test.js`)
     const env = { ...process.env, NODE_TEST_CONTEXT: undefined }
     const { status, stdout, stderr } = spawnSync(node, [file], { env, encoding: 'utf8' })
     assert.equal(status, 0, stdout + stderr)

@@ -1,29 +1,9 @@
-/** What the functions of JavaScript, Node.js, XState and the library do, as far as it matters to a check. */
+/** What methods and the functions of Node's modules, XState and the library do. For globals, see wire/globals.ts. */
 import * as xstate from 'xstate'
 import * as kit from '../../../protocols/model/index.js'
+import { knownGlobals } from '../../wire/globals.js'
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
-
-/** Globals whose functions are classified by name. Using any other global counts as a side effect. */
-export const knownGlobals =
-  words(`Object Function Array String Number Boolean BigInt Symbol Math JSON Reflect RegExp Date
-  Set Map WeakSet WeakMap WeakRef Proxy Promise Iterator Intl Error TypeError RangeError SyntaxError ReferenceError EvalError
-  URIError AggregateError DOMException ArrayBuffer DataView Int8Array Uint8Array Uint8ClampedArray Int16Array Uint16Array
-  Int32Array Uint32Array Float32Array Float64Array BigInt64Array BigUint64Array Buffer URL URLSearchParams TextEncoder
-  TextDecoder parseInt parseFloat isNaN isFinite encodeURI encodeURIComponent decodeURI decodeURIComponent atob btoa
-  structuredClone console process performance crypto globalThis global`)
-
-/** Functions of the known globals that do more than compute or print. */
-export const isOfHost = (name: string): boolean =>
-  /^(Function$|Promise\b|crypto\.subtle|performance\.|process\.(?!env\b|std(out|err)\.write$|cwd$))/.test(name)
-
-/** Functions whose results differ from call to call. */
-export const isVarying = (name: string): boolean =>
-  /^(Date|Date\.now|Math\.random|performance\.now|process\.hrtime.*|crypto\.(randomUUID|getRandomValues))$/.test(name)
-
-/** Functions that change their first argument. */
-export const isWriting = (name: string): boolean =>
-  /^(Object|Reflect)\.(assign|set|definePropert(y|ies)|deleteProperty|setPrototypeOf)$/.test(name)
 
 /** Methods that call a function for each item. */
 export const iterators = words(`forEach map flatMap filter find findLast findIndex findLastIndex some every reduce
@@ -76,7 +56,7 @@ function tableOfBuiltins(): NonNullable<typeof table> {
   const methods = new Set(['next', 'toArray'])
   for (const name of knownGlobals) {
     const owner = lazy.has(name) ? undefined : (globalThis as Record<string, unknown>)[name]
-    if (!owner) continue
+    if (Object(owner) !== owner) continue
     names.set(owner, name)
     const { prototype = {} } = owner as { prototype?: object }
     for (const [prefix, object] of [

@@ -1,6 +1,7 @@
 /** Data flow through JavaScript's built-in functions and methods. */
+import { traitsOf } from '../../wire/globals.js'
 import { mutators } from '../syntax.js'
-import { isWriting, iterators, pickers } from './builtins.js'
+import { iterators, pickers } from './builtins.js'
 import { anyKey, argumentsOf, type Call, listOf, made, nothing, type Things, union } from './things.js'
 import type { Meaning } from './walker.js'
 
@@ -43,7 +44,7 @@ export function throughFunction(meaning: Meaning, name: string, call: Call): Thi
   const { args, from, text } = call
   const [first = nothing, second = nothing, third = nothing] = args
   const itemsOf = (things: Things) => meaning.member(things, anyKey, from)
-  if (isWriting(name)) {
+  if (traitsOf(name).conduct === 'writes') {
     meaning.write(first, anyKey, name === 'Reflect.set' ? third : itemsOf(union(...args.slice(1))), from, 'an object')
     return first
   }

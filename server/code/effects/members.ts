@@ -1,11 +1,12 @@
 /** Resolves variables and member accesses on abstract values (see things.ts). */
 import { types } from 'node:util'
+import { knownGlobals } from '../../wire/globals.js'
 import type { AnyFunction } from '../functions.js'
 import { privateFieldsOf, privateMethodsOf, scopeWith, type Variables } from '../inspector.js'
 import { isActorOf, isData, isModule, isObject, isPlainObject, itemsOf, propertyOf } from '../objects.js'
 import { cellModules } from '../scripts.js'
 import { countFunctions, isModelledStorage, storageNames } from '../standIns.js'
-import { builtinName, knownGlobals } from './builtins.js'
+import { builtinName } from './builtins.js'
 import {
   actor,
   anyKey,

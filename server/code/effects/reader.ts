@@ -3,12 +3,13 @@
  * methods and packages, getting the values of closures from V8's inspector.
  */
 import { EventEmitter } from 'node:events'
+import { traitsOf } from '../../wire/globals.js'
 import { type AnyFunction, referencesOf } from '../functions.js'
 import { variablesOf } from '../inspector.js'
 import { hasBuiltinMethods, hasSetter, isActorOf, isData, isObject, propertyOf } from '../objects.js'
 import { inspect, isStorageName } from '../standIns.js'
 import type { Class, FunctionNode } from '../syntax.js'
-import { continuations, creators, isBuiltinMethod, isOfHost, isVarying, iterators } from './builtins.js'
+import { continuations, creators, isBuiltinMethod, iterators } from './builtins.js'
 import { throughFunction, throughMethod } from './flows.js'
 import { Members } from './members.js'
 import { Origins } from './origins.js'
@@ -362,12 +363,14 @@ class Reader implements Meaning {
 
   #callBuiltin(name: string, call: Call): Things {
     const method = /\.prototype\.(\w+)$/.exec(name)?.[1]
-    if (/^(console|process\.std|send$)/.test(name)) this.#purposes++
     if (isStorageName(name.split('.')[0])) return nothing
+    const { conduct } = traitsOf(name)
+    if (conduct === 'prints' || name === 'send') this.#purposes++
     if (name === 'send') this.#found.sends = true
-    else if (this.allowsOwn && /^(Date|Date\.now|performance\.now)$/.test(name)) this.#readsClock = true
-    else if (isVarying(name)) this.#found.varies ||= name !== 'Date' || call.args.length === 0
-    else if (isOfHost(name)) {
+    else if (this.allowsOwn && conduct === 'reads the clock') this.#readsClock = true
+    else if (conduct === 'reads the clock' || conduct === 'varies')
+      this.#found.varies ||= name !== 'Date' || call.args.length === 0
+    else if (conduct === 'acts') {
       if (call.from.computing === 0 || name.startsWith('process.')) this.#touch(`calls ${call.text}`, call.from)
       this.#unread(call)
       return name.startsWith('Promise') ? promise : unknown

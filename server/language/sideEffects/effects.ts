@@ -5,6 +5,7 @@
 
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
+import { traitsOf } from '../../wire/globals.js'
 import { specifierOf } from '../imports.js'
 import { isXState } from '../project/xstateCopy.js'
 import { assignedBy, nodesIn, unwrapped } from '../syntax.js'
@@ -12,9 +13,6 @@ import { type Bindings, baseOf, constantValue } from './bindings.js'
 
 export const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
-/** Functions of JavaScript that change none of their arguments. */
-const pureGlobal =
-  /^(?:(?:console|Math|JSON|Number|String|Promise)\.\w+|Object\.(?:keys|values|entries|fromEntries)|Array\.(?:isArray|of)|Array|BigInt|Boolean|Error|Map|Number|Set|String|structuredClone)$/
 /** Methods of JavaScript's values, of protocols and of machines that change nothing. */
 const pureMethods =
   words(`assign at concat createAction createMachine createStateConfig enqueueActions extend raise sendTo
@@ -28,7 +26,8 @@ const callingMethods = words(
 const changingMethods = words(
   'add clear copyWithin delete fill getOrInsert getOrInsertComputed pop push reverse set shift sort splice unshift',
 )
-const changingGlobal = /^(?:Object\.(?:assign|defineProp\w+|freeze|seal|setPrototypeOf)|Reflect\.(?:set|de)\w*)$/
+/** These change no value, but another cell can tell that they were called. */
+const locking = /^Object\.(?:freeze|seal)$/
 /** Functions of XState that start actors or wait for them. */
 const actorFunctions = words('createActor interpret toPromise waitFor')
 
@@ -127,7 +126,7 @@ export class Effects {
 
   #isPureGlobal(node: ts.Expression): boolean {
     const base = baseOf(node)
-    return ts.isIdentifier(base) && pureGlobal.test(node.getText()) && !this.#bindings.declarationOf(base)
+    return ts.isIdentifier(base) && !!traitsOf(node.getText()).skipping && !this.#bindings.declarationOf(base)
   }
 
   /** True for a variable of the scope, and for a member of an object that the scope has made. */
@@ -198,7 +197,8 @@ interface Change {
 function changedBy(node: ts.Node): Change | undefined {
   if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) {
     const { expression, name } = node.expression
-    const isGlobal = ts.isIdentifier(expression) && changingGlobal.test(`${expression.text}.${name.text}`)
+    const path = ts.isIdentifier(expression) ? `${expression.text}.${name.text}` : ''
+    const isGlobal = traitsOf(path).conduct === 'writes' || locking.test(path)
     const object = isGlobal ? node.arguments[0] : changingMethods.has(name.text) ? expression : undefined
     return object && { changed: unwrapped(object), isObject: true }
   }

@@ -5,20 +5,12 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { unlessThrown } from '../../wire/errors.js'
+import { traitsOf } from '../../wire/globals.js'
 import { analyseCells, type LinkedCell, type ParsedCell, parseCell } from '../cells.js'
 import { codeCellsOf, isNotebook } from '../notebookFile.js'
 import { findImport } from '../project/findImport.js'
 import { isCode } from '../project/importGraph.js'
 import { isXState } from '../project/xstateCopy.js'
-
-/** Globals of JavaScript that only compute, `console`, and the timer with which an async handler sleeps. */
-const harmlessGlobals = new Set(
-  `AggregateError Array ArrayBuffer BigInt BigInt64Array BigUint64Array Boolean DataView Date Error EvalError Float32Array
-  Float64Array Infinity Int16Array Int32Array Int8Array Intl Iterator JSON Map Math NaN Number Object Promise Proxy RangeError
-  ReferenceError Reflect RegExp Set String Symbol SyntaxError TypeError URIError Uint16Array Uint32Array Uint8Array
-  Uint8ClampedArray WeakMap WeakSet arguments console decodeURIComponent encodeURIComponent isFinite isNaN parseFloat parseInt
-  structuredClone undefined setTimeout clearTimeout`.split(/\s+/),
-)
 
 /**
  * @param cells all code cells of a notebook, in their order
@@ -42,18 +34,23 @@ export function harmlessCells(
 }
 
 /**
- * True if code uses only values that it declares or imports, known names and harmless globals.
+ * True if code uses only values that it declares or imports, known names, and globals that are harmless for this use.
  * @param known names that other cells declare
  */
-export const usesHarmlessNames = ({ references, reachesOut }: ParsedCell, known: ReadonlySet<string>): boolean =>
+export const usesHarmlessNames = (
+  { references, reachesOut }: ParsedCell,
+  known: ReadonlySet<string>,
+  use: 'typing' | 'caching',
+): boolean =>
   !reachesOut &&
   references.every(
-    ({ name, typeOnly, meaning }) => typeOnly || meaning === 'type' || known.has(name) || harmlessGlobals.has(name),
+    ({ name, typeOnly, meaning }) =>
+      typeOnly || meaning === 'type' || known.has(name) || name === 'arguments' || traitsOf(name)[use],
   )
 
 function computesOnly(text: ParsedCell, known: ReadonlySet<string>, importer: string, seen: Set<string>): boolean {
   return (
-    usesHarmlessNames(text, known) &&
+    usesHarmlessNames(text, known, 'typing') &&
     text.imports.every(
       ({ specifier, typeOnly, dynamic }) => typeOnly || (!dynamic && isHarmless(specifier, importer, seen)),
     )

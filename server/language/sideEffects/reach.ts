@@ -2,6 +2,7 @@
 
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
+import { traitsOf } from '../../wire/globals.js'
 import { type LinkedCell, tooDeep } from '../cells.js'
 import { listedBy, originalName, specifierOf } from '../imports.js'
 import { calledName, nodesIn } from '../syntax.js'
@@ -30,9 +31,6 @@ export interface Reach {
   readonly strings: readonly string[]
 }
 
-/** Node.js globals that read no external state. */
-const closedGlobals = words(`AbortController AbortSignal Buffer TextDecoder TextEncoder URL URLSearchParams atob btoa
-  clearInterval exports queueMicrotask setInterval`)
 /** Globals through which code can load or evaluate more code. */
 const loadingGlobals = words('Function eval global globalThis require')
 /** Modules of Node.js that read no files. */
@@ -64,7 +62,7 @@ export function reachOf(cell: LinkedCell): Reach {
   const strings = new Set<string>()
   const unknowns = new Set<Unknown>()
   const declared = new Set(cell.uses.map(({ name }) => name))
-  if (cell.syntax.length > 0 || !usesHarmlessNames(cell, new Set([...declared, ...closedGlobals])))
+  if (cell.syntax.length > 0 || !usesHarmlessNames(cell, new Set([...declared, 'exports']), 'caching'))
     unknowns.add('world')
   const globals = new Map(
     cell.references.flatMap(({ name, typeOnly, start }) => (typeOnly || declared.has(name) ? [] : [[start, name]])),
@@ -80,8 +78,9 @@ export function reachOf(cell: LinkedCell): Reach {
     const { parent, text } = node
     const global = globals.get(node.getStart(file)) ?? ''
     if (loadingGlobals.has(global) && !isCallee(node, 'require')) unknowns.add('files')
-    const isRandom = global === 'Math' && !(ts.isPropertyAccessExpression(parent) && parent.name.text !== 'random')
-    if (isRandom || global === 'Date' || global === 'Intl') unknowns.add('world')
+    // The column holds for a global as a whole, except for `Math`.
+    const member = ts.isPropertyAccessExpression(parent) ? parent.name.text : 'random'
+    if (global === 'Math' && traitsOf(`Math.${member}`).conduct !== 'computes') unknowns.add('world')
     if (text === 'openLog' || text === 'judgeHistory') {
       const [path] = isCallee(node, text) ? (parent as ts.CallExpression).arguments : []
       if (path && ts.isStringLiteralLike(path)) logs.push(path.text)

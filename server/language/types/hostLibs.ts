@@ -24,9 +24,12 @@ const witnesses = {
   'es2025.regexp': 'RegExp.escape',
   'esnext.array': 'Array.fromAsync',
   'esnext.collection': 'Map.prototype.getOrInsert',
+  'esnext.date': 'Date.prototype.toTemporalInstant',
   'esnext.disposable': 'DisposableStack',
   'esnext.error': 'Error.isError',
   'esnext.sharedmemory': 'Atomics.pause',
+  // V8's earlier draft, behind a flag, has `timeZone` instead.
+  'esnext.temporal': 'Temporal.Now.timeZoneId',
   'esnext.typedarrays': 'Uint8Array.fromBase64',
 }
 

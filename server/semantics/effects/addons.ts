@@ -1,9 +1,10 @@
 /** Native addons reach the world without Node's functions, so each call into one is intercepted. */
 import { createRequire } from 'node:module'
 import { types } from 'node:util'
-import { builtinName, knownGlobals } from '../../code/effects/builtins.js'
+import { builtinName } from '../../code/effects/builtins.js'
 import { type AnyFunction, isFunction, isNative } from '../../code/functions.js'
 import { isObject, propertyOf } from '../../code/objects.js'
+import { knownGlobals } from '../../wire/globals.js'
 
 /**
  * Calls `check` before each later call into an addon. Of an addon that is already loaded, this misses the functions

@@ -24,6 +24,8 @@ const calls = [
   'Array.fromAsync([1])',
   'new Map().getOrInsertComputed(1, String)',
   'new DisposableStack().dispose()',
+  'Temporal.Now.instant().epochMilliseconds',
+  'new Date(0).toTemporalInstant()',
   'Error.isError(1)',
   'Atomics.pause()',
   'new Uint8Array(1).toHex()',

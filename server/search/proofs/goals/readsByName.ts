@@ -3,9 +3,8 @@ import { type AnyFunction, isFunction, nodesIn, referencesOf, syntaxOf } from '.
 import { itemsOf } from '../../../code/objects.js'
 import { type AnyNode, nameOf, operandsOf, stringOf } from '../../../code/syntax.js'
 import { capturedBy, type Follow, walk } from '../../../code/walk.js'
+import { traitsOf } from '../../../wire/globals.js'
 
-/** None of these can take a member out of an object. */
-const harmlessGlobals = new Set(['Array', 'Boolean', 'Infinity', 'Map', 'Math', 'Number', 'Set', 'String'])
 const dataPrototypes = new Set<unknown>([Object.prototype, Array.prototype, Set.prototype, Map.prototype])
 const opaqueSyntax = new Set(['ThisExpression', 'Super', 'MetaProperty', 'ImportExpression', 'WithStatement'])
 
@@ -38,7 +37,7 @@ function acceptFunction(value: AnyFunction, follow: Follow): boolean {
   for (const part of captured.values()) follow(part)
   follow(value.prototype)
   return referencesOf(value).every(
-    ({ name, member }) => captured.has(name) || captured.has(`${name}.${member}`) || harmlessGlobals.has(name),
+    ({ name, member }) => captured.has(name) || captured.has(`${name}.${member}`) || traitsOf(name).proving,
   )
 }
 

@@ -12,7 +12,8 @@ import {
   type ObjectPattern,
   textOf,
 } from '../../../code/syntax.js'
-import { binaryOperators, callGlobal, isHarmless, methodCall } from './natives.js'
+import { traitsOf } from '../../../wire/globals.js'
+import { binaryOperators, callGlobal, methodCall } from './natives.js'
 import { type Definition, Scope } from './scope.js'
 import { Statements } from './statements.js'
 import { giveUp, isPrimitive, isUnknown, unknown, type Values } from './values.js'
@@ -203,9 +204,9 @@ export class Expressions {
     const isNew = node.type === 'NewExpression'
     if (isUnknown(value)) {
       const { global, here } = value
-      if (global && isHarmless(global)) {
+      if (global && traitsOf(global).dryRun) {
         // Printing uses the results of the calls in its arguments, so they are not made for their effects.
-        if (global.startsWith('console.')) statements.unknownCalls = before
+        if (traitsOf(global).conduct === 'prints') statements.unknownCalls = before
         const result = native(() => callGlobal(global, args, isNew), node, scope)
         if (result instanceof Error) return values.own(scope.placed(result, node))
         return values.isData(result) ? values.ownDeeply(result) : unknown

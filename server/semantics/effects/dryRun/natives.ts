@@ -1,5 +1,6 @@
 /** The only functions that a dry run really calls. With the arguments that they get here, they run no user code. */
 import { types } from 'node:util'
+import { traitsOf } from '../../../wire/globals.js'
 import { giveUp, isPrimitive, isUnknown, known, unknown, type Values } from './values.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: operators take primitives of any type
@@ -23,17 +24,10 @@ export const binaryOperators: Readonly<Record<string, ((a: Operand, b: Operand) 
   '%': (a, b) => a % b,
 }
 
-const computing =
-  /^(Number|String|Boolean|BigInt|URL|(Type|Range)?Error|parse(Int|Float)|(en|de)codeURI(Component)?|JSON\.parse|Number\.is\w+|Math\.(?!random)\w+|Object\.(keys|values|entries))$/
-
-/** Does this global function leave both its arguments and the world as they are? */
-export const isHarmless = (name: string): boolean =>
-  computing.test(name) || /^(console\.\w+|JSON\.stringify|Array\.isArray|URLSearchParams|structuredClone)$/.test(name)
-
-/** Calls a global function that {@link isHarmless}, if it computes from known primitives. */
+/** Calls a global function after which a dry run goes on, if it computes from known primitives. */
 export function callGlobal(name: string, args: unknown[], isNew: boolean): unknown {
   if (name === 'Array.isArray' && !isUnknown(args[0])) return Array.isArray(args[0])
-  if (!computing.test(name) || !args.every(isPrimitive)) return unknown
+  if (traitsOf(name).dryRun !== 'calls' || !args.every(isPrimitive)) return unknown
   const callee = name.split('.').reduce<Operand>((owner, key) => owner[key], globalThis)
   if (typeof callee !== 'function') return unknown
   return isNew ? Reflect.construct(callee, args) : callee(...args)
