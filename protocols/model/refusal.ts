@@ -4,14 +4,24 @@
  */
 const mark = Symbol.for('protocol-notebook.refusal')
 
-/** What {@link heedingRefusals} has noted. Global, because a store and the check may come from two copies of the library. */
-const noted: { first?: Error } = ((globalThis as Record<symbol, object>)[mark] ??= {})
+interface Noted {
+  /** Since the innermost call of {@link heedingRefusals} began. */
+  first: Error | undefined
+  count: number
+}
+
+/** Global, because a store and the check may come from two copies of the library. */
+const noted = ((globalThis as Record<symbol, Noted>)[mark] ??= { first: undefined, count: 0 })
 
 /** Marks an error that is about to be thrown. No `catch` in the user's code can keep it from ending the check. */
 export function refusal<E extends Error>(error: E): E {
-  noted.first ??= error
+  if (!noted.first || error.cause === noted.first) noted.first = error
+  noted.count++
   return Object.defineProperty(error, mark, { value: true })
 }
+
+/** Lets a fast path notice a refusal without the cost of {@link heedingRefusals}. */
+export const countRefusals = (): number => noted.count
 
 /** Runs the user's code. @throws the first refusal that arises in it, whatever that code has done about it */
 export function heedingRefusals<T>(work: () => T): T {

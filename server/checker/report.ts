@@ -16,7 +16,7 @@ import {
   secondsOf,
   unprepared,
 } from '../search/index.js'
-import { pure } from '../semantics/index.js'
+import { pure, reachOf, reachWarnings, requireReach } from '../semantics/index.js'
 import { isMinimal, machinesOf, neverTrueConditions, traceOf } from '../traces/index.js'
 import { assuming, assumptionText } from '../wire/assumptions.js'
 import type { Growing } from '../wire/estimate.js'
@@ -62,6 +62,7 @@ export function reportOf(
   const { protocol } = model
   const ofSearch = limitsMet(search, options, ended.search, ended.isDiskFull)
   const complete = search.done && ofSearch.length === 0
+  if (complete) requireReach(reachOf(model.nodes))
   const limits = ofSearch.length === 0 ? limitsMet(search, options, ended.paths) : ofSearch
   const bound = counts.outside > 0 ? ' within the declared bound' : ''
   const properties: Record<string, PropertyReport> = {}
@@ -113,6 +114,7 @@ export function reportOf(
   // The bound on children has its own record, and only if some state was excluded.
   const assumed = { ...protocol, within: unprepared(protocol).within }
   const warnings = [
+    ...(complete ? reachWarnings(model.nodes) : []),
     ...actorWarnings(model, complete ? vacuity.unsentMessages : []),
     ...timerWarnings(model),
     ...orderWarnings(model),

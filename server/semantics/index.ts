@@ -82,6 +82,7 @@ export {
   stepsFrom,
 } from './follow.js'
 export { inTask } from './handlers/microtasks.js'
+export { furthest, type Reach, reachOf, reachWarnings, requireReach } from './handlers/reach.js'
 export { stacksOf } from './handlers/runtime.js'
 export { areEqual, grown, imul, mix, mixPair, textHashes } from './interning/hash.js'
 export { NumberSet } from './interning/numberSet.js'

@@ -3,6 +3,7 @@
  * read is missed. A read is reported before it is answered, so it counts even if it throws and the error is caught.
  */
 
+import { heedingRefusals } from '../../protocols/model/refusal.js'
 import { withTraps } from '../code/traps.js'
 import { toJson } from '../wire/text/json.js'
 import type { Model } from './model.js'
@@ -143,7 +144,7 @@ const fields: Record<Exclude<keyof Node, NodeFact['kind']>, NodeFact> = {
   context: field('context', () => 0),
   clock: field('clock', (node) => {
     try {
-      return node.clock
+      return heedingRefusals(() => node.clock)
     } catch {
       // The node has no clock. The predicate gets this error.
       return undefined

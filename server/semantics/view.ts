@@ -2,6 +2,7 @@
 
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject, StateValue } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
+import { refusal } from '../../protocols/model/refusal.js'
 import { childViews } from './actors/childViews.js'
 import { actorsBeyondBound, type Tree, treeOf } from './actors/tree.js'
 import { everyOutcome } from './choices/everyOutcome.js'
@@ -210,7 +211,7 @@ export class Views {
   /** Time on the clock of a node. @throws Error if the model has no clocks */
   protected clockOf(local: number): number {
     const time = this.model.localStates.timeOf(local)
-    if (typeof time === 'string') throw new Error(time)
+    if (typeof time === 'string') throw refusal(new Error(time))
     return time
   }
 

@@ -1,5 +1,7 @@
 /** Holds the current implementation of `choose()`. One variable is enough, because only one machine runs at a time. */
+
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { refusal } from '../../../protocols/model/refusal.js'
 import { itemsIn } from '../values/orders.js'
 
 export interface Chooser {
@@ -22,9 +24,11 @@ export function exchangeChooser(chooser: Chooser | undefined): Chooser | undefin
 /** The chooser of checks, simulations and running nodes, for `choose()` and `toss()`. */
 export function nodeChooser(options: readonly unknown[] | Set<unknown>, probability?: number): unknown {
   if (!current) {
-    throw new ProtocolError(
-      'choose() and toss() are for the machines of nodes. Let a node choose, and read the result in its context or in ' +
-        'what it emits. For several initial states, there is also `input: () => oneOf(...)`.',
+    throw refusal(
+      new ProtocolError(
+        'choose() and toss() are for the machines of nodes. Let a node choose, and read the result in its context or in ' +
+          'what it emits. For several initial states, there is also `input: () => oneOf(...)`.',
+      ),
     )
   }
   return current.choose(Array.isArray(options) ? options : [...itemsIn(options as Set<unknown>)], probability)

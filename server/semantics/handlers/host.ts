@@ -150,7 +150,7 @@ export class Host {
   /** The function's promises, except those that Node has reported as rejected. */
   readonly promises = new Set<object>()
   /** Requests to Node. One that completes at once, as in `pbkdf2Sync`, never gets a callback. */
-  readonly #requests: { readonly resource: object; readonly type: string; readonly error: Error }[] = []
+  readonly #requests: { readonly resource: object; readonly type: string; readonly place: Error }[] = []
 
   constructor(readonly guest: Guest) {}
 
@@ -161,8 +161,7 @@ export class Host {
       this.#sleeps.push(sleep)
       this.guest.sleep(sleep)
     } else if (!harmless.has(type) && !(resource instanceof AsyncResource)) {
-      const what = /^(FS|FILE)/.test(type) ? 'Using a file' : `Waiting for Node.js (${type})`
-      this.#requests.push({ resource, type, error: outsideError(what) })
+      this.#requests.push({ resource, type, place: new Error() })
     }
   }
 
@@ -181,7 +180,9 @@ export class Host {
   run(work: () => void): void {
     withPatches(() => this.#runReplaced(work))
     const awaited = this.#requests.find(({ resource, type }) => !type.endsWith('REQUEST') || 'ondone' in resource)
-    if (awaited) this.guest.abort(awaited.error)
+    if (!awaited) return
+    const what = /^(FS|FILE)/.test(awaited.type) ? 'Using a file' : `Waiting for Node.js (${awaited.type})`
+    this.guest.abort(Object.assign(outsideError(what), { stack: awaited.place.stack }))
   }
 
   #runReplaced(work: () => void): void {

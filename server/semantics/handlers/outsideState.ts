@@ -17,6 +17,7 @@ import { type Follow, walk } from '../../code/walk.js'
 import { hidesState } from '../values/instances/classes.js'
 import { areSame, contentsOf, isWalked } from '../values/instances/hiddenState.js'
 import { ImpureError } from '../values/purity.js'
+import { originalOf } from './knownMembers.js'
 
 /** The variable of the user's code that leads to a value, and the function that uses it. */
 interface Origin {
@@ -59,6 +60,7 @@ export class OutsideState {
   ) {
     const { roots = code.functions, reach = 'closures' } = client ?? {}
     walk<Origin>(roots, (value, follow, origin = client?.origin) => {
+      if (originalOf(value) !== value) return follow(originalOf(value), origin)
       if (client?.skips(value)) return
       this.reached.add(value)
       if (origin && reach === 'surface') return void this.#watch(value, origin, () => contentsOf(value))

@@ -1,4 +1,5 @@
 /** Runs an async function from its start, gives it the results in its history, and records what it does next. */
+
 import type {
   Advanced,
   Handler,
@@ -11,12 +12,15 @@ import { BlockedEffect, ImpureError } from '../values/purity.js'
 import type { ClientState } from './clientState.js'
 import { copy, equalsStored, holdsFunction, isMistake } from './data.js'
 import { type Guest, Host } from './host.js'
+import { viewOf, withKnownMembers, withoutViews } from './knownMembers.js'
 import { drainMicrotasks, prepareDraining } from './microtasks.js'
 import { type OutsideState, statefulClient } from './outsideState.js'
 import { Sleep } from './sleep.js'
 
 export class Replay implements Guest {
   readonly host = new Host(this)
+  /** What the function has thrown, with its stack. */
+  thrown: unknown
   readonly #history: HistoryEntry[]
   /** Index of the next entry. */
   #at = 0
@@ -96,6 +100,7 @@ export class Replay implements Guest {
       end = { value: await handler.run(this.#makeClients() as never, copy(recording.event) as never, node) }
     } catch (error) {
       if (isMistake(error)) this.abort(error)
+      this.thrown = error
       end = { error }
     }
     this.#end = { settlement: copy(end), isNew: this.isLive }
@@ -108,9 +113,11 @@ export class Replay implements Guest {
       for (const method of methods) stubs[method] = this.#makeStub(service, method)
       const watcher = this.handler.ignore.includes(service) ? undefined : this.clientState
       this.#making = watcher && service
-      clients[service] = client ? client(stubs as never, this.recording.id ?? 1) : stubs
+      const known = viewOf(stubs, service)
+      const made = client ? client(known as never, this.recording.id ?? 1) : known
       this.#making = undefined
-      if (watcher) this.#watchedClients.push(watcher.watch(service, clients[service], stubs))
+      if (watcher) this.#watchedClients.push(watcher.watch(service, made, stubs))
+      clients[service] = withKnownMembers(made, service)
     }
     return clients
   }
@@ -144,7 +151,7 @@ export class Replay implements Guest {
     if (this.stacks && !('drawn' in entry)) {
       const place = new Error()
       Error.captureStackTrace(place, callee ?? Host.prototype.notice)
-      this.stacks.set(this.#at, place.stack ?? '')
+      this.stacks.set(this.#at, withoutViews(place.stack ?? ''))
     }
     return this.#at++
   }

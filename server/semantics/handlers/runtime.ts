@@ -21,6 +21,7 @@ import { ClientState } from './clientState.js'
 import { copy, equalsStored, isMistake } from './data.js'
 import { requireTasks } from './microtasks.js'
 import { OutsideState } from './outsideState.js'
+import { noteReach } from './reach.js'
 import { describe, Replay, Stalled } from './replay.js'
 
 /** `undefined` under XState's own `createActor`. */
@@ -65,6 +66,8 @@ function advance(handler: Handler, recording: Recording, node: string): Advanced
     })
     const awaits = advanced.history.filter((entry) => 'method' in entry || 'sleepMs' in entry)
     if (awaits.length > handler.maxAwaits) throw endlessLoop(handler, { ...recording, ...advanced }, node)
+    const sources = sourcesOfNode()
+    if (sources) noteReach(sources.substitutions, advanced, replay?.thrown)
     return advanced
   } catch (error) {
     const last = recording.history.at(-1)

@@ -1,4 +1,5 @@
 import { type Outcome, ProtocolError, type SequentialSpec } from '../../../protocols/model/index.js'
+import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import { finished } from '../../../protocols/model/results.js'
 import { getOrMake } from '../../wire/collections.js'
 import { errorMessage } from '../../wire/errors.js'
@@ -183,7 +184,7 @@ export class Sequential {
 
   #run<T>(operation: unknown, run: () => T): T {
     try {
-      return run()
+      return heedingRefusals(run)
     } catch (cause) {
       if (cause instanceof OrderMatters) throw cause
       const fault = errorMessage(cause)

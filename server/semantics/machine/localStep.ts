@@ -7,7 +7,7 @@
 
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import { isSync, type NodeId, type NodeInput } from '../../../protocols/model/index.js'
-import { bug } from '../../../protocols/model/refusal.js'
+import { bug, countRefusals, heedingRefusals } from '../../../protocols/model/refusal.js'
 import { number } from '../../wire/text/amounts.js'
 import { clockStart } from '../../wire/text/times.js'
 import { durableCopy, noteChanged, withCopies, withOwnParts } from '../actors/changeable.js'
@@ -212,9 +212,10 @@ export class LocalStepper {
 
   /** Starts the machine. @param survived the context keys that survived a crash */
   start(input: unknown, survived?: object): LocalStep {
-    const step = this.#start(input, survived)
+    const start = (durable: object | undefined) => heedingRefusals(() => this.#start(input, durable))
+    const step = start(survived)
     if (!this.#sources?.ids.areInUse) return step
-    return withIdFloor(step, undefined, this.#sources, (substitute) => this.#start(input, substitute(survived)))
+    return withIdFloor(step, undefined, this.#sources, (substitute) => start(substitute(survived)))
   }
 
   #start(input: unknown, survived: object | undefined): LocalStep {
@@ -237,11 +238,11 @@ export class LocalStepper {
    * @param timers timers that are pending before the step
    */
   step(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
-    const step = this.#step(snapshot, cause, timers)
+    const step = heedingRefusals(() => this.#step(snapshot, cause, timers))
     if (!this.#sources?.ids.areInUse) return step
     return withIdFloor(step, snapshot.context, this.#sources, (substitute) => {
       const [data, event, pending] = substitute([dataIn(snapshot), cause, timers] as const)
-      return this.#step({ ...snapshot, ...data }, event, pending)
+      return heedingRefusals(() => this.#step({ ...snapshot, ...data }, event, pending))
     })
   }
 
@@ -296,9 +297,12 @@ export class LocalStepper {
     system.event = event
     nextRun()
     showClock(this.time, this.#sources)
+    const refusals = countRefusals()
     const context = work(this.#scope, userCalls, before, event)
     if (!context) return undefined
     this.#runDeferred()
+    // The whole step throws a refusal that the machine has caught.
+    if (countRefusals() !== refusals) return undefined
     system.checkOutsiders()
     return this.#hasMore() ? undefined : { context, sent: system.sent, observed: system.observed, synced: this.#synced }
   }
@@ -332,9 +336,11 @@ export class LocalStepper {
     if (this.#cannotReplay) return undefined
     this.#reset(timers)
     system.event = event
+    const refusals = countRefusals()
     const context = work(this.#scope)
     if (!context) return undefined
     this.#runDeferred()
+    if (countRefusals() !== refusals) return undefined
     system.checkOutsiders()
     if (this.#mailbox.length > 0 || clockTurned() !== 0 || system.logics.areUsed) return undefined
     return { context, sent: system.sent, observed: system.observed, timersSet: system.timersSet, timers: system.timers }

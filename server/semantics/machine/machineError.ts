@@ -116,7 +116,6 @@ export function origin(error: unknown): unknown {
  * `ReferenceError` counts too, because the program may be meant for a browser.
  */
 export const isRefusal = (error: unknown): boolean =>
-  error instanceof ImpureError ||
   error instanceof NotPlainError ||
   error instanceof ProtocolError ||
   error instanceof OrderMatters ||

@@ -1,4 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import { errorMessage } from '../../wire/errors.js'
 import { withStackOf } from '../machine/machineError.js'
 import { showClock } from '../timers/nodeClock.js'
@@ -21,7 +22,7 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
   showClock(undefined)
   evaluations++
   try {
-    return inAnyOrder(run, isSame)
+    return heedingRefusals(() => inAnyOrder(run, isSame))
   } catch (cause) {
     if (cause instanceof OrderMatters) throw cause
     const fault = errorMessage(cause)

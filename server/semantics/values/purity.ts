@@ -6,6 +6,7 @@
 
 import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
+import { refusal } from '../../../protocols/model/refusal.js'
 import { addonPrefix } from '../../../protocols/model/validation/effectsValidation.js'
 import { guardOfEngine } from '../../../protocols/model/validation/machineNames.js'
 import { type Cure, withCure } from '../../wire/cures.js'
@@ -28,7 +29,7 @@ export class ImpureError extends Error {
 
   constructor(message: string, cure?: Cure) {
     super(message)
-    withCure(this, cure)
+    refusal(withCure(this, cure))
   }
 }
 
@@ -184,7 +185,7 @@ export const unguarded = <T>(work: () => T): T => guard.unguarded(work)
 
 /** Throws the error. In a step, it ends the check even if the machine catches it. */
 export const refuseStep = (error: Error): never =>
-  guard.refuse(withCure(error, skipSuspects('needs the browser or your application')))
+  guard.refuse(refusal(withCure(error, skipSuspects('needs the browser or your application'))))
 
 /** Runs synchronous work that evaluates machines and properties. While it runs, everything impure throws an error. */
 export function pure<T>(work: () => T): T {

@@ -6,7 +6,7 @@
 import os from 'node:os'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../properties/index.js'
-import { now, pure } from '../../semantics/index.js'
+import { now, pure, requireReach } from '../../semantics/index.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../../wire/simulation/simulation.js'
 import { OptionError } from '../optionError.js'
 import { reportOf } from '../report.js'
@@ -83,6 +83,7 @@ export class Campaign {
     signal?.addEventListener('abort', stop)
     try {
       await this.#all(stopped)
+      if (this.#tally.early === 0) requireReach(this.#tally.reach)
       const seconds = (now() - this.#started) / 1000
       const first = this.#work.first as RunRecord
       const failing = this.#tally.violations[0]?.plan

@@ -1,5 +1,6 @@
 /** Accumulates the results of a simulation's runs, in order. It keeps little of each run, so that there may be many. */
 
+import { furthest, type Reach } from '../../semantics/index.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import { getOrMake } from '../../wire/collections.js'
 import { unitOfNumber } from '../../wire/simulation/metrics.js'
@@ -49,6 +50,7 @@ export class Tally {
   readonly warnings = new Set<string>()
   /** By their JSON. */
   readonly standIns = new Map<string, Assumption>()
+  reach: Reach
   /** The first violations of each property, in the order of the runs. */
   readonly violations: Shrinking[] = []
 
@@ -63,7 +65,8 @@ export class Tally {
     this.merged = new Merged(goals)
   }
 
-  add({ plan, summary, measured, histograms, warnings = [], standIns = [] }: Result): void {
+  add({ plan, summary, measured, histograms, warnings = [], standIns = [], reach }: Result): void {
+    this.reach = furthest(this.reach, reach)
     for (const each of standIns) this.standIns.set(JSON.stringify(each), each)
     for (const warning of warnings) this.warnings.add(warning)
     this.count++

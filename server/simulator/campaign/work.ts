@@ -1,6 +1,6 @@
 /** The work of one thread in a campaign: executes runs and shrinks violations. Both are generators that yield often. */
 import type { Chaos, Protocol } from '../../../protocols/model/index.js'
-import { skippedWarnings, substitutionsOf } from '../../semantics/index.js'
+import { type Reach, reachOf, skippedWarnings, substitutionsOf } from '../../semantics/index.js'
 import { type Assumption, isStandIn } from '../../wire/assumptions.js'
 import type { RunRecord, RunSummary } from '../../wire/simulation/simulation.js'
 import type { HdrHistogram } from '../metrics/histogram.js'
@@ -34,6 +34,8 @@ export interface Result {
   readonly warnings?: readonly string[]
   /** Likewise for what has stood in for the application around the machines. */
   readonly standIns?: readonly Assumption[]
+  /** Likewise for how far the runs of handlers have got. */
+  readonly reach?: Reach
 }
 
 /** A violation that is to be shrunk. */
@@ -148,6 +150,7 @@ export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
     measured,
     warnings,
     standIns,
+    reach: reachOf(run.memory.model.nodes),
     histograms: run.meter?.histograms ?? [],
     fresh: coverage.taken(),
   }

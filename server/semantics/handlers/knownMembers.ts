@@ -1,0 +1,58 @@
+/**
+ * Refuses a member that the client of a service lacks. The real client may well have it. Here it would be `undefined`,
+ * and the handler might catch the `TypeError` of calling it, or leave the call out.
+ */
+import { types } from 'node:util'
+import { isFunction } from '../../code/functions.js'
+import { isObject, isPlainObject, itemsOf } from '../../code/objects.js'
+import { ImpureError } from '../values/purity.js'
+
+/** Members that `await`, `JSON.stringify`, lodash and test runners look for in any object. */
+const probes = /^(?:then|toJSON|length|nodeType|asymmetricMatch|\$\$typeof)$/
+
+const originals = new WeakMap<object, object>()
+
+/** The object behind a result of {@link withKnownMembers}. */
+export const originalOf = <T>(value: T): T => (originals.get(value as object) as T) ?? value
+
+/** Data has no methods, since it has come from a service. */
+const hasMethods = (value: object): boolean =>
+  Object.prototype.toString.call(value) === '[object Object]' &&
+  (!isPlainObject(value) || itemsOf(value).some(isFunction))
+
+/**
+ * A view of a client, and of the parts that it has or returns, such as `db.users` and `db.collection('users')`.
+ * @param path how the handler has reached it
+ */
+export function withKnownMembers<T>(client: T, path: string): T {
+  // A Proxy, as that of a ready-made store, decides for itself what it has.
+  if (!isObject(client) || types.isProxy(client) || !(isFunction(client) || hasMethods(client))) return client
+  return viewOf(client, path)
+}
+
+export function viewOf<T extends object>(original: T, path: string): T {
+  const parts = new Map<unknown, unknown>()
+  const view = new Proxy(original, {
+    get(_, key) {
+      const part: unknown = Reflect.get(original, key)
+      if (typeof key === 'symbol' || key === 'constructor' || key === 'prototype') return part
+      if (part === undefined && !(key in original) && !probes.test(key) && !isFunction(original))
+        throw new ImpureError(
+          `the service has no "${path}.${key}". Add it to the methods of the service, or to its option \`client\`.`,
+        )
+      // A Proxy must return a frozen member as it is.
+      if (!isObject(part) || Object.getOwnPropertyDescriptor(original, key)?.writable === false) return part
+      if (!parts.has(part)) parts.set(part, withKnownMembers(part, `${path}.${key}`))
+      return parts.get(part)
+    },
+    apply: function callThroughView(_, self, args) {
+      // A method needs the original for its private fields.
+      return withKnownMembers(Reflect.apply(original as never, originalOf(self), args), `${path}()`)
+    },
+  })
+  originals.set(view, original)
+  return view
+}
+
+/** A trace shows the first frame of a call, which must be the user's. */
+export const withoutViews = (stack: string): string => stack.replace(/\n.*callThroughView.*/g, '')
