@@ -84,6 +84,10 @@ export function urlOf(script: string): string {
   return urls.get(script)!
 }
 
+/** Is it Yarn's Plug'n'Play, which replaces the functions of `fs` with its own? They count as those of Node.js. */
+export const isOfYarn = (script: string | undefined): boolean =>
+  process.versions.pnp !== undefined && script !== undefined && urlOf(script).endsWith('/.pnp.cjs')
+
 /** @param script its id, or the hash of its text */
 export const sourceOfScript = (script: string): string | undefined =>
   withSession((session) => {

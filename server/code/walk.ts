@@ -1,6 +1,6 @@
 /** Walks what functions and objects lead to. */
 import { type AnyFunction, isNative, referencesOf } from './functions.js'
-import { closureOf, isOurBundle, type NamedValue, scopeWith, urlOf } from './inspector.js'
+import { closureOf, isOfYarn, isOurBundle, type NamedValue, scopeWith, urlOf } from './inspector.js'
 import { exportOf, isModule, isObject, neverRuns } from './objects.js'
 import { isStandIn } from './standIns.js'
 
@@ -13,6 +13,8 @@ export function capturedBy(value: AnyFunction, references = referencesOf(value))
   if (references.length === 0 && !isNative(value)) return []
   const { scopes, bound, script } = closureOf(value)
   if (bound) return [bound[0], bound[1], ...bound[2]].map((part) => ['', part])
+  // Its closures lead to a whole file system, with caches that keep changing.
+  if (isOfYarn(script)) return []
   const captured = new Map<string, unknown>()
   // The variables of our own bundle change while a check runs.
   const ofAuthor = scopes.filter((scope) => !isOurBundle(scope))

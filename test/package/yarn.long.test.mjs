@@ -98,7 +98,7 @@ test('init writes a notebook that runs, also through a link to the project', () 
 })
 
 const writer = `import fs from 'node:fs'
-import { check, protocol } from 'protocol-notebook'
+import { check, fromAsync, protocol } from 'protocol-notebook'
 import { assign, createMachine } from 'xstate'
 const checkWith = (entry) => check(protocol({ name: 'Writer', nodes: { writer: { machine: createMachine({ entry }) } } }))
 const skipped = await checkWith(() => fs.writeFileSync('written', ''))
@@ -106,7 +106,13 @@ console.log(skipped.assumptions.join())
 // Yarn defers this write, so it is blocked after the step.
 await checkWith(assign(() => ({ done: !fs.promises.writeFile('written', '') }))).catch(() => {})
 for (const write of [() => fs.writeFileSync('written', ''), () => fs.mkdirSync('written')])
-  await checkWith(assign(() => ({ done: !write() }))).then(() => console.log('accepted'), () => console.log('refused'))`
+  await checkWith(assign(() => ({ done: !write() }))).then(() => console.log('accepted'), () => console.log('refused'))
+const { writeFile, readFile } = fs.promises
+for (const use of [() => writeFile('written', ''), () => readFile('package.json')]) {
+  const api = { machine: fromAsync({}, async () => void (await use())) }
+  const handlers = protocol({ name: 'Handler', nodes: { api }, inputs: { api: [{ event: { type: 'go' }, max: 1 }] } })
+  await check(handlers).then(() => console.log('accepted'), ({ message }) => console.log(message))
+}`
 
 test("a check writes no file through Yarn's patch of fs, in a Node program or in a cell", () => {
   project.write({ 'writer.mjs': writer, 'writer.protocol.md': notebook(writer) })
@@ -118,6 +124,7 @@ test("a check writes no file through Yarn's patch of fs, in a Node program or in
     assert.equal(fs.existsSync(project.file('written')), false)
     assert.match(text, /the action "entry" of writer is recorded and not run/)
     assert.equal(text.match(/^\W*refused$/gm)?.length, 2, text)
+    assert.equal(text.match(/a file is not allowed in a handler/g)?.length, 2, text)
   }
 })
 

@@ -1,6 +1,6 @@
 /** Classifies the functions that an action calls by origin, and gets their source and closure. */
 import { type AnyFunction, syntaxOf } from '../functions.js'
-import { type Closure, closureOf, scopeWith, urlOf } from '../inspector.js'
+import { type Closure, closureOf, isOfYarn, scopeWith, urlOf } from '../inspector.js'
 import { cellScripts } from '../scripts.js'
 import type { Class, FunctionNode } from '../syntax.js'
 import { exportedName, isHarmlessInNode, isOfAssertions, isOfPrinting, starters } from './builtins.js'
@@ -46,8 +46,7 @@ export class Origins {
     if (url.includes('/node_modules/xstate/') && !isMethod) return exported(callee.name)
     if (isOfAssertions(url)) return { kind: 'assertion' }
     if (isHarmlessInNode(url) || isOfPrinting(url)) return { kind: 'computation' }
-    // Yarn's Plug'n'Play replaces the functions of `fs` with its own.
-    if (url.endsWith('/.pnp.cjs')) return { kind: 'host' }
+    if (isOfYarn(script)) return { kind: 'host' }
     if (url.startsWith('node:')) return { kind: url.endsWith('crypto/random') ? 'chance' : 'host' }
     return { kind: url.includes('/node_modules/') ? 'package' : 'author', node, ...closure }
   }

@@ -8,7 +8,7 @@ import { Stream } from 'node:stream'
 import { types } from 'node:util'
 import type { UserCode } from '../../../protocols/model/roles/asyncRuntime.js'
 import { type AnyFunction, isFunction, isNative, mayContain, nodesIn, referencesOf } from '../../code/functions.js'
-import { closureOf, isOurBundle, privateFieldsOf, scopeWith, urlOf } from '../../code/inspector.js'
+import { closureOf, isOfYarn, isOurBundle, privateFieldsOf, scopeWith, urlOf } from '../../code/inspector.js'
 import { exportOf, isModule } from '../../code/objects.js'
 import { positionIn, stackAt } from '../../code/scripts.js'
 import { isModelledStorage } from '../../code/standIns.js'
@@ -182,9 +182,11 @@ const isUnreadable = (value: object): boolean =>
 
 const iterators: object = Object.getPrototypeOf(Object.getPrototypeOf([].values()))
 
-const isOfHost = memoize(
-  (value: AnyFunction): boolean => isNative(value) || urlOf(closureOf(value).script ?? '').startsWith('node:'),
-)
+const isOfHost = memoize((value: AnyFunction): boolean => {
+  if (isNative(value)) return true
+  const { script } = closureOf(value)
+  return urlOf(script ?? '').startsWith('node:') || isOfYarn(script)
+})
 
 /** Node's enumerable globals that a check replaces. */
 const replacedGlobals = /^(Date|fetch|queueMicrotask|setTimeout|setInterval|setImmediate|performance|crypto)$/
