@@ -136,7 +136,8 @@ export class WorldGuard {
       ...lookups.map(({ prototype }) => lookupPatch(prototype, () => this.#check(connecting))),
       ...guard(ChildProcess.prototype, ['spawn'], starting),
       ...guard(bindingOf('spawn_sync'), ['spawn'], starting),
-      ...guard(process, ['exit', 'abort', 'kill'], 'Ending a process'),
+      // A `kill` that the program has kept still calls `_kill`.
+      ...guard(process, ['exit', 'abort', 'kill', '_kill'], 'Ending a process'),
       workerPatch(() => this.#check('Starting a worker')),
     ]
   }

@@ -61,7 +61,7 @@ export function mayListUnnoticed(protocol: object): boolean {
 
 /**
  * Has the code of the protocol kept one of these built-in functions while it had no patch, as `const clone =
- * structuredClone` does? The walk is limited, so it may miss one deep in a package.
+ * structuredClone` does? Code that is too large to walk may have.
  */
 export function keepsAny(protocol: object, originals: ReadonlySet<unknown>): boolean {
   let functions = 0
@@ -76,12 +76,11 @@ export function keepsAny(protocol: object, originals: ReadonlySet<unknown>): boo
     for (const part of partsOf(value, captured)) follow(part)
   }
   try {
-    walk([protocol], visit, maxValues)
+    return walk([protocol], visit, maxValues).length === maxValues || functions > maxFunctions || isFound
   } catch {
     // A value that cannot be read may hold anything.
     return true
   }
-  return isFound
 }
 
 const isOfNode = (value: unknown): boolean =>

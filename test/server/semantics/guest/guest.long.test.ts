@@ -102,6 +102,21 @@ test('a function that was kept between two checks does not hide an order', async
   }
 })
 
+test('nor does one that lies too deep to be found', async () => {
+  const clone = structuredClone
+  let first = (seen: Set<string>) => [...clone(seen)][0]
+  for (let depth = 0; depth < 600; depth++) {
+    const inner = first
+    first = (seen) => inner(seen)
+  }
+  assert.equal((await check(model(adding, (seen) => seen.size < 2 || first(seen) === 'a'))).verdict, 'violated')
+})
+
+test('a kill that was kept between two checks sends no signal', async () => {
+  const { kill, pid } = process
+  await assert.rejects(check(model(() => kill(pid, 0))), /Ending a process/)
+})
+
 test("Node's own functions are no reason to keep orders", async () => {
   const { signal } = new AbortController()
   const report = await check(model(adding, (seen) => isDeepStrictEqual(seen.size, seen.size) && !signal.aborted))
