@@ -1,4 +1,5 @@
 import { finished } from './results.js'
+import { isTemporalValue } from './temporal.js'
 
 /**
  * True if all values are structurally equal.
@@ -23,7 +24,7 @@ function isSame(one: unknown, other: unknown): boolean {
   if (one instanceof Date && other instanceof Date) return Object.is(one.getTime(), other.getTime())
   // The keys of these do not show what they hold.
   const hasText = one instanceof Error || one instanceof RegExp || one instanceof URL || one instanceof URLSearchParams
-  if (hasText && String(one) !== String(other)) return false
+  if ((hasText || isTemporalValue(one)) && String(one) !== String(other)) return false
   if (one instanceof ArrayBuffer && other instanceof ArrayBuffer)
     return isSame(new Uint8Array(one), new Uint8Array(other))
   const [keys, others] = [Object.keys(one), Object.keys(other)]

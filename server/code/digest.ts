@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto'
 import { builtinModules, createRequire } from 'node:module'
 import * as xstate from 'xstate'
 import { originOf } from '../../protocols/model/actions/action.js'
+import { isTemporalValue } from '../../protocols/model/temporal.js'
 import { type AnyFunction, isFunction, isNative, scanReferences } from './functions.js'
 import { addedGlobalsOf, hiddenPartsOf, patchesOfBuiltIns } from './hiddenParts.js'
 import { closureOf, isOurBundle, privateFieldsOf } from './inspector.js'
@@ -130,7 +131,7 @@ function serialise(values: readonly unknown[], mode: Mode, write: Write): unknow
     else if (value instanceof Map || value instanceof Set) {
       write(value instanceof Map ? 'map' : 'set', String(value.size))
       for (const entry of value) visit(entry)
-    } else if (value instanceof Date || value instanceof RegExp) write('value', String(value))
+    } else if (value instanceof Date || value instanceof RegExp || isTemporalValue(value)) write('value', String(value))
     else if (ArrayBuffer.isView(value))
       write('bytes', value.constructor.name, new Uint8Array(value.buffer, value.byteOffset, value.byteLength))
     else {

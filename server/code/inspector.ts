@@ -115,6 +115,25 @@ export function stackOfLastThrow(work: () => void): string | undefined {
   return throws.find(({ what }) => what === throws.at(-1)?.what)?.stack
 }
 
+/**
+ * Calls `onCall` on top of each call of a function, also a native one.
+ *
+ * @param condition an expression that selects calls, or an empty text
+ * @returns a function that ends the watch
+ */
+export function watchCalls(callee: object, condition: string, onCall: () => void): () => void {
+  // An attached debugger would stop at each call, too.
+  if (debuggerUrl()) return () => {}
+  const session = new Session()
+  session.connect()
+  post(session, 'Debugger.enable', {})
+  const { breakpointId } = withObjectId(session, callee, (objectId) =>
+    post<{ breakpointId: string }>(session, 'Debugger.setBreakpointOnFunctionCall', { objectId, condition }),
+  )
+  session.on('Debugger.paused', ({ params }) => params.hitBreakpoints?.includes(breakpointId) && onCall())
+  return () => session.disconnect()
+}
+
 function listScripts(session: Session): Debugger.ScriptParsedEventDataType[] {
   const scripts: Debugger.ScriptParsedEventDataType[] = []
   session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params))
@@ -141,14 +160,21 @@ function readSlots<T>(object: object, read: (slots: Slots, fetch: (slot?: Runtim
       post(session, 'Runtime.callFunctionOn', { objectId: slot.objectId, functionDeclaration })
       return Reflect.get(mainGlobal, hook)
     }
-    Reflect.set(mainGlobal, hook, object)
-    try {
-      const { result } = post<Runtime.EvaluateReturnType>(session, 'Runtime.evaluate', { expression: hookExpression })
-      return read(post(session, 'Runtime.getProperties', { objectId: result.objectId, ownProperties: true }), fetch)
-    } finally {
-      Reflect.deleteProperty(mainGlobal, hook)
-    }
+    return withObjectId(session, object, (objectId) =>
+      read(post(session, 'Runtime.getProperties', { objectId, ownProperties: true }), fetch),
+    )
   })
+}
+
+function withObjectId<T>(session: Session, object: object, work: (objectId: string | undefined) => T): T {
+  Reflect.set(mainGlobal, hook, object)
+  try {
+    return work(
+      post<Runtime.EvaluateReturnType>(session, 'Runtime.evaluate', { expression: hookExpression }).result.objectId,
+    )
+  } finally {
+    Reflect.deleteProperty(mainGlobal, hook)
+  }
 }
 
 /** The end of a session releases its objects, and turns its debugger off. */

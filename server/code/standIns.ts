@@ -20,6 +20,9 @@ export const isPlaceholder = (value: unknown): boolean => placeholders.has(value
 /** The functions through which imported files use their counters of ids. */
 export const countFunctions = new WeakSet<object>()
 
+/** Our wrappers of global functions, with the names of these: `Date.now`. */
+export const wrapperNames = new Map<unknown, string>()
+
 /** Walks do not enter stand-ins, because looking at them would count as a use. */
 export const isStandIn = (value: unknown): boolean =>
   isPlaceholder(value) || storageNames.has(value) || countFunctions.has(value as object)

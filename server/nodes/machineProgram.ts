@@ -113,7 +113,8 @@ export class MachineProgram {
     const { timing } = this.protocol
     const isDriven = src === (this.options.driverId ?? driver)
     this.#isLed = isDriven && (timing.kind === 'asynchronous' || timing.skew === undefined)
-    const clock = this.#isLed ? undefined : () => performance.timeOrigin + now()
+    const { timeOrigin } = performance
+    const clock = this.#isLed ? undefined : () => timeOrigin + now()
     const node = new RunningNode(this.protocol, role, own, clock)
     const { durable = [] } = this.protocol.nodes[role]
     if (folder !== undefined) this.#disk = new DiskFile(folder, node_id, durable)

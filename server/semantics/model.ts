@@ -29,6 +29,7 @@ import { RelativeTimes } from './timers/relativeTimes.js'
 import { budgetedTimers, TimerBudgets } from './timers/timerBudgets.js'
 import { callCarriersOf } from './values/ids/modes.js'
 import { given } from './values/instances/opaque.js'
+import { watchKeptSources } from './values/keptSources.js'
 import type { ForgottenOrders } from './values/orders.js'
 import { pure } from './values/purity.js'
 import { CanonicalValues } from './values/values.js'
@@ -78,6 +79,7 @@ export class Model {
     forgotten: ForgottenOrders | undefined = earlier?.values.forgotten,
     seeksDeadlocks = false,
   ) {
+    watchKeptSources(protocol)
     forgotten?.serve(protocol)
     this.values = new CanonicalValues(forgotten)
     this.coverage = earlier?.coverage ?? new Coverage()

@@ -61,6 +61,25 @@ export function wrapping<F extends object>(
   return keys.filter((key) => key in owner).map(patchOf)
 }
 
+/** Like {@link wrapping}, for the getter of a property, if the host has it. */
+export function wrappingGetter<F extends (this: unknown) => unknown>(
+  owner: object,
+  key: PropertyKey,
+  wrap: (real: F) => F,
+): Patch {
+  const current = () => Object.getOwnPropertyDescriptor(owner, key)?.get as F | undefined
+  const reals = new WeakMap<F, F>()
+  return {
+    isInPlace: () => !current() || reals.has(current()!),
+    install() {
+      const wrapper = wrap(current()!)
+      reals.set(wrapper, current()!)
+      Object.defineProperty(owner, key, { get: wrapper })
+    },
+    remove: () => void (current() && Object.defineProperty(owner, key, { get: reals.get(current()!) })),
+  }
+}
+
 const needed: Patch[] = []
 /** Patches that stay until the last hold ends. */
 const installed = new Set<Patch>()

@@ -5,8 +5,8 @@
 import { inTask } from './handlers/microtasks.js'
 import { pure } from './values/purity.js'
 
-/** The present moment, in milliseconds. */
-export const now = performance.now.bind(performance)
+/** The present moment, in milliseconds. The argument tells these calls from the user's: see values/keptSources.ts. */
+export const now: () => number = Function.prototype.bind.call(performance.now, performance, 'engine')
 const later = setImmediate
 
 /** Lets the process handle other events, such as an abort. */

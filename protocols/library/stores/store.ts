@@ -3,6 +3,7 @@
 import { choose, ProtocolError } from '../../model/index.js'
 import { refusal } from '../../model/refusal.js'
 import { asyncTraitsOf, type StoreTraits } from '../../model/roles/asyncRoles.js'
+import { isTemporalValue } from '../../model/temporal.js'
 import type { Fail } from '../../model/validation/shape.js'
 import type { Service, ServiceMethods } from '../async/service.js'
 
@@ -40,6 +41,7 @@ export function firstFree(taken: readonly unknown[]): number {
 export function isEqual(a: unknown, b: unknown): boolean {
   if (!a || !b || typeof a !== 'object' || typeof b !== 'object') return a === b
   if (a instanceof Date) return Number(a) === Number(b)
+  if (isTemporalValue(a)) return String(a) === String(b)
   if (a instanceof Set || a instanceof Map)
     return a.size === Object(b).size && [...a].every((item) => has(b as Set<unknown>, item))
   const keys = Object.keys(a)

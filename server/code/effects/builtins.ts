@@ -2,6 +2,7 @@
 import * as xstate from 'xstate'
 import * as kit from '../../../protocols/model/index.js'
 import { knownGlobals } from '../../wire/globals.js'
+import { wrapperNames } from '../standIns.js'
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
@@ -77,7 +78,7 @@ function tableOfBuiltins(): NonNullable<typeof table> {
 export function builtinName(value: unknown): string | undefined {
   // Checks patch these when they need them, and the table may be older.
   if (!table?.names.has(Map.prototype.keys) || !table.names.has(structuredClone)) table = tableOfBuiltins()
-  return table.names.get(value)
+  return table.names.get(value) ?? wrapperNames.get(value)
 }
 
 /** Does any built-in type, such as String or Array, have a method with this name? */

@@ -10,8 +10,11 @@ import type { Exports } from '../modules/packages.js'
 /** The first check also compiles the engine, and analyses the machine's actions. */
 let isWarm = false
 
+/** The real one. The patch refuses a call while a scout runs machines. */
+const { cpuUsage } = process
+
 function cpuSeconds(): number {
-  const { user, system } = process.cpuUsage()
+  const { user, system } = cpuUsage()
   return (user + system) / 1e6
 }
 

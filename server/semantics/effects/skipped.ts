@@ -1,5 +1,7 @@
 /** The observation that records a skipped action. */
+
 import type { EventObject } from 'xstate'
+import { isTemporalValue } from '../../../protocols/model/temporal.js'
 import { isPlainObject } from '../../code/objects.js'
 
 const prefix = 'effect.'
@@ -45,6 +47,7 @@ function plain(value: unknown, above: readonly object[]): unknown {
   }
   if (value instanceof Error) return { name: value.name, message: value.message }
   if (value instanceof Date) return value.toJSON()
+  if (isTemporalValue(value)) return value.toString()
   if ('sessionId' in value && 'getSnapshot' in value && 'id' in value) return value.id
   if (!isPlainObject(value)) return `[${value.constructor?.name || 'object'}]`
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, inner(part)]))

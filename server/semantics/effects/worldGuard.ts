@@ -11,6 +11,7 @@ import { Server, Socket } from 'node:net'
 import { Worker } from 'node:worker_threads'
 import { addPatches, type Patch, withPatches, wrapping } from '../patches.js'
 import { interceptAddons, interceptSqlite } from './addons.js'
+import { interceptFfi } from './ffi.js'
 import { Scheduled } from './scheduled.js'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
@@ -38,6 +39,7 @@ export class WorldGuard {
   ) {
     // This cannot wait for the first check: packages keep an addon's functions when they load it.
     interceptAddons((what, addon) => this.#check(what, addon))
+    interceptFfi((what, addon) => this.#check(what, addon))
   }
 
   /** Runs machine or property code. A blocked attempt makes the call throw, even if that code catches the error. */
@@ -66,8 +68,13 @@ export class WorldGuard {
 
   /** Throws an error that the code of a machine cannot swallow. */
   refuse(error: Error): never {
-    if (this.#running === 'machine') this.#refused ??= error
+    this.noteRefusal(error)
     throw error
+  }
+
+  /** Makes the guarded call throw the error when it ends, if the code of a machine is running. */
+  noteRefusal(error: Error): void {
+    if (this.#running === 'machine') this.#refused ??= error
   }
 
   unguarded<T>(work: () => T): T {

@@ -1,9 +1,10 @@
 /** Values that pass between the model, where they are frozen and shared, and code that may change them. */
 import { isDeepStrictEqual } from 'node:util'
+import { isTemporalValue } from '../../../protocols/model/temporal.js'
 import { isRefusal } from '../machine/machineError.js'
 import { isObject, partsOf } from '../values/identity/parts.js'
 import { copyOf } from '../values/inPlace/places.js'
-import { changeable, fieldsOf, isBytes } from '../values/instances/classes.js'
+import { changeable, fieldsOf, isBytes, mayHoldTemporal } from '../values/instances/classes.js'
 import { ImpureError } from '../values/purity.js'
 
 /** A deep copy in which no object occurs twice, as if the value had crossed a network. */
@@ -32,7 +33,14 @@ function withOwnBytes(made: object): object {
 }
 
 /** The stored value is copied first, because the model gives its collections methods of their own. */
-export const equalsStored = (value: unknown, stored: unknown): boolean => isDeepStrictEqual(value, copy(stored))
+export function equalsStored(value: unknown, stored: unknown): boolean {
+  const copied = copy(stored)
+  return isDeepStrictEqual(value, copied) && (!mayHoldTemporal() || isDeepStrictEqual(spelt(value), spelt(copied)))
+}
+
+/** A copy with the fields of each value of Temporal in its place. */
+const spelt = (value: unknown): unknown =>
+  copyOf([value], (part, _place, make) => (isTemporalValue(part) ? { ...fieldsOf(part) } : make()))
 
 export const holdsFunction = (value: unknown): boolean =>
   typeof value === 'function' || partsOf(value).some(holdsFunction)

@@ -5,6 +5,7 @@
  */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import { getOrMake } from '../../wire/collections.js'
 import {
   type CodePath,
@@ -148,7 +149,7 @@ export class FastPath {
     const { stepper } = this.table.nodes[node]
     try {
       for (let i = 0; i < examples.length; i++) {
-        const end = stepper.ask(contextAlong, examples[i].userCalls, context, event)
+        const end = heedingRefusals(() => stepper.ask(contextAlong, examples[i].userCalls, context, event))
         if (!end) continue
         this.maker.asked(examples[i].userCalls, end)
         return this.#adapt(examples[i].step, before, end)

@@ -4,6 +4,7 @@
  */
 
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import type { Envelopes } from '../environment/network.js'
 import type { Step } from '../locals/steps.js'
 import { findingConstants } from '../values/instances/opaque.js'
@@ -49,7 +50,8 @@ export class DoubleRuns {
         isRepeated = true
         return this.doSame(one, other)
       }
-      const step = findingConstants(() => this.#checked(this.values.forgotten ? inAnyOrder(run, doSame) : run()))
+      const first = () => this.#checked(this.values.forgotten ? inAnyOrder(run, doSame) : run())
+      const step = heedingRefusals(() => findingConstants(first))
       const isNew = this.#repeats && this.#noteTransitions(step)
       if ((this.counts() || isNew) && !isRepeated) this.compare(step, run(), where)
       return step

@@ -18,6 +18,7 @@ import { WorldGuard } from '../effects/worldGuard.js'
 import { mixPair } from '../interning/hash.js'
 import { addPatches, keepPatches, swap, wrapping } from '../patches.js'
 import { currentSources, hasClock, nodeClock, withoutClocks } from '../timers/nodeClock.js'
+import { HostSources } from './hostSources.js'
 import { separating } from './identity/clones.js'
 import { currentRun } from './identity/lasting.js'
 import { cryptoPatches } from './ids/nodeCrypto.js'
@@ -35,24 +36,25 @@ export class ImpureError extends Error {
 
 const refuse = (what: string, instead: string, cure?: Cure) =>
   function impure(): never {
-    throw new ImpureError(
-      `${what} is not allowed in a machine that is checked: ${instead}`,
-      cure ?? skipSuspects(`uses ${what}`),
-    )
+    const message = `${what} is not allowed in a machine that is checked: ${instead}`
+    throw refusal(new ImpureError(message, cure ?? skipSuspects(`uses ${what}`)))
   }
 
 const time = 'use `after` or a delayed raise; `readClock()` reads the clock of the node.'
 const outside = 'move it into a plain action, which a check records and does not run, or make the other system a node.'
 const onlyNodes = 'only the machine of a node may use it, in a check or a simulation.'
 
+function needTime(what: string): void {
+  const sources = currentSources()
+  if (sources?.options.now !== undefined || hasClock()) return
+  const instead = `if it only stores times, write \`now: 0\` beside it. If it compares them, ${withoutClocks}`
+  refuse(what, sources ? instead : time, sources && { kind: 'now' })()
+}
+
 /** The role's `now` option if it has one, otherwise the time on the node's clock. */
 function now(what = 'The current time (Date)'): number {
-  const sources = currentSources()
-  const declared = sources?.now()
-  if (declared !== undefined) return declared
-  if (hasClock()) return nodeClock()
-  const instead = `if it only stores times, write \`now: 0\` beside it. If it compares them, ${withoutClocks}`
-  return refuse(what, sources ? instead : time, sources && { kind: 'now' })()
+  needTime(what)
+  return currentSources()?.now() ?? nodeClock()
 }
 
 /** In one step. A loop that draws until it gets another number never ends if `random` has only one. */
@@ -110,12 +112,25 @@ addPatches([
   ...wrapping<typeof structuredClone>(globalThis, ['structuredClone'], (real) => separating(cloning(real))),
 ])
 
+export const hostSources = new HostSources({
+  needTime,
+  time: (what) => refuse(what, time)(),
+  chance: (what) => refuse(what, 'it is random. Call it before the check, and pass the result as input.')(),
+})
+
+/** A program may install its polyfill after it has imported the library. */
+function serveGlobalTemporal(): void {
+  const now = Reflect.get(globalThis, 'Temporal')?.Now
+  if (now) hostSources.serveTemporal(now)
+}
+
 /**
  * Patches the built-ins for good, in a process of our own. Packages keep functions when they are loaded, so this should
  * happen before user code runs.
  */
 export function patchProcess(): void {
   watchCollections()
+  serveGlobalTemporal()
   keepPatches()
 }
 
@@ -144,7 +159,6 @@ const replacements: Replacement[] = [
     key,
     value: refuse(`${key}()`, time),
   })),
-  ...(globalThis.process ? [{ owner: process, key: 'hrtime', value: refuse('process.hrtime()', time) }] : []),
 ].filter(({ owner, key }) => key in owner)
 replacements.push({ owner: globalThis, key: clockOfNode, value: nodeClock })
 replacements.push({ owner: globalThis, key: chooserOfNode, value: nodeChooser })
@@ -189,6 +203,7 @@ export const refuseStep = (error: Error): never =>
 
 /** Runs synchronous work that evaluates machines and properties. While it runs, everything impure throws an error. */
 export function pure<T>(work: () => T): T {
+  serveGlobalTemporal()
   return guard.guarded(() => {
     const replaced = [...replacements, ...storages.filter(({ key }) => !isProvided(key))]
     const restorers = replaced.map(({ owner, key, value }) => swap(owner, key, value))

@@ -1,6 +1,7 @@
 /** Rules about code whose steps a check cannot repeat, or whose states it cannot compare. */
 
 import ts from 'typescript'
+import { traitsOf } from '../../../wire/globals.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import { nodesIn, unwrapped } from '../../syntax.js'
 import { codeOfAll, isWithin, placeIn, plainActionsOf } from '../codeOf.js'
@@ -13,7 +14,6 @@ const chance = 'Use `choose` or `toss`, or declare its results on the role: `ran
 const instead: { readonly [name: string]: string } = {
   'Math.random': chance,
   'Date.now': clock,
-  'performance.now': clock,
   'crypto.getRandomValues': chance,
   setTimeout: 'Use `after`, or `raise` with a delay.',
   setInterval: 'Use `after` with a transition that enters the same state again.',
@@ -28,7 +28,6 @@ const meanings: { readonly [name: string]: RegExp } = {
   'Math.random': /\brandom\s*:/,
   'crypto.getRandomValues': /\brandom\s*:/,
   'Date.now': /\b(now|skew)\s*:/,
-  'performance.now': /\b(now|skew)\s*:/,
 }
 
 /** Random numbers, clocks, input and output, in code whose result may depend only on context and event. */
@@ -83,8 +82,9 @@ function impurity(node: ts.Node, hasMeaning: (called: string) => boolean): strin
     return 'A step of a machine cannot wait. Invoke a promise, or send a message and continue when the answer arrives.'
   const isNow = ts.isNewExpression(node) && node.expression.getText() === 'Date' && !node.arguments?.length
   const called = isNow ? 'Date.now' : ts.isCallExpression(node) ? node.expression.getText() : ''
-  if (!Object.hasOwn(instead, called) || hasMeaning(called)) return undefined
-  return `\`${isNow ? 'new Date()' : called}\` can return a different result each time, so a run cannot be reproduced. ${instead[called]}`
+  const source = called.includes('.') && traitsOf(called).conduct === 'reads the clock' ? 'Date.now' : called
+  if (!Object.hasOwn(instead, source) || hasMeaning(source)) return undefined
+  return `\`${isNow ? 'new Date()' : called}\` can return a different result each time, so a run cannot be reproduced. ${instead[source]}`
 }
 
 /** An assignment of something that is new each time, and cannot be compared by its contents. */

@@ -44,7 +44,7 @@ const realTimers = [timers, timerPromises].flatMap((owner) =>
  * Updates what `import { randomUUID }` refers to. Node.js can only do that for all of its modules at once. Fake timers
  * are hidden meanwhile, because their owners would not take them out of the imports again.
  */
-function updateImports(): void {
+export function updateImports(): void {
   const faked = realTimers.filter(({ owner, key, value }) => Reflect.get(owner, key) !== value)
   const restorers = faked.map(({ owner, key, value }) => swap(owner, key, value))
   syncBuiltinESMExports()

@@ -1,6 +1,7 @@
 /** Classes whose instances are only data: how to take an instance apart, and how to make an equal one. */
 import { getEventListeners } from 'node:events'
 import { types } from 'node:util'
+import { isTemporalValue, temporalKindOf } from '../../../../protocols/model/temporal.js'
 import { type AnyFunction, isFunction, isNative, mayContain } from '../../../code/functions.js'
 import { type AnyNode, memberOf, memoize, nameOf } from '../../../code/syntax.js'
 import { classNameOf, type Fields, instanceOf, noteInstance } from '../../../wire/text/instances.js'
@@ -38,6 +39,25 @@ const date: DataClass<Date> = {
   fieldsOf: (instance) => ({ value: instance.getTime() }),
   make: (_, { value }) => new Date(value as number),
   lock: (instance) => lock(instance, /^set/),
+}
+
+const temporalFrom = (like: object, given: unknown): object => {
+  isTemporalMade = true
+  return Reflect.get(like.constructor, 'from').call(like.constructor, given)
+}
+
+const temporal: DataClass = {
+  fieldsOf: (instance) => ({ value: instance.toString() }),
+  make: (like, { value }) => temporalFrom(like, value),
+}
+
+const units = 'years months weeks days hours minutes seconds milliseconds microseconds nanoseconds'.split(' ')
+
+/** Its text would not tell 1,000 milliseconds from a second. */
+const duration: DataClass = {
+  fieldsOf: (instance) =>
+    Object.fromEntries(units.map((unit) => [unit, Reflect.get(instance, unit)]).filter(([, count]) => count !== 0)),
+  make: (like, fields) => temporalFrom(like, { seconds: 0, ...fields }),
 }
 
 const pattern: DataClass<RegExp> = {
@@ -158,6 +178,11 @@ function classOf(instance: object): DataClass | undefined {
 function findClass(instance: object, prototype: object): unknown {
   if (ofHost.has(prototype)) return ofHost.get(prototype)
   if (isBytes(instance)) return bytes
+  if (isTemporalValue(instance)) {
+    // A subclass may hold more.
+    if (!Object.hasOwn(prototype, Symbol.toStringTag)) return undefined
+    return temporalKindOf(instance) === 'Duration' ? duration : temporal
+  }
   for (const [name, found] of Object.entries(ofWeb))
     if (classNameOf(instance) === name && Reflect.get(globalThis, name).prototype === prototype) return found
   if (instance instanceof Error) return instance instanceof DOMException || hidesState(prototype) ? undefined : record
@@ -205,6 +230,10 @@ export const isAlwaysValue = (instance: object): boolean =>
 export const changeable = (like: object, fields: Fields): object => (classOf(like) as DataClass).make(like, fields)
 
 let areBytesMade = false
+let isTemporalMade = false
+
+/** May any state contain a value of Temporal, whose contents `isDeepStrictEqual` does not see? */
+export const mayHoldTemporal = (): boolean => isTemporalMade
 
 /** May any state contain {@link isBytes binary data}, which cannot be frozen? */
 export const mayHoldBytes = (): boolean => areBytesMade

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import nodeCrypto from 'node:crypto'
 import { cp, mkdirSync, mkdtempSync, promises, readdirSync, rmSync, writeFile, writeFileSync } from 'node:fs'
+import { builtinModules, createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -61,6 +62,27 @@ if ('randomUUIDv7' in nodeCrypto) {
     for (const _ of ['once', 'again']) await claiming(next, (owner) => owner === '' || ids.add(owner).size > 0)
     assert.equal(ids.size, 2)
     for (const id of ids) assert.match(id, /^[\da-f]{8}-[\da-f]{4}-7/)
+  })
+}
+
+if (builtinModules.includes('node:ffi') && process.platform === 'linux') {
+  test('node:ffi is guarded as an addon is', async (context) => {
+    const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-ffi-'))
+    context.after(() => rmSync(folder, { recursive: true }))
+    const { dlopen } = createRequire(import.meta.url)('node:ffi')
+    const signature = { return: 'int32', arguments: ['string', 'int32'] }
+    const { functions, lib } = dlopen('libc.so.6', { mkdir: signature })
+    const makers = [functions.mkdir, lib.getFunction('mkdir', signature), lib.functions.mkdir]
+    for (const mkdir of [...makers, () => dlopen('libc.so.6')]) {
+      const make = () => mkdir(join(folder, 'made'), 0o700)
+      await assert.rejects(
+        claiming(make, () => true),
+        /Calling node:ffi/,
+      )
+    }
+    assert.deepEqual(skippedBy(await checked(doing(() => functions.mkdir(join(folder, 'made'), 0o700)))), ['act'])
+    assert.deepEqual(readdirSync(folder), [])
+    assert.equal(functions.mkdir(join(folder, 'made'), 0o700), 0)
   })
 }
 
