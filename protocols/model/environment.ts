@@ -78,9 +78,8 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
    * at any later moment, in the initial state of its machine, unless `restart` is false.
    *
    * With `midStep: false`, the default, a step sends all its messages or none. With `midStep: true`, the messages of a
-   * step leave one by one, each in a step of its own, and a crash may come before any of them. The changes of the
-   * context are made before the first message leaves, because XState sends last. The node does nothing else until the
-   * last message has left.
+   * step leave one by one, each in a step of its own, and a crash may come before any of them. A crash may also come
+   * between two calls of {@link sync}. The node does nothing else until the step is over.
    */
   readonly crash?: {
     /** Maximum number of crashes in a run. A definition may say `'unbounded'`, which its protocol holds as `Infinity`. */
@@ -91,7 +90,7 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
     readonly nodes?: Targets<Role>
     /** Whether a crashed node may restart. Default: true. */
     readonly restart?: boolean
-    /** Whether a crash may fall between the messages of one step. Default: false. */
+    /** Whether a crash may fall between the messages or the syncs of one step. Default: false. */
     readonly midStep?: boolean
     /**
      * Whether any message to a crashed node may be lost while the node is down, without spending `network.loss`.

@@ -43,6 +43,8 @@ export function assumptionsOf(
     if (network.links) yield { kind: 'links', links: network.links.map(({ from, to, both }) => ({ from, to, both })) }
     yield ofMessageFault('loss', can('loss') ? network.loss : undefined)
     yield ofMessageFault('duplicate', can('duplication') ? network.duplication : undefined)
+    if (network.duplication === 'unbounded' && network.order !== 'fifo' && can('duplication'))
+      yield { kind: 'messagesStay' }
     yield* ofConnections(protocol, can)
     yield* ofFailedCalls(protocol)
     yield ofTiming(protocol, can)

@@ -9,6 +9,7 @@ import {
   actorOf,
   type CodedAction,
   isDelivery,
+  isHeldWrite,
   type Model,
   type Step,
 } from '../semantics/index.js'
@@ -42,6 +43,7 @@ export class EntryPaths {
   leftOut = false
   /** Largest number of messages in flight after a hidden step that sends one. */
   readonly #mostSent: number
+  readonly #mayHoldWrites: boolean
 
   /**
    * @param most limit on stored states; it also limits the messages in flight, because every
@@ -56,6 +58,7 @@ export class EntryPaths {
     most: number,
   ) {
     this.#mostSent = Math.max(100, Math.floor(Math.sqrt(most)))
+    this.#mayHoldWrites = model.nodes.some(({ breaksOff, durable }) => breaksOff && durable.length > 0)
   }
 
   /** The paths from `state` that match a log entry, one for each distinct end state. */
@@ -67,7 +70,24 @@ export class EntryPaths {
     }
     this.#taken(state, entry, found, [])
     if (this.hidden.losesEarlier && this.#mayDeliver(entry)) this.#afterLosses(state, entry, found)
-    return [...found.values()]
+    return found.size > 0 ? [...found.values()] : this.#afterWrite(state, entry)
+  }
+
+  /** A run need not mention the writes that complete in the middle of a step. */
+  #afterWrite(state: number, entry: RunStep): Path[] {
+    const { nodes, localStates } = this.model
+    if (!this.#mayHoldWrites) return []
+    this.states.load(state)
+    const node = nodes.findIndex((_, each) => {
+      const { timers, nextHeld } = localStates.all[this.states.successors.configuration[each]].timerList
+      return nextHeld >= 0 && isHeldWrite(timers[nextHeld])
+    })
+    if (node < 0) return []
+    let write: PathStep | undefined
+    this.expand(state, node, (action) => {
+      if (action.kind === ActionKind.timer) write = { action, end: this.states.add(state), isEntry: false }
+    })
+    return write ? this.of(write.end, entry).map((path) => [write!, ...path]) : []
   }
 
   /** The hidden steps that are possible in a state. */

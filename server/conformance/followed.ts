@@ -7,8 +7,9 @@ import { ProtocolError, type RunStep } from '../../protocols/model/index.js'
 import { StateSpace } from '../properties/index.js'
 import type { CodedAction, Model } from '../semantics/index.js'
 import { kindsWithNode, namesAbout } from '../wire/actionKinds.js'
+import { appendTo } from '../wire/collections.js'
 import { capital } from '../wire/text/amounts.js'
-import { EntryPaths, type PathStep } from './entryPaths.js'
+import { EntryPaths, type Path, type PathStep } from './entryPaths.js'
 import { kindOf, nodeKeys } from './fits.js'
 import type { HiddenSteps } from './log/hiddenSteps.js'
 import type { LoggedStep } from './log/logSteps.js'
@@ -56,6 +57,25 @@ interface Place {
   readonly action?: CodedAction
   /** Index of the entry that the action fits. Absent for a hidden step. */
   readonly entry?: number
+  /** Number of optional hidden steps on the way here. */
+  readonly detours: number
+}
+
+/** A further way to a place: from the place `before`, by the steps that fit an entry. */
+interface Join {
+  readonly before: number
+  readonly path: Path
+  readonly entry: number
+}
+
+/** A part of a run that fits all entries: its start, a step, or its end. */
+export interface RunPart {
+  readonly is: 'start' | 'step' | 'end'
+  /** Makes the run up to and including this part. */
+  run(): FollowedRun
+  /** Id of the state after the part. */
+  readonly state: number
+  readonly step?: TakenStep
 }
 
 /** An enabled step. `at` is the index in `#places` of the state in which it is enabled. */
@@ -71,6 +91,8 @@ export class Followed {
   readonly paths: EntryPaths
   readonly #surplus: Unneeded | undefined
   readonly #places: Place[]
+  /** By the index of the place that they lead to. */
+  readonly #joins = new Map<number, Join[]>()
   /** The frontier, as indices into `#places`: where a run can be after the matched entries and any hidden steps. */
   #now: number[]
   /** Number of entries matched so far. */
@@ -89,7 +111,7 @@ export class Followed {
     middle?: Middle,
   ) {
     this.states = middle?.paths.states ?? new StateSpace(model)
-    this.#places = (middle?.starts ?? this.states.initial).map((state) => ({ state }))
+    this.#places = (middle?.starts ?? this.states.initial).map((state) => ({ state, detours: 0 }))
     this.#now = [...this.#places.keys()]
     this.paths = middle?.paths ?? new EntryPaths(this.states, model, how.hidden, how.ignoresCopies, how.states)
     this.#surplus = middle?.unneeded
@@ -108,7 +130,12 @@ export class Followed {
     const found = new Map<number, number>()
     for (const before of this.#now) {
       for (const path of this.paths.of(this.#places[before].state, entry)) {
-        if (found.has(path.at(-1)?.end ?? this.#places[before].state)) continue
+        const known = found.get(path.at(-1)?.end ?? this.#places[before].state)
+        if (known !== undefined) {
+          if (this.#places[before].detours <= this.#places[known].detours)
+            appendTo(this.#joins, known, { before, path, entry: this.count })
+          continue
+        }
         const at = this.#add(before, path)
         if (this.full) return false
         found.set(this.#places[at].state, at)
@@ -140,6 +167,40 @@ export class Followed {
       ends.push(place.state)
     }
     return { start: place.state, steps: steps.reverse(), ends: ends.reverse() }
+  }
+
+  /**
+   * The parts of all runs that fit the entries so far, and need no more hidden steps than {@link run}. The entries may
+   * leave open the initial state, a choice, or what survives a crash. Each part comes after those that lead to it.
+   */
+  *parts(): Generator<RunPart> {
+    const places = this.#places
+    const ends = this.#now.filter((at) => places[at].detours <= places[this.#now[0]].detours)
+    const used = new Set(ends)
+    for (const at of used) {
+      for (const { before } of [places[at], ...(this.#joins.get(at) ?? [])]) if (before !== undefined) used.add(before)
+    }
+    for (const at of [...used].sort((one, other) => one - other)) {
+      const { state, before, action, entry } = places[at]
+      const step = action && { from: places[before!].state, action, entry }
+      yield { is: step ? 'step' : 'start', state, step, run: () => this.run(at) }
+      for (const join of this.#joins.get(at) ?? []) yield* this.#partsOf(join)
+    }
+    for (const at of ends) yield { is: 'end', state: places[at].state, run: () => this.run(at) }
+  }
+
+  #partsOf({ before, path, entry }: Join): RunPart[] {
+    const ends = path.map(({ end }) => end)
+    const steps = path.map(({ action, isEntry }, index) => ({
+      from: ends[index - 1] ?? this.#places[before].state,
+      action,
+      ...(isEntry && { entry }),
+    }))
+    const run = () => {
+      const first = this.run(before)
+      return { start: first.start, steps: [...first.steps, ...steps], ends: [...first.ends, ...ends] }
+    }
+    return steps.map((step, index) => ({ is: 'step', state: ends[index], step, run }))
   }
 
   /** Ids of the states in which a run can be after the entries matched so far. */
@@ -221,20 +282,21 @@ export class Followed {
         const state = path.at(-1)!.end
         if (this.full || known.has(state)) continue
         known.add(state)
-        this.#now.push(this.#add(before, path))
+        this.#now.push(this.#add(before, path, 1))
       }
     }
   }
 
   /** @returns index of the place after the last step; if the limit is reached, of the last place that was stored */
-  #add(before: number, path: readonly PathStep[]): number {
+  #add(before: number, path: readonly PathStep[], moreDetours = 0): number {
     let at = before
+    const detours = this.#places[before].detours + moreDetours
     for (const { action, end, isEntry } of path) {
       if (this.#places.length >= this.how.states) {
         this.full = true
         return at
       }
-      this.#places.push({ state: end, before: at, action, ...(isEntry && { entry: this.count }) })
+      this.#places.push({ state: end, before: at, action, detours, ...(isEntry && { entry: this.count }) })
       at = this.#places.length - 1
     }
     return at

@@ -14,6 +14,7 @@ import {
   type Shape,
   signal,
   text,
+  whole,
 } from '../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { verdict } from '../properties/index.js'
@@ -25,7 +26,9 @@ import type { LogNames, LogReading } from './log/logSteps.js'
 /** Expected verdicts on a run. */
 export interface ReplayOptions<P extends string = string> {
   /** Expected verdict for each property. Default: the run can be taken, and it violates no property. */
-  readonly expect?: { readonly [K in P | typeof taken]?: Verdict }
+  readonly expect?: { readonly [K in P | typeof taken | 'no unhandled error']?: Verdict }
+  /** Length of a tick in milliseconds, if the steps are those of a trace with a finer one than the protocol's. */
+  readonly tick?: number
 }
 
 /** Options for checking a log against a protocol. */
@@ -80,7 +83,7 @@ const stepKeys: Names = {
 /** @throws ProtocolError for the first fault in the steps of a run or the options */
 export function validateReplay(steps: readonly RunStep[], options: ReplayOptions): void {
   validateOptions('replay', { steps }, { steps: { needed: listOf(runStep) } })
-  validateOptions<ReplayOptions>('replay', options, { expect })
+  validateOptions<ReplayOptions>('replay', options, { expect, tick: whole(1) })
 }
 
 const names: Fields<LogNames> = {

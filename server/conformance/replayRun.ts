@@ -51,13 +51,14 @@ import { Precedence } from './log/precedence.js'
 import { SomeOrder } from './log/someOrder.js'
 import { operationsOfLog } from './loggedOperations.js'
 import { type LogOptions, type ReplayOptions, validateReading, validateReplay } from './options.js'
-import { reportOf, violationsOf } from './report.js'
+import { otherViolationsOf, reportOf, violationsOf } from './report.js'
 import { verdictOf } from './runVerdict.js'
 import { inSlices } from './slices.js'
 
 /**
  * Takes the steps of a run, one after the other. Use it as a regression test for a corrected counterexample, or to show
  * a scenario. If a step cannot be taken, the report names the step and what could have happened in its place.
+ * If the steps fit several runs, for example from different initial states, all of them are judged.
  *
  * @throws ProtocolError when a step makes no sense, or a machine or a property is at fault
  * @example await replay(raft, [{ timer: 'electionTimeout', at: 'server1' }, { crash: 'server1' }])
@@ -71,7 +72,7 @@ export async function replay<R extends Machines, P extends string>(
   // An unordered network with unbounded duplication keeps a copy at every delivery, which traces call `duplicate`.
   const ignoresCopies = protocol.network.order !== 'fifo' && protocol.network.duplication === 'unbounded'
   const how = { hidden: [], ignoresCopies, states: defaultStates, reorders: false }
-  const task = { protocol: protocol as unknown as Protocol, how, expect: options.expect ?? {} }
+  const task = { protocol: withTick(protocol as unknown as Protocol, options.tick), how, expect: options.expect ?? {} }
   const whole: Task = { ...task, contentOf: () => contentOfList(steps), written: steps.length, name: taken }
   return placing(task.protocol, new Error().stack ?? '', () => judged(whole)).then(printable)
 }
@@ -237,6 +238,7 @@ async function judgedWithTick(task: Task): Promise<CheckReport> {
   const properties: Record<string, PropertyReport> = {
     ...(!isOnlyOperations && { [name]: { kind: 'run', ...verdict, asExpected: verdict.verdict === 'holds' } }),
     ...(!saysNothing && (await violationsOf(task, states, furthest.entries, steps))),
+    ...(!saysNothing && reported === furthest.runs && (await otherViolationsOf(task, furthest.runs, furthest.entries))),
     ...(events.length > 0 && consistencyVerdicts(protocol, operationsOfLog(events, task.how.reorders, file), file)),
   }
   return reportOf({ protocol, expect, name, properties, states, depth: steps.length + 1, started })

@@ -8,9 +8,10 @@ import { assuming } from '../wire/assumptions.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../wire/report.js'
 import { answersFit, type Written } from './claims.js'
-import type { TakenStep } from './followed.js'
+import type { Followed, FollowedRun, TakenStep } from './followed.js'
 import type { LoggedStep } from './log/logSteps.js'
 import { traceInSlices } from './runTrace.js'
+import { inSlices } from './slices.js'
 
 export interface JudgedRun {
   readonly protocol: Protocol
@@ -59,7 +60,9 @@ export function reportOf(run: JudgedRun): CheckReport {
 }
 
 /** Compares the verdicts with those that the author expects. */
-function compared({ protocol, name: judgedName, expect, properties: given }: JudgedRun) {
+function compared({ states, name: judgedName, expect, properties: given }: JudgedRun) {
+  // The model's protocol also has the implied property.
+  const { protocol } = states.model
   const properties: { [name: string]: PropertyReport } = { ...given }
   for (const [name, verdict] of Object.entries(expect)) {
     if (name !== judgedName && !(name in protocol.properties))
@@ -84,9 +87,10 @@ export async function violationsOf(
   states: StateSpace,
   entries: readonly LoggedStep[],
   steps: readonly TakenStep[],
+  findings = states.findings,
 ): Promise<Record<string, PropertyReport>> {
   const found: Record<string, PropertyReport> = {}
-  for (const finding of states.findings) {
+  for (const finding of findings) {
     const { kind } = states.model.protocol.properties[finding.property] as Property<never>
     if (traitsOf(kind).isGoal || finding.property in found) continue
     const end = finding.last
@@ -104,6 +108,37 @@ export async function violationsOf(
       trace,
       asExpected: false,
     }
+  }
+  return found
+}
+
+/** Safety properties that the judged run does not violate, but another run that fits the same entries does. */
+export async function otherViolationsOf(
+  written: Written,
+  runs: Followed,
+  entries: readonly LoggedStep[],
+): Promise<Record<string, PropertyReport>> {
+  const { states } = runs
+  const judged = runs.run()
+  const shown: { run: FollowedRun; findings: StateSpace['findings'] }[] = []
+  function* judgeParts() {
+    const seen = new Set(judged.steps.map(({ action }) => action))
+    for (const { is, state, step, run } of runs.parts()) {
+      const known = states.findings.length
+      if (is === 'start' && state !== judged.start) states.judgeStart(state)
+      if (step && !seen.has(step.action)) states.judgeMove(step.from, step.action, state)
+      if (is === 'end') states.judgeEnd(state)
+      if (states.findings.length > known) shown.push({ run: run(), findings: states.findings.slice(known) })
+      yield
+    }
+  }
+  await inSlices(judgeParts(), written.signal)
+  const found: Record<string, PropertyReport> = {}
+  const note = `Several runs fit the ${written.file ? 'log' : 'steps'}, and this is one of them.`
+  for (const { run, findings } of shown) {
+    states.start = run.start
+    for (const [name, report] of Object.entries(await violationsOf(written, states, entries, run.steps, findings)))
+      found[name] ??= { ...report, text: `${report.text} ${note}` }
   }
   return found
 }

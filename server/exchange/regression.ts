@@ -2,6 +2,7 @@
 
 import { messagesOf, writtenStep } from '../wire/trace/actions.js'
 import type { JsonValue, Trace, TraceStep } from '../wire/trace/trace.js'
+import { type Recorded, recordedStart } from './recorded.js'
 
 /**
  * Text of a cell that replays the trace.
@@ -12,6 +13,7 @@ import type { JsonValue, Trace, TraceStep } from '../wire/trace/trace.js'
 export function regressionCell(trace: Trace, name: string, protocol: string, imports: boolean): string {
   const steps = stepTexts(trace)
   const expect = trace.purpose === 'violation' && trace.loop === undefined
+  const options = [...tickOf(trace), ...(expect ? [`expect: { ${literal(trace.property)}: 'violated' }`] : [])]
   const lines = [
     `// ${name.replace(/\s+/g, ' ').trim()}`,
     ...(imports ? ["import { replay } from 'protocol-notebook'", ''] : []),
@@ -23,11 +25,14 @@ export function regressionCell(trace: Trace, name: string, protocol: string, imp
     '  [',
     ...steps,
     '  ],',
-    ...(expect ? [`  { expect: { ${literal(trace.property)}: 'violated' } },`] : []),
+    ...(options.length > 0 ? [`  { ${options.join(', ')} },`] : []),
     ')',
   ]
   return lines.join('\n')
 }
+
+/** The option that gives the steps of a trace their own length of a tick, if they need it. */
+const tickOf = ({ tick }: Trace): string[] => (tick ? [`tick: ${tick}`] : [])
 
 /** Source text of a trace's steps for `replay`, one per line. */
 const stepTexts = (trace: Trace): string[] => trace.steps.map((step) => `    ${stepSource(trace, step)},`)
@@ -38,14 +43,28 @@ const stepTexts = (trace: Trace): string[] => trace.steps.map((step) => `    ${s
  * @param protocol name of the protocol in the notebook
  */
 export function exploringCell(trace: Trace, steps: number, protocol: string): string {
-  const taken = stepTexts(trace).slice(0, steps)
+  const { nodes, isOneOfSeveral } = trace.initial
+  const starts = isOneOfSeveral ? Object.keys(nodes).filter((id) => nodes[id].up) : []
+  const taken = [
+    ...starts.map((id) => literal(recordedStart(id, nodes[id]))),
+    ...trace.steps.slice(0, steps).map((step) => literal({ ...written(trace, step), ...survivedIn(step) })),
+  ].map((text) => `    ${text},`)
   if (taken.length === 0) return `await explore(${protocol})`
-  return [`await explore(${protocol}, {`, '  from: [', ...taken, '  ],', '})'].join('\n')
+  const tick = tickOf(trace).map((option) => `  ${option},`)
+  return [`await explore(${protocol}, {`, ...tick, '  from: [', ...taken, '  ],', '})'].join('\n')
 }
 
 /** Source text of one step for `replay`. @param step step of the trace, or one that may follow it */
-export const stepSource = (trace: Trace, step: TraceStep): string =>
-  literal({ ...writtenStep(step, messagesOf(trace)), ...(step.chosen && { chosen: step.chosen }) })
+export const stepSource = (trace: Trace, step: TraceStep): string => literal(written(trace, step))
+
+const written = (trace: Trace, step: TraceStep): Recorded => ({
+  ...writtenStep(step, messagesOf(trace)),
+  ...(step.chosen && { chosen: step.chosen }),
+})
+
+/** What a crash has left, because unsynced storage may leave several things. */
+const survivedIn = ({ action, nodes }: TraceStep): Recorded =>
+  action.type === 'crash' && nodes[action.node] ? { context: nodes[action.node].context } : {}
 
 /** A plain value as an expression. */
 export function literal(value: JsonValue): string {

@@ -1,10 +1,10 @@
 /** `explore(protocol)`: begins a walk through the behaviours of a protocol. */
 
 import { type Machines, type Protocol, ProtocolError, type RunStep, type View } from '../../protocols/model/index.js'
-import { call, listOf, signal } from '../../protocols/model/validation/shape.js'
+import { call, listOf, signal, whole } from '../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { runStep } from '../conformance/index.js'
-import { holdingPatches, inTask, placed } from '../semantics/index.js'
+import { holdingPatches, inTask, placed, withTick } from '../semantics/index.js'
 import type { Exploration } from '../wire/exploring/exploring.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { Walk } from './walk.js'
@@ -13,6 +13,8 @@ import { Walk } from './walk.js'
 export interface ExploreOptions<R extends Machines = Machines> {
   /** Steps to take first: a trace from a report, or steps in the form that `replay` takes. Default: none. */
   readonly from?: Trace | readonly RunStep[]
+  /** Length of a tick in milliseconds, if the steps are those of a trace with a finer one than the protocol's. */
+  readonly tick?: number
   /** Condition on a global state. The walk then takes the shortest path to a state that satisfies it. */
   readonly reach?: (state: View<R>) => boolean
   /** Aborts the search for a state that satisfies `reach`. */
@@ -39,10 +41,12 @@ export async function explore<R extends Machines, P extends string>(
 /** The walk that {@link explore} begins. */
 export async function walkOf(protocol: Protocol, options: ExploreOptions = {}): Promise<Walk> {
   validateExploring(options)
-  const { from = [], reach, signal } = options
+  const { from = [], reach, signal, tick } = options
   const callers = new Error().stack ?? ''
   try {
-    const walk = await inTask(() => ('steps' in from ? followTrace(protocol, from) : takeSteps(protocol, from)))
+    const walk = await inTask(() =>
+      'steps' in from ? followTrace(protocol, from) : takeSteps(withTick(protocol, tick), from),
+    )
     if (reach) {
       const { steps, text } = await walk.reach(reach as (state: never) => boolean, {
         anywhere: options.from === undefined,
@@ -62,6 +66,7 @@ const validateExploring = (options: ExploreOptions): void =>
     from: (value, path, fail) => {
       if (!('steps' in value)) listOf(runStep)(value, path, fail)
     },
+    tick: whole(1),
     reach: call,
     signal,
   })
@@ -76,7 +81,7 @@ function followTrace(protocol: Protocol, trace: Trace): Walk {
 function takeSteps(protocol: Protocol, steps: readonly RunStep[], variants?: readonly Protocol[]): Walk {
   const walk = new Walk(protocol)
   try {
-    for (const [index, step] of steps.entries()) walk.take(step, `Step ${index + 1}`)
+    walk.takeAll(steps)
     return walk
   } catch (error) {
     const [next, ...others] = variants ?? walk.otherNumberings(protocol, steps)

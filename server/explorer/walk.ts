@@ -1,6 +1,6 @@
 /** A walk through the behaviours of a protocol: the user chooses one action after the other, and can go back. */
 import { type Protocol, ProtocolError, type RunStep } from '../../protocols/model/index.js'
-import { faultOf, type TakenStep, traceOf, writtenStepText } from '../conformance/index.js'
+import { Followed, faultOf, hiddenStepsOf, type TakenStep, traceOf, writtenStepText } from '../conformance/index.js'
 import { declaredNames, StateSpace, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
 import {
   type CodedAction,
@@ -28,7 +28,7 @@ import {
 import { plural } from '../wire/text/amounts.js'
 import type { Trace, TraceStep } from '../wire/trace/trace.js'
 import { describes, type Enabled, enabledIn, isStuck, keyOfStep } from './enabled.js'
-import { initialStatesOf, startOf } from './initialStates.js'
+import { initialStatesOf, startsOf } from './initialStates.js'
 import { type Moved, PropertyValues, type ValueWithReason } from './propertyValues.js'
 import { type Goal, type GoalDescription, goalOf, Reach } from './reach.js'
 import { mapOf } from './stateMap.js'
@@ -61,6 +61,9 @@ interface Place {
   /** The next moment on the branch that was visited last. */
   next?: number
 }
+
+/** Beyond this many states, written steps are taken one by one, without looking ahead. */
+const maxFollowedStates = 200_000
 
 export class Walk {
   readonly #states: StateSpace
@@ -96,8 +99,16 @@ export class Walk {
   /** A walk that has followed a trace, with the result of {@link follow}. */
   static following(protocol: Protocol, trace: Trace, upTo = trace.steps.length): { walk: Walk; taken: number } {
     const followIn = (variant: Protocol) => {
-      const walk = new Walk(variant, trace.property, trace.tick)
-      return { walk, taken: walk.follow(trace, upTo) }
+      const first = new Walk(variant, trace.property, trace.tick)
+      const [start, ...others] = pure(() => startsOf(trace, first.#states, first.property))
+      let best = { walk: first, taken: first.follow(trace, upTo, start) }
+      for (const other of others) {
+        if (best.taken === upTo) break
+        const walk = new Walk(variant, trace.property, trace.tick)
+        const taken = walk.follow(trace, upTo, other)
+        if (taken > best.taken) best = { walk, taken }
+      }
+      return best
     }
     let best = followIn(protocol)
     for (const variant of best.taken < upTo ? best.walk.otherNumberings(protocol) : []) {
@@ -211,6 +222,27 @@ export class Walk {
     })
   }
 
+  /**
+   * Takes written steps, from an initial state and by outcomes with which all of them are possible.
+   *
+   * @throws ProtocolError as {@link take} does
+   */
+  takeAll(steps: readonly RunStep[]): void {
+    const { model } = this.#states
+    const senseless = steps.findIndex((step) => faultOf(step, model))
+    const entries = steps.slice(0, senseless < 0 ? undefined : senseless).map((step) => ({ step }))
+    const count = pure(() => {
+      const how = { hidden: hiddenStepsOf(model, [], entries), ignoresCopies: false, states: maxFollowedStates }
+      const runs = new Followed(model, entries, how)
+      for (const _ of runs.follow(entries.length));
+      const run = runs.run()
+      this.#begin(run.start)
+      for (const { action } of run.steps) this.#take(this.#possible().find(({ coded }) => isSameAction(coded, action))!)
+      return runs.count
+    })
+    for (let index = count; index < steps.length; index++) this.take(steps[index], `Step ${index + 1}`)
+  }
+
   /** Goes back by one step. @returns `false` at the initial state */
   undo(): boolean {
     const { before } = this.#present
@@ -247,11 +279,12 @@ export class Walk {
    * Takes the steps of a trace, beginning at the initial state.
    *
    * @param upTo number of steps to take; default: all
+   * @param start id of the initial state; default: the first that looks like that of the trace
    * @returns number of steps that were taken; less than `upTo` if the protocol has changed since the trace was made
    */
-  follow(trace: Trace, upTo = trace.steps.length): number {
+  follow(trace: Trace, upTo = trace.steps.length, start?: number): number {
     return pure(() => {
-      this.#begin(startOf(trace, this.#states, this.property))
+      this.#begin(start ?? startsOf(trace, this.#states, this.property)[0])
       for (const [index, step] of trace.steps.slice(0, upTo).entries()) {
         const same = this.#possible().find((each) => this.#isSame(each, step))
         if (!same) return index

@@ -22,7 +22,7 @@ export class StateSpace extends JudgedStates {
     this.networks = new TupleTree(this.successors.network.length)
     for (const configuration of this.initialStates()) if (configuration !== undefined) this.add(-1)
     this.initialCount = this.states.size
-    if (this.initialCount === 1) this.#judgeStart()
+    if (this.initialCount === 1) this.judgeStart(0)
   }
 
   /** Ids of the initial states. */
@@ -63,7 +63,7 @@ export class StateSpace extends JudgedStates {
   ): void {
     this.start = start
     // A single initial state was judged in the constructor. With several, the right one is known only now.
-    if (this.initialCount > 1) this.#judgeStart()
+    if (this.initialCount > 1) this.judgeStart(start)
     this.#judgeSteps(start, steps, ends)
   }
 
@@ -72,25 +72,31 @@ export class StateSpace extends JudgedStates {
     this.judge.restart()
     this.findings.length = 0
     this.start = start
-    if (this.isInitial(start)) this.#judgeStart()
+    if (this.isInitial(start)) this.judgeStart(start)
     this.#judgeSteps(start, steps, ends)
   }
 
   #judgeSteps(...[start, steps, ends]: Parameters<StateSpace['judgeRun']>): void {
-    steps.forEach(({ from, action }, index) => {
-      const end = ends[index]
-      const after = vectorsOf(this, end)
-      this.judgeVectors(end, after.configuration, after.locals, after.network)
-      if (this.judge.judgesSteps) this.judgeStepTo(from, action, after)
-    })
-    const last = ends.at(-1) ?? start
+    for (const [index, { from, action }] of steps.entries()) this.judgeMove(from, action, ends[index])
+    this.judgeEnd(ends.at(-1) ?? start)
+  }
+
+  judgeStart(start: number): void {
+    this.load(start)
+    this.judgeInitial(start, this.states.configuration(start))
+  }
+
+  /** Judges one step of a run, and the state after it. */
+  judgeMove(from: number, action: CodedAction, end: number): void {
+    const after = vectorsOf(this, end)
+    this.judgeVectors(end, after.configuration, after.locals, after.network)
+    if (this.judge.judgesSteps) this.judgeStepTo(from, action, after)
+  }
+
+  /** Judges the last state of a run, if it is stuck. */
+  judgeEnd(last: number): void {
     this.load(last)
     this.successors.expand({ successor: () => true })
     if (!this.successors.progress) this.judgeStuck(last)
-  }
-
-  #judgeStart(): void {
-    this.load(this.start)
-    this.judgeInitial(this.start, this.states.configuration(this.start))
   }
 }

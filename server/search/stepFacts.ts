@@ -3,7 +3,7 @@ import { type Model, mayHit } from '../semantics/index.js'
 /** Facts about the steps of nodes that a search has taken, which its report mentions. */
 export interface StepFacts {
   readonly localSteps: number
-  /** Has a node that may crash sent several messages in one step? */
+  /** Has a node that may crash sent several messages in one step, or synced several times? */
   readonly sendsSeveral: boolean
   /** Largest rounding of a timer; `undefined` if all moments are whole ticks. */
   readonly rounding: NonNullable<Model['clock']>['rounded']
@@ -19,6 +19,8 @@ export const stepFactsOf = (model: Model): StepFacts => ({
 function sendsSeveral({ protocol, localStates }: Model): boolean {
   const { crash } = protocol.faults
   if (!crash?.max) return false
+  if (localStates.nodes.some(({ mayCrash, breaksOff, stepper }) => mayCrash && !breaksOff && stepper.hasSyncedTwice))
+    return true
   for (const { next, sent } of localStates.remembered()) {
     if (sent.length > 1 && mayHit(crash.nodes, localStates.nodes[localStates.all[next].node])) return true
   }

@@ -10,6 +10,8 @@ import { promiseHooks } from 'node:v8'
 import { getOrMake } from '../wire/collections.js'
 import { type Constants, constantsOfFunction, usesAsync } from './values/identity/constants.js'
 import { isObject, replaced } from './values/identity/parts.js'
+import { IdProbe } from './values/ids/idProbe.js'
+import { OrderMatters } from './values/orders.js'
 import { isPlainView, type Views } from './view.js'
 
 /** A global state as the two vectors of {@link Views.of}. */
@@ -24,6 +26,7 @@ export class StateFunction<Outcome> {
   /** True while {@link over} is inside the user's function, as opposed to examining its arguments. */
   isRunning = false
   readonly #constants: Constants
+  readonly #idProbe: IdProbe | undefined
   #calls = 0
   #usesAsync: boolean | undefined
   /**
@@ -42,11 +45,12 @@ export class StateFunction<Outcome> {
     readonly isSame: (one: Outcome, other: Outcome) => boolean = Object.is,
   ) {
     this.#constants = constantsOfFunction(run)
+    this.#idProbe = IdProbe.of(views.model)
   }
 
   /** Evaluates the function in one state. */
   at(locals: Int32Array, network: Int32Array): Outcome {
-    if (this.#isHarmless) return this.outcomeOf(this.run(this.views.of(locals, network) as never))
+    if (this.#isHarmless && !this.#idProbe) return this.outcomeOf(this.run(this.views.of(locals, network) as never))
     return this.over([[locals, network]])
   }
 
@@ -54,6 +58,7 @@ export class StateFunction<Outcome> {
   over(states: readonly State[], action?: object): Outcome {
     const views = states.map(([locals, network]) => this.views.of(locals, network))
     const outcome = this.#watched(action ? [...views, action] : views)
+    if (this.#idProbe) this.#probeIds(states, views, action, outcome)
     if (this.#isHarmless) return outcome
     for (let turn = 0; turn < this.#turns.length; turn++) {
       const swap = (value: object) => this.#withConstants(value, turn)
@@ -73,6 +78,22 @@ export class StateFunction<Outcome> {
       }
     }
     return outcome
+  }
+
+  #probeIds(states: readonly State[], views: readonly object[], action: object | undefined, outcome: Outcome): void {
+    const configurations = states.map(([locals]) => locals)
+    this.#idProbe!.probe(configurations, (substitutes) => {
+      const made = new Map<object, object>()
+      const others = views.map((view, index) => viewWith(view, substitutes[index], made, made, withIdsIn))
+      try {
+        return this.isSame(outcome, this.#outcome(action ? [...others, actionWith(action, substitutes[0])] : others))
+      } catch (error) {
+        if (error instanceof OrderMatters) throw error
+        // The function did not throw with the ids themselves.
+        this.isRunning = false
+        return false
+      }
+    })
   }
 
   /** May the function make one of the two mistakes in these local states, without reading messages or an action? */
@@ -147,6 +168,9 @@ export class StateFunction<Outcome> {
 
 type Swap = (value: object) => object
 
+/** The parts of a node's view, besides its context, that may hold generated ids. */
+const withIdsIn = ['children', 'error']
+
 const messagesOf = (view: object): readonly object[] => (view as { messages: readonly object[] }).messages
 
 function actionWith(action: object, swap: Swap): object {
@@ -160,12 +184,20 @@ function actionWith(action: object, swap: Swap): object {
  *
  * @param made cache of wrapped node views, so that a node keeps its identity, even across states
  * @param kept the same for plain views, which need not be wrapped again in later evaluations
+ * @param more further keys of a node's view to swap
  */
-function viewWith(view: object, swap: Swap, made: Map<object, object>, kept: WeakMap<object, object>): object {
+function viewWith(
+  view: object,
+  swap: Swap,
+  made: Map<object, object>,
+  kept: WeakMap<object, object>,
+  more: readonly string[] = [],
+): object {
   const nodeWith = (node: { readonly context: object; readonly clock: number }): object => {
     const known = kept.get(node) ?? made.get(node)
     if (known) return known
-    const other = Object.defineProperty({ ...node, context: swap(node.context) }, 'clock', { get: () => node.clock })
+    const swapped = Object.fromEntries(['context', ...more].map((key) => [key, swap(node[key as 'context'])]))
+    const other = Object.defineProperty({ ...node, ...swapped }, 'clock', { get: () => node.clock })
     const cache = isPlainView(node) ? kept : made
     cache.set(node, other)
     return other

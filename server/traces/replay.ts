@@ -242,7 +242,8 @@ export class Replay implements Replayed {
     this.start = localStates.isSampled ? '' : startText(this.model, this.model.starts.inputs(start), chosen)
     for (const [node, step] of steps.entries()) this.#record(step, node)
     const sent = steps.flatMap((step) => this.messages.send(step))
-    return this.#begin(first, { sent, ...(chosen && { chosen }) })
+    const initial = this.#begin(first, { sent, ...(chosen && { chosen }) })
+    return this.model.starts.areSeveral ? { ...initial, isOneOfSeveral: true } : initial
   }
 
   /** As {@link initial}, for a trace that begins in the middle of a run, with messages in flight. */

@@ -31,7 +31,10 @@ export function shownTimer({ localStates, nodes }: Model, local: number, index: 
   const { node, timers, chart } = localStates.all[local]
   const { name, outcome, held, event, to } = timers[index]
   const action: TraceAction = { type: 'timer', node: nodes[node].id, timer: name, ...(outcome && { isOutcome: true }) }
-  if (held !== undefined) return { action, text: `${action.node} sends ${eventText(event)} to ${to}` }
+  if (held !== undefined) {
+    const deed = to === undefined ? 'completes a write' : `sends ${eventText(event)} to ${to}`
+    return { action, text: `${action.node} ${deed}` }
+  }
   return shownAction(action, { state: stateText(chart?.value), isOutcome: action.isOutcome })
 }
 

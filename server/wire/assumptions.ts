@@ -37,6 +37,7 @@ export type Assumption =
   | { kind: 'order'; fifo: boolean }
   | { kind: 'links'; links: readonly { from?: string; to?: string; both?: boolean }[] }
   | { kind: 'unhandledKept' }
+  | { kind: 'messagesStay' }
   | { kind: 'asynchronous' }
   | {
       kind: 'timing'
@@ -78,6 +79,8 @@ export type Assumption =
   // What the check replaced or skipped.
   | { kind: 'ids'; role: string }
   | { kind: 'reusedIds'; role: string }
+  /** `role`: the name of a property, or a condition such as `within`. */
+  | { kind: 'dependsOnIds'; role: string }
   | { kind: 'randomBytes'; role: string }
   | { kind: 'random'; role: string; values: 'distinct' | readonly number[] }
   | { kind: 'equalObjects'; role: string }
@@ -170,6 +173,11 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     text: ({ role }) =>
       `nothing depends on an id that ${role} has dropped, so it gets that id again, whatever its order (probed, not proved)`,
     brief: () => 'dropped ids reused',
+  },
+  dependsOnIds: {
+    isFound: true,
+    text: ({ role }) => `"${role}" depends on the values of ids, so no \`holds\` that it affects rests on reused ones`,
+    brief: () => false,
   },
   noBrowser: {
     isFound: true,
@@ -425,11 +433,12 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     brief: () => 'crashes may lose messages',
   },
   midStep: {
-    text: () => 'a crash may come in the middle of a step, before any of its messages but after all its writes',
+    text: () =>
+      'a crash may come in the middle of a step: before any of its messages, and between its saves of durable keys',
   },
   wholeSteps: {
     isFound: true,
-    text: () => 'a crash comes between steps: a step sends all its messages or none',
+    text: () => 'a crash comes between steps: a step sends all its messages or none, and completes all its syncs',
     brief: () => 'crashes only between steps',
   },
   durable: {
@@ -450,6 +459,10 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
       const fires = max === 0 ? 'never fires' : `fires at most ${timesText(max)} in all`
       return `timer ${name} ${fires}${stopsTime ? ` (time stops when it is due${max > 0 ? ' again' : ''})` : ''}`
     },
+  },
+  messagesStay: {
+    text: () => 'a delivered message stays in `messages`, because it may arrive again',
+    brief: () => false,
   },
   unhandledKept: { text: () => 'a message waits until its receiver handles it' },
   outsideActors: {

@@ -16,7 +16,7 @@ const mark = Symbol.for('protocol-notebook.sync')
  *   start or restart, writes what its entry actions change in the initial context.
  * - A crash leaves the state of the last `sync()`, followed by **any prefix of the writes** since: none, some, or all
  *   of them. In one step the last `sync()` counts: assignments before it are safe, assignments after it are a new
- *   write.
+ *   write. With `faults.crash.midStep`, a crash may also come between the syncs of a step.
  * - Before its first `sync()`, a node has in its storage what it started with: the durable keys of its initial context,
  *   or after a restart the values that survived the crash.
  * - With `torn: true`, the first lost write may survive in part: any of the keys that it changed may have their new

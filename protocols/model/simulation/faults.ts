@@ -17,7 +17,8 @@ export type Link = readonly [from: NodeId, to: NodeId]
 export type Fault =
   /**
    * `survives`: index of the storage state that the crash leaves, with explicitly synced storage. Default: the newest.
-   * `afterSends`: the node sends this many more messages, and crashes just before the next. It needs `faults.crash.midStep`.
+   * `afterSends`: the node sends this many more messages, and crashes just before the next, or between two syncs.
+   * It needs `faults.crash.midStep`.
    */
   | { readonly fault: 'crash'; readonly node: NodeId; readonly survives?: number; readonly afterSends?: number }
   | { readonly fault: 'restart'; readonly node: NodeId }

@@ -118,8 +118,8 @@ export class Occasions {
       if (role === nodes[node].role && localStates.accepts(local, event)) visit(event, -2 - index)
     }
     const isExact = protocol.timing.kind === 'synchronous'
-    for (const [index, { to, left, event, id }] of timers.entries()) {
-      if (to !== undefined || (isExact && left!.earliest > 0)) continue
+    for (const [index, { to, held, left, event, id }] of timers.entries()) {
+      if (to !== undefined || held !== undefined || (isExact && left!.earliest > 0)) continue
       visit(index, -2 - inputs.length - this.#texts.of(`${id} ${values.of(event).name}`))
     }
   }

@@ -1,6 +1,7 @@
 /** Turns the children of a node into plain data at the end of a step. */
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Items } from '../effects/storedItems.js'
+import type { SavePoint } from '../environment/heldWrites.js'
 import { chartText } from '../machine/snapshotKey.js'
 import type { Pending, Timer } from '../timers/timers.js'
 import { isObject } from '../values/identity/parts.js'
@@ -20,6 +21,7 @@ export interface WithRefs {
   readonly sent: readonly { readonly event: EventObject }[]
   readonly observed: EventObject[]
   readonly synced: object | undefined
+  readonly savePoints?: readonly SavePoint[] | undefined
 }
 
 /** Converts a step's result to plain data: live actors become stored refs, and the snapshot gets the actor tree. */
@@ -67,7 +69,8 @@ export function stored(
   const needsTree = !isEmpty || pending.some(({ timer }) => isRelay(timer.event) || hasStoredRef(timer.event))
   const snapshot = { ...step.snapshot, ...own, children: {}, tree: needsTree ? tree : undefined }
   const timersSet = step.timersSet.map((timer) => moved(timer, paths, store))
-  return { snapshot: snapshot as AnyMachineSnapshot, timers: pending, timersSet, observed, synced: store(step.synced) }
+  const [synced, savePoints] = store([step.synced, step.savePoints] as const)
+  return { snapshot: snapshot as AnyMachineSnapshot, timers: pending, timersSet, observed, synced, savePoints }
 }
 
 function hasStoredRef(value: unknown): boolean {

@@ -79,7 +79,7 @@ export class DisplacedSteps {
 }
 
 function resultOf(
-  { snapshot, sent, observed, timersSet, timers, handled, turned }: LocalStep,
+  { snapshot, sent, observed, timersSet, timers, handled, savePoints, turned }: LocalStep,
   synced: object | undefined,
 ): Result {
   const history = Object.entries(snapshot.historyValue as Record<string, { id: string }[]>)
@@ -95,6 +95,7 @@ function resultOf(
     timers.map(({ from, timer }) => [from, timer.forgotten]),
     handled,
     synced,
+    savePoints,
     turned,
   ]
 }

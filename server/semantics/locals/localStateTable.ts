@@ -26,7 +26,7 @@ export class LocalState {
     readonly context: object,
     readonly timerList: TimerList,
     /**
-     * Every version of the durable keys that a crash may leave; `undefined` if the storage is not synced explicitly.
+     * Every version of the durable keys that a crash may leave; `undefined` if only that of the context.
      * While the node is down, only the version that survived.
      */
     readonly survivors: readonly Canonical[] | undefined,
@@ -36,7 +36,7 @@ export class LocalState {
     return this.timerList.timers
   }
 
-  /** True while messages of the last step wait to leave the node: see midStep.ts. */
+  /** True while messages or writes of the last step wait: see midStep.ts. */
   get isSending(): boolean {
     return this.timerList.nextHeld >= 0
   }

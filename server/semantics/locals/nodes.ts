@@ -127,6 +127,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       now,
       random,
       runs,
+      notesSavePoints: durable.length > 0 && mayHit(midStep.nodes, node),
       keepsAnsweredNumbers: protocol.network.duplication === undefined && !callCarriersOf(protocol),
       syncedKeys: isSynced ? durable : undefined,
       connected: [...connected[index]].map((peer) => ids[peer]),

@@ -15,8 +15,10 @@ import { beginRun, isOnTape, repeatable } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
 import { rulesOf } from '../effects/effectRules.js'
 import { type Items, itemsIn, withItems } from '../effects/storedItems.js'
-import { heldBack } from '../environment/midStep.js'
+import { mayTakeBack, survivorsIn, type WriteEvent, type Writes, writesOf } from '../environment/heldWrites.js'
+import { heldBack, isHeldWrite } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
+import { Storage } from '../environment/storage.js'
 import type { CodePath, End } from '../machine/codePaths/codePath.js'
 import type { CodePathCache } from '../machine/codePaths/codePathCache.js'
 import { ignores } from '../machine/descriptors.js'
@@ -47,6 +49,8 @@ interface Start {
 
 /** Placeholder `Start` for the steps of a node that is already up. */
 const unchanged: Start = { input: 0, clock: noTimers, durable: undefined }
+
+const noWrites: Writes = { survivors: undefined, held: [] }
 
 export class StepMaker {
   /** For each local state, the no-op step shared by all events that it ignores. */
@@ -149,6 +153,7 @@ export class StepMaker {
   fire(local: number, place: number): Step {
     const { node, timers } = this.all[local]
     const { event, to } = timers[place]
+    if (isHeldWrite(timers[place])) return this.#write(local, place)
     if (to === undefined) return this.#react(local, event, place)
     const left = afterFiring(timers, place)
     const { list, pending } = this.arranged(node, left, this.#clockOf(local))
@@ -158,6 +163,18 @@ export class StepMaker {
       timers: timerChange(timers.length, pending),
       sent,
       observations: this.#observe(node, none, sent),
+    })
+  }
+
+  /** Completes a write in the middle of a step. @param place index of its timer */
+  #write(local: number, place: number): Step {
+    const { node, timers, snapshot, shape } = this.all[local]
+    const event = timers[place].event as WriteEvent
+    const { list, pending } = this.arranged(node, afterFiring(timers, place), this.#clockOf(local))
+    return this.#step(this.table.up(node, snapshot!, list, survivorsIn(event, this.values), shape.input), {
+      ...nothingElse,
+      timers: timerChange(timers.length, pending),
+      ...this.#outputs(node, { sent: [], observed: [...event.observed] }),
     })
   }
 
@@ -313,9 +330,9 @@ export class StepMaker {
 
   /** @param before local state before the step; `undefined` if the node starts */
   #record(node: number, before: number | undefined, whole: LocalStep, start = unchanged): Step {
-    const step = this.nodes[node].breaksOff ? heldBack(whole, this.nodes[node].sendsInAnyOrder) : whole
+    const { survivors, held } = this.#writes(node, before, whole, start)
+    const step = this.nodes[node].breaksOff ? heldBack(whole, held, this.nodes[node].sendsInAnyOrder) : whole
     const outputs = this.#outputs(node, step)
-    const survivors = this.#survivors(node, before, step, start)
     const clock = this.#turned(before === undefined ? start.clock : this.#clockOf(before), step.turned)
     const { list, pending } = this.arranged(node, step.timers, clock)
     const input = before === undefined ? this.#remembered(node, start.input) : this.all[before].shape.input
@@ -373,10 +390,10 @@ export class StepMaker {
     return mayCrash || isMobile || this.codePaths ? input : 0
   }
 
-  /** Durable keys that may survive a crash after a step; `undefined` if the storage is not synced explicitly. */
-  #survivors(node: number, before: number | undefined, step: LocalStep, { input, durable }: Start) {
+  /** What a step does to the durable keys that may survive a crash. */
+  #writes(node: number, before: number | undefined, step: LocalStep, { input, durable }: Start): Writes {
     const { storage, stepper, inputs } = this.nodes[node]
-    if (!storage) return undefined
+    if (!storage && !mayTakeBack(step)) return noWrites
     // Rewind the recorded choices: a start computes its context first, so `freshContext` then repeats the same ones.
     if (before === undefined) beginRun()
     const { context, survivors } =
@@ -384,7 +401,10 @@ export class StepMaker {
         ? { context: stepper.freshContext(inputs[input], durable), survivors: undefined }
         : this.all[before]
     this.#checkDurable(node, context, step.snapshot)
-    return storage.after(survivors ?? [storage.of(context)], context, step.synced, step.snapshot.context)
+    const whole = storage?.after(survivors ?? [storage.of(context)], context, step.synced, step.snapshot.context)
+    if (!step.savePoints) return { survivors: whole, held: none }
+    const disk = storage ?? new Storage(this.values, this.nodes[node].durable, false)
+    return writesOf(disk, { context, survivors }, step, whole)
   }
 
   #step(next: number, effects: Effects): Step {

@@ -32,10 +32,11 @@ export function withIdFloor<Step extends Result>(
 ): Step {
   const { snapshot, sent, observed, timers, synced = before } = step
   const durableOf = (context: object) => syncedKeys?.map((key) => context[key as never])
+  const earlier = [synced!, ...(step.savePoints ?? []).map(({ context }) => context)]
   const floor = ids.floorAfter({
     result: resultOf(step),
     leaving: [sent, observed, timers.filter(isDelayedMessage)],
-    storage: syncedKeys && { earlier: synced && durableOf(synced), latest: durableOf(snapshot.context) },
+    storage: syncedKeys && { earlier: synced && earlier.map(durableOf), latest: durableOf(snapshot.context) },
     rerun: (substitute) => resultOf(withSameChoices(() => rerun(substitute))),
   })
   const tree = treeOf(snapshot) ?? { actors: [], children: [], floors: {} }
@@ -51,8 +52,8 @@ export function spentIdsIn(snapshot: AnyMachineSnapshot | undefined): number {
 
 const isDelayedMessage = ({ timer }: Pending): boolean => timer.to !== undefined
 
-function resultOf({ snapshot, sent, observed, timers, handled, synced, turned }: Result): unknown {
+function resultOf({ snapshot, sent, observed, timers, handled, synced, savePoints, turned }: Result): unknown {
   // A machine that fails at its start may have no states.
   const chart = snapshot._nodes && chartText(snapshot)
-  return [snapshot.status, chart, dataIn(snapshot), sent, observed, timers, handled, synced, turned]
+  return [snapshot.status, chart, dataIn(snapshot), sent, observed, timers, handled, synced, savePoints, turned]
 }

@@ -22,6 +22,7 @@ import { treeOf } from '../actors/tree.js'
 import { transitionText } from '../coverage.js'
 import { type EffectRules, rulesOf } from '../effects/effectRules.js'
 import { itemsIn, withoutItems } from '../effects/storedItems.js'
+import type { SavePoint } from '../environment/heldWrites.js'
 import { Substitutions } from '../substitutions.js'
 import { clockTurned, showClock } from '../timers/nodeClock.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
@@ -60,6 +61,8 @@ export interface LocalStep extends Effects {
   readonly snapshot: AnyMachineSnapshot
   /** Context at the last `sync()` of the step; `undefined` if the step has none. */
   readonly synced: object | undefined
+  /** Only if a crash may come between them. */
+  readonly savePoints?: readonly SavePoint[] | undefined
   /** By how much the machine has adjusted its clock, in microseconds. */
   readonly turned: number
   /** The child whose unhandled error stopped the machine, if any. */
@@ -109,6 +112,9 @@ export class LocalStepper {
   /** True while only children are running. The machine then processes an event immediately. */
   #isIdle = false
   #synced: object | undefined
+  #savePoints: SavePoint[] | undefined
+  /** Has any step synced explicit storage more than once? */
+  hasSyncedTwice = false
   /** The time on the node's clock before a step, or a message that explains why it has no clock. */
   time: number | string = clockStart
 
@@ -226,6 +232,9 @@ export class LocalStepper {
     // XState keeps an error of the initial transition in the snapshot instead of throwing it.
     if (snapshot.status === 'error') this.#fail(snapshot.error)
     else {
+      // The entry actions have not run yet, and may sync an earlier context.
+      if (this.#sources?.options.syncedKeys) this.#deferred.push(() => this.#noteSavePoint(snapshot.context, false))
+      else this.#noteSavePoint(snapshot.context, false)
       if (snapshot.status === 'active') this.machine.start(snapshot)
       this.#settle()
       this.#flush()
@@ -356,6 +365,7 @@ export class LocalStepper {
     if (this.#deferred.length > 0) this.#deferred = []
     if (this.#mailbox.length > 0) this.#mailbox = []
     this.#synced = undefined
+    if (this.#sources?.options.notesSavePoints) this.#savePoints = []
   }
 
   #receive(event: EventObject): void {
@@ -387,7 +397,23 @@ export class LocalStepper {
       this.#fail(error)
       return
     }
+    this.#noteSavePoint((this.#snapshot as AnyMachineSnapshot).context, false)
     this.#settle()
+  }
+
+  #noteSavePoint(context: object, isSync: boolean): void {
+    const { sent, observed } = this.#system
+    this.#savePoints?.push({ context: this.#lasting(context), isSync, sent: sent.length, observed: observed.length })
+  }
+
+  #lasting(context: object): object {
+    return this.inPlace?.isOn ? faithfulCopyOf(context) : context
+  }
+
+  #sync(context: object): void {
+    this.hasSyncedTwice ||= this.#synced !== undefined && this.#sources?.options.syncedKeys !== undefined
+    this.#synced = this.#lasting(context)
+    this.#noteSavePoint(context, true)
   }
 
   #settle(): void {
@@ -423,8 +449,19 @@ export class LocalStepper {
     const snapshot = this.#snapshot as AnyMachineSnapshot
     if (mayHoldBytes()) checkBytes(this.#held)
     if (this.inPlace?.isOn) noteChanged(this.inPlace, snapshot, children, timers)
-    const [synced, turned] = [this.#synced, clockTurned()]
-    const step: LocalStep = { snapshot, sent, observed, timersSet, timers, transitions, handled, synced, turned }
+    const [synced, savePoints, turned] = [this.#synced, this.#savePoints, clockTurned()]
+    const step: LocalStep = {
+      snapshot,
+      sent,
+      observed,
+      timersSet,
+      timers,
+      transitions,
+      handled,
+      synced,
+      savePoints,
+      turned,
+    }
     if (!logics.areUsed) return step
     const { dropsAnswer } = children
     return {
@@ -442,8 +479,7 @@ export class LocalStepper {
   }
 
   #execute(action: Action): void {
-    const { context } = action.info
-    if (isSync(action.exec)) this.#synced = this.inPlace?.isOn ? faithfulCopyOf(context) : context
+    if (isSync(action.exec)) this.#sync(action.info.context)
     runAction(action, this.#rules, this.#system.observed, this.substitutions)
   }
 

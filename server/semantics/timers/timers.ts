@@ -31,7 +31,7 @@ export interface Timer {
    * `cancel` nor the end of the machine stops a forgotten timer.
    */
   readonly forgotten?: true
-  /** Index of the message in its step, if this timer is a message that waits to leave. See midStep.ts. */
+  /** Place in its step, if this timer is a message that waits to leave, or a write. See midStep.ts. */
   readonly held?: number
   /** Path of the child that has set the timer. Default: the node's own machine. */
   readonly owner?: string

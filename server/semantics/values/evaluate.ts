@@ -5,10 +5,13 @@ import { withStackOf } from '../machine/machineError.js'
 import { showClock } from '../timers/nodeClock.js'
 import { inAnyOrder, OrderMatters } from './orders.js'
 
-let evaluations = 0
+let evaluated: string | undefined
 
 /** Is a function of a property or a condition running? */
-export const isEvaluating = (): boolean => evaluations > 0
+export const isEvaluating = (): boolean => evaluated !== undefined
+
+/** Name of the property or condition whose function is running. */
+export const evaluatedName = (): string | undefined => evaluated
 
 /**
  * Runs a function of a property.
@@ -20,7 +23,8 @@ export const isEvaluating = (): boolean => evaluations > 0
  */
 export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other: T) => boolean): T {
   showClock(undefined)
-  evaluations++
+  const outer = evaluated
+  evaluated = name
   try {
     return heedingRefusals(() => inAnyOrder(run, isSame))
   } catch (cause) {
@@ -33,6 +37,6 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
     if (cause instanceof Error) error.stack = withStackOf(cause, `${error.name}: ${error.message}`)
     throw error
   } finally {
-    evaluations--
+    evaluated = outer
   }
 }

@@ -15,6 +15,8 @@ import { NodeIds } from './ids/nodeIds.js'
 export interface SourceOptions extends Pick<Role, 'now' | 'random' | 'runs'> {
   /** The durable keys, if they are synced explicitly, so that a crash may bring back their earlier values. */
   readonly syncedKeys?: readonly string[]
+  /** Does a step report its save points, because a crash may come between them? */
+  readonly notesSavePoints?: boolean
   /** May a handler reuse the number of an answered call? Not with duplicates, or if the model frees numbers itself. */
   readonly keepsAnsweredNumbers?: boolean
   /** The nodes to which the node has a connection. */

@@ -93,6 +93,11 @@ export class Faults {
     return false
   }
 
+  /** Called before a node completes a write in the middle of a step. @returns false if the node has crashed instead */
+  survivesWrite(node: number): boolean {
+    return this.#armed.get(node)?.sends !== 0 || this.survivesSend(node)
+  }
+
   #crash(fault: FaultOf<'crash'>, struck: (() => void) | undefined): void {
     const { run } = this
     const node = this.#number(fault.node)

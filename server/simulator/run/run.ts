@@ -6,7 +6,7 @@
 import type { EventObject } from 'xstate'
 import type { Fault, TimedFault } from '../../../protocols/model/index.js'
 import { Random } from '../../search/index.js'
-import { ActionKind, areRivals, picksOf, type Step } from '../../semantics/index.js'
+import { ActionKind, areRivals, isHeldWrite, picksOf, type Step } from '../../semantics/index.js'
 import type { Span } from '../../wire/simulation/spans.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import type { RunCoverage } from '../campaign/coverage.js'
@@ -223,8 +223,9 @@ export class Run {
   #finishStep(node: number): void {
     const { nodes, localStates } = this.memory.model
     while (nodes[node].breaksOff && !this.ended) {
-      const { nextHeld } = localStates.all[this.state[node]].timerList
-      if (nextHeld < 0 || !this.faults.survivesSend(node)) return
+      const { timers, nextHeld } = localStates.all[this.state[node]].timerList
+      if (nextHeld < 0) return
+      if (!(isHeldWrite(timers[nextHeld]) ? this.faults.survivesWrite(node) : this.faults.survivesSend(node))) return
       this.#fire(node, nextHeld)
     }
   }

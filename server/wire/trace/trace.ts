@@ -277,6 +277,8 @@ export interface Trace {
     readonly sent: readonly TraceMessage[]
     /** What nodes have chosen at their start; see {@link TraceStep.chosen}. `undefined` if none has. */
     readonly chosen?: { readonly [id: NodeId]: readonly JsonValue[] }
+    /** Set if the protocol may also start in other ways. */
+    readonly isOneOfSeveral?: true
     /** The calls and sleeps that handlers begin. */
     readonly awaits?: readonly TraceAwait[]
     /** Initial times on the nodes' clocks. `undefined` if no machine reads them. */

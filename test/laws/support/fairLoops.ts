@@ -4,6 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Fairness } from '../../../protocols/model/index.js'
+import { isNameOfHeld } from '../../../server/semantics/index.js'
 import type { NodeState, Trace, TraceMessage, TraceStep } from '../../../server/wire/trace/trace.js'
 import { type Place, rulesOf } from '../random/machines.js'
 import type { ProtocolSpec } from '../random/protocols.js'
@@ -80,7 +81,7 @@ export function assertFair(trace: Trace, spec: ProtocolSpec, fairness: Fairness)
   for (const { id, role } of trace.nodes) {
     const { machine } = spec.roles['pq'.indexOf(role)]!
     const touchesTimers = ({ action, nodes, taken }: TraceStep) =>
-      (action.type === 'timer' && action.node === id && !action.timer.startsWith('message ')) ||
+      (action.type === 'timer' && action.node === id && !isNameOfHeld(action.timer)) ||
       (('node' in action ? action.node === id : id in nodes) &&
         (taken ?? []).some(({ state, on, order }) => {
           const rule = rulesOf(machine, (state || undefined) as Place | undefined, on.replace('on ', ''))[order]

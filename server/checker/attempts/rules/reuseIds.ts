@@ -1,6 +1,7 @@
 /**
  * Ids never come again, so a loop that makes them has infinitely many states. A search that reuses ids may end, but it
  * rests on a probe. So it decides only what fresh ids leave open, and only its lassos and traps are shown.
+ * It proves nothing about a property that depends on the values of ids: see idProbe.ts.
  */
 import {
   type Incident,
@@ -16,7 +17,7 @@ import type { CheckReport, LimitReport } from '../../../wire/report.js'
 import { withWarnings } from '../../report.js'
 import { type Attempt, only, type Proposals, propose, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
-import { mergeVerdicts, shownByRun } from '../merge.js'
+import { exhaustive, mergeVerdicts, shownByRun } from '../merge.js'
 
 /** The states that fresh ids get before any is reused. */
 const maxFirstStates = 1000
@@ -24,6 +25,9 @@ const maxFirstStates = 1000
 /** The states that they get afterwards, in case they are finite after all. A large search can afford a smaller multiple. */
 const maxStatesAfter = ({ statistics: { distinct } }: CheckReport): number =>
   Math.min(10 * distinct, 2 * distinct + 20_000)
+
+/** The states that they get for properties that reuse cannot prove, unless the user sets `states`. */
+const maxStatesAlone = ({ statistics: { distinct } }: CheckReport): number => 2 * distinct + 20_000
 
 /** The share of `seconds` that confirming a run gets, even if the search that has found it has used them up. */
 const minConfirmingShare = 0.25
@@ -81,16 +85,56 @@ function* decideLoop(
     if (suffices(fresh, reused)) return fresh
   }
 
-  const report = withRunsOf(fresh, reused)
+  let report = withRunsOf(fresh, reused)
+  const time = () => ({ seconds: seconds && Math.max(secondsLeft()!, minConfirmingShare * seconds) })
+  const unproved = dependingOnIds(report)
+  report = sayingReuse(report, unproved)
+  if (unproved.length > 0) {
+    const limits = { ...aside, ...time(), states: attempt.options.states ?? maxStatesAlone(reused) }
+    const isSpent = known || limits.states <= maxFirstStates
+    report = withoutReuse(report, isSpent ? fresh : yield* search(['freshIds'], limits, unproved), unproved)
+  }
   const unconfirmed = Object.entries(shownByRun(reused)).flatMap(([name, { kind, trace }]) =>
     trace!.loop !== undefined || traitsOf(kind).demand === 'possible' || fresh.properties[name]?.trace ? [] : [name],
   )
   if (unconfirmed.length === 0) return warnOfReuse(report, reused)
-  const time = { seconds: seconds && Math.max(secondsLeft()!, minConfirmingShare * seconds) }
-  const confirmed = yield* search(['freshIds'], { ...aside, ...time, complete: false }, unconfirmed)
+  const confirmed = yield* search(['freshIds'], { ...aside, ...time(), complete: false }, unconfirmed)
   const limits = report.limits.length > 0 ? report.limits : confirmed.limits
   const assuming = withAssumptions({ ...report, limits }, foundAssumptions(confirmed))
   return warnOfReuse(mergeVerdicts(assuming, confirmed.properties), reused)
+}
+
+/** The verdicts of a search with reuse that deny a run, although the property or a condition depends on ids. */
+function dependingOnIds(report: CheckReport): string[] {
+  const names = (report.assumed ?? []).flatMap((each) => (each.kind === 'dependsOnIds' ? each.role : []))
+  // A condition decides which states there are, so it affects every property.
+  const affectsAll = names.some((name) => name === 'within' || !(name in report.properties))
+  return exhaustive(report).filter((name) => affectsAll || names.includes(name))
+}
+
+/** Makes each verdict that rests on reuse say so. */
+function sayingReuse(report: CheckReport, except: readonly string[]): CheckReport {
+  const note = 'This assumes that nothing depends on an id that was dropped, which was probed, not proved.'
+  const names = exhaustive(report).filter((name) => !except.includes(name))
+  const noted = names.map((name) => [
+    name,
+    { ...report.properties[name], text: `${report.properties[name].text} ${note}` },
+  ])
+  return mergeVerdicts(report, Object.fromEntries(noted))
+}
+
+/** Replaces the verdicts of these properties with those of a search with fresh ids. */
+function withoutReuse(report: CheckReport, fresh: CheckReport, names: readonly string[]): CheckReport {
+  const advice =
+    'New ids keep making new states, and reusing old ones proves nothing here, because the property or a condition ' +
+    'depends on their values. Bound the loop that makes them, or do not read them.'
+  const verdicts = names.map((name) => {
+    // The implied property is left out unless a node has failed.
+    const own = fresh.properties[name] ?? { kind: report.properties[name].kind, verdict: 'unknown', text: '' }
+    return [name, own.verdict === 'unknown' ? { ...own, text: `${own.text} ${advice}`.trim() } : own]
+  })
+  const limits = report.limits.length > 0 ? report.limits : fresh.limits
+  return mergeVerdicts(withAssumptions({ ...report, limits }, foundAssumptions(fresh)), Object.fromEntries(verdicts))
 }
 
 /** Warns of each run that only the search with reuse has found, because a brief report shows no assumptions beside a run. */

@@ -24,7 +24,7 @@ export const idsKey = '$id'
 /** Copies a value, with substitutes in the place of ids. */
 export type Substitute = <T>(value: T) => T
 
-interface Id {
+export interface Id {
   readonly format: IdFormat
   readonly number: number
   /** The id, and those of its substitutes that were needed. */
@@ -51,7 +51,7 @@ const maxCachedIds = 1000
 /** An id is recognised by a prefix or a suffix with this many possible values. A match by chance only delays reuse. */
 const minEndValues = 10_000
 /** An id may have decided a single bit, which one substitute would show only half the time. */
-const substitutesPerStep = 16
+export const substitutesPerStep = 16
 
 export class NodeIds {
   /** The most fresh ids that the node has made in one run. */
@@ -88,10 +88,22 @@ export class NodeIds {
     if (this.#formats.size === 0) return
     this.#made = []
     if (this.#rerun) return
+    this.#held = this.reusableIn(this.names.values(), this.#floor)
+  }
+
+  /** The ids in a value that the node may hand out again. */
+  reusableIn(value: unknown, floor: number): Id[] {
     const reusable = [...this.#formats.keys()].flatMap((key) =>
-      Array.from({ length: maxReusableIds }, (_, index) => this.#id(key, this.#floor + index)),
+      Array.from({ length: maxReusableIds }, (_, index) => this.#id(key, floor + index)),
     )
-    this.#held = foundIn(this.names.values(), reusable)
+    return foundIn(value, reusable)
+  }
+
+  /** @param variant see {@link generateId} */
+  substituteFor(ids: readonly Id[], variant: number): Substitute {
+    const inText = (text: string, id: Id) =>
+      holds(text, id) ? replaceId(text, id.variants[0], this.#text(id, variant), id.ends) : text
+    return (value) => mapTexts(value, (text) => ids.reduce(inText, text))
   }
 
   next(format: IdFormat): string {
@@ -136,9 +148,7 @@ export class NodeIds {
 
   /** Does the step do with substitutes what it has done with the ids? */
   #isSameWith(variant: number, from: number, ids: readonly Id[], { result, rerun }: Outcome): boolean {
-    const inText = (text: string, id: Id) =>
-      holds(text, id) ? replaceId(text, id.variants[0], this.#text(id, variant), id.ends) : text
-    const substitute: Substitute = (value) => mapTexts(value, (text) => ids.reduce(inText, text))
+    const substitute = this.substituteFor(ids, variant)
     this.#rerun = { variant, from }
     try {
       // Both are copies, because comparing the collections of a state would count as reading their order.
@@ -179,7 +189,7 @@ function endsOf(id: string, format: IdFormat): string[] {
 
 const holds = (text: string, { ends }: Id): boolean => ends.some((end) => text.includes(end))
 
-function foundIn(value: unknown, ids: readonly Id[]): Id[] {
+export function foundIn(value: unknown, ids: readonly Id[]): Id[] {
   const text = ids.length === 0 ? '' : textsIn(value).join('\n')
   return ids.filter((id) => holds(text, id))
 }

@@ -12,10 +12,13 @@ test('durable ids serve two clients through two crashes', async () => {
   )
 })
 
-test('a second sync in the same step passes, even with midStep', async () => {
+test('a second sync in the same step is no fix, as midStep shows', async () => {
   await lesson
     .edit(/enqueue\.assign\(\{ known.*/, '$&; enqueue(sync())')
-    .run('check(moneyFirst.with({ faults: { crash: { midStep: true } } }))')
+    .run(`check(moneyFirst.with({ faults: { crash: { midStep: true } } }), {
+      only: ['nobody pays twice'],
+      expect: { 'nobody pays twice': 'violated' },
+    })`)
 })
 
 test('it is enough to remember until the last call has arrived', async () => {

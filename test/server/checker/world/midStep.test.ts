@@ -50,14 +50,14 @@ test('who tells everybody at once is a reliable broadcast only if nobody crashes
     [whole.properties['all hear it, or none'].verdict, whole.properties['all hear it'].verdict],
     ['holds', 'holds'],
   )
-  assert.ok(whole.assumptions.includes('a crash comes between steps: a step sends all its messages or none'))
+  assert.ok(whole.assumptions.some((text) => text.includes('a step sends all its messages or none')))
   const broken = await check(telling(true), { expect: { 'all hear it, or none': 'violated' } })
   const { verdict, trace } = broken.properties['all hear it, or none']
   assert.equal(verdict, 'violated')
   assert.equal(broken.properties['all hear it'].verdict, 'holds')
   assert.ok(
     broken.assumptions.includes(
-      'a crash may come in the middle of a step, before any of its messages but after all its writes',
+      'a crash may come in the middle of a step: before any of its messages, and between its saves of durable keys',
     ),
   )
   assert.deepEqual(
