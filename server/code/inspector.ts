@@ -11,6 +11,8 @@ export type Variables = Readonly<Record<string, unknown>>
 export interface Closure {
   /** The scopes around it, the innermost first, without the global one. */
   readonly scopes: readonly Variables[]
+  /** Is it part of an ES module? */
+  readonly isInModule: boolean
   readonly bound: readonly [target: unknown, self: unknown, args: readonly unknown[]] | undefined
   /** Id of its script; `undefined` for a native or bound function. */
   readonly script: string | undefined
@@ -30,6 +32,7 @@ export const closureOf = (value: AnyFunction): Closure =>
       scopes: scopes
         .filter(({ description, object }) => description !== 'Global' && !globalScopes.has(object))
         .map(({ object }) => object),
+      isInModule: scopes.some(({ description }) => description === 'Module'),
       bound: target ? [target, slot('BoundThis'), slot('BoundArgs')] : undefined,
       script: location?.scriptId,
       line: location?.lineNumber ?? 0,

@@ -64,7 +64,7 @@ export interface Path {
 export const pathsIn = (parent: Path): Path[] => childrenOf(parent.node).map((node) => ({ node, parent }))
 
 /** Longer scripts are bundles, which take too long to parse. */
-const maxScriptLength = 300_000
+export const maxScriptLength = 300_000
 
 /** The innermost frames of the stack below the call of `entry`. */
 export function callersOf(entry: AnyFunction, count: number): readonly NodeJS.CallSite[] {

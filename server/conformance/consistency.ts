@@ -2,7 +2,7 @@
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { UnjudgedOperations, type Violation, violationOf } from '../history/index.js'
 import { propertiesOf } from '../properties/index.js'
-import { CanonicalValues, pure, sequentialOf, UnknownAccess } from '../semantics/index.js'
+import { pure, sequentialOf, UnknownAccess } from '../semantics/index.js'
 import type { PropertyReport } from '../wire/report.js'
 import { listed, plural } from '../wire/text/amounts.js'
 import { operationText, resultText } from '../wire/text/values.js'
@@ -25,7 +25,7 @@ export function consistencyVerdicts(protocol: Protocol, { operations, failed }: 
     if (!property.ofOperations || property.kind === 'eventuallyConsistent') return []
     const { kind, spec } = property
     const report = violatedConsistency(name, kind, log, () => {
-      const sequential = sequentialOf({ kind, spec: returningNoNull(spec) }, new CanonicalValues())
+      const sequential = sequentialOf({ kind, spec: returningNoNull(spec) })
       return pure(() => violationOf(kind, sequential, given, failed))
     })
     return report ? [[name, report] as const] : []

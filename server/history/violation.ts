@@ -1,7 +1,6 @@
 import type { IsolationLevel, SequentialSpec, WeakPromise } from '../../protocols/model/index.js'
 import {
   breaksCausality,
-  CanonicalValues,
   isIsolationLevel,
   judges,
   mostWork,
@@ -163,4 +162,4 @@ export const violationIn = (
   spec: SequentialSpec,
   operations: readonly Operation[],
   failed: readonly Operation[],
-): Violation | undefined => violationOf(kind, sequentialOf({ kind, spec }, new CanonicalValues()), operations, failed)
+): Violation | undefined => violationOf(kind, sequentialOf({ kind, spec }), operations, failed)

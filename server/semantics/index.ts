@@ -164,6 +164,7 @@ export { createCount } from './values/counters.js'
 export { evaluate } from './values/evaluate.js'
 export { replaced } from './values/identity/parts.js'
 export { callCarriersOf, idModeOf, withCallCarriers, withIds } from './values/ids/modes.js'
+export { valuesFor } from './values/inPlace/needsTraps.js'
 export { fieldsOf, withFields } from './values/instances/classes.js'
 export { isSame } from './values/isSame.js'
 export {

@@ -28,6 +28,7 @@ import { type Clock, clockOf } from './timers/clock.js'
 import { RelativeTimes } from './timers/relativeTimes.js'
 import { budgetedTimers, TimerBudgets } from './timers/timerBudgets.js'
 import { callCarriersOf } from './values/ids/modes.js'
+import { codeOf, needsTraps } from './values/inPlace/needsTraps.js'
 import { given } from './values/instances/opaque.js'
 import { watchKeptSources } from './values/keptSources.js'
 import type { ForgottenOrders } from './values/orders.js'
@@ -81,7 +82,7 @@ export class Model {
   ) {
     watchKeptSources(protocol)
     forgotten?.serve(protocol)
-    this.values = new CanonicalValues(forgotten)
+    this.values = new CanonicalValues(forgotten, earlier?.values.trapsWrites ?? needsTraps(...codeOf(protocol)))
     this.coverage = earlier?.coverage ?? new Coverage()
     this.inputs = inputsOf(protocol).map(({ event, ...entry }) => ({
       ...entry,

@@ -84,6 +84,8 @@ const needed: Patch[] = []
 /** Patches that stay until the last hold ends. */
 const installed = new Set<Patch>()
 let holds = 0
+/** Numbers of the calls of {@link holdingPatches}: all so far, and those that have not ended. */
+const works = { begun: 0, running: 0 }
 let isInside = false
 let areKept = false
 
@@ -124,12 +126,18 @@ export function enterPatches(): () => void {
 /** Runs asynchronous work. Patches that it installs stay until it has ended, and so has all work that overlaps it. */
 export async function holdingPatches<T>(work: () => Promise<T>): Promise<T> {
   holds++
+  works.begun++
+  works.running++
   try {
     return await work()
   } finally {
+    works.running--
     release()
   }
 }
+
+/** A number that changes when a check or a simulation begins; `undefined` while none runs. */
+export const currentHold = (): number | undefined => (works.running > 0 ? works.begun : undefined)
 
 /** Installs the patches for good. For a process or a thread of our own. */
 export function keepPatches(): void {

@@ -29,6 +29,8 @@ interface Uses {
   readonly dryRun?: 'calls' | 'passes'
   /** It cannot take a member out of an object, so a proof sees all reads of a predicate that names it. */
   readonly proving?: true
+  /** It throws if it cannot write to a frozen object, does not tell that one is frozen, and makes no binary data. */
+  readonly freezing?: true
 }
 
 export interface GlobalTraits extends Uses {
@@ -44,6 +46,7 @@ const members = (owners: string, keys: string): string =>
 
 const closed = { typing: true, caching: true } as const
 const skipping = true
+const freezing = true
 
 const otherErrors = 'AggregateError EvalError ReferenceError SuppressedError SyntaxError URIError'
 const typedArrays = `BigInt64Array BigUint64Array Float16Array Float32Array Float64Array Int8Array Int16Array Int32Array
@@ -55,11 +58,11 @@ const temporalClasses = members(
 
 /** `typing` and `proving` are asked of globals, and not of their members. A path that ends in `*` covers all below it. */
 const table: readonly (readonly [Conduct, Uses, ...paths: string[]])[] = [
-  ['computes', { ...closed, skipping, dryRun: 'calls', proving: true }, 'Boolean Number String'],
-  ['computes', { ...closed, skipping, proving: true }, 'Array Infinity Map Math Set'],
+  ['computes', { ...closed, skipping, freezing, dryRun: 'calls', proving: true }, 'Boolean Number String'],
+  ['computes', { ...closed, skipping, freezing, proving: true }, 'Array Infinity Map Math Set'],
   [
     'computes',
-    { ...closed, skipping, dryRun: 'calls' },
+    { ...closed, skipping, freezing, dryRun: 'calls' },
     'BigInt Error RangeError TypeError URL decodeURI decodeURIComponent encodeURI encodeURIComponent parseFloat parseInt',
     members('JSON', 'parse'),
     members('Number', 'isFinite isInteger isNaN isSafeInteger'),
@@ -72,13 +75,14 @@ const table: readonly (readonly [Conduct, Uses, ...paths: string[]])[] = [
   ],
   [
     'computes',
-    { ...closed, skipping, dryRun: 'passes' },
+    { ...closed, skipping, freezing, dryRun: 'passes' },
     'Array.isArray JSON.stringify URLSearchParams structuredClone',
   ],
+  ['computes', { ...closed, skipping }, 'TextEncoder'],
   [
     'computes',
-    { ...closed, skipping },
-    'RegExp Symbol TextDecoder TextEncoder WeakMap WeakSet atob btoa escape isFinite isNaN unescape',
+    { ...closed, skipping, freezing },
+    'RegExp Symbol TextDecoder WeakMap WeakSet atob btoa escape isFinite isNaN unescape',
     otherErrors,
     'Array.of Date.UTC Date.parse Object.fromEntries Temporal.Now.timeZoneId',
     members('JSON', 'isRawJSON rawJSON'),
@@ -90,14 +94,25 @@ const table: readonly (readonly [Conduct, Uses, ...paths: string[]])[] = [
   ],
   [
     'computes',
+    { ...closed, freezing },
+    'Array.from DOMException Map.groupBy NaN Number.NaN RegExp.escape',
+    members('BigInt', 'asIntN asUintN'),
+    members('Object', 'create freeze groupBy hasOwn is'),
+    members(
+      'Symbol',
+      `asyncDispose asyncIterator dispose for hasInstance isConcatSpreadable iterator keyFor match matchAll replace
+      search species split toPrimitive toStringTag unscopables`,
+    ),
+  ],
+  [
+    'computes',
     closed,
-    'ArrayBuffer Buffer DOMException DataView Iterator JSON NaN Object Proxy QuotaExceededError Reflect URLPattern',
+    'ArrayBuffer Buffer DataView Iterator JSON Object Proxy QuotaExceededError Reflect URLPattern',
     'console undefined',
     typedArrays,
     members(typedArrays, 'from of'),
     members('Uint8Array', 'fromBase64 fromHex'),
-    'Array.from ArrayBuffer.isView Map.groupBy Number.NaN Proxy.revocable RegExp.escape',
-    members('BigInt', 'asIntN asUintN'),
+    'ArrayBuffer.isView Proxy.revocable',
     members(
       'Buffer',
       'alloc allocUnsafe allocUnsafeSlow byteLength compare concat copyBytesFrom from isBuffer isEncoding of poolSize',
@@ -106,17 +121,12 @@ const table: readonly (readonly [Conduct, Uses, ...paths: string[]])[] = [
     members('Iterator', 'concat from'),
     members(
       'Object',
-      `create freeze getOwnPropertyDescriptor getOwnPropertyDescriptors getOwnPropertyNames getOwnPropertySymbols
-      getPrototypeOf groupBy hasOwn is isExtensible isFrozen isSealed preventExtensions seal`,
+      `getOwnPropertyDescriptor getOwnPropertyDescriptors getOwnPropertyNames getOwnPropertySymbols getPrototypeOf
+      isExtensible isFrozen isSealed preventExtensions seal`,
     ),
     members(
       'Reflect',
       'apply construct get getOwnPropertyDescriptor getPrototypeOf has isExtensible ownKeys preventExtensions',
-    ),
-    members(
-      'Symbol',
-      `asyncDispose asyncIterator dispose for hasInstance isConcatSpreadable iterator keyFor match matchAll replace
-      search species split toPrimitive toStringTag unscopables`,
     ),
     members('URL', 'canParse parse revokeObjectURL'),
   ],
@@ -142,15 +152,11 @@ const table: readonly (readonly [Conduct, Uses, ...paths: string[]])[] = [
     // In a check, it gives an id of the node's sequence.
     'URL.createObjectURL',
   ],
-  [
-    'writes',
-    {},
-    members('Object', 'assign defineProperties defineProperty setPrototypeOf'),
-    members('Reflect', 'defineProperty deleteProperty set setPrototypeOf'),
-  ],
+  ['writes', { freezing }, members('Object', 'assign defineProperties defineProperty setPrototypeOf')],
+  ['writes', {}, members('Reflect', 'defineProperty deleteProperty set setPrototypeOf')],
   [
     'prints',
-    { skipping, dryRun: 'passes' },
+    { skipping, freezing, dryRun: 'passes' },
     members(
       'console',
       `assert clear count countReset debug dir dirxml error group groupCollapsed groupEnd info log profile profileEnd
@@ -160,11 +166,11 @@ const table: readonly (readonly [Conduct, Uses, ...paths: string[]])[] = [
   ['prints', {}, 'process.stderr.write process.stdout.write'],
   [
     'reads the clock',
-    { typing: true, skipping },
+    { typing: true, skipping, freezing },
     'Date Date.now performance.now',
     members('Temporal.Now', 'instant plainDateISO plainDateTimeISO plainTimeISO zonedDateTimeISO'),
   ],
-  ['varies', { skipping }, 'Math.random crypto.randomUUID process.hrtime process.hrtime.bigint'],
+  ['varies', { skipping, freezing }, 'Math.random crypto.randomUUID process.hrtime process.hrtime.bigint'],
   ['varies', {}, 'crypto.getRandomValues'],
   // Handlers use these, and they reach nothing outside of the process.
   ['acts', closed, 'AbortController AbortSignal Promise clearTimeout queueMicrotask setTimeout'],

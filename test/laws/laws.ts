@@ -1,4 +1,5 @@
 /** The laws of verdicts, and their trial on the random protocols of a seed. */
+
 import fc from 'fast-check'
 import { mostTries } from '../../server/search/relative/invariance.js'
 import { maxWalked } from '../../server/semantics/values/identity/constants.js'
@@ -12,6 +13,7 @@ import { messageSets } from './messageSets.js'
 import { moreBehaviour } from './moreBehaviour.js'
 import { neutralOptions } from './neutralOptions.js'
 import { handlerSpec, storeSpec, variedBy, withHandlers } from './random/drawProtocols.js'
+import { silentWays } from './random/writes.js'
 import { remembered } from './remembered.js'
 import { runsAreRuns } from './runsAreRuns.js'
 import { type Law, outcomeOf, type Trial } from './support/law.js'
@@ -56,10 +58,14 @@ export const seedOfBrowsers = 7
 /** This seed, and every tenth after it, has machines that use an outside actor and a counter of ids. */
 export const seedOfApplications = 8
 
+/** This seed, and every tenth after it, has machines that change their contexts in place and see no error. */
+export const seedOfWrites = 3
+
 export const withSurroundings = (seed: number, spec: Trial['spec']): Trial['spec'] => ({
   ...spec,
   ...(seed % 10 === seedOfBrowsers && { usesStorage: true }),
   ...(seed % 10 === seedOfApplications && { usesApplication: true }),
+  ...(seed % 10 === seedOfWrites && { writes: silentWays[JSON.stringify(spec.roles).length % silentWays.length] }),
 })
 
 export async function tryLaw(name: LawName, seed: number, protocols = laws[name].perSeed): Promise<Outcome> {

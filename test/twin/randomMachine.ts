@@ -4,6 +4,7 @@ import { Random } from '../../server/search/random.js'
 import { type Case, Dice, type Happening } from './case.js'
 import { quietRegions } from './quietRegions.js'
 import { type Call, call } from './term.js'
+import { copiers, writers } from './writers.js'
 
 type Kind = 'atomic' | 'compound' | 'parallel' | 'final' | 'history'
 
@@ -35,14 +36,19 @@ const values: readonly unknown[] = [
 
 export function randomCase(seed: number): Case {
   const chance = new Random(seed, 'twin')
-  return chance.below(100) < 10 ? quietRegions(chance) : new Maker(new Dice(chance)).case()
+  const kind = chance.below(100)
+  return kind < 10 ? quietRegions(chance) : new Maker(new Dice(chance), kind >= 90).case()
 }
 
 class Maker {
   #names = 0
   #states: readonly Skeleton[] = []
 
-  constructor(readonly dice: Dice) {}
+  /** @param usesHelpers may its actions call libraries, and code that is not strict? */
+  constructor(
+    readonly dice: Dice,
+    readonly usesHelpers: boolean,
+  ) {}
 
   case(): Case {
     const root = this.#skeleton('#m', this.dice.is(15) ? 'parallel' : 'compound', this.dice.one(depths))
@@ -141,6 +147,10 @@ class Maker {
   }
 
   #action(): unknown {
+    if (this.usesHelpers && this.dice.is(50)) {
+      const [word, names] = this.dice.is(60) ? ['write', writers] : ['copy', copiers]
+      return call(word, this.dice.one(Object.keys(names)))
+    }
     return this.dice.one(Maker.#kindsOfActions)(this)
   }
 

@@ -4,6 +4,7 @@
  */
 import { type AnyStateMachine, assign, type EventObject, enqueueActions, sendTo, setup } from 'xstate'
 import { textOf } from './term.js'
+import { copiers, type Form, newForm, writers } from './writers.js'
 
 export { and, cancel, emit, not, or, raise, stateIn } from 'xstate'
 
@@ -13,6 +14,10 @@ interface Context {
   readonly queue: ReadonlySet<unknown>
   readonly table: ReadonlyMap<unknown, unknown>
   readonly bag: Readonly<Record<string, unknown>>
+  /** Changed in place. */
+  readonly form?: Form
+  /** Replaced by copies, which a library may freeze. */
+  readonly saved?: Form
 }
 
 interface Args {
@@ -67,6 +72,16 @@ export const strike = (key: unknown) =>
     const stays = isOther(key)
     return { table: new Map([...table].filter(([other]) => stays(other))) }
   })
+
+/** Changes the form in place, in a way that throws no error if it is frozen. */
+export const write = (name: string) =>
+  changing(({ context: { form = newForm() } }) => {
+    writers[name](form)
+    return { form }
+  })
+
+export const copy = (name: string) =>
+  changing(({ context: { saved = newForm() } }) => ({ saved: copiers[name](saved) }))
 
 export const fail = () => {
   throw new Error('an action fails')

@@ -1,9 +1,11 @@
 /** Resolves variables and member accesses on abstract values (see things.ts). */
+
 import { types } from 'node:util'
 import { knownGlobals } from '../../wire/globals.js'
 import type { AnyFunction } from '../functions.js'
 import { privateFieldsOf, privateMethodsOf, scopeWith, type Variables } from '../inspector.js'
 import { isActorOf, isData, isModule, isObject, isPlainObject, itemsOf, propertyOf } from '../objects.js'
+import { isReadOnly } from '../readOnly.js'
 import { cellModules } from '../scripts.js'
 import { countFunctions, isModelledStorage, storageNames } from '../standIns.js'
 import { builtinName } from './builtins.js'
@@ -30,8 +32,8 @@ const maxPathLength = 8
 /** Maximum number of items of one collection that are analysed. */
 const maxItems = 200
 
-/** The values of a state are frozen, so nothing fills them. */
-const isUnfilled = (object: object): boolean => !Object.isFrozen(object) && itemsOf(object).length === 0
+/** The values of a state are read-only, so nothing fills them. */
+const isUnfilled = (object: object): boolean => !isReadOnly(object) && itemsOf(object).length === 0
 
 export class Members {
   /** Stands for the entries of an empty collection outside of the machine, and for their parts. */
@@ -56,8 +58,8 @@ export class Members {
     if (name) return this.#builtin(name)
     // It only gives a number. The user's `next++` stands beside the call, and shows the change.
     if (countFunctions.has(value as object)) return this.#builtin('Number')
-    // A proxy may run arbitrary code on any access. Frozen proxies are the engine's own, and only wrap data.
-    if (types.isProxy(value) && !Object.isFrozen(value)) return world('a proxy')
+    // A proxy may run arbitrary code on any access. Read-only proxies are the engine's own, and only wrap data.
+    if (types.isProxy(value) && !isReadOnly(value)) return world('a proxy')
     return isActorOf(this.system, value) ? actor : [{ kind: 'outer', value }]
   }
 

@@ -2,11 +2,13 @@
  * Static analysis of what a plain function may do. It parses the function's source and follows its calls into helpers,
  * methods and packages, getting the values of closures from V8's inspector.
  */
+
 import { EventEmitter } from 'node:events'
 import { traitsOf } from '../../wire/globals.js'
 import { type AnyFunction, referencesOf } from '../functions.js'
 import { variablesOf } from '../inspector.js'
 import { hasBuiltinMethods, hasSetter, isActorOf, isData, isObject, propertyOf } from '../objects.js'
+import { isReadOnly } from '../readOnly.js'
 import { inspect, isStorageName } from '../standIns.js'
 import type { Class, FunctionNode } from '../syntax.js'
 import { continuations, creators, isBuiltinMethod, iterators } from './builtins.js'
@@ -199,7 +201,7 @@ class Reader implements Meaning {
       else if (from.computing > 0 && !(thing.kind === 'outer' && value.some(isCallback))) continue
       else if (thing.kind === 'given') this.#use('assigns', thing.path)
       else if (thing.kind === 'outer' && typeof thing.value === 'string') continue
-      else if (thing.kind === 'outer' && Object.isFrozen(thing.value)) this.#found.changesContext = true
+      else if (thing.kind === 'outer' && isReadOnly(thing.value)) this.#found.changesContext = true
       else if (thing.kind !== 'unknown' || !from.isOfPackage) {
         if (thing.kind === 'outer') this.#found.written.add(thing.value)
         if (!from.isOfPackage) this.#found.written.add(text)

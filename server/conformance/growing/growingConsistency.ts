@@ -1,7 +1,7 @@
 /** Checks a consistency model as operations arrive. */
 import type { SequentialSpec } from '../../../protocols/model/index.js'
 import { type Violation, violationOf } from '../../history/index.js'
-import { CanonicalValues, Linearizations, pure, Sequential, sequentialOf, unexplained } from '../../semantics/index.js'
+import { Linearizations, pure, Sequential, sequentialOf, unexplained } from '../../semantics/index.js'
 import type { LoggedOperation } from '../loggedOperations.js'
 
 /** An operation whose response may not have been logged yet. */
@@ -63,7 +63,7 @@ export class WholeHistory implements GrowingConsistency {
 
   ended(): Violation | undefined {
     const operations = this.#operations.filter((operation) => !this.#failed.has(operation))
-    return pure(() => violationOf(this.kind, sequentialOf(this, new CanonicalValues()), operations, [...this.#failed]))
+    return pure(() => violationOf(this.kind, sequentialOf(this), operations, [...this.#failed]))
   }
 }
 
@@ -89,12 +89,12 @@ export class GrowingLinearizability implements GrowingConsistency {
   #calls = 0
 
   constructor(readonly spec: SequentialSpec) {
-    this.#keys = new Sequential(spec, new CanonicalValues())
+    this.#keys = new Sequential(spec)
   }
 
   called(operation: GrowingOperation): void {
     // Replace the table of interned values periodically, or it would keep every key ever seen.
-    if (++this.#calls % 10_000 === 0) this.#keys = new Sequential(this.spec, new CanonicalValues())
+    if (++this.#calls % 10_000 === 0) this.#keys = new Sequential(this.spec)
     this.#partOf(operation).called(operation)
   }
 
@@ -229,7 +229,7 @@ class Part implements GrowingConsistency {
     const { spec, operations } = this.#now
     const eras = this.#before ? [{ ...this.#before, operations: [...this.#before.operations, ...operations] }] : []
     for (const era of [...eras, { spec, operations }]) {
-      const sequential = new Sequential(era.spec, new CanonicalValues())
+      const sequential = new Sequential(era.spec)
       const violation = pure(() => violationOf('linearizable', sequential, era.operations))
       if (violation) return violation
     }
@@ -237,5 +237,4 @@ class Part implements GrowingConsistency {
   }
 }
 
-const historyOf = (spec: SequentialSpec): Linearizations =>
-  new Linearizations(new Sequential(spec, new CanonicalValues()))
+const historyOf = (spec: SequentialSpec): Linearizations => new Linearizations(new Sequential(spec))

@@ -1,5 +1,7 @@
 /** The data of a node's machine and of its children, as one value that a step may change in place. */
+
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import { isReadOnly } from '../../code/readOnly.js'
 import type { Substitutions } from '../substitutions.js'
 import type { Pending } from '../timers/timers.js'
 import type { InPlace } from '../values/inPlace/inPlace.js'
@@ -43,7 +45,7 @@ export function withCopies(
 export function withOwnParts(event: EventObject, substitutions: Substitutions): EventObject {
   if (!isRelay(event) || !isOutcomeEvent(event.event)) return event
   const outcome = copyOf(event.event, (part, _, make) => {
-    if (Object.isFrozen(part)) substitutions.note({ kind: 'separateOutcomes' })
+    if (isReadOnly(part)) substitutions.note({ kind: 'separateOutcomes' })
     return make()
   })
   return { ...event, event: outcome } as EventObject

@@ -3,6 +3,7 @@
 import type { EventObject } from 'xstate'
 import type { NodeId } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
+import { isReadOnly } from '../../code/readOnly.js'
 import { withCure } from '../../wire/cures.js'
 import { engineName } from '../values/instances/opaque.js'
 import { ImpureError } from '../values/purity.js'
@@ -52,7 +53,7 @@ export function checkSender(
   cause: object | undefined,
   ids: readonly NodeId[],
 ): void {
-  const isPassedOn = Object.isFrozen(message) || message.from === (cause as { from?: unknown } | undefined)?.from
+  const isPassedOn = isReadOnly(message) || message.from === (cause as { from?: unknown } | undefined)?.from
   if (message.from === undefined || (isPassedOn && ids.includes(message.from as NodeId))) return
   throw refusal(
     new Error(

@@ -1,8 +1,10 @@
 /** Finds and replaces actor refs inside values. */
+
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { isPlainObject } from '../../code/objects.js'
+import { isReadOnly } from '../../code/readOnly.js'
 import { isOpaque } from '../../wire/text/instances.js'
-import { hasItems, partsOf, withParts } from '../values/identity/parts.js'
+import { changeableWith, hasItems, partsOf, withParts } from '../values/identity/parts.js'
 import { fieldsOf } from '../values/instances/classes.js'
 import { isActor } from '../values/instances/opaque.js'
 import { isStoredRef } from './tree.js'
@@ -51,7 +53,8 @@ function replacedParts(container: object, otherFor: (part: unknown) => unknown):
   // Iteration over the copy is not tracked, so the order of the original must count as observed.
   if (container instanceof Set || container instanceof Map) Array.from(container as Iterable<unknown>)
   else if (!Array.isArray(container)) Object.keys(container)
-  return withParts(container, others)
+  // A step may change its own copy.
+  return isReadOnly(container) || fieldsOf(container) ? withParts(container, others) : changeableWith(container, others)
 }
 
 /**

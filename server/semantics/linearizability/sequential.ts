@@ -3,6 +3,8 @@ import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import { finished } from '../../../protocols/model/results.js'
 import { getOrMake } from '../../wire/collections.js'
 import { errorMessage } from '../../wire/errors.js'
+import { valuesForSpec } from '../values/inPlace/needsTraps.js'
+import { checkWrites, lend, takeWrite } from '../values/inPlace/traps.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
 
@@ -39,7 +41,7 @@ export class Sequential {
 
   constructor(
     readonly spec: SequentialSpec,
-    readonly values: CanonicalValues,
+    readonly values = valuesForSpec(spec),
   ) {
     this.#states = new Numbers(values, 'state', 'key')
     this.#operations = new Numbers(values, 'operation', 'key')
@@ -163,7 +165,7 @@ export class Sequential {
 
   #applyOnce(state: number, operation: number): NumberedOutcome[] {
     const given = this.#operations.at(operation)
-    const returned = this.#run(given, () => finished(this.spec.apply(this.#states.at(state), given)))
+    const returned = this.#run(given, () => finished(this.spec.apply(lend(this.#states.at(state)), lend(given))))
     if (!Array.isArray(returned)) return [this.#numbered(returned as Outcome)]
     const distinct = new Map<string, NumberedOutcome>()
     for (const outcome of returned) {
@@ -183,8 +185,11 @@ export class Sequential {
   }
 
   #run<T>(operation: unknown, run: () => T): T {
+    takeWrite()
     try {
-      return heedingRefusals(run)
+      const result = heedingRefusals(run)
+      checkWrites()
+      return result
     } catch (cause) {
       if (cause instanceof OrderMatters) throw cause
       const fault = errorMessage(cause)

@@ -12,6 +12,7 @@ import { afterFiring, pendingBefore } from '../timers/timers.js'
 import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
 import { LastingObjects } from '../values/identity/lasting.js'
 import { isObject, partsOf, restored } from '../values/identity/parts.js'
+import { trapped } from '../values/inPlace/traps.js'
 import { isSame } from '../values/isSame.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Step } from './steps.js'
@@ -29,10 +30,10 @@ function heldBy({ context, chart }: LocalState): object {
   return tree ? { ...context, $tree: tree } : context
 }
 
-function partsHeld(held: object): object {
+function partsHeld(held: object, trapsWrites: boolean): object {
   if (!('$tree' in held)) return { context: held }
   const { $tree: tree, ...context } = held
-  return { context: Object.freeze(context), tree }
+  return { context: trapsWrites ? trapped(context) : Object.freeze(context), tree }
 }
 
 /** What these checks need from `StepMaker`. */
@@ -144,7 +145,7 @@ export class IdentityChecks {
       const pending = typeof source === 'number' ? afterFiring(local.timers, source) : pendingBefore(local.timers)
       beginRun()
       const other = stepper.step(
-        { ...chart, ...partsHeld(context) } as AnyMachineSnapshot,
+        { ...chart, ...partsHeld(context, this.table.values.trapsWrites) } as AnyMachineSnapshot,
         event as EventObject,
         pending,
       )

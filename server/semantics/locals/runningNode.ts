@@ -14,6 +14,7 @@ import {
   ProtocolError,
 } from '../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
+import { isTrapped } from '../../code/readOnly.js'
 import { stateText } from '../../wire/text/values.js'
 import type { Sending } from '../actors/system.js'
 import { mayPass } from '../choices/everyOutcome.js'
@@ -36,6 +37,8 @@ import { afterFiring, type Pending, pendingBefore, type Timer } from '../timers/
 import { Aliases } from '../values/identity/aliases.js'
 import { constantsOf } from '../values/identity/constants.js'
 import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
+import { valuesFor } from '../values/inPlace/needsTraps.js'
+import { trapped } from '../values/inPlace/traps.js'
 import { findingConstants, given } from '../values/instances/opaque.js'
 import { pure, unguarded } from '../values/purity.js'
 import { CanonicalValues } from '../values/values.js'
@@ -76,8 +79,10 @@ interface SetAlarm extends Alarm {
 const maxParts = 1_000_000
 
 /** Attaches the message's ids so that the machine can read them, but a copy of the message does not inherit them. */
-const withNumbers = (event: Arrival, id: unknown, repliesTo: unknown): Arrival =>
-  Object.freeze(Object.defineProperties({ ...event }, { msg_id: { value: id }, in_reply_to: { value: repliesTo } }))
+function withNumbers(event: Arrival, id: unknown, repliesTo: unknown): Arrival {
+  const copy = Object.defineProperties({ ...event }, { msg_id: { value: id }, in_reply_to: { value: repliesTo } })
+  return isTrapped(event) ? trapped(copy) : Object.freeze(copy)
+}
 
 /** Captured here, because the global is replaced by one that throws while a machine runs. */
 const { random } = Math
@@ -90,7 +95,7 @@ export class RunningNode {
   /** True if only `sync()` writes to the disk. */
   readonly #syncs: boolean
   readonly #ids: NodeId[]
-  #values = new CanonicalValues()
+  #values: CanonicalValues
   #identities: Identities
   #snapshot: AnyMachineSnapshot | undefined
   #alarms: readonly SetAlarm[] = []
@@ -120,6 +125,7 @@ export class RunningNode {
     this.#stepper = new LocalStepper(prepareMachine(machine, namedDelays(protocol), effects), own, this.#ids)
     this.#delays = Object.values(protocol.delays)
     this.#durable = durable
+    this.#values = valuesFor(protocol.nodes[role])
     this.#identities = new Identities(constantsOf(machine), new Aliases(), this.#values)
     this.#syncs = storage?.sync === 'explicit' && mayHit(storage.nodes, { id: own.id, role })
   }
@@ -312,7 +318,7 @@ export class RunningNode {
   }
 
   #renew(): void {
-    this.#values = new CanonicalValues()
+    this.#values = new CanonicalValues(undefined, this.#values.trapsWrites)
     this.#identities = this.#identities.movedTo(this.#values)
     const { context } = this.#snapshot as AnyMachineSnapshot
     this.#snapshot = { ...this.#snapshot, context: this.#values.of(context).value } as AnyMachineSnapshot

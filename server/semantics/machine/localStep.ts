@@ -27,9 +27,10 @@ import { Substitutions } from '../substitutions.js'
 import { clockTurned, showClock } from '../timers/nodeClock.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
 import { nextRun } from '../values/identity/lasting.js'
-import { checkBytes } from '../values/inPlace/frozen.js'
+import { lendBytes } from '../values/inPlace/frozen.js'
 import type { InPlace } from '../values/inPlace/inPlace.js'
 import { faithfulCopyOf } from '../values/inPlace/places.js'
+import { checkWrites, takeWrite } from '../values/inPlace/traps.js'
 import { mayHoldBytes } from '../values/instances/classes.js'
 import { given } from '../values/instances/opaque.js'
 import { ImpureError } from '../values/purity.js'
@@ -305,11 +306,13 @@ export class LocalStepper {
     this.#synced = undefined
     system.event = event
     nextRun()
+    takeWrite()
     showClock(this.time, this.#sources)
     const refusals = countRefusals()
     const context = work(this.#scope, userCalls, before, event)
     if (!context) return undefined
     this.#runDeferred()
+    checkWrites()
     // The whole step throws a refusal that the machine has caught.
     if (countRefusals() !== refusals) return undefined
     system.checkOutsiders()
@@ -349,6 +352,7 @@ export class LocalStepper {
     const context = work(this.#scope)
     if (!context) return undefined
     this.#runDeferred()
+    checkWrites()
     if (countRefusals() !== refusals) return undefined
     system.checkOutsiders()
     if (this.#mailbox.length > 0 || clockTurned() !== 0 || system.logics.areUsed) return undefined
@@ -357,6 +361,7 @@ export class LocalStepper {
 
   #reset(timers: readonly Pending[]) {
     nextRun()
+    takeWrite()
     showClock(this.time, this.#sources)
     this.#system.reset(timers)
     this.#snapshot = undefined
@@ -443,11 +448,12 @@ export class LocalStepper {
   }
 
   #end(hadTree: boolean): LocalStep {
+    if (mayHoldBytes()) lendBytes(this.#held)
+    checkWrites()
     this.#system.checkOutsiders()
     const { children, logics, sent, observed, timersSet, timers, transitions, handled = false } = this.#system
     children.throwRefusal()
     const snapshot = this.#snapshot as AnyMachineSnapshot
-    if (mayHoldBytes()) checkBytes(this.#held)
     if (this.inPlace?.isOn) noteChanged(this.inPlace, snapshot, children, timers)
     const [synced, savePoints, turned] = [this.#synced, this.#savePoints, clockTurned()]
     const step: LocalStep = {

@@ -3,6 +3,7 @@ import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import { errorMessage } from '../../wire/errors.js'
 import { withStackOf } from '../machine/machineError.js'
 import { showClock } from '../timers/nodeClock.js'
+import { checkWrites, takeWrite } from './inPlace/traps.js'
 import { inAnyOrder, OrderMatters } from './orders.js'
 
 let evaluated: string | undefined
@@ -25,9 +26,13 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
   showClock(undefined)
   const outer = evaluated
   evaluated = name
+  takeWrite()
   try {
-    return heedingRefusals(() => inAnyOrder(run, isSame))
-  } catch (cause) {
+    const result = heedingRefusals(() => inAnyOrder(run, isSame))
+    checkWrites()
+    return result
+  } catch (thrown) {
+    const cause = takeWrite() ?? thrown
     if (cause instanceof OrderMatters) throw cause
     const fault = errorMessage(cause)
     const advice = fault.includes('getSnapshot is not a function')

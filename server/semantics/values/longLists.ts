@@ -3,6 +3,7 @@
  * `slice`, `filter`, ...). But contexts often hold long logs, which guards and properties read in every step. So a long
  * frozen array has its own versions of these methods. They read a hidden copy that is not frozen.
  */
+import { untrapped } from '../../code/readOnly.js'
 
 /** Lists of at least this length get an unfrozen copy. */
 const minCopiedLength = 64
@@ -51,4 +52,4 @@ export function frozenList<T>(list: T[]): readonly T[] {
 }
 
 /** Items of a list, for fast reading. The result must not be changed. */
-export const itemsOf = (list: readonly unknown[]): readonly unknown[] => (list as Listed)[items] ?? list
+export const itemsOf = (list: readonly unknown[]): readonly unknown[] => (list as Listed)[items] ?? untrapped(list)

@@ -9,8 +9,11 @@
  * begins again with orders as part of the state. Code that only counts, sorts, sums or copies needs no other orders: see
  * reruns/uses.ts.
  */
+
 import { Serializer } from 'node:v8'
+import { clockOfNode } from '../../../protocols/model/index.js'
 import type { AnyFunction } from '../../code/functions.js'
+import { areTrapsUsed, untrapped } from '../../code/readOnly.js'
 import { callersOf, expressionAt } from '../../code/scripts.js'
 import { mayBypassTraps } from '../../code/traps.js'
 import { addPatches, arePatchesKept, isPatched, withPatches, wrapping } from '../patches.js'
@@ -385,15 +388,18 @@ export function watchCollections(): void {
   )
 }
 
+/** May the running code hold values that are proxies, which V8 cannot clone? */
+const meetsProxies = (): boolean => isRunning || hasProxies || (areTrapsUsed() && clockOfNode in globalThis)
+
 /** Wraps `structuredClone`. In a protocol its second argument, `transfer`, is ignored, because nothing is transferred. */
 export const cloning =
   (clone: typeof structuredClone): typeof structuredClone =>
   (value, options) =>
-    isRunning || hasProxies ? (copied(value, false) as typeof value) : clone(value, options)
+    meetsProxies() ? (copied(value, false) as typeof value) : clone(value, options)
 
 const serializing = (write: Method): Method =>
   function (value) {
-    return write.call(this, isRunning || hasProxies ? copied(value, true) : value)
+    return write.call(this, meetsProxies() ? copied(value, true) : value)
   }
 
 addPatches(wrapping(Serializer.prototype, ['writeValue'], disguised(serializing)))
@@ -465,7 +471,8 @@ function copied(value: unknown, showsOrder: boolean): unknown {
       for (const [key, item] of showsOrder ? part : entriesIn(part)) made.set(copy(key), copy(item))
       return showsOrder ? made : passedOn(part, made)
     }
-    if (Object.prototype.toString.call(part) !== '[object Object]') return showsOrder ? part : natives.clone(part)
+    if (Object.prototype.toString.call(part) !== '[object Object]')
+      return showsOrder ? untrapped(part) : natives.clone(untrapped(part))
     const made = keep<Record<string, unknown>>(part as object, {})
     for (const [key, item] of Object.entries(part as object)) made[key] = copy(item)
     return made

@@ -1,6 +1,6 @@
 /**
  * Canonical values. Contexts and messages are plain values: JSON, `undefined`, `bigint`, `Map` and `Set`; or instances
- * and opaque constants (see instances/). Equal values share one frozen representative.
+ * and opaque constants (see instances/). Equal values share one read-only representative.
  * As in JavaScript, the order in which an object, a `Map` or a `Set` was filled is
  * part of the value, unless the search ignores it: see orders.ts.
  *
@@ -8,7 +8,9 @@
  * parts are representatives already. New parts are found by a hash of the hashes of their own parts. Texts are not used
  * for this, because the texts of long logs are long.
  */
+
 import { isPlainObject } from '../../code/objects.js'
+import { noteTrapped, untrapped } from '../../code/readOnly.js'
 import { classNameOf, instanceOf, isOpaque } from '../../wire/text/instances.js'
 import {
   type Canonical,
@@ -25,6 +27,7 @@ import {
 } from './canonical.js'
 import type { NewObjects } from './identity/aliases.js'
 import type { LastingObjects } from './identity/lasting.js'
+import { compared, refuseWrite, trapped } from './inPlace/traps.js'
 import { fieldsOf, isAlwaysValue, withFields } from './instances/classes.js'
 import { HiddenState } from './instances/hiddenState.js'
 import { isActor, isConstant, meet, renewName } from './instances/opaque.js'
@@ -81,8 +84,14 @@ export class CanonicalValues {
   readonly #above: object[] = []
   readonly #places: (string | number | Canonical)[] = []
 
-  /** @param forgotten orders that the search ignores; `undefined` if orders are part of the values */
-  constructor(readonly forgotten?: ForgottenOrders) {}
+  /**
+   * @param forgotten orders that the search ignores; `undefined` if orders are part of the values
+   * @param trapsWrites true if freezing is not enough for the code that gets the values: see inPlace/traps.ts
+   */
+  constructor(
+    readonly forgotten?: ForgottenOrders,
+    readonly trapsWrites = false,
+  ) {}
 
   /**
    * Canonical form of a value.
@@ -195,7 +204,8 @@ export class CanonicalValues {
       areEqual(Object.entries(instanceOf(other)?.fields ?? {}).flat(), entries.flat()) &&
       areEqual(Object.keys(other), Object.keys(value))
     return (
-      this.#find(hash, isSame) ?? this.#keep(hash, 4 * entries.length, withFields(value, Object.fromEntries(entries)))
+      this.#find(hash, isSame) ??
+      this.#keep(hash, 4 * entries.length, withFields(value, Object.fromEntries(entries), this.trapsWrites))
     )
   }
 
@@ -223,7 +233,8 @@ export class CanonicalValues {
     const parts = before ? first.concat(added) : added
     const isSame = (other: object) =>
       Array.isArray(other) && other.length === length && isBeginning(itemsOf(other), parts)
-    const canonical = this.#find(hash, isSame) ?? this.#keep(hash, 2 * length, frozenList(parts))
+    const canonical =
+      this.#find(hash, isSame) ?? this.#keep(hash, 2 * length, this.trapsWrites ? trapped(parts) : frozenList(parts))
     if (length > longArray) this.#recent[this.#turn++ % recentArrays] = canonical
     return canonical
   }
@@ -262,7 +273,7 @@ export class CanonicalValues {
       parts.push(part.value)
     }
     for (let found = this.#found.get(hash.a); found; found = found.next) {
-      if (this.#hasParts(found.value, names, parts)) return found
+      if (this.#hasParts(untrapped(found.value), names, parts)) return found
     }
     const result: Record<string, unknown> = {}
     for (let i = 0; i < names.length; i++) {
@@ -270,8 +281,9 @@ export class CanonicalValues {
       if (name === '__proto__') Object.defineProperty(result, name, { value: parts[i], enumerable: true })
       else result[name] = parts[i]
     }
-    Object.freeze(result)
-    return this.#keep(hash, names.length, this.forgotten?.watched(result, names) ?? result)
+    const locked = this.trapsWrites ? trapped(result) : Object.freeze(result)
+    const watched = this.forgotten?.watched(locked, names) ?? locked
+    return this.#keep(hash, names.length, this.trapsWrites ? noteTrapped(watched, result) : watched)
   }
 
   /**
@@ -361,7 +373,7 @@ export class CanonicalValues {
       if (name in collection) Object.defineProperty(collection, name, { value: changingMethods[name] })
     }
     if (this.forgotten?.areCollectionsMoving && collection.size > 1) this.forgotten.watchCollection(collection)
-    return Object.freeze(collection)
+    return Object.freeze(this.trapsWrites ? compared(collection) : collection)
   }
 
   #find({ a }: Hash, isSame: (other: object) => boolean): Canonical | undefined {
@@ -370,7 +382,7 @@ export class CanonicalValues {
     return canonical
   }
 
-  /** Adds a value to the table. @param value must be frozen */
+  /** Adds a value to the table. @param value must be read-only */
   #keep({ a, b, levels }: Hash, size: number, value: object): Canonical {
     // If each step wraps the value in another one, no walk ever visits all levels. So the depth is checked here, too.
     if (levels >= maxLevels) {
@@ -446,5 +458,5 @@ const changingMethods: Readonly<Record<string, unknown>> = {
 
 function refuse(this: object): never {
   const copy = this instanceof Map ? 'new Map(old).set(key, value)' : 'new Set(old).add(item)'
-  throw new TypeError(`a Map or Set is changed in place, which other states share; use assign with a copy: ${copy}`)
+  return refuseWrite('a Map or Set', `; use assign with a copy: ${copy}`)
 }

@@ -23,6 +23,7 @@ import {
   type Seen,
   saidByMonitor,
   sequentialOf,
+  valuesFor,
 } from '../../semantics/index.js'
 import { toMillis } from '../run/time.js'
 import { limitOf } from './deadlines.js'
@@ -43,7 +44,7 @@ class RunningMonitor {
     input: unknown,
     ids: readonly string[],
   ) {
-    this.#machine = new PureMachine(`monitor "${name}"`, machine, new CanonicalValues(), ids)
+    this.#machine = new PureMachine(`monitor "${name}"`, machine, valuesFor(machine, input), ids)
     this.#start = this.#machine.start(input)
     this.#at = this.#start
   }
@@ -82,7 +83,7 @@ class RunningMonitor {
 
   #forget(): void {
     this.#known = new Map()
-    this.#machine.values = new CanonicalValues()
+    this.#machine.values = new CanonicalValues(undefined, this.#machine.values.trapsWrites)
     this.#start = this.#machine.place(this.#start.snapshot)
     this.#at = this.#machine.place(this.#at.snapshot)
   }
@@ -181,7 +182,7 @@ export class Watchers {
   judgeEnd(violated: Violated): void {
     this.#judgeHistory(violated)
     for (const { name, property, limit } of this.#agreements) {
-      const sequential = sequentialOf(property, new CanonicalValues())
+      const sequential = sequentialOf(property)
       const isLate = ({ invoked }: { readonly invoked: number }) => (this.#history[invoked].time ?? 0) >= limit
       const violation = namingProperty(name, () => disagreementOf(sequential, operationsOf(this.#history), isLate))
       if (violation) violated(name, violation.text)
@@ -192,7 +193,7 @@ export class Watchers {
   #judgeHistory(violated: Violated): void {
     for (const { name, property } of this.#promises) {
       if (this.#decided.has(name)) continue
-      const sequential = sequentialOf(property, new CanonicalValues())
+      const sequential = sequentialOf(property)
       const violation = namingProperty(name, () =>
         violationOf(property.kind, sequential, operationsOf(this.#history), failedOperationsOf(this.#history)),
       )

@@ -2,12 +2,17 @@
  * What a feature of a protocol costs a check: the processor time for each state, over that of the same model without
  * the feature. `node features.js [CASE...]` runs each check in a process of its own, on one thread.
  */
+
 import { execFileSync } from 'node:child_process'
+import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { type Protocol, readClock, synchronous } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
+import { edited } from '../../models/form.js'
 import { ask, service } from '../../models/service.js'
 import { twoPhaseCommit } from '../../models/twoPhaseCommit.js'
+
+const merge = createRequire(import.meta.url)('lodash/merge')
 
 interface Case {
   readonly protocol: () => unknown
@@ -52,6 +57,17 @@ const cases: Record<string, Case> = {
         inputs: { client: [ask], server: [{ event: { type: 'elect' }, max: 'unbounded' }] },
         growing: { keys: ['term', 'stamp'], apart: 1 },
       }),
+  },
+  spread: { protocol: () => edited((form, key) => ({ ...form, [key]: { n: form[key]!.n + 1 } })) },
+  // Code that may write without an error gets values that trap writes.
+  traps: {
+    goal: ['spread', 3],
+    protocol: () => edited((form, key) => ({ ...form, [key]: merge({}, form[key], { n: form[key]!.n + 1 }) })),
+  },
+  // It does write, so its steps run on copies.
+  writes: {
+    goal: ['spread', 3],
+    protocol: () => edited((form, key) => merge({ ...form }, { [key]: { n: form[key]!.n + 1 } })),
   },
   commit: { protocol: () => twoPhaseCommit(7).with({ network: { duplication: { max: 0 } } }) },
   termination: {

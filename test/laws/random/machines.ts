@@ -141,6 +141,8 @@ export interface Traits {
   readonly usesStorage?: boolean
   /** Fuel comes from an actor in `system`, which also gets the observations. A counter of ids counts its use. */
   readonly usesApplication?: boolean
+  /** Puts new data into the context's `box`, from where the machine then takes it. */
+  readonly write?: ((box: { data: unknown }, data: unknown) => void) | undefined
   /** New voters go to the front of their Set. */
   readonly fillsBackwards?: boolean
   /** Timers, or messages, get one of two names in turn. Nothing reads these names. */
@@ -151,6 +153,8 @@ export interface Context {
   readonly id: string
   readonly peers: readonly string[]
   readonly data: unknown
+  /** Changed in place, if the machine {@link Traits.write writes}. */
+  readonly box?: { data: unknown }
   readonly votes: ReadonlySet<string>
   /** Types of the last timers that fired; `d` and `e` for an actor that is done or has an error. */
   readonly fired: string
@@ -229,6 +233,7 @@ export function machineOf(spec: MachineSpec, common: Traits): AnyStateMachine {
       data: dataOf(traits.data).initial(input.start ?? 0),
       ...{ votes: new Set(), fired: '', fuel: traits.fuel ?? 1 },
       ...{ value: 0, asked: undefined, hasWritten: false, turn: {} },
+      ...(traits.write && { box: { data: 0 } }),
     }),
     initial: 's0',
     entry: [...(traits.usesStorage ? [storeFirst] : []), ...actionsOf(spec.entry, 'start', traits)],
@@ -249,6 +254,12 @@ const store = update(({ context }) => {
   localStorage.setItem('data', context.data)
   return {}
 })
+/** The data, unless the write is lost. */
+function throughBox({ box }: Context, data: unknown, { write }: Traits): unknown {
+  if (!box || !write || typeof data !== 'number') return data
+  write(box, data % 2)
+  return box.data === data % 2 ? data : 0
+}
 const count = createCount('machines.ts')
 const hasFuel = ({ context, system }: Args, { usesApplication }: Traits): boolean =>
   usesApplication
@@ -329,7 +340,7 @@ function effectsOf(spec: ActionSpec, args: Args, traits: Own): unknown[] {
     case 'cancel':
       return timers(spec, context, traits)
     case 'advance':
-      return [update(() => ({ data: data.advanced(context.data) }))]
+      return [update(() => ({ data: throughBox(context, data.advanced(context.data), traits) }))]
     case 'adopt':
       if (event.data === undefined) return []
       return [update(() => ({ data: data.adopted(context.data, event.data), value: event.value ?? context.value }))]

@@ -1,4 +1,5 @@
 /** Random protocols with every option of the library, as plain data that shrinks and prints well. */
+
 import {
   anyNode,
   type Budget,
@@ -28,6 +29,7 @@ import type { ActorSpec } from './machines.js'
 import { type MachineSpec, machineOf, type Traits } from './machines.js'
 import { type Claim, type PropertySpec, predicateOf, propertyOf } from './properties.js'
 import { type WithinSpec, withinOf } from './within.js'
+import { silentWrites } from './writes.js'
 
 interface RoleSpec {
   readonly machine: MachineSpec
@@ -44,7 +46,9 @@ interface InputSpec {
   readonly names?: 'any' | 'each' | 'first' | undefined
 }
 
-export interface ProtocolSpec extends Omit<Traits, 'ids'> {
+export interface ProtocolSpec extends Omit<Traits, 'ids' | 'write'> {
+  /** The name of {@link Traits.write}. */
+  readonly writes?: string
   /** They are called p and q. */
   readonly roles: readonly RoleSpec[]
   readonly network: Network
@@ -90,6 +94,7 @@ export const traitsOf = (spec: ProtocolSpec): Traits => {
     handler: spec.handler,
     usesStorage: spec.usesStorage === true && data.holds === 'counter',
     usesApplication: spec.usesApplication === true,
+    write: spec.writes === undefined ? undefined : silentWrites[spec.writes],
   }
 }
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { assign, cancel, type EventObject, emit, enqueueActions, raise, setup } from 'xstate'
 import { broadcast, type Protocol, protocol, readClock, reply, send } from '../../../protocols/model/index.js'
+import { isReadOnly } from '../../../server/code/readOnly.js'
 import { CanonicalValues, CodePathCache, Model, pure, type Step } from '../../../server/semantics/index.js'
 import { effort, scaledTest, test, trials } from '../../effort.js'
 import { Counts, seedOr } from '../../seeded.js'
@@ -250,7 +251,7 @@ scaledTest('guards and assignments of a counter do what XState does, whatever th
         assert.equal(first?.next === one, second?.next === other)
         one = first?.next ?? one
         other = second?.next ?? other
-        assert.ok(Object.isFrozen(known.localStates.all[one].context))
+        assert.ok(isReadOnly(known.localStates.all[one].context))
         assert.deepEqual(
           Object.keys(known.localStates.all[one].context),
           Object.keys(plain.localStates.all[other].context),

@@ -2,10 +2,11 @@
  * Transactions: several operations that take effect together. A recorded transaction is a list of operations, and its
  * result is the list of their results. A single operation is a transaction, too.
  */
+
 import type { IsolationLevel, Outcome, SequentialSpec } from '../../../../protocols/model/index.js'
 import { finished } from '../../../../protocols/model/results.js'
 import { Sequential } from '../../linearizability/sequential.js'
-import type { CanonicalValues } from '../../values/values.js'
+import { valuesForSpec } from '../../values/inPlace/needsTraps.js'
 
 const isolationLevels: readonly string[] = [
   'readCommitted',
@@ -19,7 +20,7 @@ export const isIsolationLevel = (kind: string): kind is IsolationLevel => isolat
 /** The sequential specification against which the recorded operations are checked. */
 export const sequentialOf = (
   { kind, spec }: { readonly kind: string; readonly spec: SequentialSpec },
-  values: CanonicalValues,
+  values = valuesForSpec(spec),
 ): Sequential => new Sequential(isIsolationLevel(kind) ? new Transactions(new Sequential(spec, values)) : spec, values)
 
 /** The specification of single operations. @param sequential what {@link sequentialOf} made for an isolation level */

@@ -1,6 +1,8 @@
 /** The values of a dry run. It knows the data that the model gives to an action, and what it computes from that. */
+
 import { types } from 'node:util'
 import { exportOf, isCollection, isObject, isPlainObject, propertyOf } from '../../../code/objects.js'
+import { isTrapped } from '../../../code/readOnly.js'
 import { isOpaque } from '../../../wire/text/instances.js'
 import { isWatchedForOrder, keysIn } from '../../values/orders.js'
 
@@ -63,7 +65,7 @@ export class Values {
   isData(value: unknown): boolean {
     if (!isObject(value) || this.isOwn(value)) return true
     if (typeof value === 'function' || isOpaque(value)) return false
-    if (types.isProxy(value) && !isWatchedForOrder(value)) return false
+    if (types.isProxy(value) && !isWatchedForOrder(value) && !isTrapped(value)) return false
     if (isCollection(value) || value instanceof Error) return true
     if (!isPlainObject(value)) return false
     return this.roots.includes(value) || keysIn(value).every((key) => typeof fieldOf(value, key) !== 'function')

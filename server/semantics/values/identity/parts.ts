@@ -2,7 +2,9 @@
  * Treats arrays, objects, Sets, Maps and instances uniformly as lists of parts. This does not count as observing their
  * order.
  */
+import { isTrapped } from '../../../code/readOnly.js'
 import { type Fields, isOpaque } from '../../../wire/text/instances.js'
+import { compared, isCompared, trapped } from '../inPlace/traps.js'
 import { fieldsOf, withFields } from '../instances/classes.js'
 import { itemsOf } from '../longLists.js'
 import { entriesIn, itemsIn, keysIn } from '../orders.js'
@@ -29,8 +31,19 @@ export function partsOf(value: unknown): readonly unknown[] {
   return parts
 }
 
-/** A new value like the given one, with other {@link partsOf parts}. */
+/** A new value like the given one, with other {@link partsOf parts}. It traps writes if the given one does. */
 export function withParts(like: object, parts: unknown[]): object {
+  const fields = hasItems(like) ? undefined : fieldsOf(like)
+  if (fields) return withFields(like, withParts(fields, parts) as Fields)
+  const made = changeableWith(like, parts)
+  if (isTrapped(like)) return trapped(made)
+  if (Array.isArray(made)) return made
+  if (!hasItems(made)) return Object.freeze(made)
+  return isCompared(like) ? compared(made) : made
+}
+
+/** Like {@link withParts} for a collection or plain object, but the result may be changed. */
+export function changeableWith(like: object, parts: unknown[]): object {
   if (Array.isArray(like)) return parts
   if (like instanceof Set) return new Set(parts)
   if (like instanceof Map) {
@@ -38,19 +51,11 @@ export function withParts(like: object, parts: unknown[]): object {
     for (let i = 0; i < parts.length; i += 2) map.set(parts[i], parts[i + 1])
     return map
   }
-  const fields = fieldsOf(like)
-  if (fields) return withFields(like, withParts(fields, parts) as Fields)
   const keys = keysIn(like)
-  if (keys.includes('__proto__')) return Object.freeze(Object.fromEntries(keys.map((key, i) => [key, parts[i]])))
+  if (keys.includes('__proto__')) return Object.fromEntries(keys.map((key, i) => [key, parts[i]]))
   const made: Record<string, unknown> = {}
   for (let i = 0; i < keys.length; i++) made[keys[i]] = parts[i]
-  return Object.freeze(made)
-}
-
-/** Like {@link withParts} for a collection or plain object, but the result is not frozen. */
-export function changeableWith(like: object, parts: unknown[]): object {
-  const made = withParts(like, parts)
-  return Object.isFrozen(made) ? { ...made } : made
+  return made
 }
 
 /**

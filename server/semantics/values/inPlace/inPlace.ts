@@ -3,8 +3,10 @@
  * step fails. From then on, all steps of the role run on copies. The earlier steps run again, because only their
  * results show which objects a copy must share: see `Sharing`.
  */
+
 import type { AnyStateMachine } from 'xstate'
 import { ProtocolError } from '../../../../protocols/model/index.js'
+import { isReadOnly } from '../../../code/readOnly.js'
 import type { Constants } from '../identity/constants.js'
 import { currentRun } from '../identity/lasting.js'
 import { isObject, partsOf } from '../identity/parts.js'
@@ -179,8 +181,7 @@ class Sharing {
     const all = places.of(context)
     for (const equal of groupsOf(all, 'likeness')) if (equal.length > 1) this.#noteEqual(equal)
     const fixed = all.filter(
-      ({ object, place }) =>
-        this.#frozen.has(place) || Object.isFrozen(object) || isBytes(object) || isConstant(object),
+      ({ object, place }) => this.#frozen.has(place) || isReadOnly(object) || isBytes(object) || isConstant(object),
     )
     const held = new Set(
       [...fixed, ...places.of([outside, fixed.map(({ object }) => object)])].map(({ object }) => object),

@@ -1,10 +1,13 @@
 /** Classes whose instances are only data: how to take an instance apart, and how to make an equal one. */
+
 import { getEventListeners } from 'node:events'
 import { types } from 'node:util'
 import { isTemporalValue, temporalKindOf } from '../../../../protocols/model/temporal.js'
 import { type AnyFunction, isFunction, isNative, mayContain } from '../../../code/functions.js'
+import { isTrapped } from '../../../code/readOnly.js'
 import { type AnyNode, memberOf, memoize, nameOf } from '../../../code/syntax.js'
 import { classNameOf, type Fields, instanceOf, noteInstance } from '../../../wire/text/instances.js'
+import { compared, isCompared, refuseWrite, trapped } from '../inPlace/traps.js'
 
 interface DataClass<T extends object = object> {
   /** Returns `undefined` if the instance has hidden state. */
@@ -15,7 +18,7 @@ interface DataClass<T extends object = object> {
 }
 
 function refuseChange(this: object): never {
-  throw new TypeError(`a ${classNameOf(this)} is changed in place, which other states share; use assign with a copy`)
+  return refuseWrite(`a ${classNameOf(this)}`, '; use assign with a copy')
 }
 
 const locks = new WeakMap<object, PropertyDescriptorMap>()
@@ -238,12 +241,19 @@ export const mayHoldTemporal = (): boolean => isTemporalMade
 /** May any state contain {@link isBytes binary data}, which cannot be frozen? */
 export const mayHoldBytes = (): boolean => areBytesMade
 
-/** An immutable instance of the same class with the given fields. Only {@link isBytes binary data} stays mutable. */
-export function withFields(like: object, fields: Fields): object {
-  const made = changeable(like, fields)
+/**
+ * An immutable instance of the same class with the given fields. Only {@link isBytes binary data} stays mutable.
+ *
+ * @param trapsWrites true if freezing is not enough: see inPlace/traps.ts
+ */
+export function withFields(like: object, fields: Fields, trapsWrites = isTrapped(like) || isCompared(like)): object {
+  const bare = changeable(like, fields)
+  const made = trapsWrites && classOf(like) === record ? trapped(bare) : bare
+  if (isBytes(made) || (trapsWrites && types.isDate(made))) compared(made)
   classOf(like)?.lock?.(made)
   areBytesMade ||= isBytes(made)
   noteInstance(made, { name: classNameOf(like), fields })
+  if (made !== bare) return made
   // URL objects must not be frozen, because Node keeps caches in their properties.
   return isBytes(made) || made instanceof URL || made instanceof URLSearchParams ? made : Object.freeze(made)
 }
