@@ -40,6 +40,7 @@ export type { RecordedRun, Simulation, SweepOptions } from './simulator/index.js
 /** Documents that the command line prints with `--json`. */
 export type { ProblemsDocument, RunDocument } from './terminal/result.js'
 export type { ImpossibleFault } from './wire/assumptions.js'
+export type { BoundReport } from './wire/bounds.js'
 export type { DoubtReport, MutantReport, VariationReport } from './wire/doubt.js'
 export type { Estimate } from './wire/estimate.js'
 export type { EnabledAction, Exploration, Moment, PropertyValue } from './wire/exploring/exploring.js'

@@ -1,4 +1,5 @@
 /** Runs tests: runs their cells in the notebook, and reports the verdicts. */
+import { boundNotes } from '../../server/wire/bounds.js'
 import {
   type CancellationToken,
   CancellationTokenSource,
@@ -263,5 +264,5 @@ function childrenOf(item: TestItem): TestItem[] {
 
 const summaryOf = ({ protocol, properties, statistics }: CheckReport): string =>
   `${protocol}: ${Object.entries(properties)
-    .map(([name, { verdict }]) => `${name} ${verdict}`)
+    .map(([name, { verdict, bounds }]) => [`${name} ${verdict}`, ...boundNotes(bounds)].join(' · '))
     .join(', ')} (${statistics.distinct} ${statistics.distinct === 1 ? 'state' : 'states'})`

@@ -328,7 +328,9 @@ export const raft = protocol({
   nodes: { server: { machine: server, count: 3, durable: ['term', 'votedFor', 'log'] } },
   network: { loss: 'unbounded' },
   inputs: { server: [{ event: { type: 'propose', value: 'x' }, max: 1 }] },
-  within: ({ server, messages }) => server.every(({ context }) => context.term <= 2) && messages.length <= 3,
+  // A broadcast must fit, so the bound on messages grows with the number of servers.
+  within: ({ server, messages }) =>
+    server.every(({ context }) => context.term <= 2) && messages.length <= server.length,
   picture: ({ server }, { log, table }) => ({
     Servers: table(server, ({ context: { term, votedFor } }) => ({ term, 'voted for': votedFor })),
     Logs: log(server, ({ context }) => context.log, {

@@ -7,6 +7,7 @@ import type { CheckReport } from '../wire/report.js'
 import { type Attempt, only } from './attempts/attempt.js'
 import { noEvidence } from './attempts/evidence.js'
 import { AttemptLoop, type Helpers } from './attempts/loop.js'
+import { withBoundTexts } from './bounds.js'
 import type { Cluster } from './cluster/tasks.js'
 import { withWarnings } from './report.js'
 import { forCheck, ignoredByCheck } from './sharedOptions.js'
@@ -63,7 +64,7 @@ export async function checkWith<R extends Machines, P extends string>(
   // These come last: other warnings may name their cause.
   const vacuous = untilViolation ? [] : vacuityWarnings(declared, checked)
   if (vacuous.length > 0) checked = { ...checked, warnings: [...(checked.warnings ?? []), ...vacuous] }
-  return printable(withWarnings(checked, warnings)) as CheckReport<P>
+  return printable(withWarnings(withBoundTexts(checked), warnings)) as CheckReport<P>
 }
 
 /** The search that the options ask for. `attempts/purposes.ts` says which others may follow. */

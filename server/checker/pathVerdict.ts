@@ -8,6 +8,7 @@ import { lassoTraceOf, trapTraceOf } from '../traces/index.js'
 import { assumptionText } from '../wire/assumptions.js'
 import type { PathDemand } from '../wire/propertyKinds.js'
 import type { PropertyReport } from '../wire/report.js'
+import { listed } from '../wire/text/amounts.js'
 import { distanceText } from '../wire/trace/reason.js'
 import { fairnessAssumptions, fairRunsText } from './fairnessText.js'
 import { allVisited, boundsOf, roundingText, stoppedAt } from './sentences.js'
@@ -102,7 +103,9 @@ function overdrawnTimer({ model, states, configurations }: Search): string | und
 function beyondBound(search: Search): string {
   const { model } = search
   const cut = `No violation was found, but ${stoppedAt(search)}, and there may be one outside of the bound`
-  if (boundsOf(model)) return `${cut}. Raise the bound, or limit the events on which children are spawned.`
+  if (model.coverage.excesses.size > 0) return `${cut}. Raise the bound, or limit the events on which children are spawned.`
+  const others = boundsOf(search)
+  if (others) return `${cut}. Make ${listed(others)} larger.`
   const { network, timing } = model.protocol
   const sends = model.envelopes.all.length > 0
   const settings = [

@@ -157,7 +157,7 @@ const isFoundByChance = (search: Search, name: string, trace: PropertyReport['tr
 
 function statisticsOf(search: Search, seconds: number, complete: boolean): CheckReport['statistics'] {
   const { distinct, generated, depth, outside, localSteps, configurations } = search.result.counts
-  const bounds = outside > 0 && boundsOf(search.model)
+  const bounds = outside > 0 && boundsOf(search)
   return {
     ...{ distinct, generated, depth, seconds },
     memoryBytes: search.result.bytes,

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../protocols/model/index.js'
 import { propertyOf, type ReplayableStates, whyViolated } from '../properties/index.js'
 import { type Finding, type Search, unprepared } from '../search/index.js'
-import { type Model, vectorsAfter, vectorsOf } from '../semantics/index.js'
+import { vectorsAfter, vectorsOf } from '../semantics/index.js'
 import type { MinimalRun } from '../traces/index.js'
 import { listed, number, plural } from '../wire/text/amounts.js'
 
@@ -26,8 +26,8 @@ export const provedFrom = (facts: number): string =>
 const covering = ({ result }: Search): string =>
   `all reachable states are covered by ${plural(result.counts.distinct, 'visited state')}`
 
-export const stoppedAt = ({ result, model }: Search): string =>
-  `${listed(boundsOf(model) ?? ['`within`'])} stopped the search at ${plural(result.counts.outside, 'place')}`
+export const stoppedAt = (search: Search): string =>
+  `${listed(boundsOf(search) ?? ['`within`'])} stopped the search at ${plural(search.result.counts.outside, 'place')}`
 
 /**
  * Sentence about rounded times, for a run that the rounding may cause. Empty if nothing was rounded.
@@ -160,13 +160,14 @@ export function betweenTicksText({ isGoal, tick, next, isOfTies, fault }: Doubt)
   return `${found}: ${why}. ${advice}`
 }
 
-/** Names of the options that bound a model; `undefined` if no node has exceeded a `max` on its children. */
-export function boundsOf({ protocol, coverage }: Model): string[] | undefined {
-  if (coverage.excesses.size === 0) return undefined
+/** Names of the options that have cut a search; `undefined` if that is only `within`. */
+export function boundsOf({ model: { protocol, coverage }, border }: Search): string[] | undefined {
+  if (coverage.excesses.size === 0 && !border.isCutByApart) return undefined
   const ofChildren = [...coverage.excesses.values()].map(
     ({ role, name, max }) => `\`actors: { ${keyText(name)}: { max: ${max} } }\` of ${role}`,
   )
-  return [...(unprepared(protocol).within ? ['`within`'] : []), ...ofChildren.sort()]
+  const hasCut = unprepared(protocol).within && (!border.isCutByApart || border.cutFacts.met.length > 1)
+  return [...(hasCut ? ['`within`'] : []), ...(border.isCutByApart ? ['`growing.apart`'] : []), ...ofChildren.sort()]
 }
 
 /** A name as the key of an object literal. */

@@ -128,3 +128,26 @@ export function textOf(node: AnyNode): string {
   if (!/^(exports|\w+_\d+)$/.test(object)) return `${object}.${node.property.name}`
   return node.property.name === 'default' ? object.replace(/_\d+$/, '') : node.property.name
 }
+
+/** Source text of a node on one line, without the names that TypeScript gives to modules. */
+export const writtenText = ({ text }: { readonly text: string }, { start, end }: Pick<AnyNode, 'start' | 'end'>): string =>
+  text
+    .slice(start, end)
+    .replace(/\(0, ([\w$.]+)\)(?=\()/g, '$1')
+    .replace(/(?<![\w$])(?:exports|\w+_\d+)\./g, '')
+    .replace(/\s*\n\s*(?=\.)/g, '')
+    .replace(/\s+/g, ' ')
+
+/** Source text of a node, in which `replace` may give other text for any node. */
+export function rewritten(source: string, node: AnyNode, replace: (node: AnyNode) => string | undefined): string {
+  const replaced = replace(node)
+  if (replaced !== undefined) return replaced
+  let [result, at] = ['', node.start]
+  for (const child of childrenOf(node).sort((a, b) => a.start - b.start || b.end - a.end)) {
+    // The key and the value of a shorthand property overlap.
+    if (child.start < at) continue
+    result += source.slice(at, child.start) + rewritten(source, child, replace)
+    at = child.end
+  }
+  return result + source.slice(at, node.end)
+}

@@ -3,8 +3,8 @@
  * anywhere. So it moves both ways, and the search shows which of them admits more states.
  */
 import type { Protocol } from '../../protocols/model/index.js'
-import { type AnyNode, descendantsOf } from '../code/syntax.js'
-import { copyOf, opaque, type Rewrite, writtenText } from './code/copy.js'
+import { type AnyNode, descendantsOf, writtenText } from '../code/syntax.js'
+import { copyOf, opaque, type Rewrite } from './code/copy.js'
 import { type Code, CodeGraph } from './code/graph.js'
 
 type Within = NonNullable<Protocol['within']>

@@ -1,5 +1,6 @@
 /** Code lenses: actions above a protocol, and verdicts above a property. */
 
+import { boundNotes } from '../wire/bounds.js'
 import type { ClientCapabilities, CodeLens, Command, Connection } from 'vscode-languageserver/node'
 import type { CellStanding } from '../execution/lookAhead.js'
 import type { MachineIndex } from '../language/machines/machineIndex.js'
@@ -216,7 +217,7 @@ function lensOf(results: readonly Said[]): Command | undefined {
   return { title, tooltip: named.join('\n').replaceAll(/\$\([a-z]+\) /g, ''), command: '' }
 }
 
-function said({ protocol, limits }: CheckReport, { kind, verdict, trace, expected, text }: PropertyReport): Said {
+function said({ protocol, limits }: CheckReport, { kind, verdict, trace, expected, text, bounds }: PropertyReport): Said {
   const suffix = expected === verdict && verdict !== 'holds' ? l10n.t(', as expected') : ''
   if (verdict === 'unknown') {
     const found = unknown(
@@ -230,7 +231,10 @@ function said({ protocol, limits }: CheckReport, { kind, verdict, trace, expecte
   const hasLength = trace && (verdict === 'violated' || isReached)
   const result = hasLength ? l10n.t('{0} in {1}', word, l10n.count(trace.steps.length, 'step')) : word
   const icon = verdict === 'holds' ? '$(pass)' : '$(error)'
-  return { protocol, word: `${icon} ${word}`, text: `${icon} ${result}${suffix}` }
+  const [bounded, ...more] = boundNotes(bounds)
+  const note = bounded ? ` ${bounded}` : ''
+  const shown = { protocol, word: `${icon} ${word}${note}`, text: [`${icon} ${result}${note}${suffix}`, ...more].join(' · ') }
+  return bounded ? { ...shown, tooltip: text } : shown
 }
 
 function unknown(protocol: string, reason: string): Said {

@@ -1,7 +1,9 @@
 /** A check's report as the editor first shows it: the verdict, its reason, and the diagram. */
+import { boundNotes } from '../wire/bounds.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
 import {
+  boundsOfHolding,
   byUrgency,
   expectationNote,
   headlineOf,
@@ -27,13 +29,14 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
   const findings = all.filter((name) => toneOf(properties[name]) !== 'good')
   const holding = all.length - findings.length
   const blocks = findings.map((name, index) =>
-    findingLines(report, name, index === 0 ? [protocol, holding > 0 && othersHold(holding)] : [], layout),
+    findingLines(report, name, index === 0 ? [protocol, holding > 0 && othersHold(holding), ...boundNotes(boundsOfHolding(report))] : [], layout),
   )
   if (findings.length === 0) {
     const notes = [
       protocol,
       statistics.complete &&
         (statistics.reductions?.proofs ? 'proved from facts about single nodes' : plural(statistics.distinct, 'state')),
+      ...boundNotes(report.bounds),
       holdsWithAnyMessages(report) && 'with any number of messages',
     ]
     // Without a complete search, as for a log, only the verdict's sentence says how much was checked.

@@ -1,6 +1,7 @@
 /** A check's report as text. */
 
 import { rankedTexts } from '../wire/assumptions.js'
+import { boundNotes } from '../wire/bounds.js'
 import { estimateText, growthRemedyText, growthText } from '../wire/estimate.js'
 import { huntLines } from '../wire/hunt.js'
 import { factorText, measuredText, partText, remedyText } from '../wire/largeParts.js'
@@ -12,7 +13,7 @@ import { neverTaken } from '../wire/text/transitions.js'
 import { verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { columnsOf, toLeft } from './columns.js'
-import { blocksText, indentAfter, type Layout, marks, plainLayout, type Style, wrap } from './style.js'
+import { blocksText, indentAfter, type Layout, marks, plainLayout, wrap } from './style.js'
 import { traceTextBelowVerdict } from './trace.js'
 
 /**
@@ -25,7 +26,7 @@ export function reportText(report: CheckReport, layout: Layout = plainLayout): s
   const assumptions = rankedTexts(report)
   const traceLines = (trace: Trace) => indent(traceTextBelowVerdict(trace, { style, width: width - 2 }))
   const blocks = [
-    [headline(report, style), ...(assumptions.length > 0 ? dim(`assuming ${assumptions.join(', ')}`) : [])],
+    [...headline(report, layout), ...(assumptions.length > 0 ? dim(`assuming ${assumptions.join(', ')}`) : [])],
     properties.length > 0 ? verdictLines(properties, layout) : ['  No properties were declared.'],
     warningLines(report, layout),
     [...dim(statistics(report)), ...cutLines(report, layout)],
@@ -67,10 +68,15 @@ const proofLines = (name: string, property: ProvedProperty, { style, width }: La
 
 const indent = (text: string): string[] => text.split('\n').map((line) => (line ? `  ${line}` : line))
 
-function headline({ protocol, verdict, asExpected }: CheckReport, style: Style): string {
+function headline({ protocol, verdict, asExpected, bounds }: CheckReport, { style, width }: Layout): string[] {
   const word = asExpected && verdict !== 'holds' ? `${verdict}, as expected` : verdict
   const colour = asExpected ? style.good : verdict === 'unknown' ? style.open : style.bad
-  return `${style.bold(protocol)}: ${colour(word)}`
+  const notes = verdict === 'holds' ? boundNotes(bounds).join(' · ') : ''
+  const margin = `${protocol}: ${word} · `
+  const line = `${style.bold(protocol)}: ${colour(word)}`
+  if (!notes) return [line]
+  const [first, ...rest] = wrap(notes, width, margin, '  ')
+  return [`${line} · ${first.slice(margin.length)}`, ...rest]
 }
 
 function verdictLines(properties: readonly [string, PropertyReport][], { style, width }: Layout): string[] {

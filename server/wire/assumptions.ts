@@ -54,6 +54,7 @@ export type Assumption =
   | { kind: 'fairness'; level: 'weak' | 'strong' | 'none'; actions: string[] }
   | { kind: 'finiteRejections' }
   | { kind: 'within' }
+  | { kind: 'bounds'; names: string[] }
   // Faults.
   | { kind: 'noFault'; fault: 'loss' | 'duplicate' | 'crash' | 'partition' }
   | { kind: 'messageFault'; fault: 'loss' | 'duplicate'; max: number | 'unbounded' }
@@ -167,12 +168,17 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
       return all.length > 2 ? `${all.reduce((sum, count) => sum + count)} nodes` : rolesText(counts)
     },
   },
-  childBound: { text: () => 'only states within the `max` of spawned actors' },
+  // A check names the bounds that have cut it in the line of its verdict. A frontier has no such line.
+  bounds: {
+    text: ({ names }) => `only runs with ${listed(names)}`,
+    brief: ({ names }) => `only for ${names.join(', ')}`,
+  },
+  childBound: { text: () => 'no node has more live children than the `max` of their actor' },
   reusedIds: {
     isFound: true,
     text: ({ role }) =>
-      `nothing depends on an id that ${role} has dropped, so it gets that id again, whatever its order (probed, not proved)`,
-    brief: () => 'dropped ids reused',
+      `nothing depends on an id that ${role} has dropped, so it gets that id again, whatever its order (tested on samples, not proved)`,
+    brief: () => 'old ids do not matter',
   },
   dependsOnIds: {
     isFound: true,
@@ -191,7 +197,7 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     isFound: true,
     isStandIn: true,
     text: ({ names }) => `no step depends on what top-level code got from ${quoted(names)}, which did not load`,
-    brief: () => 'missing modules',
+    brief: () => 'modules that did not load do not matter',
   },
   replacedModules: {
     isFound: true,
@@ -203,14 +209,14 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     isStandIn: true,
     text: ({ role, names }) =>
       `each ${role} has its own ${quoted(names)}, which only its steps count up and no crash resets`,
-    brief: () => 'counters of ids per node, never reset',
+    brief: () => 'each node has its own id counter, never reset',
   },
   browserStorage: {
     isFound: true,
     isStandIn: true,
     text: ({ role }) =>
       `the browser storage of each ${role} is that of a first visit, and skipped actions and actors do not change it`,
-    brief: () => 'new browser storage',
+    brief: () => 'browser storage as on a first visit',
   },
   blankPage: {
     isFound: true,
@@ -229,19 +235,19 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     isStandIn: true,
     text: ({ role, names }) =>
       `nothing outside the model registers ${quoted(names)}, which system.get in ${role} did not find (see the option \`system\`)`,
-    brief: ({ names }) => `no outside ${quoted(names)}`,
+    brief: ({ names }) => `no actor ${quoted(names)} outside the model`,
   },
   separateClones: {
     isFound: true,
     isStandIn: true,
-    text: ({ role }) => `equal objects that structuredClone copies in ${role} are not one object (probed, not proved)`,
-    brief: () => 'no shared parts in clones',
+    text: ({ role }) => `equal objects that structuredClone copies in ${role} are not one object (tested on samples, not proved)`,
+    brief: () => 'cloned data shares no objects',
   },
   separateOutcomes: {
     isFound: true,
     isStandIn: true,
     text: ({ role }) => `each object that an actor gives ${role} is new, as if parsed from JSON`,
-    brief: () => 'no shared parts in outcomes',
+    brief: () => 'results of actors share no objects',
   },
   laterEvents: {
     isFound: true,
@@ -253,7 +259,7 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     isFound: true,
     text: ({ role, names, behaviour }) =>
       `${names.length > 1 ? 'each of ' : ''}${quoted(names)} (${role}) ${behaviourText(behaviour)}${paceText(behaviour)} (its body is not run)`,
-    brief: ({ names }) => (names.length > 1 ? 'bodies of actors not run' : `body of ${quoted(names)} not run`),
+    brief: ({ names }) => (names.length > 1 ? 'code of invoked actors not run' : `code of ${quoted(names)} not run`),
   },
   skippedActions: {
     isFound: true,
@@ -261,7 +267,7 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
       names.length > 1
         ? `the actions ${quoted(names)} of ${role} are recorded and not run (errors after their first effect are not seen)`
         : `the action ${quoted(names)} of ${role} is recorded and not run (errors after its first effect are not seen)`,
-    brief: ({ names }) => `${names.length > 1 ? 'actions' : quoted(names)} not run`,
+    brief: ({ names }) => `${names.length > 1 ? 'actions with side effects' : quoted(names)} not run`,
   },
   reliableCalls: {
     isFound: true,
@@ -300,13 +306,13 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   },
   undeclaredDelay: {
     text: ({ role, name }) => `the delay "${name}" of ${role} is not declared, so it is 0 ms`,
-    brief: ({ name }) => `undeclared delay "${name}"`,
+    brief: ({ name }) => `undeclared delay "${name}" is 0 ms`,
   },
   ids: {
     isFound: true,
     text: ({ role }) =>
       `${role} gets one fixed sequence of ids, so other values and other orders of them are not tried`,
-    brief: () => 'ids in one order',
+    brief: () => 'one fixed sequence of ids',
   },
   random: {
     isFound: true,
@@ -334,8 +340,8 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   },
   partialErrorSearch: {
     text: ({ states }) =>
-      `no unhandled error beyond the first ${plural(states, 'state')} (declare \`noUnhandledError()\` to search all)`,
-    brief: ({ states }) => `no errors beyond ${plural(states, 'state')}`,
+      `no machine throws in the states that were not visited (the search ended after ${plural(states, 'state')}; declare \`noUnhandledError()\` to search all)`,
+    brief: () => 'nothing throws later (the search ended at its goal)',
   },
   heldMessages: {
     text: ({ until }) =>
@@ -344,22 +350,22 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
         : 'messages on a cut link wait until it heals (the partition loses none)',
     brief: ({ until, mayBeLost }) => !mayBeLost && `${until === 'restart' ? 'crashes' : 'partitions'} lose no messages`,
   },
-  within: { text: () => 'only states within the declared bound', brief: () => 'bounded states' },
+  within: { text: () => 'only states that `within` allows', brief: () => false },
   messageBound: {
     text: ({ properties, notTried }) =>
-      `the bound on messages for ${quoted(properties)} (a proof for any number ${attemptText(notTried)})`,
+      `no more messages in flight than \`within\` allows, for ${quoted(properties)} (a proof for any number ${attemptText(notTried)})`,
     brief: () => false,
   },
   partlyJudgedBorder: {
-    text: ({ properties }) => `only some steps out of the bound were judged by ${quoted(properties)}`,
+    text: ({ properties }) => `${quoted(properties)} may be violated just beyond the bound (only some of the steps that leave it were tested)`,
     brief: () => false,
   },
-  initially: { text: () => 'only initial states that `initially` allows', brief: () => 'restricted initial states' },
-  links: { text: linksText, brief: () => 'restricted links' },
+  initially: { text: () => 'only initial states that `initially` allows', brief: () => 'only starts that `initially` allows' },
+  links: { text: linksText, brief: () => 'messages only over the declared links' },
   messageFault: {
     text: ({ fault, max }) =>
       max === 'unbounded' ? `any number of ${pluralOf(fault)}` : `at most ${plural(max, fault)}`,
-    brief: ({ fault, max }) => (max === 'unbounded' ? `any ${pluralOf(fault)}` : `≤ ${plural(max, fault)}`),
+    brief: ({ fault, max }) => (max === 'unbounded' ? `any number of ${pluralOf(fault)}` : `≤ ${plural(max, fault)}`),
   },
   crash: { text: (crash) => `at most ${crashesText(crash)}`, brief: (crash) => `≤ ${crashesText(crash)}` },
   unboundedCrashes: {
@@ -377,7 +383,7 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   connections: {
     text: ({ between }) =>
       `connections (${between?.map((pair) => pair.join(' ↔ ')).join(', ') ?? 'all nodes'}): both ends learn of a break or crash before the next connection opens`,
-    brief: () => 'connections',
+    brief: () => 'both ends notice a broken connection',
   },
   partition: { text: (cut) => `at most ${partitionsText(cut)}`, brief: (cut) => `≤ ${partitionsText(cut)}` },
   byzantine: {
@@ -392,16 +398,16 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     text: ({ level, actions }) => `${level === 'none' ? 'need not happen' : `${level}ly fair`}: ${actions.join(', ')}`,
     brief: ({ level }) => level !== 'none' && `${level} fairness`,
   },
-  finerTick: { text: ({ tick }) => `also searched in ticks of ${tick} ms`, brief: ({ tick }) => `ticks of ${tick} ms` },
+  finerTick: { text: ({ tick }) => `also searched in ticks of ${tick} ms`, brief: ({ tick }) => `time in steps of ${tick} ms` },
   probedTick: {
     isFound: true,
-    text: ({ tick }) => `ticks finer than ${tick} ms add nothing (probed, not proved)`,
+    text: ({ tick }) => `ticks finer than ${tick} ms add nothing (tested on samples, not proved)`,
     brief: () => false,
   },
   inputs: { text: inputsText },
   order: {
     text: ({ fifo }) => (fifo ? 'messages between two nodes stay in order' : 'messages may overtake each other'),
-    brief: ({ fifo }) => fifo && 'FIFO',
+    brief: ({ fifo }) => fifo && 'messages stay in order',
   },
   timing: {
     text: (timing) =>
@@ -413,18 +419,20 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     isFound: true,
     text: ({ horizon }) =>
       `the date makes no difference${horizon === undefined ? '' : `, nor does the age of times older than ${horizon} ms`} ${probed}`,
-    brief: () => 'dates only probed',
+    brief: () => 'the date does not matter',
   },
   reusedCalls: {
     isFound: true,
     text: () =>
       'code reads `$call` only by name, so a number that nothing carries is used again, and strong fairness takes such calls as equal',
+    brief: () => 'the numbers of finished calls do not matter',
   },
-  wholeTicks: { isFound: true, text: () => 'a finer tick opens no trap, and no way out of one' },
+  wholeTicks: { isFound: true, text: () => 'a finer tick opens no trap, and no way out of one', brief: () => 'a finer `tick` changes nothing' },
   probedGrowth: {
     isFound: true,
     text: ({ keys, apart, period }) =>
       `${period ? `adding multiples of ${period} to` : 'the size of'} ${listed(keys)} makes no difference ${probed}${apart === undefined ? '' : `, but no two of them are more than ${apart} apart`}`,
+    brief: ({ keys }) => `only differences in ${listed(keys)} matter`,
   },
   initialInputs: { text: ({ role, count }) => `each ${role} starts with any of ${count} inputs` },
   losesMessages: {
@@ -593,7 +601,7 @@ const obstacleTexts: Record<AnyMessagesObstacle, string> = {
 export const attemptText = (notTried: AnyMessagesObstacle | undefined): string =>
   notTried ? `was not tried, because ${obstacleTexts[notTried]}` : 'was tried and not decided'
 
-const probed = '(tried with many others, not with all of them)'
+const probed = '(tested on samples, not proved)'
 const untilStable = 'asynchronous until the network stabilises, then'
 
 const quoted = (names: readonly string[]): string => listed(names.map((name) => `"${name}"`))

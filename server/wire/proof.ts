@@ -35,7 +35,11 @@ export interface Situation {
   readonly next?: ValuePattern
 }
 
-export type ProofFact = { readonly of: Situation } & (
+export type ProofFact = {
+  readonly of: Situation
+  /** Set if a list of values or changes may have some that no run has. */
+  readonly mayListMore?: true
+} & (
   | {
       /** The node has received some of `messages` from at least `senders` nodes, or has used one of `budgets`. */
       readonly kind: 'needs'

@@ -4,6 +4,7 @@
  */
 
 import type { Assumption, ImpossibleFault } from './assumptions.js'
+import type { BoundReport } from './bounds.js'
 import type { Estimate, Growing } from './estimate.js'
 import type { HuntReport } from './hunt.js'
 import type { LargeParts } from './largeParts.js'
@@ -43,6 +44,8 @@ export interface PropertyReport {
   readonly otherTraces?: readonly Trace[]
   /** True if the verdict is for any number of messages in flight, even if `within` bounds their number. */
   readonly anyMessages?: true
+  /** The bounds that have cut the search, if no run decides the property. The verdict is only about runs inside them. */
+  readonly bounds?: readonly BoundReport[]
   /** Set if a proof, and no visit of all states, shows that no run inside `within` violates or reaches the property. */
   readonly proof?: ProofReport
 }
@@ -265,6 +268,8 @@ export interface CheckReport<P extends string = string> {
    * missing. One sentence each; `undefined` if there are none.
    */
   readonly warnings?: readonly string[]
+  /** The bounds of all properties. `undefined` if no verdict depends on a bound. */
+  readonly bounds?: readonly BoundReport[]
   /** Runs that leave a declared bound, and violate a property that holds within it. Each has one of the `warnings`. */
   readonly beyondBound?: readonly (Trace & { readonly warning: string })[]
   /** `violated` if any property is violated; otherwise `unknown` if any is unknown; otherwise `holds`. */

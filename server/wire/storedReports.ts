@@ -18,7 +18,7 @@ const needless = /^messages may overtake|^need not happen|^also searched in tick
 
 /** Order of the short phrases. What restricts the runs most comes first, because the end of the line may be cut. */
 const order: readonly RegExp[] = [
-  /^bounded states/,
+  /^only states within/,
   / not run$|^undeclared delay|^restricted /,
   /^(≤|any|byzantine:) /,
   /^no (other )?faults/,
@@ -57,7 +57,6 @@ function counted(nodes: string): string {
 
 const short = (phrase: string): string =>
   phrase
-    .replace(/^only states within the declared bound/, 'bounded states')
     .replace(/^only initial states that .*/, 'restricted initial states')
     .replace(/^messages pass only over the links .*|^no links, .*/s, 'restricted links')
     .replace(/^the action (".*") of .* recorded and not run$/s, '$1 not run')

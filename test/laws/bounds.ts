@@ -3,15 +3,17 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { type PropertyKinds, type Protocol, protocol } from '../../protocols/model/index.js'
 import { replay } from '../../server/conformance/index.js'
-import type { CheckReport } from '../../server/wire/report.js'
+import { traitsOf as traitsOfKind } from '../../server/wire/propertyKinds.js'
+import type { CheckReport, PropertyReport } from '../../server/wire/report.js'
 import type { Trace } from '../../server/wire/trace/trace.js'
+import { hasIgnoredBound } from '../reference/tightBound.js'
 import type { AnyView } from '../reference/view.js'
 import { stepsOf, withTickOf } from './counterexamples.js'
 import { protocolSpec, withinSpec } from './random/drawProtocols.js'
 import { messageTypes, type Rule } from './random/machines.js'
 import { definitionOf, type ProtocolSpec, traitsOf, withActorOptions } from './random/protocols.js'
 import { boundsMessages, readsContents, type WithinSpec, withinOf } from './random/within.js'
-import { assertNothingHidden, checked, isBoundedHolds, type Law, unlessRefused } from './support/law.js'
+import { assertNothingHidden, assertSameVerdicts, checked, isBoundedHolds, type Law, unlessRefused } from './support/law.js'
 
 /** The part of a bound that excuses runs: all of it, but for a number of messages whose contents it does not read. */
 const binding = (within: WithinSpec): WithinSpec => (readsContents(within) ? within : { ...within, length: undefined })
@@ -86,6 +88,25 @@ function assertBorderJudged(report: CheckReport, free: CheckReport, within: With
   )
 }
 
+/** A `holds` names the bounds that have cut its search, and none of them is a number of messages that is too small. */
+async function assertEarned(report: CheckReport, checkedProtocol: Protocol): Promise<void> {
+  const holding = Object.entries(report.properties).filter(([, { verdict, trace }]) => verdict === 'holds' && !trace)
+  for (const [name, { bounds = [], anyMessages }] of holding) {
+    const isCut = report.statistics.outside > 0 && !anyMessages && !isAboutPaths(report.properties[name]!)
+    assert.ok(bounds.length > 0 || !isCut, `"${name}" names no bound`)
+    assert.ok(!bounds.some(({ kind, alwaysCuts }) => kind === 'messages' && (alwaysCuts || anyMessages)), name)
+  }
+  const direct = report.statistics.complete && (await checked(checkedProtocol, { order: 'depth-first' }))
+  if (!direct || !direct.statistics.complete) return
+  assert.equal(hasIgnoredBound(direct), hasIgnoredBound(report), 'a depth-first search ignores the same bound')
+  for (const [name, { bounds, anyMessages }] of holding) {
+    const other = direct.properties[name]!
+    if (other.anyMessages === anyMessages && !anyMessages) assert.deepEqual(other.bounds, bounds, `bounds of "${name}"`)
+  }
+}
+
+const isAboutPaths = ({ kind }: PropertyReport): boolean => traitsOfKind(kind).decidedBy === 'path'
+
 const burst: Rule = {
   ...{ in: 's0', on: 'after', guard: undefined, target: 's1' },
   actions: messageTypes.map((type) => ({ do: 'send', type, to: 0 })),
@@ -109,6 +130,7 @@ export const bounds: Law = {
     if (!report) return undefined
     await assertRunsInside(report, spec)
     await assertWarnings(report, spec)
+    await assertEarned(report, withInvariants(spec, within))
     for (const [name, { verdict, trace, anyMessages = false }] of Object.entries(report.properties)) {
       if (verdict === 'holds' && !trace && boundsMessages(within) && !within.whenQuiet)
         assert.notEqual(anyMessages, isBoundedHolds(report, name), `what "${name}" says of any number of messages`)
@@ -118,6 +140,10 @@ export const bounds: Law = {
     const wider = await checked(withInvariants({ ...spec, within: { ...within, length: undefined } }, within))
     const isLifted = (name: string) => report.properties[name]!.anyMessages === true
     if (wider) assertNothingHidden(wider, report, 'with any number of messages', isLifted)
+    if (hasIgnoredBound(report)) {
+      if (wider) assertSameVerdicts(wider, report, 'a bound that is ignored')
+      return 'a bound that is ignored'
+    }
     return report.beyondBound ? 'a warning' : report.statistics.outside > 0 ? 'a bound that cuts' : undefined
   },
 }

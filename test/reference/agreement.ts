@@ -1,10 +1,12 @@
 /** Compares the checker with the reference on one protocol: sizes, verdicts, lengths and traces. */
 import assert from 'node:assert/strict'
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
+import { check } from '../../server/checker/index.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import type { Trace } from '../../server/wire/trace/trace.js'
 import { replay } from './replay.js'
 import { type Answer, type Limits, search, searchLevels } from './search.js'
+import { hasIgnoredBound, isTooTight, uncounted } from './tightBound.js'
 import { checkInOwnTicks } from './time/ownTicks.js'
 import { withoutOrders } from './values.js'
 
@@ -21,7 +23,7 @@ export interface Expected {
  * verdicts, and the reference must be able to replay each trace.
  *
  * @param states limit on states: the reference searches only whole levels that fit into it
- * @returns the answer of the reference; `undefined` if both refuse the protocol
+ * @returns the answer of the reference; `undefined` if both refuse the protocol, or ignore its bound on messages
  * @throws AssertionError if the two disagree
  */
 export async function agree(protocol: Protocol, inFlight: number, states: number): Promise<Expected | undefined> {
@@ -34,7 +36,10 @@ export async function agree(protocol: Protocol, inFlight: number, states: number
     await assert.rejects(checkInOwnTicks(protocol, { inFlight, complete: true }), ProtocolError)
     return undefined
   }
+  const isComplete = Object.values(ordered.cut).every((cut) => cut === 0)
+  if (isComplete && ordered.outside > 0 && isTooTight(protocol)) return agreeWithoutCount(protocol, limits, states)
   const report = await checkInOwnTicks(protocol, { ...limits, complete: true })
+  assert.ok(!hasIgnoredBound(report), 'the bound on messages lets everything happen')
   const seen = report.assumptions.some((text) => text.includes('the order of Sets'))
     ? ordered
     : withoutOrders(() => search(protocol, limits))
@@ -64,6 +69,30 @@ export async function agree(protocol: Protocol, inFlight: number, states: number
   }
   await stopsEarly(protocol, limits, answer)
   return { answer, ordered, limits }
+}
+
+/** The check must ignore the bound on messages, and deny no run that the reference finds without it. */
+async function agreeWithoutCount(protocol: Protocol, limits: Limits, states: number): Promise<undefined> {
+  const wider = uncounted(protocol)
+  let answer: Answer
+  try {
+    answer = searchLevels(wider, limits, states).answer
+  } catch (error) {
+    // The check may meet the same error, or decide all before it.
+    if (error instanceof ProtocolError) return undefined
+    throw error
+  }
+  const report = await check(protocol, { ...limits, states: 10 * states, complete: true })
+  assert.ok(
+    hasIgnoredBound(report) || Object.values(report.properties).every(({ trace, anyMessages }) => trace || anyMessages),
+    'the bound on messages is too tight',
+  )
+  for (const [name, { verdict, length }] of Object.entries(answer.properties)) {
+    const found = report.properties[name]!
+    if (length !== undefined) assert.ok([verdict, 'unknown'].includes(found.verdict), `${name} without the bound`)
+    if (found.trace && !found.trace.tick) replay(wider, found.trace)
+  }
+  return undefined
 }
 
 /**

@@ -191,14 +191,19 @@ export function afterStep(protocol: Protocol, state: GlobalState, id: NodeId, st
     const isRefused = usesConnection && state.nodes[to]?.up === false
     network = isRefused ? [...network, noticeFor(id, to)] : afterSending(protocol, network, [envelope])
   }
-  return {
+  const after = {
     ...state,
     nodes: { ...state.nodes, [id]: step.local },
     network,
     monitors: observe(protocol, state.monitors, id, step.observed),
     histories: record(protocol, state.histories, id, step.observed),
   }
+  stepsTo.set(after, { id, taken: step })
+  return after
 }
+
+/** The step of a node that has made a state. */
+export const stepsTo = new WeakMap<GlobalState, { readonly id: NodeId; readonly taken: LocalStep }>()
 
 /** Do the protocol's links allow messages from one node to another? */
 export function isLinked(protocol: Protocol, from: NodeId, to: NodeId): boolean {

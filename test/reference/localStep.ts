@@ -73,6 +73,8 @@ export interface LocalStep {
    * `can`.
    */
   readonly handled: boolean
+  /** Names of the transitions that were taken. */
+  readonly transitions?: readonly string[]
 }
 
 /** Has the node crashed? Messages wait for such a node. */
@@ -265,8 +267,13 @@ function run(
   }
   actor.start()
   let handled: boolean | undefined
+  const transitions: string[] = []
   system.inspect((happened) => {
     if (happened.type !== '@xstate.microstep') return
+    for (const each of happened._transitions) {
+      const alike = each.source.transitions.get(each.eventType) ?? each.source.always ?? []
+      transitions.push(`${each.source.id} ${each.eventType} ${alike.indexOf(each)}`)
+    }
     handled ??= happened._transitions.some(({ target, actions }) => target !== undefined || actions.length > 0)
   })
   if (happening && 'known' in happening) {
@@ -291,6 +298,7 @@ function run(
     sent,
     observed,
     handled: handled ?? false,
+    transitions,
   }
 }
 

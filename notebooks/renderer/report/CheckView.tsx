@@ -1,6 +1,7 @@
 /** Report of a check on one screen: the verdict, then its trace or what it assumed. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
+import { boundNotes } from '../../../server/wire/bounds.js'
 import {
   type Estimate,
   estimateText,
@@ -11,6 +12,7 @@ import {
 import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
 import { capital } from '../../../server/wire/text/amounts.js'
 import {
+  boundsOfHolding,
   byUrgency,
   expectationNote,
   headlineOf,
@@ -101,8 +103,10 @@ export function CheckView({ report }: { report: CheckReport }) {
           isGood &&
             report.statistics.complete &&
             (report.statistics.reductions?.proofs ? l10n.t('proved') : l10n.count(report.statistics.distinct, 'state')),
+          ...(isGood ? boundNotes(report.bounds) : []),
           isGood && holdsWithAnyMessages(report) && l10n.t('with any number of messages'),
           !isGood && !hasLine && plain > 0 && othersHold(plain),
+          ...(isGood ? [] : boundNotes(boundsOfHolding(report))),
         ]}
       >
         {text}

@@ -1,4 +1,6 @@
 /** `check_protocol`: can a protocol go wrong, and why? */
+import { boundNotes } from '../../wire/bounds.js'
+import { boundsOfHolding } from '../../wire/text/headline.js'
 import type { CheckResult } from '../../terminal/result.js'
 import { growthText } from '../../wire/estimate.js'
 import type { PropertyReport } from '../../wire/report.js'
@@ -65,7 +67,7 @@ function briefly(report: CheckResult): string {
   const violated = violatedIn(report).map(([property]) => property)
   const count = (wanted: string) => propertiesOf(report).filter(([, { verdict }]) => verdict === wanted).length
   const parts = [
-    ...(count('holds') > 0 ? [`${count('holds')} true`] : []),
+    ...(count('holds') > 0 ? [[`${count('holds')} true`, ...boundNotes(boundsOfHolding(report))].join(', ')] : []),
     ...(count('unknown') > 0 ? [`${count('unknown')} unknown`] : []),
     ...(violated.length > 0 ? [`violated on purpose: ${violated.join(', ')}`] : []),
   ]
@@ -92,6 +94,7 @@ function detailsOf(report: CheckResult): object {
     ...(unexpected.length > 0 && { unexpected }),
     ...(unknown.length > 0 && { unknown }),
     ...(holds.length > 0 && { holds }),
+    ...(report.bounds && { bounds: report.bounds }),
     ...(proved.length > 0 && { proved }),
     ...(properties.length === 0 && { note: noProperties }),
     assuming: assumptions.join(', '),

@@ -1,10 +1,11 @@
 /** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
 import { type Ended, isOutOfMemory, Liveness, type SearchDriver, secondsOf } from '../../search/index.js'
-import { clockOf, inTask } from '../../semantics/index.js'
+import { clockOf, inTask, Slices } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { SizeAdvisor } from '../advice/sizeAdvisor.js'
+import { hasMetAllBounds, withBounds } from '../bounds.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'
 import type { Attempt } from './attempt.js'
@@ -29,9 +30,16 @@ export async function concludeSearch(
   const { seconds } = driver
   const runs = isUnseen ? new Map() : await shownRuns(driver)
   const early = { search: ended, paths: cut, ...advice, isDiskFull: search.store.files.folder.isFull }
-  const report = await inTask(() => reportOf(search, liveness, runs, options, early, seconds))
-  await gatherEvidence(attempt.evidence, driver, report)
+  const found = await inTask(() => reportOf(search, liveness, runs, options, early, seconds))
+  await gatherEvidence(attempt.evidence, driver, found)
+  const report = hasMetAllBounds(search) ? await surveyed(found, driver) : found
   return { report: withPremises(report, attempt, search.isRelative), isFinished: !ended && !(cut && hasPaths) }
+}
+
+/** The survey heeds no limit and no signal: a `holds` must not stand without it, and it is short beside the search. */
+async function surveyed(report: CheckReport, { search, options }: SearchDriver): Promise<CheckReport> {
+  await new Slices().run(search.border.survey(search, search.outside > 0))
+  return withBounds(report, search, options, [search.border.cutFacts])
 }
 
 /** @param isRelative has the search merged states that differ only in absolute time or in the size of growing numbers? */

@@ -13,6 +13,7 @@ import { dropPremise } from './rules/dropPremise.js'
 import { dropReduction } from './rules/dropReduction.js'
 import { showEveryFailure } from './rules/everyFailure.js'
 import { refineTick } from './rules/finerTicks.js'
+import { ignoreMessageBound } from './rules/ignoreMessageBound.js'
 import { prepareForIncident } from './rules/incidents.js'
 import { roundLess } from './rules/lessRounding.js'
 import { noteMessageBound } from './rules/messageBound.js'
@@ -58,9 +59,14 @@ interface Traits {
 }
 
 export const purposes: Readonly<Record<Purpose, Traits>> = {
-  // Last of all: if the check has ended at its last goal, search a little further for unhandled errors.
-  asked: { rules: [...ofCheck, seekErrorsBeyondGoals] },
-  beyondGoals: { rules: ofCheck, inherits: 'beyondGoals' },
+  asked: {
+    rules: [
+      ...ofCheck,
+      ignoreMessageBound, // A bound on the number of messages cuts a transition every time: begin again without it.
+      seekErrorsBeyondGoals, // The check has ended at its last goal: search a little further for unhandled errors.
+    ],
+  },
+  beyondGoals: { rules: [...ofCheck, ignoreMessageBound], inherits: 'beyondGoals' },
   incident: { rules: ofCheck },
   lessRounding: { rules: inRealTime, inherits: 'lessRounding', sharesTime: true },
   finerTick: { rules: inTicks, inherits: 'finerTick', sharesTime: true },

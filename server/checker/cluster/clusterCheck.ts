@@ -36,6 +36,7 @@ import { type ForgottenOrders, Model, now, OrderMatters, pure, Slices } from '..
 import { Minimiser, neverTrueConditions } from '../../traces/index.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
 import { type Evidence, hasTies } from '../attempts/evidence.js'
+import { hasMetAllBounds, withBounds } from '../bounds.js'
 import { reportOf } from '../report.js'
 import { minimiseFirstLevels, secondsForChoosing } from '../shownRuns.js'
 import { CheckFolder, hashOf, Unstored } from './checkFolder.js'
@@ -287,7 +288,7 @@ class ClusterCheck {
   }
 
   #save(): Promise<void> {
-    const results = this.#levels.results.map((level) => level.map(({ border, ...saved }) => saved))
+    const results = this.#levels.results.map((level) => level.map(({ border, cuts, ...saved }) => saved))
     return this.folder.putCheckpoint({
       ...this.checkpoint,
       start: this.#start,
@@ -389,7 +390,9 @@ class ClusterCheck {
     }
     const report = reportOf(search, new Liveness(search), this.#runs, options, ended, seconds, [...levels.idle])
     const states = report.vacuity.states.filter((state) => !levels.isEntered(state))
-    return { ...report, limits: report.limits.map(withAdvice), vacuity: { ...report.vacuity, states } }
+    const advised = { ...report, limits: report.limits.map(withAdvice), vacuity: { ...report.vacuity, states } }
+    const cuts = [search.border.cutFacts, ...levels.results.flat().flatMap((each) => each.cuts ?? [])]
+    return hasMetAllBounds(search) ? withBounds(advised, search, options, cuts) : advised
   }
 
   /** Adds the findings to the local search, and builds a run for each one that has none yet. */

@@ -155,6 +155,8 @@ class LevelWork {
     const expanding = goesOn ? await this.#stage(expand) : nothing
     const isFull = this.#isFull
     if (!isFull && part.search.isConsistent) await new Slices().run(part.noteSpent())
+    if (goesOn && !isFull && part.search.isConsistent && !part.search.stopped && !expanding.fault)
+      await new Slices().run(part.search.border.survey(part.search, part.model.protocol.within !== undefined))
     const isReadable = !isFull && part.search.isConsistent && task.idle.length > 0
     return {
       ...{ receiving, expanding, isFull, ...sent },
@@ -163,6 +165,7 @@ class LevelWork {
       bytes: part.search.bytes,
       idle: isReadable ? neverTrueConditions(part.search, part.levelStart, task.idle) : [],
       border: part.search.border.facts,
+      cuts: part.search.border.cutFacts,
       spent: [...part.spent],
       unentered: gapsOf(part.model).states,
     }

@@ -1,6 +1,6 @@
 /** What the machine with the notebook and the workers of a check tell each other. */
 
-import type { BorderFacts, Choice, Incident, SharedAction } from '../../search/index.js'
+import type { BorderFacts, CutFacts, Choice, Incident, SharedAction } from '../../search/index.js'
 import type { OrderMatters } from '../../semantics/index.js'
 import type { IdleCondition } from '../../traces/index.js'
 
@@ -141,6 +141,8 @@ export interface LevelResult {
   readonly unentered: readonly string[]
   /** What the partition has seen at the bound. Checkpoints leave it out, because their levels are judged again. */
   readonly border?: BorderFacts
+  /** Which bounds have cut this level or an earlier one. Checkpoints leave it out, too. */
+  readonly cuts?: CutFacts
   /** Fault budgets that any state of the partition has drawn on, as values of `slot`. */
   readonly spent: readonly number[]
 }

@@ -6,6 +6,7 @@ import { withImpliedProperty } from '../../properties/index.js'
 import { now } from '../../semantics/index.js'
 import { printable } from '../../text/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
+import { boundsChildren } from '../bounds.js'
 import { type Assumption, foundAssumptions } from '../../wire/assumptions.js'
 import type { Budgets, FrontierReport } from '../../wire/frontier.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
@@ -135,8 +136,11 @@ class Exploration {
     })
     this.#checks++
     this.#distinct += report.statistics.distinct
-    this.#isBounded ||= report.statistics.bounds !== undefined
+    this.#isBounded ||= boundsChildren(report)
     this.#assumed.push(...foundAssumptions(report))
+    // A frontier varies the budgets of timers itself.
+    const names = (report.bounds ?? []).flatMap(({ kind, text }) => (kind === 'timer' ? [] : text))
+    if (names.length > 0) this.#assumed.push({ kind: 'bounds', names })
     return report
   }
 

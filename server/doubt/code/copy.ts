@@ -2,7 +2,7 @@
 import { compileFunction } from 'node:vm'
 import type { AnyStateMachine } from 'xstate'
 import { exportOf, isMachine } from '../../code/objects.js'
-import { type AnyNode, childrenOf, descendantsOf } from '../../code/syntax.js'
+import { type AnyNode, childrenOf, descendantsOf, writtenText } from '../../code/syntax.js'
 import type { Code, CodeGraph } from './graph.js'
 
 /** New source text for a node. @param print gives the text of a node inside it */
@@ -104,15 +104,6 @@ function rewritten({ text, node: root, position }: Code, { rewrites, tick }: Cha
   }
   return text.slice(0, root.start) + print(root) + text.slice(root.end)
 }
-
-/** Source text of a node on one line, without the names that TypeScript gives to modules. */
-export const writtenText = ({ text }: Pick<Code, 'text'>, { start, end }: Pick<AnyNode, 'start' | 'end'>): string =>
-  text
-    .slice(start, end)
-    .replace(/\(0, ([\w$.]+)\)(?=\()/g, '$1')
-    .replace(/(?<![\w$])(?:exports|\w+_\d+)\./g, '')
-    .replace(/\s*\n\s*(?=\.)/g, '')
-    .replace(/\s+/g, ' ')
 
 const maxQuoteChars = 110
 

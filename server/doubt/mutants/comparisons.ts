@@ -1,7 +1,6 @@
 /** Mutants of the comparisons inside functions. */
 import { positionIn } from '../../code/scripts.js'
-import { type AnyNode, type BinaryExpression, childrenOf, descendantsOf } from '../../code/syntax.js'
-import { writtenText } from '../code/copy.js'
+import { type AnyNode, type BinaryExpression, childrenOf, descendantsOf, writtenText } from '../../code/syntax.js'
 import type { Code } from '../code/graph.js'
 import { placeAt } from '../code/places.js'
 import type { ComparisonMutant } from './mutant.js'

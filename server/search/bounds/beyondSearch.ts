@@ -19,7 +19,7 @@ import { ContentOrder } from '../leastPaths.js'
 import type { ShownRun } from '../parts.js'
 import { TableStore } from '../storage/tableStore.js'
 import { pairOf, pathTo } from '../vectorPairs.js'
-import { MessageBound } from './border.js'
+import { MessageBound } from './messageBound.js'
 
 /** Limit on the steps of a run beyond the bound, where each step may make the states larger and slower. */
 const maxWiderSteps = 40

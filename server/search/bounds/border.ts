@@ -1,15 +1,17 @@
-import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { truthOf } from '../../../protocols/model/results.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
 import { propertiesOf, StatePredicate } from '../../properties/index.js'
 import {
   type Model,
-  messagesView,
   OrderMatters,
   RoleViews,
   type VectorPair,
   Views,
-  withMessages,
 } from '../../semantics/index.js'
+import type { BoundReport } from '../../wire/bounds.js'
+import type { Search } from '../search.js'
+import { apartBound, Cuts } from './cuts.js'
+import { MessageBound } from './messageBound.js'
+import { Survey, type SurveyFacts } from './survey.js'
 
 interface Invariant {
   readonly name: string
@@ -28,6 +30,13 @@ export interface BorderFacts {
   readonly unjudged: string[]
 }
 
+/** Which bounds have cut a search. Plain JSON, too. */
+export interface CutFacts {
+  /** The parts of `within`, and `growing.apart`, that have excluded a state. */
+  readonly met: readonly BoundReport[]
+  readonly survey: SurveyFacts
+}
+
 /**
  * Judges the first states beyond a bound, while a search drops them. The core shows only one such state for each
  * configuration, and not the step to it. So this only tells `BeyondSearch` what to look for.
@@ -38,7 +47,33 @@ export class Border {
   #invariants: readonly Invariant[] | undefined
   #views: Views | undefined
 
+  #knownCuts: Cuts | undefined
+  #survey: Survey | undefined
+  /** Has `growing.apart` excluded a state? */
+  isCutByApart = false
+
   constructor(readonly model: Model) {}
+
+  /** Made on demand, because most searches meet no bound. */
+  get #cuts(): Cuts {
+    this.#knownCuts ??= new Cuts(this.model)
+    return this.#knownCuts
+  }
+
+  get cutFacts(): CutFacts {
+    const ofApart = this.isCutByApart ? [apartBound(this.model.protocol)] : []
+    const survey = this.#survey?.facts ?? { passed: [], cut: [], timers: [] }
+    return { met: [...(this.#knownCuts?.parts ?? []), ...ofApart], survey }
+  }
+
+  /**
+   * See {@link Survey.run}.
+   * @param mayCut may a bound have cut a step? A partition does not know what the others have met.
+   */
+  survey(search: Search, mayCut: boolean): Generator<void, void> {
+    this.#survey ??= new Survey(search, () => this.#cuts)
+    return this.#survey.run(mayCut)
+  }
 
   /** Records that `within` has read the messages of a state. @param isByCount has it surely read only their number? */
   noteRead({ configuration, network }: VectorPair, isByCount: boolean): void {
@@ -55,6 +90,7 @@ export class Border {
   /** Judges a state beyond the bound. @param number of its configuration */
   judge(state: VectorPair, number: number): void {
     const { facts, model } = this
+    this.#cuts.note(state)
     this.#invariants ??= invariantsOf(model)
     for (const invariant of this.#invariants) {
       const fact = factAbout(invariant, state, number)
@@ -95,54 +131,5 @@ function factAbout(
     // A predicate may rely on the bound, so its failure beyond it is no fault.
     if (error instanceof ProtocolError || error instanceof OrderMatters) return 'unjudged'
     throw error
-  }
-}
-
-type Within = NonNullable<Protocol['within']>
-type State = Parameters<Within>[0]
-
-/**
- * What `within` reads of the messages in flight, and what remains of it without a bound on their number.
- * Evaluates `within`, and notices whether it reads more of the messages than their number.
- */
-export class MessageBound {
-  /** Once this is true, `within` is no mere bound on the number of messages, and no counterexample may leave it. */
-  hasReadContents = false
-
-  constructor(readonly within: Within) {}
-
-  admits(state: State): boolean {
-    return this.#evaluate(state).isInside
-  }
-
-  /**
-   * Like {@link admits}, but no message counts against a `within` that only counts them.
-   *
-   * @param initialCount messages in flight at the start. So many may count for a `within` that demands some.
-   */
-  admitsAnyNumber(state: State, initialCount = 0): boolean {
-    const declared = this.#evaluate(state)
-    if (declared.read !== 'count') return declared.isInside
-    for (let count = Math.min(initialCount, state.messages.length); count >= 0; count--) {
-      const { read, isInside } = this.#evaluate(state, count)
-      if (read === 'contents') return declared.isInside
-      if (isInside) return true
-    }
-    return false
-  }
-
-  /** @param count what `messages.length` says in place of the true number */
-  #evaluate(state: State, count?: number): { isInside: boolean; read?: 'count' | 'contents' } {
-    let read: 'count' | 'contents' | undefined
-    const messages = messagesView(
-      () => count ?? state.messages.length,
-      () => state.messages,
-      (what) => {
-        read = what
-      },
-    )
-    const isInside = truthOf(this.within(withMessages(state, () => messages)))
-    this.hasReadContents ||= read === 'contents'
-    return { isInside, read }
   }
 }

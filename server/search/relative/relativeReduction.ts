@@ -74,6 +74,7 @@ export class RelativeReduction implements Reduction, SuccessorSink {
     if (search.model.relative!.isInside(search.successors)) return this.#sink!.successor(kind, a, b, step)
     search.generated++
     search.outside++
+    search.border.isCutByApart = true
     return true
   }
 }

@@ -33,6 +33,11 @@ export class PairMemo {
     this.#put(a, b, value + 1)
   }
 
+  *entries(): Iterable<[a: number, b: number, value: number]> {
+    const slots = this.#slots
+    for (let at = 0; at < slots.length; at += 3) if (slots[at + 2] !== 0) yield [slots[at], slots[at + 1], slots[at + 2] - 1]
+  }
+
   #put(a: number, b: number, stored: number): void {
     const slots = this.#slots
     let slot = mixPair(a, b) & this.#mask

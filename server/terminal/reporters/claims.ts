@@ -1,5 +1,6 @@
 /** Reads the results of notebooks property by property, for the reporters. */
 
+import { boundNotes } from '../../wire/bounds.js'
 import { doubtFindings, isFlaw } from '../../wire/doubt.js'
 import { endlessText } from '../../wire/estimate.js'
 import type { FrontierProperty } from '../../wire/frontier.js'
@@ -89,6 +90,7 @@ interface Judged {
   readonly expected?: string
   readonly text: string
   readonly trace?: Trace
+  readonly bounds?: PropertyReport['bounds']
 }
 
 /** The claims of a notebook, in the order of its lines. */
@@ -96,9 +98,10 @@ function claimsOf(result: NotebookResult, places: ReportPlaces): Claim[] {
   return judgedIn(result)
     .sort((one, other) => one.line - other.line)
     .map((judged) => {
-      const { protocol, scenario, property, asExpected } = judged
+      const { protocol, scenario, property, asExpected, verdict, bounds } = judged
       const name = [protocol, scenario, property].filter((part) => part !== undefined).join(' › ')
-      return { name, ...(!asExpected && { finding: findingOf(judged, places) }) }
+      if (!asExpected) return { name, finding: findingOf(judged, places) }
+      return verdict === 'holds' && bounds ? { name, bounded: `holds ${boundNotes(bounds).join('; ')}` } : { name }
     })
 }
 

@@ -48,6 +48,8 @@ export interface Claim {
   readonly name: string
   /** `undefined` if the property is as expected. */
   readonly finding?: Finding
+  /** For a property that holds within bounds: `holds only for term ≤ 2`. */
+  readonly bounded?: string
 }
 
 export interface ExaminedNotebook {

@@ -44,10 +44,13 @@ function suiteLines(notebook: ExaminedNotebook): string[] {
   return [
     `  <testsuite${attributes({ ...suite, time: seconds.toFixed(3) })}>`,
     ...testCase('no errors', failing.length > 0 ? [problem('error', failing)] : []),
-    ...claims.flatMap(({ name, finding }) => testCase(name, finding ? [problem('failure', [finding])] : [])),
+    ...claims.flatMap(({ name, finding, bounded }) => testCase(name, finding ? [problem('failure', [finding])] : outputLines(bounded))),
     '  </testsuite>',
   ]
 }
+
+const outputLines = (text: string | undefined): string[] =>
+  text ? [`      <system-out>${markup(withSigns(text))}</system-out>`] : []
 
 /** Element with the reason why a test case fails. */
 function problem(element: 'error' | 'failure', findings: readonly Finding[]): string {

@@ -22,13 +22,16 @@ export function markdownText(examined: Examined, mostBytes = Number.POSITIVE_INF
     .map((message) => `${escaped(message)}\n\n`)
     .join('')
   let text = `## ${headline(examined)}\n\n${failures}${table.join('\n')}\n`
+  const bounded = notebooks.flatMap(({ claims }) => claims.filter((claim) => claim.bounded))
   let bytes = Buffer.byteLength(text) + reservedBytes
   for (const [index, finding] of findings.entries()) {
     bytes += Buffer.byteLength(finding)
     if (bytes > mostBytes) return `${text}\n${plural(findings.length - index, 'more finding')} not shown.\n`
     text += finding
   }
-  return text
+  const lines = bounded.map((claim) => `- ${escaped(`${claim.name} ${claim.bounded}`)}\n`).join('')
+  const bounds = lines && `\n### Within bounds\n\n${lines}`
+  return bytes + Buffer.byteLength(bounds) > mostBytes ? text : text + bounds
 }
 
 /** Space for the line about findings that are left out. */

@@ -1,5 +1,6 @@
 /** Result of a check in one line. Its tone is that of the verdict: an expected violation is still a violation. */
 
+import { type BoundReport, joinBounds } from '../bounds.js'
 import { walked } from '../exploring/exploring.js'
 import type { CheckReport, PropertyReport, Verdict } from '../report.js'
 import { traceTitle } from '../trace/traceTexts.js'
@@ -106,3 +107,7 @@ export function holdsWithAnyMessages({ properties }: CheckReport): boolean {
   const proved = Object.values(properties).filter(({ trace }) => !trace)
   return proved.length > 0 && proved.every(({ anyMessages }) => anyMessages)
 }
+
+/** The bounds within which the properties hold that are as expected, for a headline that only counts them. */
+export const boundsOfHolding = ({ properties }: CheckReport): BoundReport[] =>
+  joinBounds(Object.values(properties).flatMap((each) => (isPlain(each) ? (each.bounds ?? []) : [])))

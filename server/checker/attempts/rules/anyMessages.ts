@@ -8,6 +8,7 @@ import { awaitedNames, isImplied } from '../../../properties/index.js'
 import {
   BoundFailure,
   defaultMemory,
+  isUncounted,
   MessageBound,
   networkGrows,
   networksPerConfiguration,
@@ -176,6 +177,7 @@ class AnyMessages implements FollowUp {
 
   /** Not if `within` reads messages: a bound that the sets lift learns from its calls, so it stays in this thread. */
   #mayNeedProofs(search: Search): boolean {
+    if (isUncounted(this.protocol)) return false
     const isLong = search.states.size > sizes.expected && this.#isWorthEarlyTry(search, 4)
     return isLong && !this.borders.read && !this.options.complete && this.#task.proofWork === 0 && !this.#task.isOver
   }

@@ -7,6 +7,7 @@ import { withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport } from '../../../wire/report.js'
 import { plural } from '../../../wire/text/amounts.js'
 import { distanceText } from '../../../wire/trace/reason.js'
+import { boundsChildren } from '../../bounds.js'
 import { withWarnings } from '../../report.js'
 import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
 import type { Attempt, Proposals, Rule } from '../attempt.js'
@@ -51,13 +52,14 @@ function* addRuns(report: CheckReport, { evidence: { borders }, options }: Attem
 function withUntraced(report: CheckReport, name: string): CheckReport {
   const text = `“${name}” may be violated one step beyond the bound, but the search for that run was cut. Widen the bound.`
   // Only the run could tell whether it exceeds a bound on children that nobody declared.
-  return report.statistics.bounds
+  return boundsChildren(report)
     ? mergeVerdicts(report, { [name]: { ...report.properties[name], verdict: 'unknown', text } })
     : withWarnings(report, new Set([text]))
 }
 
-function taskOf({ properties, statistics }: CheckReport, borders: Borders): BeyondTask {
-  const { distinct, reductions, bounds } = statistics
+function taskOf(report: CheckReport, borders: Borders): BeyondTask {
+  const { properties, statistics } = report
+  const { distinct, reductions } = statistics
   const holding = propertiesOf(borders.protocol).filter(
     ([name, { decidedBy, isGoal }]) => properties[name].verdict === 'holds' && decidedBy !== 'path' && !isGoal,
   )
@@ -81,7 +83,7 @@ function taskOf({ properties, statistics }: CheckReport, borders: Borders): Beyo
     countsMessages,
     isRelative: borders.isRelative,
     maxInsideStates: statesFor(isViolated ? 'violated' : 'unjudged'),
-    maxWiderStates: bounds ? statesFor('moreChildren') : needsMessages ? statesFor('moreMessages') : 0,
+    maxWiderStates: boundsChildren(report) ? statesFor('moreChildren') : needsMessages ? statesFor('moreMessages') : 0,
   }
 }
 

@@ -1,11 +1,12 @@
 /** Facts for a proof without premises: the values that the property sees, how they change, and which never meet. */
 import { groupBy } from '../../../wire/collections.js'
-import type { Situation } from '../../../wire/proof.js'
+import type { ProofFact, Situation } from '../../../wire/proof.js'
 import type { End } from '../goals/goal.js'
 import { hasBit } from '../tables/pairs.js'
 import type { Work } from '../work.js'
 import { type Draft, draftOf } from './draft.js'
 import { draftExclusion } from './exclusions.js'
+import { isPossible } from './possible.js'
 import type { Vocabulary } from './vocabulary.js'
 
 const maxListedValues = 6
@@ -51,22 +52,46 @@ const valuesOf = (words: Vocabulary, ends: readonly End[], key: string): string[
 ]
 
 function draftValues(words: Vocabulary, of: Situation, ends: readonly End[], key: string): Draft {
-  const values = valuesOf(words, ends, key)
-  const count = values.length
-  return draftOf({ kind: 'values', of, key, count, ...(count <= maxListedValues && { values }) }, 'values')
+  const all = valuesOf(words, ends, key)
+  const draft = draftOf({ kind: 'values', of, key, count: all.length }, 'values')
+  function* finish(): Work<ProofFact> {
+    const { kept, ...doubt } = yield* possible(words, of, all, (value, { state }) => words.values.get(state)![key] === value)
+    return { kind: 'values', of, key, count: kept.length, values: kept, ...doubt }
+  }
+  return all.length > maxListedValues ? draft : { ...draft, finish }
 }
 
 /** @param stateKey a state that the property asks for. Then only the steps that stay in it count. */
-function draftChanges(words: Vocabulary, of: Situation, ends: readonly End[], key: string, stateKey?: string): Draft {
-  const changes = new Map<string, [string, string]>()
-  for (const { state, next = state } of ends) {
+function draftChanges(words: Vocabulary, role: Situation, ends: readonly End[], key: string, stateKey?: string): Draft {
+  const changeAt = ({ state, next = state }: End): [string, string] | undefined => {
     const [before, after] = [words.values.get(state)!, words.values.get(next)!]
     const stays = !stateKey || (before[stateKey] === 'true' && after[stateKey] === 'true')
-    if (stays && before[key] !== after[key]) changes.set(`${before[key]}\0${after[key]}`, [before[key], after[key]])
+    return stays && before[key] !== after[key] ? [before[key], after[key]] : undefined
   }
-  if (changes.size > maxListedValues) return draftValues(words, of, ends, key)
-  const staying = stateKey && { states: [{ [stateKey]: 'true' }], next: { [stateKey]: 'true' } }
-  return draftOf({ kind: 'changes', of: { ...of, ...staying }, key, changes: [...changes.values()] }, 'values')
+  const byText = new Map(ends.map(changeAt).map((change) => [change?.join('\0'), change]))
+  const all = [...byText.values()].filter((change) => change !== undefined)
+  if (all.length > maxListedValues) return draftValues(words, role, ends, key)
+  const of = { ...role, ...(stateKey && { states: [{ [stateKey]: 'true' }], next: { [stateKey]: 'true' } }) }
+  function* finish(): Work<ProofFact> {
+    const { kept, ...doubt } = yield* possible(words, of, all, (change, end) => changeAt(end)?.join('\0') === change.join('\0'))
+    return { kind: 'changes', of, key, changes: kept, ...doubt }
+  }
+  return { ...draftOf({ kind: 'changes', of, key, changes: all }, 'values'), finish }
+}
+
+/** The items of a list, without those that no run has. */
+function* possible<Item>(
+  words: Vocabulary,
+  of: Situation,
+  items: readonly Item[],
+  isAt: (item: Item, end: End) => boolean,
+): Work<{ kept: Item[]; mayListMore?: true }> {
+  const answers: (boolean | undefined)[] = []
+  for (const item of items) answers.push(yield* isPossible(words.goal, words.nodesOf(of), (end) => isAt(item, end)))
+  return {
+    kept: items.filter((_, index) => answers[index] !== false),
+    ...(answers.includes(undefined) && { mayListMore: true }),
+  }
 }
 
 function* draftPairs(words: Vocabulary, node: number, other: number): Work<Draft[]> {

@@ -6,6 +6,7 @@ export function sentenceOf(fact: ProofFact): string {
   const one = of.node ?? withArticle(of.role)
   const hasBoth = of.states && of.sent.length > 0
   const subject = hasBoth ? `Once it has sent ${sentText(of)}, ${one}` : (of.node ?? capital(one))
+  const doubt = fact.mayListMore ? ' Some of these may never happen.' : ''
   switch (fact.kind) {
     case 'needs':
       return `${subject} ${predicateOf(of, '')} only after ${needsText(fact)}${hasBoth ? ' at some earlier time' : ''}.`
@@ -20,14 +21,14 @@ export function sentenceOf(fact: ProofFact): string {
       return `${subject} sends ${sentText(of)} to at most one node.`
     case 'values':
       return fact.values
-        ? `${subject}’s ${code(nameOf(fact.key))} is always ${listed(fact.values.map(code), 'or')}.`
+        ? `${subject}’s ${code(nameOf(fact.key))} is always ${listed(fact.values.map(code), 'or')}.${doubt}`
         : `${subject}’s ${code(nameOf(fact.key))} takes at most ${plural(fact.count, 'value')}.`
     case 'changes': {
       const who = of.next ? `${subject} that stays ${stateText(of.next)}` : subject
       const changes = fact.changes.map(([before, after]) => `from ${code(before)} to ${code(after)}`)
       const key = code(nameOf(fact.key))
       return changes.length > 0
-        ? `${who} changes ${key} only ${listed(changes, 'or')}.`
+        ? `${who} changes ${key} only ${listed(changes, 'or')}.${doubt}`
         : `${who} never changes ${key}.`
     }
     case 'budget':

@@ -29,7 +29,7 @@ test('bounds, faults, fairness and the finest tick come first', () => {
     }),
   )
   assert.deepEqual(briefOf([...assumptions, { kind: 'probedTick', tick: 5 }]), [
-    ...['3 servers', 'bounded states', 'any losses', '≤ 1 crash', 'no other faults'],
+    ...['3 servers', 'only states within the declared bound', 'any losses', '≤ 1 crash', 'no other faults'],
     ...['weak fairness', 'ticks of 5 ms', 'FIFO', 'delays ≤ 20 ms'],
   ])
 })

@@ -41,10 +41,10 @@ longTest('a state with too many children is outside the bound, and the verdicts 
   assert.deepEqual([distinct, outside, complete, bounds], [3, 1, true, [option]])
   assert.equal(
     report.properties.few.text,
-    `All 3 reachable states were visited; ${option} stopped the search at 1 place.`,
+    `All 3 reachable states were visited; ${option} stopped the search at 1 place. Only runs with \`≤ 2 live “job” per pool\` were checked.`,
   )
   assert.equal(report.properties.three.verdict, 'unknown')
-  assert.ok(report.assumptions.includes('only states within the `max` of spawned actors'))
+  assert.ok(report.assumptions.includes('no node has more live children than the `max` of their actor'))
   assert.ok(reportText(report, { ...plainLayout, width: 300 }).includes(`1 beyond ${option}`))
   assert.equal((await check(pool, { reductions: 'verify' })).properties.few.verdict, 'holds')
   const machines = new NearMachines()
@@ -57,7 +57,7 @@ longTest('a state with too many children is outside the bound, and the verdicts 
 
 test('a frontier says that the bound on children has cut its searches', async () => {
   const { assumptions } = await frontier(pool, { only: ['few'], upTo: { crash: 1 } })
-  assert.ok(assumptions.includes('only states within the `max` of spawned actors'))
+  assert.ok(assumptions.includes('no node has more live children than the `max` of their actor'))
 })
 
 test('liveness is unknown under the bound on children, and a bound that cuts nothing is not named', async () => {

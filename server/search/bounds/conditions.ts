@@ -1,0 +1,148 @@
+/** Finds the conditions that a function joins by "and": each of them alone can put a state out of the bound. */
+import { type AnyFunction, nodesIn, referencesOf } from '../../code/functions.js'
+import {
+  type AnyNode,
+  childrenOf,
+  type FunctionNode,
+  memberOf,
+  nameOf,
+  namesOf,
+  operandsOf,
+} from '../../code/syntax.js'
+import type { Condition } from './partTexts.js'
+
+export class Conditions {
+  readonly all: Condition[] = []
+  /** Uses of local constants as conditions, each with the expression that it stands for. */
+  readonly inlined = new Map<AnyNode, AnyNode>()
+  /** The uses of variables from outside of the function. */
+  readonly #captured: ReadonlySet<AnyNode | undefined>
+  /** The local constants whose names mean nothing else in the function. */
+  readonly #locals = new Map<string, AnyNode>()
+  /** The members of the state that the function has given other names, as in `({ server: all })`. */
+  readonly #aliases = new Map<string, string>()
+
+  /** @param isHelper are the function's plain parameters limits, rather than the state? */
+  constructor(
+    value: AnyFunction,
+    readonly root: AnyNode & FunctionNode,
+    readonly isHelper: boolean,
+    readonly roles: readonly string[],
+  ) {
+    this.#captured = new Set(referencesOf(value).map(({ node }) => node))
+    const nodes = nodesIn(value)
+    const declared = nodes.flatMap((node) =>
+      node.type === 'VariableDeclarator' ? namesOf(node) : 'params' in node ? node.params.flatMap(namesOf) : [],
+    )
+    for (const node of nodes) {
+      if (node.type !== 'VariableDeclaration' || node.kind !== 'const') continue
+      for (const { id, init } of node.declarations) {
+        if (id.type === 'Identifier' && init && declared.filter((name) => name === id.name).length === 1)
+          this.#locals.set(id.name, init)
+      }
+    }
+    for (const member of root.params[0]?.type === 'ObjectPattern' ? root.params[0].properties : [])
+      if (member.type === 'Property' && member.value.type === 'Identifier') this.#aliases.set(member.value.name, nameOf(member))
+    this.#ofFunction(root, true)
+  }
+
+  /** Does an expression only name a function or value from outside, as `helper` and `limits.check` do? */
+  isCaptured(node: AnyNode): boolean {
+    if (node.type === 'SequenceExpression') return this.isCaptured(node.expressions.at(-1)!)
+    return node.type === 'MemberExpression' ? !node.computed && this.isCaptured(node.object) : this.#captured.has(node)
+  }
+
+  #ofFunction({ body }: FunctionNode, wanted: boolean): void {
+    if (body.type === 'BlockStatement') this.#ofStatement(body, wanted)
+    else this.#ofExpression(body, wanted)
+  }
+
+  #ofStatement(node: AnyNode, wanted: boolean): void {
+    if (node.type === 'ReturnStatement') {
+      if (node.argument) this.#ofExpression(node.argument, wanted)
+      return
+    }
+    if (node.type === 'IfStatement' && returns(node.consequent, !wanted)) this.#ofExpression(node.test, false)
+    for (const child of childrenOf(node)) if (/Statement$|^SwitchCase$/.test(child.type)) this.#ofStatement(child, wanted)
+  }
+
+  #ofExpression(node: AnyNode, wanted: boolean): void {
+    if (node.type === 'Literal' || this.all.some((each) => each.node === node)) return
+    const local = this.#localOf(node)
+    if (local) {
+      this.inlined.set(node, local)
+      this.#ofExpression(local, wanted)
+    } else if (node.type === 'UnaryExpression' && node.operator === '!') {
+      this.#ofExpression(node.argument, !wanted)
+    } else if (node.type === 'LogicalExpression' && node.operator === (wanted ? '&&' : '||')) {
+      for (const side of [node.left, node.right]) this.#ofExpression(side, wanted)
+    } else if (node.type === 'ConditionalExpression') {
+      for (const branch of [node.consequent, node.alternate]) this.#ofExpression(branch, wanted)
+    } else {
+      const inner = this.#functionIn(node, wanted)
+      const known = this.all.length
+      if (inner) this.#ofFunction(inner, wanted)
+      if (this.all.length === known) this.all.push({ node, wanted, constants: this.#constantsIn(node), count: childrenOf(node).find((side) => this.#lengthOf(side) === 'messages'), aliases: this.#aliases })
+    }
+  }
+
+  /** The function that decides a call: a local helper, or the callback of `every`, or of a `some` that must fail. */
+  #functionIn(node: AnyNode, wanted: boolean): FunctionNode | undefined {
+    if (node.type !== 'CallExpression') return undefined
+    const called = isQuantifier(node, wanted) ? node.arguments[0] : node.callee
+    const found = this.#localOf(called) ?? called
+    // What is demanded of each message says little without the word `messages`.
+    const isOfMessages = node.callee.type === 'MemberExpression' && this.#memberOf(node.callee.object) === 'messages'
+    return 'params' in found && !isOfMessages ? found : undefined
+  }
+
+  /** The member of the state that an expression may stand for: the `x` of `x` and of `state.x`. */
+  #memberOf(node: AnyNode): string {
+    if (node.type === 'Identifier') return this.#aliases.get(node.name) ?? node.name
+    const isOfState = node.type === 'MemberExpression' && node.object.type === 'Identifier' && node.object.name !== 'context'
+    return isOfState ? memberOf(node) : ''
+  }
+
+  /** The member of the state whose `length` an expression is; otherwise empty. */
+  #lengthOf(node: AnyNode): string {
+    return node.type === 'MemberExpression' && memberOf(node) === 'length' ? this.#memberOf(node.object) : ''
+  }
+
+  #localOf(node: AnyNode): AnyNode | undefined {
+    return node.type === 'Identifier' ? this.#locals.get(node.name) : undefined
+  }
+
+  #constantsIn(node: AnyNode): AnyNode[] {
+    if (node.type === 'BinaryExpression' && this.#isParameter(node.right)) return [node.right]
+    const find = (part: AnyNode): AnyNode[] => {
+      if (part.type === 'Literal') return []
+      if (this.#isConstant(part)) return [part]
+      // A constant that is declared in a callback is not in scope beside the condition.
+      if ('params' in part && part.body.type === 'BlockStatement') return []
+      return (part.type === 'CallExpression' && part.callee.type !== 'MemberExpression' ? part.arguments : operandsOf(part)).flatMap(find)
+    }
+    return find(node)
+  }
+
+  #isParameter(node: AnyNode): boolean {
+    const isSame = (each: AnyNode) => nameOf(each.type === 'AssignmentPattern' ? each.left : each) === nameOf(node)
+    return this.isHelper && node.type === 'Identifier' && this.root.params.some(isSame)
+  }
+
+  #isConstant(node: AnyNode): boolean {
+    const local = this.#localOf(node)
+    if (local) return this.#isConstant(local)
+    if (node.type === 'Literal' || this.isCaptured(node)) return true
+    if (this.roles.includes(this.#lengthOf(node))) return true
+    return /^(Binary|Unary|Call)Expression$/.test(node.type) && operandsOf(node).every((each) => this.#isConstant(each))
+  }
+}
+
+/** Is it a call of `every` that must be true, or of `some` that must be false? */
+export const isQuantifier = (node: AnyNode, wanted: boolean): boolean =>
+  node.type === 'CallExpression' && node.arguments.length > 0 && memberOf(node.callee) === (wanted ? 'every' : 'some')
+
+function returns(node: AnyNode, value: boolean): boolean {
+  const last = node.type === 'BlockStatement' ? node.body.at(-1) : node
+  return last?.type === 'ReturnStatement' && last.argument?.type === 'Literal' && last.argument.value === value
+}

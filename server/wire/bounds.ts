@@ -1,0 +1,40 @@
+/** The bounds that have cut a search, and how a verdict names them. Plain JSON. */
+import { groupBy } from './collections.js'
+import { l10n } from './text/l10n.js'
+
+/** A bound that has cut the search. */
+export interface BoundReport {
+  /**
+   * `messages`: a part of `within` that bounds the number of messages in flight. `within`: any other part of it.
+   * `timer`: a budget of `timers`. `apart`: that of `growing`. `children`: the `max` of a spawned actor. `inFlight` and
+   * `depth`: these options of the check.
+   */
+  readonly kind: 'within' | 'messages' | 'timer' | 'apart' | 'children' | 'inFlight' | 'depth'
+  /** The bound with its value, such as `term ≤ 2` or `≤ 3 messages`; or else its source, shortened. */
+  readonly text: string
+  /** The number in `text`, if the bound compares something with a constant. */
+  readonly value?: number
+  /** Transitions that lead out of the bound whenever they can be taken, as `role: state on event → target`. */
+  readonly alwaysCuts?: readonly string[]
+}
+
+/** The bounds without repetitions, in an order that does not depend on the search. */
+export function joinBounds(bounds: readonly BoundReport[]): BoundReport[] {
+  const groups = groupBy(bounds, ({ kind, text }) => `${kind === 'within' ? 0 : 1} ${kind} ${text}`)
+  return [...groups.keys()].sort().map((key) => {
+    const alike = groups.get(key)!
+    const alwaysCuts = [...new Set(alike.flatMap((each) => each.alwaysCuts ?? []))].sort()
+    return { ...alike[0], ...(alwaysCuts.length > 0 && { alwaysCuts }) }
+  })
+}
+
+/** Phrases for the line of a verdict: `only term ≤ 2, ≤ 3 messages`, and what these never let happen. */
+export function boundNotes(bounds: readonly BoundReport[] = []): string[] {
+  if (bounds.length === 0) return []
+  const [first, ...others] = new Set(bounds.flatMap(({ alwaysCuts = [] }) => alwaysCuts))
+  const more = others.length > 0 ? ` (+${others.length})` : ''
+  return [
+    l10n.t('only for {0}', [...new Set(bounds.map(({ text }) => text))].join(', ')),
+    ...(first === undefined ? [] : [l10n.t('the bound always cuts “{0}”', first) + more]),
+  ]
+}
