@@ -1,5 +1,5 @@
 /** Runs tests: runs their cells in the notebook, and reports the verdicts. */
-import { boundNotes } from '../../server/wire/bounds.js'
+
 import {
   type CancellationToken,
   CancellationTokenSource,
@@ -16,6 +16,7 @@ import {
   window,
   workspace,
 } from 'vscode'
+import { boundNotes } from '../../server/wire/bounds.js'
 import { coverageOf } from '../../server/wire/editor/messages.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import type { Server } from '../client.js'

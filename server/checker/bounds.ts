@@ -1,5 +1,5 @@
 /** Adds to a report the bounds that have cut its search. */
-import { alwaysCutting, type CheckOptions, childBound, type CutFacts, type Search } from '../search/index.js'
+import { alwaysCutting, type CheckOptions, type CutFacts, childBound, type Search } from '../search/index.js'
 import { type BoundReport, joinBounds } from '../wire/bounds.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import { listed, plural } from '../wire/text/amounts.js'
@@ -62,4 +62,5 @@ export function alwaysCutsText({ text, alwaysCuts = [] }: BoundReport): string {
 }
 
 /** Has the `max` of a spawned actor cut the search? */
-export const boundsChildren = ({ assumed = [] }: CheckReport): boolean => assumed.some(({ kind }) => kind === 'childBound')
+export const boundsChildren = ({ assumed = [] }: CheckReport): boolean =>
+  assumed.some(({ kind }) => kind === 'childBound')

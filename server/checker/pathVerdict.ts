@@ -103,7 +103,8 @@ function overdrawnTimer({ model, states, configurations }: Search): string | und
 function beyondBound(search: Search): string {
   const { model } = search
   const cut = `No violation was found, but ${stoppedAt(search)}, and there may be one outside of the bound`
-  if (model.coverage.excesses.size > 0) return `${cut}. Raise the bound, or limit the events on which children are spawned.`
+  if (model.coverage.excesses.size > 0)
+    return `${cut}. Raise the bound, or limit the events on which children are spawned.`
   const others = boundsOf(search)
   if (others) return `${cut}. Make ${listed(others)} larger.`
   const { network, timing } = model.protocol

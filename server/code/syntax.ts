@@ -130,7 +130,10 @@ export function textOf(node: AnyNode): string {
 }
 
 /** Source text of a node on one line, without the names that TypeScript gives to modules. */
-export const writtenText = ({ text }: { readonly text: string }, { start, end }: Pick<AnyNode, 'start' | 'end'>): string =>
+export const writtenText = (
+  { text }: { readonly text: string },
+  { start, end }: Pick<AnyNode, 'start' | 'end'>,
+): string =>
   text
     .slice(start, end)
     .replace(/\(0, ([\w$.]+)\)(?=\()/g, '$1')

@@ -1,6 +1,5 @@
 /** Code lenses: actions above a protocol, and verdicts above a property. */
 
-import { boundNotes } from '../wire/bounds.js'
 import type { ClientCapabilities, CodeLens, Command, Connection } from 'vscode-languageserver/node'
 import type { CellStanding } from '../execution/lookAhead.js'
 import type { MachineIndex } from '../language/machines/machineIndex.js'
@@ -8,6 +7,7 @@ import { placeKey } from '../language/machines/names/occurrences.js'
 import type { DeclaredProperty, DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
 import type { Place } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/stepPlaces.js'
+import { boundNotes } from '../wire/bounds.js'
 import {
   type CheckProtocol,
   type ChosenProtocol,
@@ -217,7 +217,10 @@ function lensOf(results: readonly Said[]): Command | undefined {
   return { title, tooltip: named.join('\n').replaceAll(/\$\([a-z]+\) /g, ''), command: '' }
 }
 
-function said({ protocol, limits }: CheckReport, { kind, verdict, trace, expected, text, bounds }: PropertyReport): Said {
+function said(
+  { protocol, limits }: CheckReport,
+  { kind, verdict, trace, expected, text, bounds }: PropertyReport,
+): Said {
   const suffix = expected === verdict && verdict !== 'holds' ? l10n.t(', as expected') : ''
   if (verdict === 'unknown') {
     const found = unknown(
@@ -233,7 +236,11 @@ function said({ protocol, limits }: CheckReport, { kind, verdict, trace, expecte
   const icon = verdict === 'holds' ? '$(pass)' : '$(error)'
   const [bounded, ...more] = boundNotes(bounds)
   const note = bounded ? ` ${bounded}` : ''
-  const shown = { protocol, word: `${icon} ${word}${note}`, text: [`${icon} ${result}${note}${suffix}`, ...more].join(' · ') }
+  const shown = {
+    protocol,
+    word: `${icon} ${word}${note}`,
+    text: [`${icon} ${result}${note}${suffix}`, ...more].join(' · '),
+  }
   return bounded ? { ...shown, tooltip: text } : shown
 }
 

@@ -29,7 +29,12 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
   const findings = all.filter((name) => toneOf(properties[name]) !== 'good')
   const holding = all.length - findings.length
   const blocks = findings.map((name, index) =>
-    findingLines(report, name, index === 0 ? [protocol, holding > 0 && othersHold(holding), ...boundNotes(boundsOfHolding(report))] : [], layout),
+    findingLines(
+      report,
+      name,
+      index === 0 ? [protocol, holding > 0 && othersHold(holding), ...boundNotes(boundsOfHolding(report))] : [],
+      layout,
+    ),
   )
   if (findings.length === 0) {
     const notes = [

@@ -240,7 +240,8 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
   separateClones: {
     isFound: true,
     isStandIn: true,
-    text: ({ role }) => `equal objects that structuredClone copies in ${role} are not one object (tested on samples, not proved)`,
+    text: ({ role }) =>
+      `equal objects that structuredClone copies in ${role} are not one object (tested on samples, not proved)`,
     brief: () => 'cloned data shares no objects',
   },
   separateOutcomes: {
@@ -357,10 +358,14 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     brief: () => false,
   },
   partlyJudgedBorder: {
-    text: ({ properties }) => `${quoted(properties)} may be violated just beyond the bound (only some of the steps that leave it were tested)`,
+    text: ({ properties }) =>
+      `${quoted(properties)} may be violated just beyond the bound (only some of the steps that leave it were tested)`,
     brief: () => false,
   },
-  initially: { text: () => 'only initial states that `initially` allows', brief: () => 'only starts that `initially` allows' },
+  initially: {
+    text: () => 'only initial states that `initially` allows',
+    brief: () => 'only starts that `initially` allows',
+  },
   links: { text: linksText, brief: () => 'messages only over the declared links' },
   messageFault: {
     text: ({ fault, max }) =>
@@ -398,7 +403,10 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     text: ({ level, actions }) => `${level === 'none' ? 'need not happen' : `${level}ly fair`}: ${actions.join(', ')}`,
     brief: ({ level }) => level !== 'none' && `${level} fairness`,
   },
-  finerTick: { text: ({ tick }) => `also searched in ticks of ${tick} ms`, brief: ({ tick }) => `time in steps of ${tick} ms` },
+  finerTick: {
+    text: ({ tick }) => `also searched in ticks of ${tick} ms`,
+    brief: ({ tick }) => `time in steps of ${tick} ms`,
+  },
   probedTick: {
     isFound: true,
     text: ({ tick }) => `ticks finer than ${tick} ms add nothing (tested on samples, not proved)`,
@@ -427,7 +435,11 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
       'code reads `$call` only by name, so a number that nothing carries is used again, and strong fairness takes such calls as equal',
     brief: () => 'the numbers of finished calls do not matter',
   },
-  wholeTicks: { isFound: true, text: () => 'a finer tick opens no trap, and no way out of one', brief: () => 'a finer `tick` changes nothing' },
+  wholeTicks: {
+    isFound: true,
+    text: () => 'a finer tick opens no trap, and no way out of one',
+    brief: () => 'a finer `tick` changes nothing',
+  },
   probedGrowth: {
     isFound: true,
     text: ({ keys, apart, period }) =>

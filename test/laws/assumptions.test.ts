@@ -92,7 +92,10 @@ test('the reuse of ids is recorded, and only a loop needs it', async () => {
   for (const max of [2, 12, 'unbounded'] as const) {
     const report = await check({ ...model, inputs: { p: [{ event: { type: 'go' }, max }] } }, { states: 30 })
     assert.equal(report.verdict, 'holds')
-    assert.equal(report.briefAssumptions![1], max === 'unbounded' ? 'old ids do not matter' : 'one fixed sequence of ids')
+    assert.equal(
+      report.briefAssumptions![1],
+      max === 'unbounded' ? 'old ids do not matter' : 'one fixed sequence of ids',
+    )
   }
 })
 

@@ -13,7 +13,14 @@ import { protocolSpec, withinSpec } from './random/drawProtocols.js'
 import { messageTypes, type Rule } from './random/machines.js'
 import { definitionOf, type ProtocolSpec, traitsOf, withActorOptions } from './random/protocols.js'
 import { boundsMessages, readsContents, type WithinSpec, withinOf } from './random/within.js'
-import { assertNothingHidden, assertSameVerdicts, checked, isBoundedHolds, type Law, unlessRefused } from './support/law.js'
+import {
+  assertNothingHidden,
+  assertSameVerdicts,
+  checked,
+  isBoundedHolds,
+  type Law,
+  unlessRefused,
+} from './support/law.js'
 
 /** The part of a bound that excuses runs: all of it, but for a number of messages whose contents it does not read. */
 const binding = (within: WithinSpec): WithinSpec => (readsContents(within) ? within : { ...within, length: undefined })
@@ -96,8 +103,9 @@ async function assertEarned(report: CheckReport, checkedProtocol: Protocol): Pro
     assert.ok(bounds.length > 0 || !isCut, `"${name}" names no bound`)
     assert.ok(!bounds.some(({ kind, alwaysCuts }) => kind === 'messages' && (alwaysCuts || anyMessages)), name)
   }
-  const direct = report.statistics.complete && (await checked(checkedProtocol, { order: 'depth-first' }))
-  if (!direct || !direct.statistics.complete) return
+  if (!report.statistics.complete) return
+  const direct = await checked(checkedProtocol, { order: 'depth-first' })
+  if (!direct?.statistics.complete) return
   assert.equal(hasIgnoredBound(direct), hasIgnoredBound(report), 'a depth-first search ignores the same bound')
   for (const [name, { bounds, anyMessages }] of holding) {
     const other = direct.properties[name]!

@@ -25,7 +25,11 @@ function admitsWithoutMessages({ within }: Protocol, view: object): boolean {
 export function isTooTight(protocol: Protocol): boolean {
   const isInside = (state: GlobalState) => protocol.within!(viewOf(protocol, state) as never)
   const [passed, cut] = [new Set<string>(), new Set<string>()]
-  const states = new Map(initialStates(protocol).filter(isInside).map((state) => [keyOfState(protocol, state), state]))
+  const states = new Map(
+    initialStates(protocol)
+      .filter(isInside)
+      .map((state) => [keyOfState(protocol, state), state]),
+  )
   for (const before of states.values()) {
     for (const { state } of successors(protocol, before).filter((next) => !isOverdrawn(next))) {
       const inside = isInside(state)

@@ -1,10 +1,11 @@
 /** `check_protocol`: can a protocol go wrong, and why? */
-import { boundNotes } from '../../wire/bounds.js'
-import { boundsOfHolding } from '../../wire/text/headline.js'
+
 import type { CheckResult } from '../../terminal/result.js'
+import { boundNotes } from '../../wire/bounds.js'
 import { growthText } from '../../wire/estimate.js'
 import type { PropertyReport } from '../../wire/report.js'
 import { plural } from '../../wire/text/amounts.js'
+import { boundsOfHolding } from '../../wire/text/headline.js'
 import { argumentText, proofReasonText, provedIn } from '../../wire/text/proofs.js'
 import { neverTaken } from '../../wire/text/transitions.js'
 import { type Call, runCells } from '../call.js'

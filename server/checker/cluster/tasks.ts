@@ -1,6 +1,6 @@
 /** What the machine with the notebook and the workers of a check tell each other. */
 
-import type { BorderFacts, CutFacts, Choice, Incident, SharedAction } from '../../search/index.js'
+import type { BorderFacts, Choice, CutFacts, Incident, SharedAction } from '../../search/index.js'
 import type { OrderMatters } from '../../semantics/index.js'
 import type { IdleCondition } from '../../traces/index.js'
 

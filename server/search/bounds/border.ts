@@ -1,12 +1,6 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { propertiesOf, StatePredicate } from '../../properties/index.js'
-import {
-  type Model,
-  OrderMatters,
-  RoleViews,
-  type VectorPair,
-  Views,
-} from '../../semantics/index.js'
+import { type Model, OrderMatters, RoleViews, type VectorPair, Views } from '../../semantics/index.js'
 import type { BoundReport } from '../../wire/bounds.js'
 import type { Search } from '../search.js'
 import { apartBound, Cuts } from './cuts.js'

@@ -42,7 +42,8 @@ export class Conditions {
       }
     }
     for (const member of root.params[0]?.type === 'ObjectPattern' ? root.params[0].properties : [])
-      if (member.type === 'Property' && member.value.type === 'Identifier') this.#aliases.set(member.value.name, nameOf(member))
+      if (member.type === 'Property' && member.value.type === 'Identifier')
+        this.#aliases.set(member.value.name, nameOf(member))
     this.#ofFunction(root, true)
   }
 
@@ -63,7 +64,8 @@ export class Conditions {
       return
     }
     if (node.type === 'IfStatement' && returns(node.consequent, !wanted)) this.#ofExpression(node.test, false)
-    for (const child of childrenOf(node)) if (/Statement$|^SwitchCase$/.test(child.type)) this.#ofStatement(child, wanted)
+    for (const child of childrenOf(node))
+      if (/Statement$|^SwitchCase$/.test(child.type)) this.#ofStatement(child, wanted)
   }
 
   #ofExpression(node: AnyNode, wanted: boolean): void {
@@ -82,7 +84,14 @@ export class Conditions {
       const inner = this.#functionIn(node, wanted)
       const known = this.all.length
       if (inner) this.#ofFunction(inner, wanted)
-      if (this.all.length === known) this.all.push({ node, wanted, constants: this.#constantsIn(node), count: childrenOf(node).find((side) => this.#lengthOf(side) === 'messages'), aliases: this.#aliases })
+      if (this.all.length === known)
+        this.all.push({
+          node,
+          wanted,
+          constants: this.#constantsIn(node),
+          count: childrenOf(node).find((side) => this.#lengthOf(side) === 'messages'),
+          aliases: this.#aliases,
+        })
     }
   }
 
@@ -99,7 +108,8 @@ export class Conditions {
   /** The member of the state that an expression may stand for: the `x` of `x` and of `state.x`. */
   #memberOf(node: AnyNode): string {
     if (node.type === 'Identifier') return this.#aliases.get(node.name) ?? node.name
-    const isOfState = node.type === 'MemberExpression' && node.object.type === 'Identifier' && node.object.name !== 'context'
+    const isOfState =
+      node.type === 'MemberExpression' && node.object.type === 'Identifier' && node.object.name !== 'context'
     return isOfState ? memberOf(node) : ''
   }
 
@@ -119,7 +129,9 @@ export class Conditions {
       if (this.#isConstant(part)) return [part]
       // A constant that is declared in a callback is not in scope beside the condition.
       if ('params' in part && part.body.type === 'BlockStatement') return []
-      return (part.type === 'CallExpression' && part.callee.type !== 'MemberExpression' ? part.arguments : operandsOf(part)).flatMap(find)
+      return (
+        part.type === 'CallExpression' && part.callee.type !== 'MemberExpression' ? part.arguments : operandsOf(part)
+      ).flatMap(find)
     }
     return find(node)
   }

@@ -31,14 +31,27 @@ export interface Condition {
  * @param source the text to which the offsets of the nodes refer
  * @param values of the condition's constants
  */
-export function boundOf(source: string, { node, wanted, constants, count, aliases }: Condition, values: readonly unknown[]): BoundReport {
+export function boundOf(
+  source: string,
+  { node, wanted, constants, count, aliases }: Condition,
+  values: readonly unknown[],
+): BoundReport {
   const numberOf = (part: AnyNode) => {
     const value = part.type === 'Literal' ? part.value : values[constants.indexOf(part)]
     return typeof value === 'number' ? value : undefined
   }
-  const textOf = (part: AnyNode) => tidied(rewritten(source, part, (each) => numberOf(each)?.toString() ?? aliases.get(each.type === 'Identifier' ? each.name : '')))
+  const textOf = (part: AnyNode) =>
+    tidied(
+      rewritten(
+        source,
+        part,
+        (each) => numberOf(each)?.toString() ?? aliases.get(each.type === 'Identifier' ? each.name : ''),
+      ),
+    )
   if (node.type !== 'BinaryExpression' || !(node.operator in comparisons)) {
-    const negation = /^(Call|Member)Expression$|^Identifier$/.test(node.type) ? `!${textOf(node)}` : `!(${textOf(node)})`
+    const negation = /^(Call|Member)Expression$|^Identifier$/.test(node.type)
+      ? `!${textOf(node)}`
+      : `!(${textOf(node)})`
     return sourceBound(wanted ? textOf(node) : negation)
   }
   const isSwapped = numberOf(node.right) === undefined && numberOf(node.left) !== undefined

@@ -145,7 +145,8 @@ export class Survey {
 
   #close(): void {
     for (const [local, byEnvelope] of this.#open) {
-      for (const [envelope, steps] of byEnvelope) if (!steps.some((step) => this.#isOpen(step))) byEnvelope.delete(envelope)
+      for (const [envelope, steps] of byEnvelope)
+        if (!steps.some((step) => this.#isOpen(step))) byEnvelope.delete(envelope)
       if (byEnvelope.size === 0) this.#open.delete(local)
     }
   }

@@ -49,7 +49,11 @@ export class WithinParts {
     const root = syntaxOf(this.within)
     if (!root || !('params' in root)) return sourceBound('within')
     const { start, end } = root.body
-    return sourceBound(textOf(this.within, root).slice(start, end).replace(/^\{\s*(return\s+)?|;?\s*\}$/g, ''))
+    return sourceBound(
+      textOf(this.within, root)
+        .slice(start, end)
+        .replace(/^\{\s*(return\s+)?|;?\s*\}$/g, ''),
+    )
   }
 
   /** @param state one that `within` excludes */

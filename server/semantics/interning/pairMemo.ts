@@ -35,7 +35,8 @@ export class PairMemo {
 
   *entries(): Iterable<[a: number, b: number, value: number]> {
     const slots = this.#slots
-    for (let at = 0; at < slots.length; at += 3) if (slots[at + 2] !== 0) yield [slots[at], slots[at + 1], slots[at + 2] - 1]
+    for (let at = 0; at < slots.length; at += 3)
+      if (slots[at + 2] !== 0) yield [slots[at], slots[at + 1], slots[at + 2] - 1]
   }
 
   #put(a: number, b: number, stored: number): void {

@@ -44,7 +44,9 @@ function suiteLines(notebook: ExaminedNotebook): string[] {
   return [
     `  <testsuite${attributes({ ...suite, time: seconds.toFixed(3) })}>`,
     ...testCase('no errors', failing.length > 0 ? [problem('error', failing)] : []),
-    ...claims.flatMap(({ name, finding, bounded }) => testCase(name, finding ? [problem('failure', [finding])] : outputLines(bounded))),
+    ...claims.flatMap(({ name, finding, bounded }) =>
+      testCase(name, finding ? [problem('failure', [finding])] : outputLines(bounded)),
+    ),
     '  </testsuite>',
   ]
 }

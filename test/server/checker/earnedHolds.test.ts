@@ -33,7 +33,10 @@ test('the line of a verdict names its bound', async () => {
   const bounds = [{ kind: 'within', text: 'term ≤ 2', value: 2 }]
   assert.deepEqual([report.bounds, report.properties['no fifth term'].bounds], [bounds, bounds])
   assert.ok(report.assumed!.some((each) => each.kind === 'within'))
-  assert.match(briefReportText(report, plainLayout), /^✓ “no fifth term” holds · Terms · 9 states · only for term ≤ 2\n/)
+  assert.match(
+    briefReportText(report, plainLayout),
+    /^✓ “no fifth term” holds · Terms · 9 states · only for term ≤ 2\n/,
+  )
   assert.match(reportText(report), /^Terms: holds · only for term ≤ 2\n/)
   assert.match(report.properties['no fifth term'].text, / Only runs with `term ≤ 2` were checked\.$/)
 })
@@ -125,7 +128,9 @@ test('advice names `growing.apart` if there is no `within`', async () => {
 })
 
 /** A server stands, tells all others, and leads. Two may do so at once. */
-const server = setup({ types: { context: {} as NodeInput, input: {} as NodeInput, events: {} as { type: 'lead' } } }).createMachine({
+const server = setup({
+  types: { context: {} as NodeInput, input: {} as NodeInput, events: {} as { type: 'lead' } },
+}).createMachine({
   context: ({ input }) => input,
   initial: 'waiting',
   states: {
@@ -189,7 +194,8 @@ test('without that bound a check may end as unknown, and so does one whose `with
   const endless = await check(bursts, { threads, states: 200 })
   assert.equal(endless.verdict, 'unknown')
   assert.match(endless.properties.counts.text, /^The bound `≤ 1 message` cuts “source: sending burst” every time, so/)
-  const within: typeof bursts.within = ({ messages }) => messages.length <= 1 && messages.every(({ to }) => to !== 'source1')
+  const within: typeof bursts.within = ({ messages }) =>
+    messages.length <= 1 && messages.every(({ to }) => to !== 'source1')
   assert.equal((await check(bursts.with({ within }), { threads })).verdict, 'unknown')
 })
 
@@ -199,7 +205,12 @@ const standing = election.with({
   properties: ({ always }) => ({ 'few messages': always(({ messages }) => messages.length <= 6) }),
 })
 const standingBounds = [
-  { kind: 'within', text: 'server.filter(follows).length < 1', value: 1, alwaysCuts: ['server: waiting on lead → following'] },
+  {
+    kind: 'within',
+    text: 'server.filter(follows).length < 1',
+    value: 1,
+    alwaysCuts: ['server: waiting on lead → following'],
+  },
   { kind: 'messages', text: '≤ 4 messages', value: 4 },
 ]
 
@@ -208,7 +219,7 @@ test('any other bound that cuts a transition every time names it', async () => {
     const report = await check(standing as unknown as Protocol, { threads, ...options })
     assert.deepEqual([report.verdict, report.bounds], ['holds', standingBounds], name)
   }
-  const brief = briefReportText(await check(standing, { threads }), { ...plainLayout, width: 200 })
+  const brief = briefReportText(await check(standing, { threads }), { ...plainLayout, width: 300 })
   assert.match(brief, /^✓ .* ≤ 4 messages · the bound always cuts “server: waiting on lead → following”\n/)
 })
 
@@ -224,7 +235,19 @@ test('a resumed check names the same bounds, and ignores the same one', async ()
   for (const order of ['breadth-first', 'depth-first'] as const) {
     const again = (checked: object) => resumed(checked as Protocol, 0, () => checked as Protocol, { order })
     assert.deepEqual((await again(standing))!.bounds, standingBounds, order)
-    assert.equal((await again(election.with({ within: ({ messages }) => messages.length < 2, properties: ({ always }) => ({ waits: always(({ server }) => server[0]!.matches('waiting')), few: always(({ messages }) => messages.length <= 6) }) })))!.bounds, undefined, order)
+    assert.equal(
+      (await again(
+        election.with({
+          within: ({ messages }) => messages.length < 2,
+          properties: ({ always }) => ({
+            waits: always(({ server }) => server[0]!.matches('waiting')),
+            few: always(({ messages }) => messages.length <= 6),
+          }),
+        }),
+      ))!.bounds,
+      undefined,
+      order,
+    )
   }
 })
 

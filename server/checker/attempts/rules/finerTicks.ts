@@ -104,7 +104,11 @@ class TickRefinement {
           evidence.grain && finerTickText(tick, tick < this.tick ? states : undefined),
         ]
         const { bounds = known.bounds } = this.#reports.get(tick)?.properties[name] ?? known
-        this.#verdicts[name] = { ...known, ...(bounds && { bounds }), text: [known.text, ...added].filter(Boolean).join(' ') }
+        this.#verdicts[name] = {
+          ...known,
+          ...(bounds && { bounds }),
+          text: [known.text, ...added].filter(Boolean).join(' '),
+        }
       } else {
         const doubt = { isGoal, tick, next: this.#nextTick(), isOfTies: isSettled, fault: cut?.fault }
         this.#verdicts[name] = { ...known, verdict: 'unknown', text: betweenTicksText(doubt) }

@@ -2,8 +2,7 @@
  * A bound on the number of messages that cuts some transition every time is no bound that the author meant: with
  * five servers, `messages.length <= 3` forbids every broadcast. So the check begins again without that bound.
  */
-import { incidentsOf, MessageBound, prepared, unprepared, withoutCount } from '../../../search/index.js'
-import { pure } from '../../../semantics/index.js'
+import { incidentsOf, isBeyondProofs, MessageBound, prepared, unprepared, withoutCount } from '../../../search/index.js'
 import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import type { BoundReport } from '../../../wire/bounds.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
@@ -13,21 +12,22 @@ import { moreMessagesText } from '../../sentences.js'
 import { type Attempt, only, type Proposals, propose, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
 import { mergeVerdicts } from '../merge.js'
-import { obstacleToSets, scopeOf } from '../setScope.js'
+import { obstacleToSets } from '../setScope.js'
+import { hasManyNodes } from './proofs.js'
 
 /**
- * Default limits on the states, which may be endless without the bound. Message sets and proofs decide many such
- * models, but only get a share of the work that the search of all states has done.
+ * Default limits on the states, which may be endless without the bound. A proof decides many such models with many
+ * nodes, but only gets a share of the work that the search of all states has done.
  */
-const maxStates = { withSets: 10_000_000, withoutSets: 250_000 }
+const maxStates = { withProofs: 5_000_000, withoutProofs: 100_000 }
 
-export const ignoreMessageBound: Rule = (attempt, secondsLeft) => ({
+export const ignoreMessageBound: Rule = (attempt) => ({
   *onReport(report) {
     const judged = Object.values(report.properties)
     const bound = (judged.length > 0 ? judged : [report]).map(tooTight).find(Boolean)
     if (!bound || (attempt.options.untilViolation && report.verdict === 'violated')) return report
     const cuts = alwaysCutsText(bound)
-    const wider = yield* searchWithout(attempt, report, secondsLeft())
+    const wider = yield* searchWithout(attempt, report)
     if (!wider) return undecided(report, `${cuts}, so the check has left out a part of the protocol. Raise that bound.`)
     const verdicts = Object.entries(wider.properties).flatMap(([name, found]) => {
       const known: PropertyReport | undefined = report.properties[name]
@@ -47,17 +47,16 @@ const tooTight = ({ bounds }: { readonly bounds?: readonly BoundReport[] }): Bou
 function* searchWithout(
   { protocol, declared, options, evidence }: Attempt,
   { properties }: CheckReport,
-  seconds: number | undefined,
 ): Proposals<CheckReport | undefined> {
   if (evidence.borders.read === 'contents') return undefined
   const asked = unprepared(protocol)
   const open = Object.keys(asked.properties).filter((name) => !properties[name].trace)
   const bound = new MessageBound(asked.within!)
   const lifted = prepared(withoutCount(only(asked, open), bound), declared, incidentsOf(protocol))
-  const hasSets = !obstacleToSets(lifted, options) && pure(() => scopeOf(only(asked, open))).length === open.length
-  const { states = hasSets && open.length > 0 ? maxStates.withSets : maxStates.withoutSets } = options
+  const mayProve = hasManyNodes(lifted) && !obstacleToSets(lifted, options) && !isBeyondProofs(only(asked, open))
+  const { states = mayProve && open.length > 0 ? maxStates.withProofs : maxStates.withoutProofs } = options
   // A checkpoint and the workers of a cluster know only the declared protocol.
-  const own = { states, seconds, checkpoint: undefined, cluster: undefined }
+  const own = { states, checkpoint: undefined, cluster: undefined }
   const wider = yield* propose({ purpose: 'incident', protocol: lifted, options: own, evidence: noEvidence(lifted) })
   return bound.hasReadContents ? undefined : wider
 }

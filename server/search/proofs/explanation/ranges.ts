@@ -55,7 +55,12 @@ function draftValues(words: Vocabulary, of: Situation, ends: readonly End[], key
   const all = valuesOf(words, ends, key)
   const draft = draftOf({ kind: 'values', of, key, count: all.length }, 'values')
   function* finish(): Work<ProofFact> {
-    const { kept, ...doubt } = yield* possible(words, of, all, (value, { state }) => words.values.get(state)![key] === value)
+    const { kept, ...doubt } = yield* possible(
+      words,
+      of,
+      all,
+      (value, { state }) => words.values.get(state)![key] === value,
+    )
     return { kind: 'values', of, key, count: kept.length, values: kept, ...doubt }
   }
   return all.length > maxListedValues ? draft : { ...draft, finish }
@@ -73,7 +78,12 @@ function draftChanges(words: Vocabulary, role: Situation, ends: readonly End[], 
   if (all.length > maxListedValues) return draftValues(words, role, ends, key)
   const of = { ...role, ...(stateKey && { states: [{ [stateKey]: 'true' }], next: { [stateKey]: 'true' } }) }
   function* finish(): Work<ProofFact> {
-    const { kept, ...doubt } = yield* possible(words, of, all, (change, end) => changeAt(end)?.join('\0') === change.join('\0'))
+    const { kept, ...doubt } = yield* possible(
+      words,
+      of,
+      all,
+      (change, end) => changeAt(end)?.join('\0') === change.join('\0'),
+    )
     return { kind: 'changes', of, key, changes: kept, ...doubt }
   }
   return { ...draftOf({ kind: 'changes', of, key, changes: all }, 'values'), finish }
