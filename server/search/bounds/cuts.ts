@@ -1,10 +1,12 @@
 /** Names the bounds that cut a search. */
-import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { type EnvelopeView, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
 import {
   actorsBeyondBound,
   emptyMailbox,
   evaluate,
+  messagesView,
+  withMessages,
   type Model,
   OrderMatters,
   type VectorPair,
@@ -59,8 +61,10 @@ export class Cuts {
     const part = this.#partExcluding(state)
     const bound = new MessageBound(this.#within!)
     if (isTrue(() => bound.admitsAnyNumber(this.#viewOf(state)))) return { ...part, kind: 'messages' }
-    const quiet = this.withoutMessages(state.configuration)
-    return part.kind === 'messages' && !this.#admits(quiet) ? this.#partExcluding(quiet) : part
+    if (part.kind !== 'messages') return part
+    // Fewer messages would not help if another part excludes the state, too.
+    const uncounted = withoutLength(this.#viewOf(state))
+    return isTrue(() => truthOf(this.#parts!.within(uncounted))) ? part : this.#parts!.excluding(uncounted)
   }
 
   withoutMessages(configuration: Int32Array): VectorPair {
@@ -91,6 +95,10 @@ export class Cuts {
     return this.#views.of(configuration, network) as never
   }
 }
+
+/** The state with its messages, whose `length` says 0 until one of them is read. */
+const withoutLength = (state: { messages: EnvelopeView[] }): never =>
+  withMessages(state, () => messagesView(() => 0, () => state.messages, () => {})) as never
 
 const isTrue = (test: () => boolean): boolean => unlessFailing(() => evaluate('within', test)) ?? false
 

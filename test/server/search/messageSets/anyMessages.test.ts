@@ -198,8 +198,9 @@ test('the rest of `within` stays in force', async () => {
 })
 
 test('a verdict stays within the bound if sets are endless, or if a condition reads the messages', async () => {
-  const endless = await check(narrow, { threads, only: ['no refund'] })
-  const tipped = narrow.with({
+  const roomy = market.with({ within: ({ messages }) => messages.length <= 2 })
+  const endless = await check(roomy, { threads, only: ['no refund'] })
+  const tipped = roomy.with({
     inputs: { shop: [{ event: { type: 'pay' } as never, max: 3, when: ({ messages }) => messages.length > 5 }] },
   })
   for (const { properties } of [endless, await check(tipped, { threads, only: ['paid once'] })])
