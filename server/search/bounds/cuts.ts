@@ -5,12 +5,12 @@ import {
   actorsBeyondBound,
   emptyMailbox,
   evaluate,
-  messagesView,
-  withMessages,
   type Model,
+  messagesView,
   OrderMatters,
   type VectorPair,
   Views,
+  withMessages,
 } from '../../semantics/index.js'
 import type { BoundReport } from '../../wire/bounds.js'
 import { listed, plural } from '../../wire/text/amounts.js'
@@ -64,7 +64,7 @@ export class Cuts {
     if (part.kind !== 'messages') return part
     // Fewer messages would not help if another part excludes the state, too.
     const uncounted = withoutLength(this.#viewOf(state))
-    return isTrue(() => truthOf(this.#parts!.within(uncounted))) ? part : this.#parts!.excluding(uncounted)
+    return isTrue(() => truthOf(this.#within!(uncounted))) ? part : this.#parts!.excluding(uncounted)
   }
 
   withoutMessages(configuration: Int32Array): VectorPair {
@@ -98,7 +98,13 @@ export class Cuts {
 
 /** The state with its messages, whose `length` says 0 until one of them is read. */
 const withoutLength = (state: { messages: EnvelopeView[] }): never =>
-  withMessages(state, () => messagesView(() => 0, () => state.messages, () => {})) as never
+  withMessages(state, () =>
+    messagesView(
+      () => 0,
+      () => state.messages,
+      () => {},
+    ),
+  ) as never
 
 const isTrue = (test: () => boolean): boolean => unlessFailing(() => evaluate('within', test)) ?? false
 

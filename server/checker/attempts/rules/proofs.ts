@@ -125,7 +125,8 @@ const isHarmless = (error: unknown): boolean =>
     ? error.incidents.some((incident) => incident !== 'error')
     : error instanceof ProtocolError
 
-export const hasManyNodes = ({ nodes }: Protocol): boolean => Object.values(nodes).some(({ count = 1 }) => count > maxFewNodes)
+export const hasManyNodes = ({ nodes }: Protocol): boolean =>
+  Object.values(nodes).some(({ count = 1 }) => count > maxFewNodes)
 
 /** Once the sets count copies, a duplicate is known to matter, and a proof is unlikely. */
 const advanceFor = ({ counted }: SetTask): number => (counted.size > 0 ? 0 : shares.until)

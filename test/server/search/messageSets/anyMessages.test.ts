@@ -122,13 +122,15 @@ longTest(
     ] as const) {
       const network = { duplication: { max } }
       const only = ['paid once', 'one unpaid', 'few messages', 'no lost payment'] as const
-      const { properties } = await check(narrow.with({ network }), { threads, only, reductions: { symmetry } })
+      const options = { threads, only, reductions: { symmetry }, states: 3000 }
+      const { properties } = await check(narrow.with({ network }), options)
       assert.deepEqual(
         only.map((name) => [properties[name].verdict, properties[name].anyMessages]),
         [
           [max ? 'violated' : 'holds', true],
           ['violated', true],
-          ['holds', undefined],
+          // The bound lets no client pay, and without it the states are endless.
+          ['unknown', undefined],
           ['violated', true],
         ],
       )
