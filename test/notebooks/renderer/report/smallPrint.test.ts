@@ -18,7 +18,7 @@ test('a model without faults', () => {
   assert.deepEqual(briefOf(assumptionsOf(plain)), ['3 servers', 'no faults', 'asynchronous'])
 })
 
-test('bounds, faults, fairness and the finest tick come first', () => {
+test('faults, fairness and the finest tick come first', () => {
   const assumptions = assumptionsOf(
     plain.with({
       network: { order: 'fifo', loss: 'unbounded' },
@@ -29,8 +29,8 @@ test('bounds, faults, fairness and the finest tick come first', () => {
     }),
   )
   assert.deepEqual(briefOf([...assumptions, { kind: 'probedTick', tick: 5 }]), [
-    ...['3 servers', 'only states within the declared bound', 'any losses', '≤ 1 crash', 'no other faults'],
-    ...['weak fairness', 'ticks of 5 ms', 'FIFO', 'delays ≤ 20 ms'],
+    ...['3 servers', 'any number of losses', '≤ 1 crash', 'no other faults'],
+    ...['weak fairness', 'time in steps of 5 ms', 'messages stay in order', 'delays ≤ 20 ms'],
   ])
 })
 
@@ -49,7 +49,7 @@ test('what was left out of the model comes before the end of the line, which may
     { kind: 'skippedActions', role: 'server', names: ['save'] },
   ]
   assert.deepEqual(briefOf(assumptions), [
-    ...['3 servers', '"save" not run', 'restricted initial states', 'no faults'],
+    ...['3 servers', '"save" not run', 'only starts that `initially` allows', 'no faults'],
     ...['input poke to server: up to 2 times', 'asynchronous'],
   ])
 })

@@ -129,7 +129,7 @@ test('under a limit a lasso inside is found, and nothing holds', async () => {
 
 test('within a bound that cuts, a lasso inside is found, and nothing holds', async () => {
   const bounded = (fairness: Fairness) =>
-    asking(false, fairness as never).with({ within: ({ messages }) => messages.length < 2 })
+    asking(false, fairness as never).with({ within: ({ asker }) => asker[0].context.round < 1 })
   const { properties } = await check(bounded({ inputs: 'weak' }))
   assert.equal(properties['is answered'].verdict, 'unknown')
   assert.match(properties['is answered'].text, /`within` stopped the search/)
