@@ -74,7 +74,8 @@ export function fitsMessage(step: RunStep, from: string, message: { readonly typ
 /** Is a node in the state that a step describes? @param local id of its local state */
 export function fitsState({ state: asked, context: keys }: SeenAfterwards, model: Model, local: number): boolean {
   const { node, snapshot, context } = model.localStates.all[local]
-  if (asked !== undefined && !(snapshot && matchesState(asked, snapshot.value))) return false
+  // Traces show a node that is down or absent in the state `{}`.
+  if (asked !== undefined && !matchesState(asked, snapshot?.value ?? {})) return false
   if (keys === undefined || fitsValue(keys, context)) return true
   // An exported trace has a store's locks and transactions in words.
   const shown = traitsAt(model, node)?.store?.show?.(context as never)

@@ -91,3 +91,10 @@ test('the regression cell of an unhandled error may expect the implied property'
   const { properties } = await run(regressionCell(trace!, 'bug', 'model', false), { replay, model })
   assert.ok(properties['no unhandled error'].asExpected)
 })
+
+test('an exported trace conforms if a node is absent at its start', async () => {
+  const model = open.with({ membership: { absent: ['account'], join: { max: 1 } } }) as Protocol
+  const { trace } = (await check(model)).properties.always
+  const { properties } = await conforms(model, readLog(jsonlOf(trace!), 'a.jsonl'))
+  assert.deepEqual([Object.values(properties)[0].verdict, properties.always.verdict], ['holds', 'violated'])
+})

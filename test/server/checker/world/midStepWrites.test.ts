@@ -6,6 +6,7 @@ import { check } from '../../../../server/checker/check.js'
 import { replay } from '../../../../server/conformance/replayRun.js'
 import { simulate } from '../../../../server/simulator/simulate.js'
 import { longTest, test } from '../../../effort.js'
+import { resumed } from '../../../laws/support/checkpoints.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: these machines are written as in a cell without types
 type Any = any
@@ -94,8 +95,29 @@ longTest('a replay and a simulation crash between two syncs', async () => {
     { at: 1, fault: 'input', node: 'server1', event: { type: 'go' } },
   ]
   const isTorn = async (afterSends: number, survives: number) => {
-    const { properties } = await simulate(model, { threads: 1, timeline: timeline(afterSends, survives) } as Any)
+    const { properties } = await simulate(model, {
+      threads: 1,
+      shrink: 0,
+      shortest: 0,
+      timeline: timeline(afterSends, survives),
+    } as Any)
     return properties.whole.judgement === 'violated'
   }
   assert.deepEqual([await isTorn(0, 0), await isTorn(0, 1), await isTorn(1, 0)], [true, false, false])
+})
+
+longTest('reductions and checkpoints agree on a crash between two syncs', async () => {
+  for (const [go, verdict] of [
+    [[a, sync(), b, sync(), tell], 'violated'],
+    [[a, b, sync(), c, sync(), tell], 'holds'],
+  ] as const) {
+    const model = saving({ go: [...go] }, explicit).with({
+      nodes: { server: { count: 2 } },
+      properties: ({ always }: Any) => ({
+        whole: always(({ server }: Any) => server.every(({ context }: Any) => context.a === context.b)),
+      }),
+    }) as Protocol
+    assert.equal((await check(model, { reductions: { symmetry: true, partialOrder: true } })).verdict, verdict)
+    assert.equal((await resumed(model, 1, () => model))?.verdict, verdict)
+  }
 })
