@@ -1,5 +1,6 @@
 /** The tables have states and steps that no run reaches. A fact that lists them would read as if they happened. */
 import type { Diagram, End, Goal } from '../goals/goal.js'
+import { withLastSteps } from '../goals/lastSteps.js'
 import { Guesses } from '../guesses.js'
 import { renamingsOf } from '../renamings.js'
 import { Meter, NoProof, type Work } from '../work.js'
@@ -17,7 +18,9 @@ export function* isPossible(
     (otherwise, node) => ({ id: node, node, children: proved.ends[node].map((end) => isMeant(end) || otherwise) }),
     false,
   )
-  const goal = { ...proved, pairs: [], diagram }
+  // A goal that no tuple reaches has not needed the vertices for last steps.
+  const lacksSteps = proved.diagram === false && proved.ends.some((own) => own.some(({ next }) => next))
+  const goal = { ...(lacksSteps ? withLastSteps(proved) : proved), pairs: [], diagram }
   const meter = new Meter()
   const guesses = new Guesses(goal, renamingsOf(goal, []), [], meter)
   try {

@@ -98,7 +98,7 @@ const electing = (forgets = false, next = (term: number) => term + 1) =>
 test('a check ends although terms grow for ever', async () => {
   const { properties, statistics, assumptions } = await check(electing())
   assert.equal(properties['one leader in each term'].verdict, 'holds')
-  assert.match(properties['one leader in each term'].text, /only grow .* probed, not proved\.$/)
+  assert.match(properties['one leader in each term'].text, /only grow .* probed, not proved\. Only runs with /)
   assert.ok(statistics.complete)
   assert.match(assumptions.join(), /the size of term makes no difference .*more than 1 apart/)
 })
