@@ -170,7 +170,7 @@ function optionsOf({ file, entry, options, names, startsQuickly }) {
 }
 
 /** Packages whose declarations every notebook has. */
-const typedPackages = ['xstate', '@types/node', 'undici-types']
+const typedPackages = ['xstate', '@types/node', '@types-22/node', '@types-24/node', '@types-26/node', 'undici-types']
 
 /** Writes the declarations of the libraries for the language service, in the folders of server/language/types/typesLayout.ts. */
 function copyTypes() {
@@ -182,6 +182,8 @@ function copyTypes() {
   }
   for (const folder of typedPackages.map((name) => join('node_modules', name))) {
     for (const name of readdirSync(join(root, folder), { recursive: true })) {
+      // These are for earlier versions of TypeScript.
+      if (/^ts\d/.test(name)) continue
       if (/\.d\.m?ts$|(^|[/\\])package\.json$/.test(name)) copy(root, join(folder, name), types)
     }
   }

@@ -38,6 +38,24 @@ function has(owner: object, [key, ...rest]: readonly string[]): boolean {
   return key in owner && (rest.length === 0 || has(Reflect.get(owner, key), rest))
 }
 
+/** The versions of `@types/node` that we ship, the latest first, each with its folder in `node_modules`. */
+const nodeTypes = [
+  { major: 26, folder: '@types-26' },
+  { major: 24, folder: '@types-24' },
+  { major: 22, folder: '@types-22' },
+  { major: 20, folder: '@types' },
+]
+
+/**
+ * The folder of our declarations of Node's own API; `undefined` if those of the project are as recent.
+ * @param ownVersion that of the project's `@types/node`, if it has one
+ */
+export function hostTypeRoot(ownVersion: string | undefined): string | undefined {
+  const running = Number.parseInt(process.versions.node, 10)
+  const { major, folder } = nodeTypes.find((each) => each.major <= running) ?? nodeTypes.at(-1)!
+  return ownVersion && Number.parseInt(ownVersion, 10) >= major ? undefined : folder
+}
+
 /** The value of the compiler option `lib`. */
 export function hostLibs(): string[] {
   // A new context has no polyfills of this process, and neither has a kernel.

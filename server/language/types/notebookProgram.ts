@@ -9,7 +9,7 @@ import { assetExtensions } from '../project/assets.js'
 import { findImport } from '../project/findImport.js'
 import { systemFor } from '../project/projectSystem.js'
 import type { EditedFiles } from './editedFiles.js'
-import { baseLib, hostLibs } from './hostLibs.js'
+import { baseLib, hostLibs, hostTypeRoot } from './hostLibs.js'
 import { type ImportedModule, ImportedNotebooks } from './importedNotebooks.js'
 import { ModuleResolver } from './moduleResolver.js'
 import { OpenedFiles, openedPath } from './openedFiles.js'
@@ -185,7 +185,7 @@ export class NotebookProgram {
     return new Map(entries)
   }
 
-  /** Folders with Node's declarations, if the notebook's project has none of its own. */
+  /** Folders with Node's declarations, if the notebook's project has none that are as recent. */
   get lentTypes(): readonly string[] {
     return (this.#options.typeRoots ?? []).flatMap((root) => [`${root}/node`, posix.join(root, '../undici-types')])
   }
@@ -312,7 +312,9 @@ function optionsFor(path: string, { packages }: TypesLayout): ts.CompilerOptions
   }
   const host = { ...systemFor(dirname(path)), getCurrentDirectory: () => posix.dirname(path) }
   const own = ts.resolveTypeReferenceDirective('node', path, options, host).resolvedTypeReferenceDirective
-  return own ? options : { ...options, typeRoots: [posix.join(withSlashes(packages), 'node_modules/@types')] }
+  // Declarations that are no package have no version, and stay.
+  const root = own && !own.packageId ? undefined : hostTypeRoot(own?.packageId?.version)
+  return root ? { ...options, typeRoots: [posix.join(withSlashes(packages), 'node_modules', root)] } : options
 }
 
 /** Absolute path of an import, if it means a notebook or a part of one. */

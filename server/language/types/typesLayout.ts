@@ -9,8 +9,8 @@ export interface TypesLayout {
    */
   readonly api: string
   /**
-   * Folder whose `node_modules` contains `xstate`, `@types/node` and its `undici-types`: their package.json and their
-   * `.d.ts` and `.d.mts` files, in their places.
+   * Folder whose `node_modules` contains `xstate`, the versions of `@types/node` and their `undici-types`: their
+   * package.json and their `.d.ts` and `.d.mts` files, in their places.
    */
   readonly packages: string
   /** Folder with the sources of the library's machines, which the machine index reads. */

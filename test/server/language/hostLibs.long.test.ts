@@ -1,5 +1,7 @@
 /** The tests of the installed package repeat this on each later version of Node.js. */
 import assert from 'node:assert/strict'
+import nodeCrypto from 'node:crypto'
+import fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -49,5 +51,32 @@ test('a call of a recent built-in has a type error exactly if it fails in this N
     const messages = (await types.diagnostics(path, String(index)))!.map(({ message }) => message)
     assert.equal(messages.length > 0, fails(call), `${call}: ${messages}`)
     assert.doesNotMatch(messages.join(), /compiler option/)
+  }
+})
+
+test("Node's modules have the types of this Node.js, also in a project with earlier ones", async (context) => {
+  const types = startTypeService({ ...typeService, failed: assert.fail })
+  const folder = fs.mkdtempSync(join(tmpdir(), 'protocol-notebook-types-'))
+  context.after(() => {
+    types.dispose()
+    fs.rmSync(folder, { recursive: true })
+  })
+  const own = join(folder, 'own/node_modules/@types/node')
+  fs.mkdirSync(own, { recursive: true })
+  fs.writeFileSync(join(own, 'package.json'), '{ "name": "@types/node", "version": "18.0.0", "types": "index.d.ts" }')
+  fs.writeFileSync(join(own, 'index.d.ts'), '')
+  const members = [
+    ['crypto', nodeCrypto, 'randomUUID'],
+    ['fs', fs, 'globSync'],
+    ['fs', fs, 'mkdtempDisposableSync'],
+    ['crypto', nodeCrypto, 'randomUUIDv7'],
+  ] as const
+  const cells = members.map(([name, , key], id) => ({ id: String(id), text: `import { ${key} } from 'node:${name}'` }))
+  for (const path of ['a.protocol.md', 'own/a.protocol.md'].map((name) => join(folder, name))) {
+    types.update({ uri: path, path, cells })
+    for (const [id, [, module, key]] of members.entries()) {
+      const messages = (await types.diagnostics(path, String(id)))!.map(({ message }) => message).join()
+      assert.equal(!/no exported member|Cannot find/.test(messages), key in module, `${key} in ${path}: ${messages}`)
+    }
   }
 })
