@@ -19,7 +19,8 @@ import { mayBypassTraps } from '../../code/traps.js'
 import { addPatches, arePatchesKept, isPatched, withPatches, wrapping } from '../patches.js'
 import { arranged, Choices } from './reruns/choices.js'
 import { RerunCosts } from './reruns/costs.js'
-import { keepsAny, mayListUnnoticed } from './reruns/hiddenListing.js'
+import { mayListUnnoticed } from './reruns/hiddenListing.js'
+import { mayKeepReader } from './reruns/keptReaders.js'
 import { ordered, type Use, useOfIterator, useOfResult } from './reruns/uses.js'
 
 /** The read of an order that makes a search keep orders. */
@@ -67,10 +68,11 @@ export class ForgottenOrders {
 
   #protocol: object | undefined
   #noticesCopies: boolean | undefined
+  #bypassesPatches: boolean | undefined
 
   /** Names the protocol whose functions get the watched objects. */
   serve(protocol: object): void {
-    if (protocol !== this.#protocol) this.#noticesCopies = undefined
+    if (protocol !== this.#protocol) this.#noticesCopies = this.#bypassesPatches = undefined
     this.#protocol = protocol
   }
 
@@ -111,7 +113,9 @@ export class ForgottenOrders {
    */
   watchCollection(collection: Collection): void {
     watchCollections()
-    if (this.#protocol && bypassesPatches(this.#protocol)) throw new OrderMatters()
+    // In a process of our own, the patches are older than all user code.
+    this.#bypassesPatches ??= this.#protocol && !arePatchesKept() && mayKeepReader(this.#protocol, originals)
+    if (this.#bypassesPatches) throw new OrderMatters()
     costsOf.set(watched(collection), this.costs)
   }
 
@@ -362,14 +366,6 @@ const originals = new Set<unknown>([
   natives.clone,
   ...[Set, Map].flatMap(({ prototype }) => [...readers, ...joiners].map((key) => Reflect.get(prototype, key))),
 ])
-
-const bypassing = new WeakMap<object, boolean>()
-
-/** In a process of our own, the patches are older than all user code. */
-function bypassesPatches(protocol: object): boolean {
-  if (!bypassing.has(protocol)) bypassing.set(protocol, !arePatchesKept() && keepsAny(protocol, originals))
-  return bypassing.get(protocol)!
-}
 
 let areCollectionsWatched = false
 

@@ -1,14 +1,13 @@
 /**
  * `{ ...object }` makes a copy that no Proxy watches. A rerun still notices when `Object.keys`, `Object.values`,
- * `Object.entries` or `JSON.stringify` list the keys of the copy. This file looks for code that has another way,
- * and for code that can list the items of a collection without the patched functions.
+ * `Object.entries` or `JSON.stringify` list the keys of the copy. This file looks for code that has another way.
  */
 import { types } from 'node:util'
 import { isProtocol } from '../../../../protocols/model/index.js'
 import { exportedName } from '../../../code/effects/builtins.js'
-import { isFunction, isNative, syntaxOf } from '../../../code/functions.js'
-import { closureOf, privateFieldsOf, urlOf } from '../../../code/inspector.js'
-import { isMachine, propertyOf, xstateMembers } from '../../../code/objects.js'
+import { isFunction, syntaxOf } from '../../../code/functions.js'
+import { privateFieldsOf } from '../../../code/inspector.js'
+import { isMachine, xstateMembers } from '../../../code/objects.js'
 import { type AnyNode, memberOf, operandsOf } from '../../../code/syntax.js'
 import { capturedBy, type Follow, walk } from '../../../code/walk.js'
 
@@ -59,34 +58,7 @@ export function mayListUnnoticed(protocol: object): boolean {
   return walk([protocol], visit, maxValues).length === maxValues || isFound
 }
 
-/**
- * Has the code of the protocol kept one of these built-in functions while it had no patch, as `const clone =
- * structuredClone` does? Code that is too large to walk may have.
- */
-export function keepsAny(protocol: object, originals: ReadonlySet<unknown>): boolean {
-  let functions = 0
-  let isFound = false
-  const visit = (value: object, follow: Follow): void => {
-    isFound ||= originals.has(value)
-    if (isFound || builtins.has(value) || types.isProxy(value) || value === globalThis) return
-    if (isFunction(value) && (exportedName(value) || functions++ > maxFunctions)) return
-    const captured = isFunction(value) ? capturedBy(value) : []
-    // Node.js keeps them all, but its ways to show a collection are watched otherwise.
-    if (isOfNode(captured.length > 0 ? value : propertyOf(value, 'constructor')?.value)) return
-    for (const part of partsOf(value, captured)) follow(part)
-  }
-  try {
-    return walk([protocol], visit, maxValues).length === maxValues || functions > maxFunctions || isFound
-  } catch {
-    // A value that cannot be read may hold anything.
-    return true
-  }
-}
-
-const isOfNode = (value: unknown): boolean =>
-  isFunction(value) && !isNative(value) && urlOf(closureOf(value).script ?? '').startsWith('node:')
-
-function partsOf(value: object, captured = isFunction(value) ? capturedBy(value) : []): unknown[] {
+function partsOf(value: object): unknown[] {
   // A search calls neither of these two.
   if (isProtocol(value)) return Object.values({ ...value, with: undefined, picture: undefined })
   if (isMachine(value)) return [value.config, value.implementations]
@@ -99,7 +71,7 @@ function partsOf(value: object, captured = isFunction(value) ? capturedBy(value)
     prototype,
     ...members,
     ...(types.isSet(value) || types.isMap(value) ? value : []),
-    ...captured.flat(),
+    ...(isFunction(value) ? capturedBy(value).flat() : []),
     ...(builtins.has(prototype) ? [] : privateFieldsOf(value).flat()),
   ]
 }
