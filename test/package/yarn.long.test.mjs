@@ -103,11 +103,11 @@ import { assign, createMachine } from 'xstate'
 const checkWith = (entry) => check(protocol({ name: 'Writer', nodes: { writer: { machine: createMachine({ entry }) } } }))
 const skipped = await checkWith(() => fs.writeFileSync('written', ''))
 console.log(skipped.assumptions.join())
-// Yarn defers this write, so it is blocked after the step.
-await checkWith(assign(() => ({ done: !fs.promises.writeFile('written', '') }))).catch(() => {})
-for (const write of [() => fs.writeFileSync('written', ''), () => fs.mkdirSync('written')])
-  await checkWith(assign(() => ({ done: !write() }))).then(() => console.log('accepted'), () => console.log('refused'))
 const { writeFile, readFile } = fs.promises
+// Yarn begins these on the next tick.
+const deferred = [() => writeFile('written', ''), () => fs.mkdir('written', () => {})]
+for (const write of [() => fs.writeFileSync('written', ''), () => fs.mkdirSync('written'), ...deferred])
+  await checkWith(assign(() => ({ done: !write() }))).then(() => console.log('accepted'), () => console.log('refused'))
 for (const use of [() => writeFile('written', ''), () => readFile('package.json')]) {
   const api = { machine: fromAsync({}, async () => void (await use())) }
   const handlers = protocol({ name: 'Handler', nodes: { api }, inputs: { api: [{ event: { type: 'go' }, max: 1 }] } })
@@ -123,7 +123,7 @@ test("a check writes no file through Yarn's patch of fs, in a Node program or in
     const { text } = project.run(...command)
     assert.equal(fs.existsSync(project.file('written')), false)
     assert.match(text, /the action "entry" of writer is recorded and not run/)
-    assert.equal(text.match(/^\W*refused$/gm)?.length, 2, text)
+    assert.equal(text.match(/^\W*refused$/gm)?.length, 4, text)
     assert.equal(text.match(/a file is not allowed in a handler/g)?.length, 2, text)
   }
 })

@@ -6,13 +6,15 @@
  */
 import { ChildProcess } from 'node:child_process'
 import { Socket as DatagramSocket } from 'node:dgram'
-import { constants, WriteStream } from 'node:fs'
+import fs, { WriteStream } from 'node:fs'
 import { Server, Socket } from 'node:net'
 import { Worker } from 'node:worker_threads'
 import { addPatches, type Patch, withPatches, wrapping } from '../patches.js'
 import { interceptAddons, interceptSqlite } from './addons.js'
 import { interceptFfi } from './ffi.js'
+import { endingPatches, noteExitCode } from './ending.js'
 import { Scheduled } from './scheduled.js'
+import { deferredChanges, onlyReads } from './yarnFiles.js'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
 
@@ -46,6 +48,7 @@ export class WorldGuard {
   guarded<T>(work: () => T): T {
     if (!this.#hasPatches) addPatches(this.#patches())
     this.#hasPatches = true
+    noteExitCode()
     interceptSqlite((what, addon) => this.#check(what, addon))
     try {
       const result = withPatches(() => this.#scheduled.watch(() => this.#as('machine', work)))
@@ -120,6 +123,7 @@ export class WorldGuard {
       return wrapping<Method>(owner, keys, (real) => new Proxy(real, { apply }))
     }
     const files = bindingOf('fs')
+    const ofYarn = process.versions.pnp ? fs : {}
     const named = (pattern: RegExp) => Object.keys(files).filter((key) => pattern.test(key))
     const changes = named(/^(rename|unlink|rm|mk|copyFile|cpSync|ftruncate|(sym)?link$|[fl]?(chmod|chown|utimes))/)
     // Node.js 26 writes whole files and copies folders through these classes.
@@ -131,7 +135,10 @@ export class WorldGuard {
     return [
       ...guard(files, changes, writing),
       ...guard(files, named(/^write/), writing, (descriptor) => descriptor === 1 || descriptor === 2),
-      ...guard(files, named(/^open/), writing, (_, flags) => ((flags as number) & changing) === 0),
+      ...guard(files, named(/^open/), writing, onlyReads),
+      ...guard(ofYarn, deferredChanges, writing),
+      ...guard(ofYarn, ['write', 'writeFile'], writing, (descriptor) => descriptor === 1 || descriptor === 2),
+      ...guard(ofYarn, ['open'], writing, onlyReads),
       ...jobs.flatMap((job) => guard(job.prototype, ['run'], writing)),
       ...guard(WriteStream.prototype, ['write', 'end'], writing),
       ...guard(Socket.prototype, ['connect', 'write', 'end'], connecting, isOutput),
@@ -143,8 +150,7 @@ export class WorldGuard {
       ...lookups.map(({ prototype }) => lookupPatch(prototype, () => this.#check(connecting))),
       ...guard(ChildProcess.prototype, ['spawn'], starting),
       ...guard(bindingOf('spawn_sync'), ['spawn'], starting),
-      // A `kill` that the program has kept still calls `_kill`.
-      ...guard(process, ['exit', 'abort', 'kill', '_kill'], 'Ending a process'),
+      ...endingPatches(() => this.#check('Ending a process')),
       workerPatch(() => this.#check('Starting a worker')),
     ]
   }
@@ -196,8 +202,6 @@ function workerPatch(check: () => void): Patch {
     remove: () => Object.setPrototypeOf(Worker, bases.get(Object.getPrototypeOf(Worker))!),
   }
 }
-
-const changing = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC
 
 function isOutput(this: unknown): boolean {
   const { fd } = this as { fd?: number }
