@@ -3,6 +3,7 @@
  * something needs them. User code runs in {@link withPatches}, which is all that soundness needs. Long work also holds
  * the patches, only to save installing them for each slice.
  */
+import { namedImport, type Slot } from './namedImports.js'
 
 /** A change of a built-in. Outside of checked code it must act like the original, because anyone may keep it. */
 export interface Patch {
@@ -11,8 +12,6 @@ export interface Patch {
   install(): void
   /** Called only while it is in place, so that it never undoes another party's change. */
   remove(): void
-  /** Called after installing and removing, once for all patches that share this function. */
-  readonly publish?: () => void
 }
 
 type Owner = Record<PropertyKey, unknown>
@@ -31,17 +30,20 @@ export function swap(owner: object, key: PropertyKey, value: unknown): () => voi
 }
 
 /**
- * Patches that wrap the functions under these keys, as far as the host has them.
+ * Patches that wrap the functions under these keys, as far as the host has them. Of one of Node's modules, they also
+ * wrap the named imports.
  *
  * @param wrap called once for each function, so a wrapper keeps its identity from check to check
  */
-export function wrapping<F extends object>(
-  owner: object,
-  keys: readonly PropertyKey[],
-  wrap: (real: F) => F,
-  publish?: () => void,
-): Patch[] {
+export function wrapping<F extends object>(owner: object, keys: readonly PropertyKey[], wrap: (real: F) => F): Patch[] {
   const wrappers = new WeakMap<F, F>()
+  const reals = new WeakMap<F, F>()
+  const wrapperOf = (real: F): F => {
+    const wrapper = wrappers.get(real) ?? wrap(real)
+    wrappers.set(real, wrapper)
+    reals.set(wrapper, real)
+    return wrapper
+  }
   const patchOf = (key: PropertyKey): Patch => {
     const restorers = new WeakMap<F, () => void>()
     const current = () => (owner as Owner)[key] as F
@@ -50,15 +52,30 @@ export function wrapping<F extends object>(
       install() {
         const real = current()
         if (typeof real !== 'function') return
-        const wrapper = wrappers.get(real) ?? wrap(real)
-        wrappers.set(real, wrapper)
+        const wrapper = wrapperOf(real)
         restorers.set(wrapper, swap(owner, key, wrapper))
       },
       remove: () => restorers.get(current())?.(),
-      publish,
     }
   }
-  return keys.filter((key) => key in owner).map(patchOf)
+  return keys.filter((key) => key in owner).flatMap((key) => [patchOf(key), importPatch(owner, key, wrapperOf, reals)])
+}
+
+/** An import has its own value, which a spy on the module does not change. */
+function importPatch<F extends object>(
+  owner: object,
+  key: PropertyKey,
+  wrapperOf: (real: F) => F,
+  reals: WeakMap<F, F>,
+): Patch {
+  let found: { readonly slot: Slot | undefined } | undefined
+  const slot = () => (found ??= { slot: namedImport(owner, key) }).slot
+  const current = () => slot()?.get() as F
+  return {
+    isInPlace: () => typeof current() !== 'function' || reals.has(current()),
+    install: () => slot()?.set(wrapperOf(current())),
+    remove: () => void (reals.has(current()) && slot()?.set(reals.get(current()))),
+  }
 }
 
 /** Like {@link wrapping}, for the getter of a property, if the host has it. */
@@ -159,18 +176,11 @@ function install(): Patch[] {
   const missing = needed.filter((patch) => !patch.isInPlace())
   const displaced = missing.filter((patch) => installed.has(patch))
   for (const patch of missing) patch.install()
-  publish(missing)
   // This includes a wrapper that a spy has put back after the last hold.
   if (installed.size < needed.length) for (const patch of needed) installed.add(patch)
   return displaced
 }
 
 function remove(patches: readonly Patch[]): void {
-  const present = patches.filter((patch) => patch.isInPlace())
-  for (const patch of present) patch.remove()
-  publish(present)
-}
-
-function publish(changed: readonly Patch[]): void {
-  if (changed.length > 0) for (const each of new Set(changed.map((patch) => patch.publish))) each?.()
+  for (const patch of patches) if (patch.isInPlace()) patch.remove()
 }

@@ -7,7 +7,6 @@ import os from 'node:os'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import { wrapperNames } from '../../code/standIns.js'
 import { addPatches, type Patch, wrapping, wrappingGetter } from '../patches.js'
-import { updateImports } from './ids/nodeCrypto.js'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
 type Substitute = (args: unknown[], real: Method, self: unknown) => unknown
@@ -94,7 +93,7 @@ export class HostSources {
       sources.flatMap(([name, owner, keys]) =>
         keys.split(' ').flatMap((key) => {
           const refuse = inSteps(() => refusals[kind](`${name}.${key}()`))
-          return wrapping(owner, [key], refuse, updateImports)
+          return wrapping(owner, [key], refuse)
         }),
       )
     const stamp = (owner: object, name: string, key: string) =>
@@ -107,7 +106,7 @@ export class HostSources {
       ...forwarding,
       ...refusing(meters, 'time'),
       ...refusing(generators, 'chance'),
-      ...wrapping(nodeCrypto, ['randomFillSync'], inSteps(fillRandomly), updateImports),
+      ...wrapping(nodeCrypto, ['randomFillSync'], inSteps(fillRandomly)),
       ...this.#formatPatches(),
       // `performance.now()` gives what `Date.now()` does, and their difference is this origin.
       wrappingGetter(

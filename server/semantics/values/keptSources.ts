@@ -16,7 +16,7 @@ import { closureOf, privateFieldsOf, urlOf, watchCalls } from '../../code/inspec
 import { isMachine, isObject, itemsOf, propertyOf, xstateMembers } from '../../code/objects.js'
 import { capturedBy, walk } from '../../code/walk.js'
 import { knownGlobals } from '../../wire/globals.js'
-import { addPatches, isPatched, type Patch } from '../patches.js'
+import { addPatches, arePatchesKept, isPatched, type Patch } from '../patches.js'
 import { realSources } from './hostSources.js'
 import { hidesState } from './instances/classes.js'
 import { guard, hostSources, ImpureError } from './purity.js'
@@ -90,6 +90,14 @@ function partsOf(value: object): unknown[] {
   ]
 }
 
+/** These end the process, and call nothing that a guard could stop. A breakpoint would be too late. */
+const fatal = new Map<unknown, string>(['abort', 'execve'].map((key) => [Reflect.get(process, key), key]))
+
+function refuseFatal(key: string): never {
+  const message = `process.${key} was kept in a variable or a field before the check began, so the check cannot stop it.`
+  throw refusal(new ImpureError(`${message} Write \`process.${key}()\` where it is needed.`))
+}
+
 /** The real sources that a protocol leads to, and the clocks of imported polyfills. Deep in a package, it may miss one. */
 function sourcesKeptBy(protocol: Protocol): object[] {
   const found: object[] = []
@@ -97,6 +105,7 @@ function sourcesKeptBy(protocol: Protocol): object[] {
   walk(
     [protocol],
     (value, follow) => {
+      if (fatal.has(value) && !arePatchesKept()) refuseFatal(fatal.get(value)!)
       if (realSources.has(value) || tagOf(value) === 'Temporal.Now') found.push(value)
       else if (!(isFunction(value) && functions++ >= maxFunctions) && !isOpaque(value))
         for (const part of partsOf(value)) follow(part)

@@ -1,11 +1,8 @@
 /** The sources of ids in `node:crypto`. In checked code, they ask the globals that `pure()` has replaced. */
 import nodeCrypto from 'node:crypto'
-import { syncBuiltinESMExports } from 'node:module'
-import timers from 'node:timers'
-import timerPromises from 'node:timers/promises'
 import { clockOfNode } from '../../../../protocols/model/index.js'
 import type { IdFormat } from '../../../wire/idFormat.js'
-import { type Patch, swap, wrapping } from '../../patches.js'
+import { type Patch, wrapping } from '../../patches.js'
 
 // The analysis of side effects reads the wrappers. It knows these globals by name, so they are called directly.
 type RandomUUID = (options?: { readonly idFormat?: IdFormat }) => string
@@ -36,24 +33,9 @@ const intOfNode =
     return min + Math.floor((Math.random as Random)({ intCount: max - min }) * (max - min))
   }
 
-const realTimers = [timers, timerPromises].flatMap((owner) =>
-  Object.entries(owner).map(([key, value]) => ({ owner, key, value })),
-)
-
-/**
- * Updates what `import { randomUUID }` refers to. Node.js can only do that for all of its modules at once. Fake timers
- * are hidden meanwhile, because their owners would not take them out of the imports again.
- */
-export function updateImports(): void {
-  const faked = realTimers.filter(({ owner, key, value }) => Reflect.get(owner, key) !== value)
-  const restorers = faked.map(({ owner, key, value }) => swap(owner, key, value))
-  syncBuiltinESMExports()
-  for (const restore of restorers) restore()
-}
-
 export const cryptoPatches: readonly Patch[] = [
-  ...wrapping(nodeCrypto, ['randomUUID'], uuidOfNode(4), updateImports),
-  ...wrapping(nodeCrypto, ['randomUUIDv7'], uuidOfNode(7), updateImports),
-  ...wrapping(nodeCrypto, ['randomBytes'], bytesOfNode, updateImports),
-  ...wrapping(nodeCrypto, ['randomInt'], intOfNode, updateImports),
+  ...wrapping(nodeCrypto, ['randomUUID'], uuidOfNode(4)),
+  ...wrapping(nodeCrypto, ['randomUUIDv7'], uuidOfNode(7)),
+  ...wrapping(nodeCrypto, ['randomBytes'], bytesOfNode),
+  ...wrapping(nodeCrypto, ['randomInt'], intOfNode),
 ]

@@ -1,14 +1,14 @@
 /** The library leaves the process of its host as it has found it. These tests share the process, and need their order. */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import nodeCrypto from 'node:crypto'
+import nodeCrypto, { randomUUID } from 'node:crypto'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
-import { tmpdir } from 'node:os'
+import os, { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { isDeepStrictEqual } from 'node:util'
+import { deprecate, isDeepStrictEqual } from 'node:util'
 import { setFlagsFromString } from 'node:v8'
 import { assign, createMachine } from 'xstate'
 import type { Any } from '../effects/doing.js'
@@ -102,6 +102,68 @@ test('a function that was kept between two checks does not hide an order', async
   }
 })
 
+/** Each keeps `structuredClone` somewhere, and returns a function that takes it out. */
+const hidingPlaces: Record<string, (clone: Any, context: TestContext) => () => Any> = {
+  'a global': (clone, context) => {
+    addTo(globalThis, clone, context)
+    return new Function('return kept') as Any
+  },
+  'a member of globalThis': (clone, context) => {
+    addTo(globalThis, clone, context)
+    return () => (globalThis as Any).kept
+  },
+  'a member of process': (clone, context) => {
+    addTo(process, clone, context)
+    return () => (process as Any).kept
+  },
+  'a built-in prototype': (clone, context) => {
+    addTo(Array.prototype, clone, context)
+    return () => ([] as Any).kept
+  },
+  'a WeakMap': (clone) => {
+    const map = new WeakMap([[go, clone]])
+    return () => map.get(go)
+  },
+  'a WeakRef': (clone) => {
+    const reference = new WeakRef(clone)
+    return () => reference.deref()
+  },
+  'a Proxy': (clone) => {
+    const proxy = new Proxy({ clone }, {})
+    return () => proxy.clone
+  },
+  'a static private field': (clone) => {
+    let given = clone
+    class Holder {
+      static #clone = given
+      take = () => Holder.#clone
+    }
+    given = undefined
+    return new Holder().take
+  },
+  "an object of Node's": (clone) => {
+    const target = Object.assign(new EventTarget(), { clone })
+    return () => target.clone
+  },
+  "a wrapper of Node's": (clone) => {
+    const wrapper = deprecate(clone, 'This warning is expected.')
+    return () => wrapper
+  },
+}
+
+function addTo(owner: object, value: unknown, context: TestContext): void {
+  Object.defineProperty(owner, 'kept', { value, configurable: true })
+  context.after(() => Reflect.deleteProperty(owner, 'kept'))
+}
+
+for (const [place, hide] of Object.entries(hidingPlaces)) {
+  test(`nor does one in ${place}`, async (context) => {
+    const take = hide(structuredClone, context)
+    const { verdict } = await check(model(adding, (seen) => seen.size < 2 || [...take()(seen)][0] === 'a'))
+    assert.equal(verdict, 'violated')
+  })
+}
+
 test('nor does one that lies too deep to be found', async () => {
   const clone = structuredClone
   let first = (seen: Set<string>) => [...clone(seen)][0]
@@ -115,6 +177,32 @@ test('nor does one that lies too deep to be found', async () => {
 test('a kill that was kept between two checks sends no signal', async () => {
   const { kill, pid } = process
   await assert.rejects(check(model(() => kill(pid, 0))), /Ending a process/)
+})
+
+test('an exit that was kept between two checks neither ends the process nor begins to', () => {
+  const program = `
+    import { check, protocol } from '${new URL('../../../../server/api.js', import.meta.url)}'
+    import { assign, createMachine } from 'xstate'
+    const { exit } = process
+    process.on('exit', () => console.log('exit'))
+    const machine = createMachine({ entry: assign(() => ({ code: exit(3) })) })
+    await check(protocol({ name: 'Exit', nodes: { p: { machine } } })).catch(({ message }) => console.log(message))`
+  const printed = execFileSync(process.execPath, ['--input-type=module', '-e', program], { cwd: import.meta.dirname })
+  assert.match(String(printed), /^[^\n]*Ending a process.*\nexit\n$/s)
+})
+
+test('code that has kept process.abort is refused', async () => {
+  const { abort } = process
+  await assert.rejects(check(model((_, item) => item === 'never' && abort())), /process\.abort was kept/)
+})
+
+test('a spy on a module does not get into its named imports', async ({ mock }) => {
+  const before = [hostname, randomUUID]
+  mock.method(os, 'hostname')
+  mock.method(nodeCrypto, 'randomUUID')
+  assert.equal((await check(model(() => randomUUID()))).verdict, 'holds')
+  mock.reset()
+  assert.deepEqual([hostname, randomUUID], before)
 })
 
 test("Node's own functions are no reason to keep orders", async () => {
