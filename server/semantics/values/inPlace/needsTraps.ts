@@ -31,7 +31,7 @@ export const valuesFor = (...code: readonly unknown[]): CanonicalValues =>
 
 const specNeedsTraps = memoize((spec: object) => needsTraps(spec))
 
-/** Like {@link valuesFor}. A specification may judge thousands of small histories, so outside of checks it is read once. */
+/** A specification may judge thousands of small histories, so outside of a check it is read only once. */
 export const valuesForSpec = (spec: object): CanonicalValues =>
   currentHold() === undefined ? new CanonicalValues(undefined, specNeedsTraps(spec)) : valuesFor(spec)
 

@@ -1,7 +1,7 @@
 /**
  * Notices writes that freezing would hide: see server/code/silentWrites.ts. An object or an array is not frozen then,
- * but behind a Proxy that refuses each write. A Set, a Map, a Date or binary data does not work behind a Proxy, so it is
- * compared with its original contents after the code that has got it. Each write is remembered, in case that code
+ * but behind a Proxy that refuses each write. A Set, a Map, a Date or binary data does not work behind a Proxy, so it
+ * is compared with its original contents after the code that has got it. Each write is remembered, in case that code
  * catches the error.
  */
 import { types } from 'node:util'
