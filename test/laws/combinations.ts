@@ -1,11 +1,14 @@
 /** Laws on combinations of features that the generator draws too seldom. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
+import type { Faults } from '../../protocols/model/index.js'
 import type { CheckOptions } from '../../server/checker/index.js'
+import { withMidStep as withSplitSteps } from '../../server/semantics/index.js'
 import { literal } from '../fuzz/source.js'
 import { withCrashLoss } from '../reference/random/withFaults.js'
 import { Counts } from '../seeded.js'
 import { type LawName, laws } from './laws.js'
+import { withSyncs } from './random/drawProtocols.js'
 import { kinds } from './random/properties.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
 import { assertSameVerdicts, checked, outcomeOf } from './support/law.js'
@@ -29,6 +32,28 @@ const withNamedInput = (spec: ProtocolSpec): ProtocolSpec => ({
   ...spec,
   inputs: [{ role: 0, type: 'i', max: 1, when: undefined, names: spec.inputs.length === 1 ? 'any' : 'each' }],
 })
+
+const syncing = protocols
+  .filter(({ roles, timing, fuel }) => roles.length === 1 && timing.kind === 'asynchronous' && fuel === 1)
+  .map((spec) => withSyncs({ ...spec, within: undefined, capacity: undefined }))
+
+const withCrash = (spec: ProtocolSpec, crash: Faults['crash']): ProtocolSpec => ({
+  ...spec,
+  faults: { ...spec.faults, crash },
+})
+
+/** Nodes that make an id at each of endless restarts, and a property that compares these ids. */
+const withNewIds = (spec: ProtocolSpec): ProtocolSpec => ({
+  ...withCrash(spec, { max: 'unbounded' as never }),
+  data: { holds: 'ids', kept: 'whole' },
+  roles: spec.roles.map(({ machine, ...role }) => ({
+    ...role,
+    durable: [],
+    machine: { ...machine, entry: [{ do: 'advance', variant: 0 }] },
+  })),
+  properties: [{ kind: 'settles', claim: never, other: { ...never, not: true } }],
+})
+const never = { not: false, of: 'summary', among: [] } as const
 
 /** @returns whether the comparison has shown anything */
 type Compare = (spec: ProtocolSpec, index: number) => Promise<unknown>
@@ -56,6 +81,31 @@ export const combinations: Record<string, readonly [fc.Arbitrary<ProtocolSpec>, 
     reducedBy({ partialOrder: true }),
   ],
   'midStep in simulations': [protocols.map(withMidStep), (spec, index) => verify({ spec, choice: 3 * index + 1 })],
+  'several syncs as more behaviour': [
+    syncing,
+    (spec, choice) =>
+      assertRunsKept({ spec: withCrash(spec, { ...spec.faults.crash!, midStep: false }), choice }, 'midStep', { spec }),
+  ],
+  'several syncs without a crash': [
+    syncing.map((spec) => withCrash(spec, undefined)),
+    async (spec) => {
+      const whole = await checked(protocolOf(spec))
+      // A protocol that declares no crash is not split, so the steps are split behind its back.
+      const split = whole && (await checked(withSplitSteps(protocolOf(spec), { nodes: undefined }), { states: 400 }))
+      return whole && split && assertSameVerdicts(whole, split, 'split steps')
+    },
+  ],
+  'ids that never settle': [
+    protocols
+      .filter(({ roles, timing }) => roles.length === 1 && roles[0]!.count === 1 && timing.kind === 'asynchronous')
+      .map((spec) => withNewIds({ ...spec, within: undefined, growing: undefined, membership: undefined, faults: {} })),
+    async (spec) => {
+      const report = await checked(protocolOf(spec))
+      if (!report) return false
+      assert.notEqual(report.properties['0 settles']!.verdict, 'holds')
+      return report.assumed!.some(({ kind }) => kind === 'dependsOnIds')
+    },
+  ],
   'losesMessages as more behaviour': [
     losingToCrashes('moreBehaviour'),
     (spec, choice) => assertRunsKept({ spec: withCrashLoss(spec, false), choice }, 'losesMessages', { spec }),

@@ -1,9 +1,14 @@
 /** Law 4: counterexamples replay, and their loops are fair. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import type { RunStep } from '../../protocols/model/index.js'
-import { replay } from '../../server/conformance/index.js'
-import { recordedSteps } from '../../server/exchange/recorded.js'
+import type { Protocol, RunStep } from '../../protocols/model/index.js'
+import { conforms, replay } from '../../server/conformance/index.js'
+import { readLog } from '../../server/exchange/logs/readLog.js'
+import { jsonlOf, recordedSteps } from '../../server/exchange/recorded.js'
+import { regressionCell } from '../../server/exchange/regression.js'
+import { Walk } from '../../server/explorer/walk.js'
+import { inTask } from '../../server/semantics/index.js'
+import type { CheckReport } from '../../server/wire/report.js'
 import type { Trace } from '../../server/wire/trace/trace.js'
 import { fromJson } from '../reference/replay.js'
 import { protocolSpec } from './random/drawProtocols.js'
@@ -27,9 +32,31 @@ export function stepsOf(trace: Trace): RunStep[] {
 export const withTickOf = ({ tick }: Trace, spec: ProtocolSpec): ProtocolSpec =>
   tick && spec.timing.kind !== 'asynchronous' ? { ...spec, timing: { ...spec.timing, tick } } : spec
 
-/** Written steps do not tell their initial state, so a replay may take them from another one. */
-const hasSeveralStarts = ({ starts, handler }: ProtocolSpec): boolean =>
-  Boolean(starts || (handler?.options.atStart && handler.options.failures))
+/** Runs the regression cell of a trace, as a notebook would. */
+function runRegressionCell(trace: Trace, protocol: Protocol): Promise<CheckReport> {
+  const cell = regressionCell(trace, 'a counterexample', 'protocol', false).replace('await replay', 'return replay')
+  return new Function('replay', 'protocol', cell)(replay, protocol)
+}
+
+/** Asserts that the steps can be taken, and that they violate the property if a finite run can. */
+function assertShown({ properties }: CheckReport, trace: Trace, how: string): void {
+  const { property, purpose, loop, trap } = trace
+  const run = Object.values(properties).find((each) => each.kind === 'run')!
+  assert.equal(run.verdict, 'holds', `${how} of "${property}" is no run: ${run.text}`)
+  if (purpose === 'violation' && loop === undefined && !trap)
+    assert.equal(properties[property]?.verdict, 'violated', `${how} of "${property}" does not violate it`)
+}
+
+async function assertReplays(trace: Trace, protocol: Protocol): Promise<void> {
+  assertShown(await replay(protocol, stepsOf(trace), { tick: trace.tick }), trace, 'the trace')
+  assertShown(await runRegressionCell(trace, protocol), trace, 'the regression cell')
+  const exported = readLog(jsonlOf(trace), 'trace.jsonl')
+  // `conforms` refuses connections.
+  if (!protocol.network.connections)
+    assertShown(await conforms(protocol, exported, { hidden: [] }), trace, 'the export')
+  const { taken } = await inTask(() => Walk.following(protocol, trace))
+  assert.equal(taken, trace.steps.length, `the debugger does not follow the trace of "${trace.property}"`)
+}
 
 export const counterexamples: Law = {
   protocols: fc
@@ -42,21 +69,13 @@ export const counterexamples: Law = {
       const { trace, kind } = property
       assert.equal(trace !== undefined, isShownByRun(property), `"${name}" is ${property.verdict}`)
       if (!trace) continue
-      const { properties } = await replay(protocolOf(withTickOf(trace, spec)), stepsOf(trace))
-      const run = Object.values(properties).find((each) => each.kind === 'run')!
-      assert.notEqual(run.verdict, 'violated', `the trace of "${name}" is no run: ${run.text}`)
       const isFailure = ['noUnhandledError', 'noDeadlock', 'quiescent'].includes(kind)
       const full = isFailure ? await checked(protocolOf(spec), { everyFailure: true }) : undefined
-      for (const other of full?.properties[name]?.otherTraces ?? []) {
-        const replayed = await replay(protocolOf(spec), stepsOf(other))
-        const { verdict, text } = Object.values(replayed.properties).find((each) => each.kind === 'run')!
-        assert.notEqual(verdict, 'violated', `another trace of "${name}" is no run: ${text}`)
-      }
+      for (const each of [trace, ...(full?.properties[name]?.otherTraces ?? [])])
+        await assertReplays(each, protocolOf(spec))
       if (trace.loop !== undefined) {
         assertFair(trace, spec, { ...spec.fairness, ...spec.properties[Number.parseInt(name, 10)]!.fairness })
         compared = 'a loop'
-      } else if (kind === 'always' && run.verdict === 'holds' && !hasSeveralStarts(spec)) {
-        assert.equal(properties[name]?.verdict, 'violated', `the trace of "${name}" does not violate it`)
       }
       compared ??= 'a run'
     }

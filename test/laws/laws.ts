@@ -12,7 +12,7 @@ import { fairness } from './fairness.js'
 import { messageSets } from './messageSets.js'
 import { moreBehaviour } from './moreBehaviour.js'
 import { neutralOptions } from './neutralOptions.js'
-import { handlerSpec, storeSpec, variedBy, withHandlers } from './random/drawProtocols.js'
+import { handlerSpec, storeSpec, variedBy, withHandlers, withSyncs } from './random/drawProtocols.js'
 import { silentWays } from './random/writes.js'
 import { remembered } from './remembered.js'
 import { runsAreRuns } from './runsAreRuns.js'
@@ -61,8 +61,11 @@ export const seedOfApplications = 8
 /** This seed, and every tenth after it, has machines that change their contexts in place and see no error. */
 export const seedOfWrites = 3
 
+/** This seed, and every tenth after it, has machines that sync several times in a step. */
+const seedOfSyncs = 1
+
 export const withSurroundings = (seed: number, spec: Trial['spec']): Trial['spec'] => ({
-  ...spec,
+  ...(seed % 10 === seedOfSyncs ? withSyncs(spec) : spec),
   ...(seed % 10 === seedOfBrowsers && { usesStorage: true }),
   ...(seed % 10 === seedOfApplications && { usesApplication: true }),
   ...(seed % 10 === seedOfWrites && { writes: silentWays[JSON.stringify(spec.roles).length % silentWays.length] }),

@@ -11,7 +11,7 @@ import type { DataSpec } from './data.js'
 import { dataSpec, fed, machineSpec } from './drawMachines.js'
 import { claim, propertySpec } from './drawProperties.js'
 import { bodies, type HandlerSpec } from './handlers.js'
-import { inputTypes, messageTypes, places } from './machines.js'
+import { type ActionSpec, inputTypes, messageTypes, places } from './machines.js'
 import { kinds, recordsOf } from './properties.js'
 import { idsOf, type ProtocolSpec } from './protocols.js'
 import { storeUses } from './stores.js'
@@ -158,6 +158,26 @@ function withConnections(spec: ProtocolSpec, choice: number): ProtocolSpec {
     timing: { kind: 'asynchronous' },
     orders: false,
     properties: spec.properties.filter(({ kind }) => kind !== 'causally'),
+  }
+}
+
+/** Makes each step change durable keys, and sync after each of its actions. A crash may come between these syncs. */
+export function withSyncs(spec: ProtocolSpec): ProtocolSpec {
+  const [vote, advance, sync] = (['vote', 'advance', 'sync'] as const).map(
+    (what): ActionSpec => ({ do: what, variant: 0 }),
+  )
+  const synced = (actions: readonly ActionSpec[]) => [vote, ...actions, advance].flatMap((action) => [action, sync])
+  return {
+    ...spec,
+    faults: {
+      ...spec.faults,
+      crash: { max: 1, restart: false, ...spec.faults.crash, midStep: true },
+      storage: { sync: 'explicit', torn: spec.hasLists },
+    },
+    roles: spec.roles.map(({ machine, ...role }) => {
+      const rules = machine.rules.map((rule) => ({ ...rule, actions: synced(rule.actions) }))
+      return { ...role, durable: ['data', 'votes'], machine: { ...machine, rules } }
+    }),
   }
 }
 

@@ -84,6 +84,10 @@ type Node = AnyView[string][number] & { readonly context: Context }
 const nodesIn = (view: AnyView, { ids, handler }: Traits): Node[] =>
   ids.map((id) => view[id[0]!]![Number(id.slice(1)) - 1]).map((node) => (handler ? asRandomNode(node) : node) as Node)
 
+/** The generated ids that the nodes have as their own. */
+const keysOf = (view: AnyView, traits: Traits): unknown[] =>
+  traits.data.holds === 'ids' ? nodesIn(view, traits).map(({ context }) => dataOf(traits.data).sent(context.data)) : []
+
 const placeOf = (node: Node) => places.find((place) => node.matches(place as never))
 
 function answer(question: Question, node: Node, nodes: readonly Node[], traits: Traits): boolean {
@@ -200,7 +204,7 @@ export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, tra
     case 'leadsTo':
       return make.leadsTo(p, q, options)
     case 'settles':
-      return make.settles((view) => [p(view), votesOf(view)], options)
+      return make.settles((view) => [p(view), votesOf(view), spec.other.not && keysOf(view, traits)], options)
     case 'converges':
       return make.converges((view) => (spec.claim.not ? votesOf(view) : nodesIn(view, traits).map(placeOf)), options)
     case 'eventuallyConsistent':

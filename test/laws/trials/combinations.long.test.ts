@@ -9,13 +9,17 @@ const pinned: Record<string, Pinned> = {
   'midStep with symmetry': { compared: 39, refused: 57, skipped: 4 },
   'histories with partial order': { compared: 57, refused: 40, skipped: 3 },
   'midStep in simulations': { compared: 58, refused: 5, skipped: 37 },
+  'several syncs as more behaviour': { compared: 3 },
+  'several syncs without a crash': { compared: 3 },
+  'ids that never settle': { compared: 3 },
   'losesMessages as more behaviour': { compared: 74, refused: 7, skipped: 19 },
   'losesMessages in simulations': { compared: 51, refused: 4, skipped: 45 },
 }
 
 for (const name of Object.keys(combinations)) {
   test(`the laws hold of ${name}`, async () => {
-    const counts = await tryCombination(name, 100)
+    const trials = Object.values(pinned[name]).reduce((sum, count) => sum + count)
+    const counts = await tryCombination(name, trials)
     counts.pin(pinned[name])
   })
 }
