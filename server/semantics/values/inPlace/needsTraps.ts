@@ -1,6 +1,6 @@
 /** Decides whether the values that some code gets must trap writes, or need only be frozen. */
 
-import type { Machines, Protocol } from '../../../../protocols/model/index.js'
+import { isProtocol, type Machines, type Protocol } from '../../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { mayHideWrites } from '../../../code/silentWrites.js'
 import { inspect } from '../../../code/standIns.js'
@@ -43,5 +43,10 @@ export function codeOf(protocol: Protocol): unknown[] {
     asyncTraitsOf(machine) ? machine.config.context : machine,
     role,
   ])
-  return [...roles, ...Object.values(properties), options]
+  // A derived protocol may refer to the one that it is made from.
+  const others = Reflect.ownKeys(options).flatMap((key) => {
+    const option: unknown = Reflect.get(options, key)
+    return isProtocol(option) ? codeOf(option) : [option]
+  })
+  return [...roles, ...Object.values(properties), ...others]
 }
