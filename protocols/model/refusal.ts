@@ -1,3 +1,5 @@
+import { about } from './errorSubject.js'
+
 /**
  * A refusal is an error in how the model is written, rather than a bug in the modelled system. It aborts the check,
  * whereas any other exception gives the machine the status `error` and is reported as a violation.
@@ -54,3 +56,7 @@ export const isMarkedBug = (error: unknown): boolean => error instanceof Error &
 export class ProtocolError extends Error {
   override readonly name = 'ProtocolError'
 }
+
+/** @param rest what follows the name of the property in the message */
+export const propertyError = (property: string, rest: string, options?: ErrorOptions): ProtocolError =>
+  about(new ProtocolError(`The property "${property}"${rest}`, options), { property })

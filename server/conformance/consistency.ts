@@ -1,6 +1,8 @@
 /** Judges the operations of a log by the protocol's consistency models. */
+
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { UnjudgedOperations, type Violation, violationOf } from '../history/index.js'
+import { propertyError } from '../../protocols/model/refusal.js'
+import { nameInCycleOf, UnjudgedOperations, type Violation, violationOf } from '../history/index.js'
 import { propertiesOf } from '../properties/index.js'
 import { pure, sequentialOf, UnknownAccess } from '../semantics/index.js'
 import type { PropertyReport } from '../wire/report.js'
@@ -51,14 +53,14 @@ export function violatedConsistency(
     const conflict = violation.conflict as readonly LoggedOperation[]
     const last = conflict.at(-1)
     const text = `${violation.text} This is the case after ${last?.answered ?? last?.called} of ${log}.`
-    const trace = { ...conflictTrace(name, text, conflict), ...(violation.drawn && { cycle: violation.drawn }) }
+    const trace = { ...conflictTrace(name, text, violation), ...(violation.drawn && { cycle: violation.drawn }) }
     return { ...report, verdict: 'violated', text, trace }
   } catch (error) {
     // Report `unknown` instead of throwing: the user cannot fix logged operations, and the other verdicts still count.
     if (error instanceof UnjudgedOperations || error instanceof UnknownAccess)
       return { ...report, verdict: 'unknown', text: `Not judged: ${error.message}` }
     if (!(error instanceof ProtocolError)) throw error
-    throw new ProtocolError(`The property "${name}": ${error.message}`, { cause: error })
+    throw propertyError(name, `: ${error.message}`, { cause: error })
   }
 }
 
@@ -90,7 +92,8 @@ const process: NodeState = { up: true, value: {}, context: {}, status: 'active',
  * Draws operations of a log as a trace: each process is a lane, each call and each answer a step.
  * @param conflict operations that break a consistency model
  */
-function conflictTrace(property: string, text: string, conflict: readonly LoggedOperation[]): Trace {
+function conflictTrace(property: string, text: string, violation: Violation): Trace {
+  const conflict = violation.conflict as readonly LoggedOperation[]
   const ids = [...new Set(conflict.map((operation) => operation.process))].sort()
   const ends = conflict
     .flatMap((operation) => [
@@ -118,6 +121,7 @@ function conflictTrace(property: string, text: string, conflict: readonly Logged
         ...(responded !== undefined && { responded: stepOf(responded) }),
         ...(result !== undefined && { result: resultText(operation, result) }),
         conflicting: true,
+        ...nameInCycleOf(violation, { ...one, operation }),
       })),
   }
 }

@@ -3,6 +3,7 @@
  * states. This is how state-space search validates logs (Cirstea, Kuppe, Loillier, Merz: "Validating Traces of
  * Distributed Programs Against TLA+ Specifications", 2024).
  */
+import { about } from '../../protocols/model/errorSubject.js'
 import { ProtocolError, type RunStep } from '../../protocols/model/index.js'
 import { StateSpace } from '../properties/index.js'
 import type { CodedAction, Model } from '../semantics/index.js'
@@ -305,10 +306,11 @@ export class Followed {
 
 /** @throws ProtocolError for the first entry that is invalid by itself, such as one that names an unknown node */
 export function refuseFaults(entries: readonly LoggedStep[], model: Model, file: string | undefined): void {
-  for (const { step, place } of entries) {
+  for (const { step, place, index } of entries) {
     const fault = faultOf(step, model)
     if (!fault) continue
-    throw new ProtocolError(file ? `${file}, ${place}: ${fault}` : `${capital(place)} of the run: ${fault}`)
+    if (file) throw new ProtocolError(`${file}, ${place}: ${fault}`)
+    throw about(new ProtocolError(`${capital(place)} of the run: ${fault}`), { runStep: index })
   }
 }
 

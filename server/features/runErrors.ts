@@ -2,6 +2,7 @@
 import ts from 'typescript'
 import { DiagnosticSeverity, type Range, uinteger } from 'vscode-languageserver/node'
 import { nodeAtPosition } from '../execution/errors/cellErrors.js'
+import { subjectIn } from '../execution/errors/culprit.js'
 import type { Failure } from '../execution/lookAhead.js'
 import type { LinkedCell } from '../language/cells.js'
 import { withUsedCells } from '../language/sideEffects/neededCells.js'
@@ -15,7 +16,7 @@ export function failureDiagnostic(
   { cell, error }: Failure,
 ): { uri: string; diagnostic: Found } {
   const positions = [
-    ...refusedStep(cells, cell, error.message),
+    ...refusedStep(cells, cell, subjectIn(error).runStep),
     ...error.frames.flatMap(({ position }) => position ?? []),
   ]
   const [at = { uri: cell, line: 0, column: 0 }] = positions
@@ -30,18 +31,17 @@ export function failureDiagnostic(
   return { uri: at.uri, diagnostic }
 }
 
-/** The step of a cell's only `replay` that a message names. The error's stack leads to the protocol instead. */
-function refusedStep(cells: readonly LinkedCell[], uri: string, message: string): SourcePosition[] {
-  const number = /^Step (\d+) of the run/.exec(message)?.[1]
-  const tree = number && cells.find(({ id }) => id === uri)?.tree
-  if (!tree) return []
+/** The step of a cell's only `replay` that an error is about. The error's stack leads to the protocol instead. */
+function refusedStep(cells: readonly LinkedCell[], uri: string, index: number | undefined): SourcePosition[] {
+  const tree = cells.find(({ id }) => id === uri)?.tree
+  if (!tree || index === undefined) return []
   const calls = nodesIn(tree)
     .filter(ts.isCallExpression)
     .filter((call) => calledName(call) === 'replay')
   const steps = calls.length === 1 && calls[0].arguments[1]
   if (!steps) return []
   const isListed = ts.isArrayLiteralExpression(steps) && !steps.elements.some(ts.isSpreadElement)
-  const step = (isListed && steps.elements[Number(number) - 1]) || steps
+  const step = (isListed && steps.elements[index]) || steps
   const { line, character } = tree.getLineAndCharacterOfPosition(step.getStart())
   return [{ uri, line, column: character }]
 }

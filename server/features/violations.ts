@@ -90,7 +90,7 @@ function thrownIn(
     uri: at.uri,
     diagnostic: {
       range: rangeAt(cells, at),
-      message: node ? inAuthorsWords(text.replace(` (line ${at.line + 1})`, ''), node) : text,
+      message: node ? inAuthorsWords(text.replace(` (${trace.thrownAtText})`, ''), node) : text,
       followsFrom: causesOf(cells, [at]),
       severity: DiagnosticSeverity.Warning,
       source: 'protocol',

@@ -10,4 +10,4 @@ export {
   operationsOf,
   UnjudgedOperations,
 } from './operations.js'
-export { type Violation, violationIn, violationOf } from './violation.js'
+export { nameInCycleOf, type Violation, violationIn, violationOf } from './violation.js'

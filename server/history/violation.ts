@@ -163,3 +163,10 @@ export const violationIn = (
   operations: readonly Operation[],
   failed: readonly Operation[],
 ): Violation | undefined => violationOf(kind, sequentialOf({ kind, spec }), operations, failed)
+
+/** The name of an operation in the cycle of a violation, as a part of a trace's operation. */
+export function nameInCycleOf(violation: Violation | undefined, operation: Operation): { nameInCycle?: string } {
+  const { cycle = [], drawn } = violation ?? {}
+  const at = cycle.findIndex(({ from }) => from.invoked === operation.invoked && from.process === operation.process)
+  return drawn && at >= 0 ? { nameInCycle: drawn.edges[at].name } : {}
+}

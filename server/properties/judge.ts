@@ -3,7 +3,8 @@
  * evaluated once for each configuration. A property that is decided is not evaluated again.
  */
 
-import { type Action, ProtocolError } from '../../protocols/model/index.js'
+import type { Action, ProtocolError } from '../../protocols/model/index.js'
+import { propertyError } from '../../protocols/model/refusal.js'
 import { truthOf } from '../../protocols/model/results.js'
 import {
   ActionKind,
@@ -290,7 +291,6 @@ export function codeOf(model: Model, { kind, a, b }: CodedAction): number {
   return outcomeIn(b) * 2 ** 32 + operand * 32 + (isTurnedAway ? 31 : kind)
 }
 
-const unknownKind = (name: string): ProtocolError =>
-  new ProtocolError(`The property "${name}" has a kind that this checker does not know.`)
+const unknownKind = (name: string): ProtocolError => propertyError(name, ` has a kind that this checker does not know.`)
 
 const none: readonly string[] = []

@@ -3,6 +3,7 @@ import {
   disagreementOf,
   failedOperationsOf,
   type HistoryEvent,
+  nameInCycleOf,
   type Operation,
   operationsOf,
   type Violation,
@@ -65,6 +66,7 @@ export function judgedHistory(
         ...(responded !== undefined && { responded: history[responded].step }),
         ...(result !== undefined && { result: resultText(operation, result) }),
         conflicting: conflict.includes(invoked),
+        ...nameInCycleOf(violation, { process, operation, invoked }),
       })),
   }
 }

@@ -124,7 +124,7 @@ export abstract class JudgedStates {
   #failedStart(locals: Int32Array): ProtocolError | undefined {
     for (const [node, { id }] of this.model.nodes.entries()) {
       const { chart } = this.model.localStates.all[locals[node]]
-      if (chart?.status === 'error') return new MachineError(`${id} at its start`, chart.error)
+      if (chart?.status === 'error') return new MachineError({ text: `${id} at its start` }, chart.error)
     }
     return undefined
   }

@@ -19,7 +19,7 @@ export function failureIn(
   name: string,
   state: object,
   failures: readonly (Failure | undefined)[],
-): Pick<Trace, 'text' | 'thrownAt'> | undefined {
+): Pick<Trace, 'text' | 'thrownAt' | 'thrownAtText' | 'lacksOnError'> | undefined {
   const property = propertyOf(protocol, name)
   const [node] = failedNodes(state, property?.kind === 'noUnhandledError' ? property.errors?.except : undefined)
   if (!node) return undefined
@@ -38,7 +38,11 @@ export function failureIn(
   const hint = mayLackInput
     ? ` If the machine needs an input, declare it: \`${role}: { machine, input: () => ... }\`.`
     : ''
-  return { text: text + hint, ...(place?.at && { thrownAt: place.at }) }
+  return {
+    text: text + hint,
+    ...(place?.at && { thrownAt: place.at, thrownAtText: place.text }),
+    ...(actor !== undefined && !isRethrown && { lacksOnError: true }),
+  }
 }
 
 /**

@@ -88,6 +88,8 @@ export interface CellError {
   /** Id of the cell whose failure kept this one from running. */
   readonly failedCell?: string
   readonly cure?: Cure
+  /** What the error is about: an `ErrorSubject` of the library. */
+  readonly subject?: object
 }
 
 /** Output that shows a report, with the report as plain text. */

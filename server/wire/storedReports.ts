@@ -3,6 +3,7 @@
  * patterns never change with our wording.
  */
 import { capital } from './text/amounts.js'
+import type { Trace, TraceOperation } from './trace/trace.js'
 
 interface Report {
   readonly assumptions: readonly string[]
@@ -92,4 +93,21 @@ export const storedCutOff = (text: string, nodes: readonly string[]): readonly s
 export function storedGrowthSite(of: string): { role: string; path: string } {
   const [, path = '', role = of] = /^(.*) of (.*)$/s.exec(of) ?? []
   return { role, path }
+}
+
+/** The place of an unhandled error, which follows its message in brackets. The file's name may have brackets, too. */
+export const storedErrorPlace = (text: string): string | undefined =>
+  /^.* \(((?:[^()]|\([^()]*\))+:\d+)\)\./s.exec(text)?.[1]
+
+/** The names of a cycle's transactions, found by their descriptions. Those that cannot be told apart get none. */
+export function storedTransactionNames({ cycle, operations = [] }: Trace): Map<TraceOperation, string> {
+  const names = new Map<TraceOperation, string>()
+  cycle?.edges.forEach(({ name, transaction }, index) => {
+    const [first, second] = operations.filter(
+      (each) => each.conflicting && !names.has(each) && `${each.process}'s ${each.text}` === transaction,
+    )
+    // A cycle starts at the transaction that was invoked first.
+    if (first && (index === 0 || !second)) names.set(first, name)
+  })
+  return names
 }

@@ -11,6 +11,7 @@ import {
   type MachineContext,
   sendTo,
 } from 'xstate'
+import { about } from '../errorSubject.js'
 import { bug, refusal } from '../refusal.js'
 import { type Args, type Expression, evaluated, type KitAction, madeBy, type Needs, type Params } from './action.js'
 
@@ -52,7 +53,7 @@ function peer(args: Args, to: NodeId) {
   const actor = args.system.get(to)
   if (actor) return actor
   const advice = args.system.get(`${to}1`) ? ` That is a role. Name one of its nodes, such as "${to}1".` : ''
-  throw refusal(bug(new Error(`There is no node "${to}" to send to.${advice}`)))
+  throw refusal(bug(about(new Error(`There is no node "${to}" to send to.${advice}`), { name: to })))
 }
 
 /**
@@ -266,7 +267,8 @@ function receiversOf(args: Args, names: Receivers): readonly NodeId[] {
     if (system.get(name)) return [name]
     const members: NodeId[] = []
     while (system.get(`${name}${members.length + 1}`)) members.push(`${name}${members.length + 1}`)
-    if (members.length === 0) throw refusal(bug(new Error(`There is no node or role "${name}" to send to.`)))
+    if (members.length === 0)
+      throw refusal(bug(about(new Error(`There is no node or role "${name}" to send to.`), { name })))
     return members
   })
   return [...new Set(ids)].filter((id) => id !== own)

@@ -5,8 +5,13 @@
 import { isMisspelt, nearest } from './nearest.js'
 import { meantBy, synonymOf } from './synonyms.js'
 
-/** Throws an error with the message. */
-export type Fail = (message: string) => never
+/** Throws an error with the message. @param path place of the value at fault */
+export type Fail = (message: string, path?: string) => never
+
+/** Checks a part of a value. A fault that names no place of its own is at that part. */
+function checkPart<T>(shape: Shape<T>, part: T, path: string, fail: Fail): void {
+  shape(part, path, (message, inner = path) => fail(message, inner))
+}
 
 /**
  * Checks a value that should be a `T`, and calls `fail` for the first fault.
@@ -45,11 +50,11 @@ export function object<T extends object>(fields: Fields<T>): Shape<T> {
   const names: Names = { known: shapes.map(([name]) => name), lack: 'is unknown' }
   return (value, path, fail) => {
     const given = entriesOf(value, path, fail)
-    for (const [key] of given) nameAmong(names, key, inside(path, key), fail)
+    for (const [key] of given) checkPart(keyAmong(names), key, inside(path, key), fail)
     const values = new Map(given)
     for (const [key, shape] of shapes) {
-      if (typeof shape !== 'function') shape.needed(values.get(key), inside(path, key), fail)
-      else if (values.has(key)) shape(values.get(key), inside(path, key), fail)
+      if (typeof shape !== 'function') checkPart(shape.needed, values.get(key), inside(path, key), fail)
+      else if (values.has(key)) checkPart(shape, values.get(key), inside(path, key), fail)
     }
   }
 }
@@ -74,8 +79,8 @@ export const byName =
   <T>(names: Names, shape: Shape<T>): Shape<{ readonly [name: string]: T | undefined }> =>
   (value, path, fail) => {
     for (const [name, each] of entriesOf(value, path, fail)) {
-      nameAmong(names, name, inside(path, name), fail)
-      shape(each as T, inside(path, name), fail)
+      checkPart(keyAmong(names), name, inside(path, name), fail)
+      checkPart(shape, each as T, inside(path, name), fail)
     }
   }
 
@@ -84,7 +89,7 @@ export const nameOf =
   (names: Names): Shape<string> =>
   (value, path, fail) => {
     text(value, path, fail)
-    nameAmong(names, value, `${path} is ${shown(value)}, which`, fail)
+    nameAmong(names, value, `${path} is ${shown(value)}, which`, (message) => fail(message, path))
   }
 
 /** Shape of a list whose items all have the same shape. */
@@ -92,7 +97,7 @@ export const listOf =
   <T>(shape: Shape<T>): Shape<readonly T[]> =>
   (value, path, fail) => {
     if (!Array.isArray(value)) fail(`${path} is ${shown(value)}; it must be a list, as in [...].`)
-    for (const [index, each] of value.entries()) shape(each, `${path}[${index}]`, fail)
+    for (const [index, each] of value.entries()) checkPart(shape, each, `${path}[${index}]`, fail)
   }
 
 /** Shape of a text that is one of the given words. */
@@ -131,6 +136,11 @@ export const signal: Shape<AbortSignal> = that(
 )
 /** Accepts every value. For values that are checked elsewhere. */
 export const anything: Shape<unknown> = () => {}
+
+const keyAmong =
+  (names: Names): Shape<string> =>
+  (key, path, fail) =>
+    nameAmong(names, key, path, fail)
 
 function nameAmong({ known, lack, open }: Names, name: string, subject: string, fail: Fail): void {
   if (!known || known.includes(name) || (open && !isMisspelt(name, known))) return

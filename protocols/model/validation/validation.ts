@@ -2,6 +2,7 @@
 
 import { type AnyStateMachine, StateMachine } from 'xstate'
 import type { Definition, Growing, Machines, Role } from '../definition.js'
+import { about } from '../errorSubject.js'
 import type { ErrorOptions, PathOptions, Property } from '../properties.js'
 import { ProtocolError } from '../refusal.js'
 import type { ActorOptions, Possible } from '../roles/actors.js'
@@ -33,8 +34,8 @@ import { otherVersionOf, unsupported } from './xstateVersions.js'
 
 const failing =
   (where: string): Fail =>
-  (message) => {
-    throw new ProtocolError(where ? `${where}: ${message}` : message)
+  (message, option) => {
+    throw about(new ProtocolError(where ? `${where}: ${message}` : message), { option })
   }
 
 /**
@@ -197,7 +198,9 @@ const promisesAboutReads: readonly Property<never>['kind'][] = [
 /** @throws ProtocolError if the property was made from wrong arguments */
 export function validateProperty(definition: Declared, name: string, property: Property<never>): void {
   const fail = (message: string): never => {
-    throw new ProtocolError(`Protocol "${definition.name}": the property "${name}" ${message}`)
+    throw about(new ProtocolError(`Protocol "${definition.name}": the property "${name}" ${message}`), {
+      property: name,
+    })
   }
   if (typeof property === 'function') fail('is a function: call it, as in noDeadlock() or always(...).')
   if (typeof property?.kind !== 'string') fail(`is ${shown(property)}; make it with always(...) or another kind.`)

@@ -34,6 +34,8 @@ export interface LoggedStep {
   readonly step: RunStep
   /** Place in the log, such as `line 7`. */
   readonly place: string
+  /** Its index, if it is from a list that an author has written. */
+  readonly index?: number
   /** Indices of the steps that happened before this one, whatever their order in the log. */
   readonly causes?: readonly number[]
 }
@@ -51,7 +53,7 @@ export interface LogContent {
 export function contentOfList(facts: readonly LoggedFact[]): LogContent {
   const placed = facts.map((fact, index) => ({ fact, place: `step ${index + 1}` }))
   return {
-    steps: placed.flatMap(({ fact, place }) => (isEvent(fact) ? [] : [{ step: fact, place }])),
+    steps: placed.flatMap(({ fact, place }, index) => (isEvent(fact) ? [] : [{ step: fact, place, index }])),
     events: placed.flatMap(({ fact, place }) => (isEvent(fact) ? [{ event: fact, place }] : [])),
   }
 }

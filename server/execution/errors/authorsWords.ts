@@ -7,14 +7,14 @@ import { entriesIn } from './culprit.js'
 const maxQuotedChars = 60
 
 /** @param at the node at the top of the error's stack */
-export const inAuthorsWords = (message: string, at: ts.Node): string =>
+export const inAuthorsWords = (message: string, at: ts.Node, isInProperty = false): string =>
   message
     .replace(
       /Cannot read properties of (undefined|null) \(reading '(.*?)'\)/,
-      (raw, value: string, key: string) => missingText(at, value, key, message.startsWith('The property ')) ?? raw,
+      (raw, value: string, key: string) => missingText(at, value, key, isInProperty) ?? raw,
     )
     .replace(
-      /Cannot (?:add|assign to read only|delete) property .*\. (A check follows a change in place .*)/,
+      /Cannot (?:add|assign to read only|delete) property .*?\. (.*)/,
       (raw, rule: string) => changeText(at, rule) ?? raw,
     )
 

@@ -11,7 +11,7 @@ import type { CellError } from '../../wire/output.js'
 import type { SourcePosition } from '../../wire/sourcePosition.js'
 import { cellName, type NotebookLayout } from '../placeNames.js'
 import { inAuthorsWords } from './authorsWords.js'
-import { culpritOf } from './culprit.js'
+import { culpritOf, subjectIn } from './culprit.js'
 import { missingAwaitAt } from './missingAwait.js'
 
 /** The first syntax error of a cell. */
@@ -50,7 +50,7 @@ export function explainError(
   const unawaited = node && error.name === 'TypeError' ? missingAwaitAt(node, cells) : undefined
   return {
     ...error,
-    ...(node && { message: unawaited ?? inAuthorsWords(error.message, node) }),
+    ...(node && { message: unawaited ?? inAuthorsWords(error.message, node, subjectIn(error).property !== undefined) }),
     ...(line?.trim() && { excerpt: excerptOf(line, position.column) }),
   }
 }
@@ -71,7 +71,7 @@ function withCulprit(error: CellError, cells: readonly LinkedCell[]): CellError 
   const node = top && nodeAtPosition(cells, top)
   const call = ts.findAncestor(node, ts.isCallExpression)
   // A frame among the arguments is in a function of the author, which is the right place already.
-  const culprit = node && call && node.pos < call.arguments.pos && culpritOf(error.message, call, cells)
+  const culprit = node && call && node.pos < call.arguments.pos && culpritOf(error, call, cells)
   const cell = culprit && cells.find(({ tree }) => tree === culprit.getSourceFile())
   if (!culprit || !cell) return error
   const position = positionAt(cell.id, cell.text, culprit.getStart())

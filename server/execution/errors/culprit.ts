@@ -3,31 +3,40 @@
  * `send('nobody', …)` fails long after its line has run, and the stack leads only to the call of `protocol`.
  */
 import ts from 'typescript'
+import type { ErrorSubject } from '../../../protocols/model/errorSubject.js'
 import type { LinkedCell } from '../../language/cells.js'
 import { calledName, nodeAt, nodesIn, propertyNamed } from '../../language/syntax.js'
+import type { CellError } from '../../wire/output.js'
+
+export const subjectIn = ({ subject = {} }: CellError): ErrorSubject => subject
 
 /**
  * @param call the call at the top of the error's stack
- * @returns `undefined` unless exactly one piece of code fits the message
+ * @returns `undefined` unless exactly one piece of code fits the error
  */
-export function culpritOf(message: string, call: ts.CallExpression, cells: readonly LinkedCell[]): ts.Node | undefined {
-  // Errors in options read `Protocol "Trip": faults.crash.max is -1`. Those of machines begin with a node.
-  const path = /^(?!\S+\d )[^:"]*".*?": ([\w$.[\]]+) /.exec(message)?.[1]
-  if (path) return optionAt(call.arguments.at(-1), path.match(/[\w$]+/g) ?? [])
+export function culpritOf(
+  error: CellError,
+  call: ts.CallExpression,
+  cells: readonly LinkedCell[],
+): ts.Node | undefined {
+  const { message, cure } = error
+  const subject = subjectIn(error)
+  if (subject.option) return optionAt(call.arguments.at(-1), keysOf(subject.option))
   const name = calledName(call)
   if (name === 'createMachine') return culpritInDefinition(nodesIn(call), message)
   if (name !== 'protocol' && name !== 'with') return undefined
   const code = codeOf(call, cells)
-  const property = /^The property "(.*?)"/.exec(message)?.[1]
-  if (property) return only(entriesIn(code, property))
-  const [, role, occasion, fault] = /^(\S+?)\d+ ((?:"[^"]*"|[^:"])*): (.*)/s.exec(message) ?? []
-  const machine = entriesIn(code, role)
+  if (subject.property !== undefined) return only(entriesIn(code, subject.property))
+  const machine = entriesIn(code, subject.role)
     .flatMap((entry) => entriesIn(nodesIn(entry), 'machine'))
     .at(0)
-  return machine && culpritInMachine(codeOf(machine, cells), occasion, fault)
+  const action = cure && 'action' in cure ? cure.action : undefined
+  return machine && culpritInMachine(codeOf(machine, cells), { name: action, ...subject })
 }
 
-/** The unknown target, or the `states` without an `initial`, for which XState refuses a machine. */
+const keysOf = (path: string): string[] => path.match(/[\w$]+/g) ?? []
+
+/** The unknown target, or the `states` without an `initial`, for which XState refuses a machine. It says that only in words. */
 function culpritInDefinition(code: readonly ts.Node[], message: string): ts.Node | undefined {
   const firstChild = /^No initial state specified.* initial: "(.*?)"/.exec(message)?.[1]
   const states = entriesIn(code, firstChild)
@@ -37,21 +46,18 @@ function culpritInDefinition(code: readonly ts.Node[], message: string): ts.Node
 }
 
 /** The code that the fault names, or else the transition during which it happened. */
-function culpritInMachine(code: readonly ts.Node[], occasion: string, fault: string): ts.Node | undefined {
-  const state = /in state "(?:[^"]*\.)?(.*?)"/.exec(occasion)?.[1]
-  const trigger = /(?:message|timer|input) "(.*?)"/.exec(occasion)?.[1]
+function culpritInMachine(code: readonly ts.Node[], subject: ErrorSubject): ts.Node | undefined {
+  const { state, trigger, call, name, value = '' } = subject
+  const [root, key] = keysOf(value)
   const transitionIn = (nodes: readonly ts.Node[]) =>
     only(entriesIn(nodes, trigger).filter(({ parent }) => /^(on|after)$/.test(keyOf(parent.parent) ?? '')))
   const transition = transitionIn(entriesIn(code, state).flatMap(nodesIn)) ?? transitionIn(code)
-  const [, called, receiver] = /^(\w+)(?:\('(.*?)')?/.exec(fault) ?? []
+  const isCulprit = (each: ts.CallExpression) =>
+    calledName(each) === call && (!name || stringsIn(each.arguments, name).length > 0)
   const namedIn = (nodes: readonly ts.Node[]) =>
-    only(
-      nodes
-        .filter(ts.isCallExpression)
-        .filter((each) => calledName(each) === called && (!receiver || stringsIn(each.arguments, receiver).length > 0)),
-    ) ??
-    only(stringsIn(nodes, /"(.*?)"/.exec(fault)?.[1])) ??
-    only(entriesIn(nodes, /^context\.([\w$]+)/.exec(fault)?.[1]))
+    only(nodes.filter(ts.isCallExpression).filter(isCulprit)) ??
+    only(stringsIn(nodes, name)) ??
+    only(entriesIn(nodes, root === 'context' ? key : undefined))
   return (transition && namedIn(nodesIn(transition))) ?? namedIn(code) ?? transition
 }
 

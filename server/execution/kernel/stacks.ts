@@ -1,6 +1,8 @@
 /** Makes stack traces point into cells and the user's files, not into the compiled JavaScript. */
+
 import { inspect } from 'node:util'
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping'
+import { subjectOf } from '../../../protocols/model/errorSubject.js'
 import { findPlacesWith } from '../../traces/index.js'
 import { cureOf } from '../../wire/cures.js'
 import type { CellError, StackFrame } from '../../wire/output.js'
@@ -68,11 +70,13 @@ export function cellErrorOf(thrown: unknown): CellError {
   const frames = stack.split('\n').flatMap((line) => frameOf(line) ?? [])
   const early = earlyErrorPosition(stack)
   const cure = cureOf(thrown)
+  const subject = subjectOf(thrown)
   return {
     name: thrown.name,
     message: messageOf(thrown),
     frames: [...(early ? [{ name: '', position: early }] : []), ...frames].slice(0, maxFrames),
     ...(cure && { cure }),
+    ...(Object.keys(subject).length > 0 && { subject }),
   }
 }
 

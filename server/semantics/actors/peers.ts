@@ -1,6 +1,7 @@
 /** Other nodes, as a machine sees them. */
 
 import type { EventObject } from 'xstate'
+import { about } from '../../../protocols/model/errorSubject.js'
 import type { NodeId } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
 import { isReadOnly } from '../../code/readOnly.js'
@@ -70,15 +71,15 @@ export function checkSender(
 export function misaddressed({ message }: Error, ids: readonly NodeId[]): Error | undefined {
   const receiver = /^Unable to send event to actor '(.*?)'/.exec(message)?.[1]
   if (receiver === '#_parent') {
-    return needsParent(
+    const error = needsParent(
       "sendParent needs a parent, and a node has none. Declare the role with parent: 'outside', which makes these " +
         "events observations, or with a node, as in parent: 'server1'.",
     )
+    return about(error, { call: 'sendParent' })
   }
   if (receiver === undefined || !ids.includes(receiver)) return undefined
-  return refusal(
-    new Error(
-      `sendTo('${receiver}', ...) reaches only the children of an actor. To send to a node, write send('${receiver}', ...).`,
-    ),
+  const error = new Error(
+    `sendTo('${receiver}', ...) reaches only the children of an actor. To send to a node, write send('${receiver}', ...).`,
   )
+  return refusal(about(error, { call: 'sendTo', name: receiver }))
 }

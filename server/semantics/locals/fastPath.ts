@@ -16,7 +16,7 @@ import {
   withEnqueuedTimers,
 } from '../machine/codePaths/codePath.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
-import { NondeterminismError } from '../machine/machineError.js'
+import { NondeterminismError, type StepPlace } from '../machine/machineError.js'
 import { inAnyOrder, OrderMatters, OrderRemembered } from '../values/orders.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import { type Effects, Step } from './steps.js'
@@ -76,7 +76,7 @@ export class FastPath {
    * @param where describes the step in an error
    * @throws NondeterminismError if a second run has another result
    */
-  step(before: number, event: EventObject, cause: Cause, where: () => string): Step | undefined {
+  step(before: number, event: EventObject, cause: Cause, where: () => StepPlace): Step | undefined {
     const { node, shape } = this.table.all[before]
     const examples = this.#forks[node]?.[shape.family]?.get(cause)?.examples
     if (!examples?.length || !this.runs.repeats || !this.table.values.arePlain) return undefined

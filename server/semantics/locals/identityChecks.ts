@@ -7,7 +7,7 @@ import type { Envelopes } from '../environment/network.js'
 import { type CodePath, contextAlong, type End } from '../machine/codePaths/codePath.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
-import { MachineError, NondeterminismError } from '../machine/machineError.js'
+import { MachineError, NondeterminismError, type StepPlace } from '../machine/machineError.js'
 import { afterFiring, pendingBefore } from '../timers/timers.js'
 import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
 import { LastingObjects } from '../values/identity/lasting.js'
@@ -21,8 +21,10 @@ import type { Step } from './steps.js'
 export type Source = 'message' | 'input' | number
 
 /** Describes the trigger of a step, for error messages. */
-export const occasionOf = ({ timers }: LocalState, { type }: EventObject, source: Source): string =>
-  typeof source === 'number' ? `when timer "${timers[source].name}" fires` : `on ${source} "${type}"`
+export function occasionOf({ timers }: LocalState, { type }: EventObject, source: Source): StepPlace {
+  const trigger = typeof source === 'number' ? timers[source].name : type
+  return { trigger, text: typeof source === 'number' ? `when timer "${trigger}" fires` : `on ${source} "${trigger}"` }
+}
 
 /** The objects that the machines of a node hold: its context, with its children as one more key. */
 function heldBy({ context, chart }: LocalState): object {
@@ -42,7 +44,7 @@ interface Maker {
   record(before: number, step: LocalStep): Step
   setClock(before: number): void
   /** Describes a step in an error. */
-  where(node: number, before: number | undefined, occasion: string): string
+  where(node: number, before: number | undefined, occasion: StepPlace): StepPlace
 }
 
 /** After this many steps, tracking constants with `LastingObjects` has cost as much as asking V8's inspector. */
@@ -166,7 +168,8 @@ export class IdentityChecks {
     const identities = this.#byNode[node]
     const found = durable ?? nothing
     if (!identities.note(found, nothing, heldBy(this.table.all[step.next]))) return
-    const placed = (error: Error) => new MachineError(this.maker.where(node, undefined, 'at its start'), error)
+    const placed = (error: Error) =>
+      new MachineError(this.maker.where(node, undefined, { text: 'at its start' }), error)
     identities.verify(found, nothing, (other) => this.#areAlike(step, run(other)), placed)
     this.#noteUntried(node, nothing)
   }

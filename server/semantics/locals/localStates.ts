@@ -379,7 +379,7 @@ export class LocalStates {
     const again = this.runs.once(() =>
       new Tape(pickerOf(), [...(step.choices ?? [])]).play(() => substitutions.runShown(run)),
     )
-    this.runs.compare(step, again, () => this.#maker.where(this.all[local].node, local, 'in the replay'))
+    this.runs.compare(step, again, () => this.#maker.where(this.all[local].node, local, { text: 'in the replay' }))
   }
 
   /**

@@ -275,7 +275,7 @@ export class RunningNode {
       return { disk, sent: step.sent, event }
     } catch (error) {
       if (error instanceof ProtocolError) throw error
-      throw new MachineError(`${id}${state ? ` in state "${state}"` : ''} ${occasion}`, error)
+      throw new MachineError({ text: `${id}${state ? ` in state "${state}"` : ''} ${occasion}` }, error)
     }
   }
 

@@ -24,7 +24,7 @@ import type { CodePathCache } from '../machine/codePaths/codePathCache.js'
 import { ignores } from '../machine/descriptors.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
-import { MachineError, NondeterminismError } from '../machine/machineError.js'
+import { MachineError, NondeterminismError, type StepPlace } from '../machine/machineError.js'
 import type { Observations, Traffic } from '../observers/observations.js'
 import { isFailedResponse } from '../observers/recordedHistory.js'
 import { type Arranged, type ClockFace, noTimers } from '../timers/timerLists.js'
@@ -206,7 +206,7 @@ export class StepMaker {
       beginRun()
       return this.#record(node, undefined, stepper.start(inputs[input], found), start)
     }
-    const where = () => this.where(node, undefined, 'at its start')
+    const where = () => this.where(node, undefined, { text: 'at its start' })
     const step = this.#taken(node, where, () => run(durable))
     this.#identities.ofStart(node, durable, step, run)
     return step
@@ -317,7 +317,7 @@ export class StepMaker {
     return step
   }
 
-  #taken(node: number, where: () => string, run: () => Step): Step {
+  #taken(node: number, where: () => StepPlace, run: () => Step): Step {
     try {
       const step = this.runs.step(run, where)
       this.coverage.took(step.transitions)
@@ -433,13 +433,14 @@ export class StepMaker {
   }
 
   /** Describes a node's state and the trigger of its step, for error messages. */
-  where(node: number, before: number | undefined, occasion: string): string {
+  where(node: number, before: number | undefined, { text, trigger }: StepPlace): StepPlace {
     const value = before === undefined ? undefined : this.all[before].chart?.value
     const state =
       value === undefined || JSON.stringify(value) === '{}'
         ? ''
         : ` in state ${typeof value === 'string' ? `"${value}"` : JSON.stringify(value)}`
-    return `${this.nodes[node].id}${state} ${occasion}`
+    const { id, role } = this.nodes[node]
+    return { text: `${id}${state} ${text}`, role, trigger, ...(typeof value === 'string' && { state: value }) }
   }
 
   /** Interns the pending timers. */
@@ -468,7 +469,7 @@ export class StepMaker {
     if (missing !== undefined) {
       const keys = Object.keys(context).join(', ')
       if (keys === '' && snapshot?.status === 'error')
-        throw new MachineError(this.where(node, undefined, 'at its start'), snapshot.error)
+        throw new MachineError(this.where(node, undefined, { text: 'at its start' }), snapshot.error)
       throw new ProtocolError(
         `${id}: "${missing}" is declared durable, but the context has no such key (it has ${keys}).`,
       )
@@ -485,7 +486,9 @@ export class StepMaker {
     try {
       return this.values.of(value, 'context')
     } catch (error) {
-      throw error instanceof NotPlainError ? new MachineError(this.where(node, undefined, occasion), error) : error
+      throw error instanceof NotPlainError
+        ? new MachineError(this.where(node, undefined, { text: occasion }), error)
+        : error
     }
   }
 }

@@ -10,7 +10,7 @@ import type { Step } from '../locals/steps.js'
 import { findingConstants } from '../values/instances/opaque.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
-import { MachineError, NondeterminismError, origin } from './machineError.js'
+import { MachineError, NondeterminismError, origin, type StepPlace } from './machineError.js'
 import type { AnyTransition } from './stateNode.js'
 
 export class DoubleRuns {
@@ -43,7 +43,7 @@ export class DoubleRuns {
    * @throws MachineError if the machine fails
    * @throws OrderMatters if another order has another result
    */
-  step(run: () => Step, where: () => string): Step {
+  step(run: () => Step, where: () => StepPlace): Step {
     try {
       let isRepeated = false
       const doSame = (one: Step, other: Step) => {
@@ -95,7 +95,7 @@ export class DoubleRuns {
   }
 
   /** @throws NondeterminismError if two runs of a step have different results */
-  compare(step: Step, again: Step, where: () => string): void {
+  compare(step: Step, again: Step, where: () => StepPlace): void {
     const observed = ({ observed }: Step) => observed.map((event) => this.values.of(event).name).join()
     const isSame =
       step.next === again.next && step.sent.join() === again.sent.join() && observed(step) === observed(again)

@@ -6,6 +6,7 @@
  */
 
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
+import { about } from '../../../protocols/model/errorSubject.js'
 import { isSync, type NodeId, type NodeInput } from '../../../protocols/model/index.js'
 import { bug, countRefusals, heedingRefusals } from '../../../protocols/model/refusal.js'
 import { number } from '../../wire/text/amounts.js'
@@ -492,7 +493,10 @@ export class LocalStepper {
   #executeIn({ logic }: Child, action: Action): void {
     const { type, params, exec } = action
     if (type === 'xstate.raise' || type === 'xstate.sendTo') checkDelay(logic.runs as AnyStateMachine, params as never)
-    if (isSync(exec)) throw new ImpureError("sync() writes the context of the node's own machine: call it there.")
+    if (isSync(exec))
+      throw about(new ImpureError("sync() writes the context of the node's own machine: call it there."), {
+        call: 'sync',
+      })
     runAction(action, this.#rules, this.#system.observed, this.substitutions)
   }
 

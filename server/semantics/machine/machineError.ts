@@ -1,4 +1,5 @@
 /** Errors that machines cause while they run. Each message names the node and the step. */
+import { about, type ErrorSubject } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { isMarkedBug, isMarkedRefusal } from '../../../protocols/model/refusal.js'
 import { finished } from '../../../protocols/model/results.js'
@@ -14,11 +15,17 @@ import { OrderMatters } from '../values/orders.js'
 import { ImpureError } from '../values/purity.js'
 import { NotPlainError } from '../values/values.js'
 
+/** The step in which an error arises, in words and as data. */
+export interface StepPlace extends Pick<ErrorSubject, 'role' | 'state' | 'trigger'> {
+  readonly text: string
+}
+
 /** A guard, an action or an assignment threw an error, or produced a value that is not plain. */
 export class MachineError extends ProtocolError {
-  constructor(where: string, cause: unknown) {
+  constructor({ text, ...step }: StepPlace, cause: unknown) {
     const message = errorMessage(cause)
-    super(`${where}: ${message}${adviceOn(cause)}`, { cause })
+    super(`${text}: ${message}${adviceOn(cause)}`, { cause })
+    about(this, { ...step, ...(cause instanceof NotPlainError && { value: cause.path }) })
     if (cause instanceof NotPlainError) withCure(this, skipSuspects('stores something that is not data'))
     if (cause instanceof HiddenChange || isChangeInPlace(cause))
       withCure(this, skipSuspects('changes a shared object in place (which may be a bug)'))
@@ -34,9 +41,9 @@ function adviceOn(cause: unknown): string {
 
 /** Two runs of the same step had different results. */
 export class NondeterminismError extends ProtocolError {
-  constructor(where: string, variable?: OutsideVariable) {
+  constructor({ text, ...step }: StepPlace, variable?: OutsideVariable) {
     super(
-      `${where}: the same step gave two different results. A machine must depend only on its context and the event; ` +
+      `${text}: the same step gave two different results. A machine must depend only on its context and the event; ` +
         (variable
           ? `it changes "${variable.name}", which is outside of it. Keep that in the context, or replace what uses it ` +
             'with machine.provide or replaceModule. For a counter of ids, crypto.randomUUID() will do.'
@@ -44,6 +51,7 @@ export class NondeterminismError extends ProtocolError {
       // With a cause, the error keeps its own frames: see `placed`.
       variable && { cause: new ImpureError(variable.name) },
     )
+    about(this, step)
     withCure(this, skipSuspects('depends on state outside of the machine'))
     if (variable) this.stack = this + variable.stack
   }

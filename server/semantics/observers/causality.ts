@@ -13,6 +13,7 @@
 
 import type { EventObject } from 'xstate'
 import { type NodeId, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { propertyError } from '../../../protocols/model/refusal.js'
 import { truthOf } from '../../../protocols/model/results.js'
 import { getOrMake } from '../../wire/collections.js'
 import { isSkipped } from '../effects/skipped.js'
@@ -143,7 +144,7 @@ export class Causality implements Observer {
   }
 
   renamed(): number {
-    throw new ProtocolError(`The property "${this.property}" cannot be judged with renamed nodes.`)
+    throw propertyError(this.property, ` cannot be judged with renamed nodes.`)
   }
 
   /** The state after observations are added to a node's causal past. */

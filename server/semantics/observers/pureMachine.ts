@@ -79,7 +79,12 @@ export class PureMachine {
     const after = this.#twice(where, () => run(context, event))
     if (this.#identities.note(context, event, after.snapshot.context)) {
       const isSame = (context: object, event: object) => this.place(run(context, event).snapshot).key === after.key
-      this.#identities.verify(context, event, isSame, (error) => new MachineError(`${this.name} ${where}`, error))
+      this.#identities.verify(
+        context,
+        event,
+        isSame,
+        (error) => new MachineError({ text: `${this.name} ${where}` }, error),
+      )
       if (!this.#identities.aliases.triesSharings(event)) this.substitutions.note({ kind: 'equalObjects' })
     }
     return after
@@ -95,11 +100,11 @@ export class PureMachine {
     }
     try {
       const moved = findingConstants(() => inAnyOrder(move, (one, other) => one.key === other.key))
-      if (move().key !== moved.key) throw new NondeterminismError(occasion)
+      if (move().key !== moved.key) throw new NondeterminismError({ text: occasion })
       return moved
     } catch (error) {
       if (error instanceof ProtocolError || error instanceof OrderMatters) throw error
-      throw new MachineError(occasion, origin(error))
+      throw new MachineError({ text: occasion }, origin(error))
     }
   }
 

@@ -6,6 +6,7 @@ import {
   ProtocolError,
   type WeakPromise,
 } from '../../../protocols/model/index.js'
+import { propertyError } from '../../../protocols/model/refusal.js'
 import { Agreements } from '../consistency/agreements.js'
 import { Histories } from '../consistency/histories.js'
 import { sequentialOf } from '../consistency/transactions/transactions.js'
@@ -54,7 +55,7 @@ export function namingProperty<T>(property: string, judge: () => T): T {
     return judge()
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error
-    throw new ProtocolError(`The property "${property}": ${error.message}`, { cause: error })
+    throw propertyError(property, `: ${error.message}`, { cause: error })
   }
 }
 

@@ -1,5 +1,6 @@
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject, StateValue } from 'xstate'
 import { type AbstractState, ProtocolError } from '../../../protocols/model/index.js'
+import { propertyError } from '../../../protocols/model/refusal.js'
 import { getOrMake } from '../../wire/collections.js'
 import { errorMessage } from '../../wire/errors.js'
 import { type Coverage, stateNodes } from '../coverage.js'
@@ -61,19 +62,16 @@ export class Refinement {
    */
   place(mapped: AbstractState<StateValue, object> | undefined): number {
     if (typeof mapped !== 'object' || mapped === null || mapped.value === undefined) {
-      throw new ProtocolError(`The property "${this.property}": its map must return { value, context }.`)
+      throw propertyError(this.property, `: its map must return { value, context }.`)
     }
     try {
       return this.#intern(this.#resolved(mapped.value, mapped.context ?? {}))
     } catch (error) {
       if (error instanceof OrderMatters) throw error
       const fault = errorMessage(error)
-      throw new ProtocolError(
-        `The property "${this.property}": its map returns no state of the abstract machine. ${fault}`,
-        {
-          cause: error,
-        },
-      )
+      throw propertyError(this.property, `: its map returns no state of the abstract machine. ${fault}`, {
+        cause: error,
+      })
     }
   }
 

@@ -1,5 +1,4 @@
-import { ProtocolError } from '../../../protocols/model/index.js'
-import { heedingRefusals } from '../../../protocols/model/refusal.js'
+import { heedingRefusals, propertyError } from '../../../protocols/model/refusal.js'
 import { errorMessage } from '../../wire/errors.js'
 import { withStackOf } from '../machine/machineError.js'
 import { showClock } from '../timers/nodeClock.js'
@@ -38,7 +37,7 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
     const advice = fault.includes('getSnapshot is not a function')
       ? '. In a property, a ref has only its id. The child is node.children[ref.id].'
       : ''
-    const error = new ProtocolError(`The property "${name}" failed: ${fault}${advice}`, { cause })
+    const error = propertyError(name, ` failed: ${fault}${advice}`, { cause })
     if (cause instanceof Error) error.stack = withStackOf(cause, `${error.name}: ${error.message}`)
     throw error
   } finally {

@@ -10,10 +10,11 @@ import { types } from 'node:util'
 import { clockOfNode, isProtocol, type Protocol } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { exportedName } from '../../code/effects/builtins.js'
-import { type AnyFunction, isFunction, isNative, referencesOf } from '../../code/functions.js'
+import { creators, exportedName } from '../../code/effects/builtins.js'
+import { type AnyFunction, isFunction, isNative, nodesIn, referencesOf } from '../../code/functions.js'
 import { closureOf, privateFieldsOf, urlOf, watchCalls } from '../../code/inspector.js'
 import { isMachine, isObject, itemsOf, propertyOf, xstateMembers } from '../../code/objects.js'
+import { operandsOf } from '../../code/syntax.js'
 import { capturedBy, walk } from '../../code/walk.js'
 import { knownGlobals } from '../../wire/globals.js'
 import { addPatches, arePatchesKept, isPatched, type Patch } from '../patches.js'
@@ -32,9 +33,18 @@ function closedOver(value: AnyFunction): readonly unknown[] {
   return closures.get(value)!
 }
 
+/** False if each outside variable of a function is a global, an action creator, or only an operand. */
+function mayPassOnSource(value: AnyFunction): boolean {
+  const outside = referencesOf(value).filter(({ name }) => !knownGlobals.has(name) && !creators.has(name))
+  if (outside.length === 0) return false
+  const operators = nodesIn(value).filter(({ type }) => /^(Binary|Unary|Update)Expression$/.test(type))
+  const operands = new Set<unknown>(operators.flatMap(operandsOf))
+  return outside.some(({ node }) => !operands.has(node))
+}
+
 function readClosure(value: AnyFunction): unknown[] {
   const references = referencesOf(value)
-  if (!isNative(value) && references.every(({ name }) => knownGlobals.has(name))) return []
+  if (!isNative(value) && !mayPassOnSource(value)) return []
   const parts = capturedBy(value).flatMap(([name, part]) => {
     const members = references.flatMap((each) => (each.name === name ? each.member : []))
     // Of a library that is one function, such as `_`, only the members that the code names.

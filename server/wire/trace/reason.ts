@@ -1,5 +1,6 @@
 /** The headline reason of a trace, and helpers that keep the surrounding text from repeating it. */
 import type { SourceLink } from '../sourcePosition.js'
+import { storedErrorPlace } from '../storedReports.js'
 import { listed, number, plural } from '../text/amounts.js'
 import { reasonedText } from './explanation.js'
 import type { Trace } from './trace.js'
@@ -9,9 +10,11 @@ type Reasoned = Pick<Trace, 'text' | 'reason' | 'explanation'>
 /** The sentence that a trace leads with. Identifiers are in backticks. */
 export const reasonOf = (trace: Reasoned): string => trace.reason ?? reasonedText(trace)
 
-/** The place of an unhandled error, which follows its message in brackets. The file's name may have brackets, too. */
-export function errorLinkOf({ text, thrownAt }: Pick<Trace, 'text' | 'thrownAt'>): SourceLink | undefined {
-  const place = thrownAt && /^.* \(((?:[^()]|\([^()]*\))+:\d+)\)\./s.exec(text)?.[1]
+/** The place of an unhandled error, as the trace's text names it. */
+export function errorLinkOf(trace: Pick<Trace, 'text' | 'thrownAt' | 'thrownAtText'>): SourceLink | undefined {
+  const { text, thrownAt, thrownAtText } = trace
+  if (!thrownAt) return undefined
+  const place = thrownAtText ?? storedErrorPlace(text)
   return place ? { place, at: thrownAt } : undefined
 }
 

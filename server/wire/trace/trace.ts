@@ -213,6 +213,8 @@ export interface TraceOperation {
   readonly result?: string
   /** True if the operation belongs to the conflict that makes every order of the operations impossible. */
   readonly conflicting: boolean
+  /** What the trace's cycle calls this transaction: "T1". */
+  readonly nameInCycle?: string
 }
 
 /** Transactions of which each must come before the next one, and the last before the first. */
@@ -255,6 +257,10 @@ export interface Trace {
   readonly matters?: { readonly [id: NodeId]: readonly string[] }
   /** Source position at which the trace's unhandled error was thrown, if that is in a cell or an imported file. */
   readonly thrownAt?: SourcePosition
+  /** How `text` names that position: "line 7". */
+  readonly thrownAtText?: string
+  /** True if the trace's unhandled error is the failure of an actor for which the machine has no `onError`. */
+  readonly lacksOnError?: true
   /** True if no shorter trace exists. For a trace with a loop: true if no trace has a shorter stem. */
   readonly shortest: boolean
   /**

@@ -11,7 +11,7 @@ export const failureOf = (report: CheckReport | undefined): Trace | undefined =>
 /** The runs to the errors that the machine's own code throws. A rejection without `onError` needs no special value. */
 export function thrownIn({ properties }: CheckReport): Trace[] {
   const { trace, otherTraces = [] } = properties[errorProperty]
-  return trace ? [trace, ...otherTraces].filter(({ text }) => !text.includes('no `onError`')) : []
+  return trace ? [trace, ...otherTraces].filter(({ lacksOnError }) => !lacksOnError) : []
 }
 
 /** The states that have transitions, none of which was taken. A bound may cut every run as it enters one. */

@@ -142,4 +142,9 @@ test('the transactions of a cycle are named in their lanes, and no note repeats 
   const named = marks.filter(({ isInCycle }) => isInCycle).map(({ step, state }) => `${step} ${state}`)
   assert.deepEqual(named, ['1 T1 · candidate', '5 T2 · leader'])
   assert.doesNotMatch(labels.map(textOf).join(), /undefined|=/)
+  // The trace above is as earlier releases stored it. Today's operations have their names.
+  const today = operations.map((each, at) => ({ ...each, nameInCycle: `T${2 - at}` }))
+  const redrawn = drawn({ ...doubleVote(), operations: today, cycle: { anomaly: 'lost update', edges } })
+  const states = redrawn.marks.filter(({ isInCycle }) => isInCycle).map(({ state }) => state)
+  assert.deepEqual(states, ['T2 · candidate', 'T1 · leader'])
 })

@@ -164,6 +164,7 @@ test('a rejection that nobody takes names its actor, also through a child, and a
     }),
   )
   assert.equal(properties.ends.verdict, 'holds')
+  assert.equal(properties[implied].trace?.lacksOnError, true)
   assert.match(
     properties[implied].text,
     /^shop1 stops, because its actor "job\/refund" fails and no `onError` handles the error: Error: [\w.]+ failed\. /,

@@ -175,6 +175,8 @@ test('a violation is not as expected, and has a trace with the lines of its tran
     properties.strictlySerializable.trace?.steps.map(({ text }) => /line (\d)/.exec(text)?.[1]),
     ['1', '2', '3', '4'],
   )
+  const names = properties.strictlySerializable.trace?.operations?.map(({ nameInCycle }) => nameInCycle)
+  assert.deepEqual(names, ['T1', 'T2'])
   assert.deepEqual(properties.strictlySerializable.trace?.cycle?.edges[1], {
     name: 'T2',
     transaction: "process 2's [read(2), write(1, 1)]",
