@@ -27,4 +27,5 @@ export {
 export type { RowClient, RowTable, RowTransaction } from './stores/rows/client.js'
 export type { RowChanges, RowFilter, SelectOptions, TransactionIsolation } from './stores/rows/query.js'
 export { type RowStoreOptions, rowStore } from './stores/rows/rowStore.js'
+export type { ColumnType } from './stores/rows/schema.js'
 export type { Store } from './stores/store.js'

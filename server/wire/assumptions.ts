@@ -103,6 +103,9 @@ export type Assumption =
   | { kind: 'restartedTimeouts'; role: string }
   | { kind: 'expiredReceipts'; role: string }
   | { kind: 'extraAborts'; role: string }
+  | { kind: 'queueDuplicates'; role: string; max: number }
+  | { kind: 'emptyPolls'; role: string; max: number }
+  | { kind: 'optionalColumns'; role: string; names: string[] }
   | { kind: 'outsideActors'; role: string; names: string[] }
   | { kind: 'absentActors'; role: string; names: string[] }
   | { kind: 'separateClones'; role: string }
@@ -280,6 +283,25 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     isFound: true,
     text: ({ role, names }) => `no state that is kept in ${quoted(names)} affects ${role}`,
     brief: () => 'no hidden state',
+  },
+  optionalColumns: {
+    isFound: true,
+    text: ({ role, names }) =>
+      `${role} has ${quoted(names)}, which a statement names before any row has it (declare the option \`columns\`)`,
+    brief: ({ names }) => `${quoted(names)} assumed to exist`,
+  },
+  queueDuplicates: {
+    isFound: true,
+    text: ({ role, max }) =>
+      `${role} ${max ? `at most ${timesText(max)}` : 'never'} delivers a message that is hidden or deleted (raise its option \`duplicates\`)`,
+    brief: ({ role, max }) => `${max ? `≤ ${plural(max, 'duplicate')}` : 'no duplicates'} from ${role}`,
+  },
+  emptyPolls: {
+    isFound: true,
+    text: ({ role, max }) =>
+      `a poll of ${role} ${max ? `at most ${timesText(max)} in a row` : 'never'} misses a visible message (raise its option \`emptyPolls\`)`,
+    brief: ({ role, max }) =>
+      max ? `≤ ${plural(max, 'poll')} in a row may miss a message` : `no poll of ${role} misses a message`,
   },
   durableStore: {
     text: ({ role }) => `a crash of ${role} loses no write that it has acknowledged`,

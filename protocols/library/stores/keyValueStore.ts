@@ -1,9 +1,10 @@
 /** `keyValueStore`: the string commands of Redis. */
 import { choose } from '../../model/index.js'
 import { asyncRuntime } from '../../model/roles/asyncRuntime.js'
-import { byName, flag, object, text, that, whole } from '../../model/validation/shape.js'
-import { type ServiceCall, type ServiceMethods, service } from '../async/service.js'
-import { failIn, markAsStore, refuse, type Store } from './store.js'
+import { byName, flag, listOf, object, text, that } from '../../model/validation/shape.js'
+import { type ServiceCall, type ServiceMethods, type Stubs, service } from '../async/service.js'
+import { failIn, markAsStore, type Store } from './store.js'
+import { optional, type Signature, strict, validateArguments, withoutIndex } from './strict.js'
 
 /** Options of `set` in a {@link keyValueStore}. Without `PX` or `EX`, the key loses its expiry. */
 export interface KeyValueSetOptions {
@@ -23,6 +24,10 @@ export interface KeyValueClient {
   get(key: string): Promise<string | null>
   /** Stores the value as a string. Returns `null` if `NX` or `XX` prevents that. */
   set(key: string, value: string | number, options?: KeyValueSetOptions): Promise<'OK' | null>
+  /** Deletes the keys in one step, and returns how many of them existed. */
+  del(keys: readonly string[]): Promise<number>
+  /** Deletes the keys in one step, and returns how many of them existed. */
+  del(key: string, other: string, ...more: string[]): Promise<number>
   /** Deletes the key. Returns 1 if it existed, or else 0. */
   del(key: string): Promise<number>
   /** Adds 1, and returns the sum. A missing key counts as 0. The expiry stays. */
@@ -47,12 +52,26 @@ interface State {
 
 const integer = that<number>('a whole number', Number.isSafeInteger)
 const storable = that('a string or a number', (value) => typeof value === 'string' || typeof value === 'number')
-const setOptions = object<KeyValueSetOptions>({ NX: flag, XX: flag, PX: whole(1), EX: whole(1) })
+const comparable = that(
+  'a string, a number or null',
+  (value) => value === null || /^(string|number)$/.test(typeof value),
+)
+const setOptions = optional(object<KeyValueSetOptions>({ NX: flag, XX: flag, PX: integer, EX: integer }))
 
-function get({ values }: State, key: string): string | null {
-  text(key, 'the key', refuse)
-  return Object.hasOwn(values, key) ? values[key] : null
-}
+const signatures = {
+  get: { key: text },
+  set: { key: text, value: storable, options: setOptions },
+  incr: { key: text },
+  incrBy: { key: text, amount: integer },
+  pExpire: { key: text, ms: integer },
+  compareAndSet: { key: text, expected: comparable, value: comparable, options: setOptions },
+} satisfies Record<string, Signature>
+
+const validateKeys = (keys: readonly unknown[]): void => validateArguments('del', { keys: listOf(text) }, [keys])
+
+const fits64Bits = (integer: bigint): boolean => BigInt.asIntN(64, integer) === integer
+
+const get = ({ values }: State, key: string): string | null => (Object.hasOwn(values, key) ? values[key] : null)
 
 function setLifetime(call: ServiceCall, { lifetimesMs }: State, key: string, ms?: number): void {
   if (lifetimesMs.delete(key)) call.clearTimer(`expiry of ${key}`)
@@ -68,13 +87,13 @@ function set(
   value: string | number,
   options: KeyValueSetOptions = {},
 ): 'OK' | null {
-  storable(value, 'the value of set()', refuse)
-  setOptions(options, 'options', refuse)
   const { NX, XX, PX, EX } = options
-  if ((NX && XX) || (PX && EX)) throw new Error('ERR syntax error')
+  if ((NX && XX) || (PX !== undefined && EX !== undefined)) throw new Error('ERR syntax error')
+  const lifetimeMs = EX === undefined ? PX : EX * 1000
+  if (lifetimeMs !== undefined && lifetimeMs <= 0) throw new Error("ERR invalid expire time in 'set' command")
   if (get(state, key) === null ? XX : NX) return null
   state.values = { ...state.values, [key]: String(value) }
-  setLifetime(this, state, key, EX ? EX * 1000 : PX)
+  setLifetime(this, state, key, lifetimeMs)
   return 'OK'
 }
 
@@ -86,31 +105,52 @@ function del(this: ServiceCall, state: State, key: string): number {
 }
 
 function incrBy(state: State, key: string, amount: number): number {
-  integer(amount, 'the amount of incrBy()', refuse)
   const old = get(state, key) ?? '0'
-  if (!/^(0|-?[1-9]\d*)$/.test(old)) throw new Error('ERR value is not an integer or out of range')
+  if (!/^(0|-?[1-9]\d*)$/.test(old) || !fits64Bits(BigInt(old)))
+    throw new Error('ERR value is not an integer or out of range')
   const sum = BigInt(old) + BigInt(amount)
+  if (!fits64Bits(sum)) throw new Error('ERR increment or decrement would overflow')
   state.values = { ...state.values, [key]: String(sum) }
   return Number(sum)
 }
 
-const methods = {
+const commands = {
   get,
   set,
-  del,
   incrBy,
   incr: (state, key: string) => incrBy(state, key, 1),
   pExpire(state, key: string, ms: number) {
-    integer(ms, 'the time of pExpire()', refuse)
     if (ms <= 0 || get(state, key) === null) return del.call(this, state, key)
     setLifetime(this, state, key, ms)
     return 1
   },
   compareAndSet(state, key: string, expected: string | null, value: string | null, options?: KeyValueSetOptions) {
-    if (get(state, key) !== expected) return false
+    if (get(state, key) !== (expected === null ? null : String(expected))) return false
     if (value === null) del.call(this, state, key)
     else set.call(this, state, key, value, options)
     return true
+  },
+} satisfies ServiceMethods<State>
+
+/** An input or a machine's message comes without the client, so the server checks the arguments, too. */
+function validated([name, signature]: [string, Signature]): [string, ServiceMethods<State>[string]] {
+  const command = (commands as ServiceMethods<State>)[name]
+  return [
+    name,
+    function (state, ...args) {
+      validateArguments(name, signature, args)
+      return command.call(this, state, ...args)
+    },
+  ]
+}
+
+const methods = {
+  ...(Object.fromEntries(Object.entries(signatures).map(validated)) as typeof commands),
+  del(state, ...args: (string | readonly string[])[]) {
+    const keys = args.flat()
+    validateKeys(keys)
+    if (keys.length === 0) throw new Error("ERR wrong number of arguments for 'del' command")
+    return keys.filter((key) => del.call(this, state, key)).length
   },
   expiry: del,
   // A connection holds nothing. Saying so lets a client number its calls anew after a crash.
@@ -125,6 +165,15 @@ const methods = {
   },
 } satisfies ServiceMethods<State>
 
+function client({ get, set, del, incr, incrBy, pExpire, compareAndSet }: Stubs<typeof methods>): KeyValueClient {
+  function delAll(...args: unknown[]): Promise<number> {
+    const keys = withoutIndex(args).flat() as string[]
+    validateKeys(keys)
+    return del(...keys)
+  }
+  return strict('a keyValueStore', { get, set, del: delAll, incr, incrBy, pExpire, compareAndSet }, signatures)
+}
+
 /**
  * A key-value store that behaves as Redis does, for the handlers of {@link fromAsync}. Properties read `context.values`.
  *
@@ -135,7 +184,5 @@ export function keyValueStore(
 ): Store<{ readonly values: Readonly<Record<string, string | undefined>> }, KeyValueClient> {
   byName({ known: undefined, lack: '' }, text)(values, 'values', failIn('keyValueStore'))
   const initial: State = { values, lifetimesMs: new Map() }
-  return markAsStore(service(initial, methods), ['lifetimesMs']) satisfies {
-    client(stubs: never): KeyValueClient
-  } as never
+  return markAsStore(service(initial, methods, { client }), ['lifetimesMs']) as never
 }

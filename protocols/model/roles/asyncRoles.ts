@@ -27,6 +27,8 @@ export interface StoreTraits<State> {
   readonly copy?: (state: State) => State
   /** Keys that a trace adds to the context, or shows in another form. */
   readonly show?: (state: State) => object
+  /** Has a step of the store chosen a fault, such as a duplicate? */
+  readonly isFault?: (before: State, after: State) => boolean
 }
 
 /** The traits are in a machine's config, so `provide` keeps them. */

@@ -59,6 +59,8 @@ type Approximation =
   | { kind: 'restartedTimeouts' }
   | { kind: 'expiredReceipts' }
   | { kind: 'extraAborts' }
+  | { kind: 'queueDuplicates' | 'emptyPolls'; max: number }
+  | { kind: 'optionalColumns'; names: string[] }
 
 export interface AsyncRuntime {
   /** Tells the engines that steps may run async functions from now on. */

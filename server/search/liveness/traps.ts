@@ -1,5 +1,5 @@
 /** Judges `alwaysPossible`. A trap is a state from which no steps without faults lead to the goal. */
-import { maxFailuresOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { asyncTraitsOf, maxFailuresOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { ActionKind, actorOf, type CodedAction, findStep, isFault, outcomeIn } from '../../semantics/index.js'
 import type { Search } from '../search.js'
 import { pathTo } from '../vectorPairs.js'
@@ -83,21 +83,25 @@ class FaultlessGraph extends StateGraph {
       const action = this.actionAt(edge)
       const { kind, a } = action
       const isDuplicate = kind === ActionKind.deliver && model.envelopes.all[a].arrived
-      if (!isDuplicate && !isFault(kind) && !this.#failsCall(state, action)) found.push(this.targets[edge])
+      if (!isDuplicate && !isFault(kind) && !this.#choosesFault(state, action)) found.push(this.targets[edge])
     }
     return found.includes(-1) ? undefined : found
   }
 
-  /** A handler's failed call is a fault, but no action of its own: it is an outcome of the step that makes the call. */
-  #failsCall(state: number, action: CodedAction): boolean {
-    // In the first outcome, all calls succeed.
+  /** A handler's failed call and a queue's duplicate are faults, but no actions of their own: they are outcomes of steps. */
+  #choosesFault(state: number, action: CodedAction): boolean {
+    // The first outcome has no fault.
     if (outcomeIn(action.b) === 0) return false
     const { model, successors } = this.search
-    const { role } = model.nodes[actorOf(model, action.kind, action.a)]
-    if (!maxFailuresOf(model.protocol.nodes[role])) return false
+    const node = actorOf(model, action.kind, action.a)
+    const role = model.protocol.nodes[model.nodes[node].role]
+    const isFaultOfStore = asyncTraitsOf(role.machine)?.store?.isFault
+    if (!maxFailuresOf(role) && !isFaultOfStore) return false
     this.search.load(state)
+    const before = model.localStates.all[successors.configuration[node]]
     const step = findStep(successors, action, (found) => found)!
-    const { timers } = model.localStates.all[step.next]
+    const { timers, context } = model.localStates.all[step.next]
+    if (isFaultOfStore) return isFaultOfStore(before.context as never, context as never)
     return step.timers.put.some(({ place, from }) => from < 0 && timers[place].name === 'callFailure')
   }
 }

@@ -29,6 +29,14 @@ const transactionAt = (isolation: TransactionIsolation) =>
     q.transaction(async ({ rows }) => (await rows.update({ id: 1, n: 0 }, { n: 1 })).length, { isolation }),
   )
 
+const drain = (max: number) =>
+  using(messageQueue({ messages: [1], visibilityMs: 10, duplicates: { max }, emptyPolls: { max } }), async (q) => {
+    const message = await q.poll()
+    await message?.changeVisibility(20)
+    await message?.ack()
+    return message?.body ?? 2
+  })
+
 export const storeUses = {
   lease: using(keyValueStore(), async (q) => ((await q.set('key', 1, { NX: true, PX: 10 })) ? 1 : 2)),
   queue: using(messageQueue({ messages: [1], visibilityMs: 10 }), async (q) => {
@@ -36,6 +44,16 @@ export const storeUses = {
     await message.ack()
     return message.body
   }),
+  poll: drain(1),
+  faultlessPoll: drain(0),
+  twoKeys: using(keyValueStore({ key: '1', other: '1' }), (q) => q.del('key', 'other')),
+  // The row that is there keeps a handler that repeats from taking numbers for ever.
+  sequence: using(rowStore({ rows: [{ id: 1, n: 0 }] }, { columns: { rows: { n: 'number' } } }), (q) =>
+    q.transaction(async ({ rows }) => {
+      const [found] = await rows.select({ n: 1 })
+      return Math.min((found ?? (await rows.insert({ n: 1 }))).id - 1, 2)
+    }),
+  ),
   deadlock: using(db, async (q) => (await q.rows.update({}, { n: 2 })).length),
   readCommitted: transactionAt('read committed'),
   repeatableRead: transactionAt('repeatable read'),

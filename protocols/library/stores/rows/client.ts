@@ -1,19 +1,22 @@
 /** The client of a row store. It runs in the handler. */
-import { flag, object, oneOf, text, that, whole } from '../../../model/validation/shape.js'
+import { call, flag, object, oneOf, text, that, whole } from '../../../model/validation/shape.js'
 import type { Stubs } from '../../async/service.js'
 import { refuse } from '../store.js'
+import { optional, strict } from '../strict.js'
 import type { Begins, methodsWith } from './methods.js'
 import {
   type Columns,
+  changesShape,
   databaseError,
+  filterShape,
   isDatabaseError,
   type Query,
   type Row,
   type RowChanges,
   type RowFilter,
+  rowShape,
   type SelectOptions,
   type TransactionIsolation,
-  validateFilter,
 } from './query.js'
 import type { Statement } from './state.js'
 
@@ -66,42 +69,49 @@ const transactionOptions = object<{ isolation?: TransactionIsolation }>({
   isolation: oneOf('read committed', 'repeatable read', 'serializable'),
 })
 
+const tableSignatures = {
+  get: {
+    id: that('a string or a number', (id) => id === null || /^(string|number)$/.test(typeof id)),
+    options: optional(selectOptions),
+  },
+  select: { where: optional(filterShape), options: optional(selectOptions) },
+  insert: { row: rowShape, options: optional(insertOptions) },
+  upsert: { row: rowShape, changes: optional(changesShape) },
+  update: { where: filterShape, changes: changesShape },
+  delete: { where: filterShape },
+}
+const clientSignatures = {
+  transaction: { work: call, options: optional(transactionOptions) },
+  nextval: { sequence: text },
+}
+
 function validateChanges({ id }: Columns, changes: Columns): void {
   if (changes.id !== undefined && changes.id !== id)
     refuse('the id of a row cannot change. Delete the row, and insert another.')
 }
 
 /** The options as a last argument, unless there are none. */
-const optional = (options: object): Columns[] => (Object.keys(options).length > 0 ? [options as Columns] : [])
+const ifAny = (options: object): Columns[] => (Object.keys(options).length > 0 ? [options as Columns] : [])
 
 function tableOf(table: string, execute: Execute): RowTable<Row> {
-  function select(where: Columns = {}, options: SelectOptions<Row> = {}): Promise<Row[]> {
-    validateFilter(where)
-    selectOptions(options, 'options', refuse)
-    return execute('select', table, where, ...optional(options))
-  }
-  return {
+  const select = (where: Columns = {}, options: SelectOptions<Row> = {}): Promise<Row[]> =>
+    execute('select', table, where, ...ifAny(options))
+  const methods: RowTable<Row> = {
     select,
     get: async (id, options) => (await select({ id }, options))[0],
-    async insert(row: Row, options: Pick<Query, 'onConflict'> = {}) {
-      insertOptions(options, 'options', refuse)
-      return (await execute('insert', table, row, ...optional(options)))[0]
-    },
+    insert: async (row: Row, options: Pick<Query, 'onConflict'> = {}) =>
+      (await execute('insert', table, row, ...ifAny(options)))[0],
     async upsert(row, changes) {
       if (changes) validateChanges(row, changes)
       return (await execute('upsert', table, row, ...(changes ? [changes] : [])))[0]
     },
     update(where, changes) {
-      validateFilter(where)
-      if (!changes) refuse('update() takes a filter and the changes.')
       validateChanges(where, changes)
       return execute('update', table, where, changes)
     },
-    delete(where) {
-      validateFilter(where)
-      return execute('delete', table, where)
-    },
+    delete: (where) => execute('delete', table, where),
   }
+  return strict('a table', methods, tableSignatures)
 }
 
 /** One transaction on a connection of its own, which sends one statement at a time. */
@@ -161,10 +171,9 @@ export function makeClient(tables: readonly string[], server: Server, run: numbe
   const open = (begins: Begins) => connect(server, `${run}.${++connections}`, begins)
   const tablesOn = (execute: Execute) => Object.fromEntries(tables.map((table) => [table, tableOf(table, execute)]))
   const transaction: RowClient<unknown>['transaction'] = async (work, options = {}) => {
-    transactionOptions(options, 'options', refuse)
     const { execute, end } = open(options.isolation ?? 'read committed')
     try {
-      const result = await work(tablesOn(execute))
+      const result = await work(strict('a transaction', tablesOn(execute)))
       await end('commit')
       return result
     } catch (error) {
@@ -172,9 +181,10 @@ export function makeClient(tables: readonly string[], server: Server, run: numbe
       throw error
     }
   }
-  return {
+  const client = {
     ...tablesOn((...statement) => open('autocommit').execute(...statement)),
     transaction,
     nextval: server.nextval,
   }
+  return strict('a rowStore', client, clientSignatures)
 }

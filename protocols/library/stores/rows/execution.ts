@@ -1,12 +1,10 @@
 /** Runs a statement as PostgreSQL does: it finds its rows in a snapshot, and then locks them one by one. */
 import { chooseAmong, distinct, has } from '../store.js'
 import { compareRows, type ErrorCode, isNull, matches, type Row, withChanges } from './query.js'
+import type { Indexes } from './schema.js'
 import { failsAsPrecaution } from './serializable.js'
 import { type Lock, type State, type Statement, type Transaction, versionIn } from './state.js'
 import { abort, commit, holderOf } from './transactions.js'
-
-/** The columns of each unique index of a table, the primary key first. */
-export type Indexes = readonly (readonly string[])[]
 
 /** Why a statement cannot go on. After a wait, it starts over with the same row. */
 type Obstacle = ErrorCode | 'waits' | undefined

@@ -1,8 +1,10 @@
 /** The methods of a row store's service. */
 import type { ServiceCall, ServiceMethods } from '../../async/service.js'
-import { chooseAmong, distinct, firstFree, type Internal, isEqual } from '../store.js'
-import { Execution, type Indexes } from './execution.js'
+import { chooseAmong, distinct, firstFree, type Internal, isEqual, refuse } from '../store.js'
+import { Execution } from './execution.js'
 import { type Columns, databaseError, isNull, type Query, type Row, type TransactionIsolation } from './query.js'
+import { Schema, type Table } from './schema.js'
+import { commitNumber, nextval, recoverSequences } from './sequences.js'
 import { certify } from './serializable.js'
 import type { Name, State, Statement, Transaction } from './state.js'
 import { abort, begin, commit, deadlocked, release } from './transactions.js'
@@ -28,9 +30,19 @@ function chooseTransaction(state: State, among: Transaction[]): Transaction {
 const runnable = (state: State): Transaction[] =>
   [...state.transactions].filter(({ statement }) => statement && !statement.waitsFor)
 
-function nextval({ sequences }: State, name: string): number {
-  sequences[name] = (sequences[name] ?? 0) + 1
-  return sequences[name]
+/** Fits a statement to its table, and gives a new row its id. */
+function prepare(state: State, table: Table, kind: Statement['kind'], query: Query): Query {
+  const written = [...state.transactions].flatMap(({ writes }) =>
+    writes.flatMap((each) => (each.table === table.name && each.row) || []),
+  )
+  const fail = (message: string): never =>
+    refuse(`${table.name}.${query.row && query.set ? 'upsert' : kind}(): ${message}`)
+  const schema = new Schema(table, [...state.tables[table.name], ...written], fail)
+  const conformed = schema.conform(query)
+  if (!query.row || !isNull(query.row.id)) return conformed
+  const id = nextval(state, table.name)
+  if (!schema.takes('id', id)) fail('the row needs an id. Only a table with numeric ids takes them from a sequence.')
+  return { ...conformed, row: { ...query.row, id } }
 }
 
 /** Gives a method the timers that its changes call for. A timer that is set stays as it is, so that it is treated fairly. */
@@ -67,7 +79,7 @@ function abandon(state: State, transaction: Transaction): void {
 }
 
 /** @param weakened the level whose transactions run at the next weaker one */
-export function methodsWith(indexes: Readonly<Record<string, Indexes>>, weakened?: TransactionIsolation) {
+export function methodsWith(tables: Readonly<Record<string, Table>>, weakened?: TransactionIsolation) {
   function isolationOf(begins: Begins): Transaction['isolation'] {
     if (begins === weakened) return begins === 'serializable' ? 'repeatable read' : 'read committed'
     return begins === 'autocommit' ? undefined : begins
@@ -81,19 +93,17 @@ export function methodsWith(indexes: Readonly<Record<string, Indexes>>, weakened
       const transaction = named(state, name) ?? (begins && begin(state, name, isolationOf(begins)))
       if (!transaction) throw databaseError('08006')
       if (!transaction.statement && !transaction.outcome) {
-        const query = queryOf(...args)
-        const row = query.row && isNull(query.row.id) ? { ...query.row, id: nextval(state, table) } : query.row
+        const query = prepare(state, tables[table], kind, queryOf(...args))
         const statement: Statement = {
           kind,
           table,
           ...query,
-          row,
           targets: [],
           hasChosen: false,
           returned: [],
           waitsFor: undefined,
         }
-        new Execution(state, transaction, statement, indexes[table]).start()
+        new Execution(state, transaction, statement, tables[table].indexes).start()
       }
       const { outcome } = transaction
       this.waitUntil(outcome, { keepChanges: true })
@@ -108,7 +118,13 @@ export function methodsWith(indexes: Readonly<Record<string, Indexes>>, weakened
     upsert: execute('insert', (row, set = row) => ({ row, set })),
     update: execute('update', (where, set) => ({ where, set })),
     delete: execute('delete', (where) => ({ where })),
-    nextval,
+    nextval(state, sequence: string) {
+      // PostgreSQL's name for the sequence of a table.
+      const name = Object.keys(tables).find((table) => sequence === `${table}_id_seq`) ?? sequence
+      const number = nextval(state, name)
+      commitNumber(state, name, number)
+      return number
+    },
     commit: withTimers(function (state, { $internal: { id } }: Session) {
       const transaction = named(state, [this.caller, id])
       if (!transaction) throw databaseError('08006')
@@ -127,7 +143,7 @@ export function methodsWith(indexes: Readonly<Record<string, Indexes>>, weakened
     resume: withTimers((state) => {
       const transaction = chooseTransaction(state, runnable(state))
       const statement = transaction.statement as Statement
-      new Execution(state, transaction, statement, indexes[statement.table]).advance()
+      new Execution(state, transaction, statement, tables[statement.table].indexes).advance()
     }, 'resume'),
     deadlockTimeout: withTimers(
       (state) => abort(state, chooseTransaction(state, deadlocked(state)), '40P01'),
@@ -140,6 +156,7 @@ export function methodsWith(indexes: Readonly<Record<string, Indexes>>, weakened
     restarted(state) {
       state.transactions.clear()
       state.commits = []
+      recoverSequences(state)
     },
   } satisfies ServiceMethods<State>
 }

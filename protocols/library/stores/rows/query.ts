@@ -1,5 +1,6 @@
 /** Statements as data, so that the store can test a row again after it has waited for it. */
-import { has, isEqual, refuse } from '../store.js'
+import { type Shape, shown } from '../../../model/validation/shape.js'
+import { has, isEqual } from '../store.js'
 
 /** The isolation level of a transaction in a {@link rowStore}. */
 export type TransactionIsolation = 'read committed' | 'repeatable read' | 'serializable'
@@ -53,15 +54,47 @@ const operators: Record<string, (value: never, operand: never) => boolean> = {
   gte: (value, operand) => operand !== null && value >= operand,
 }
 
-const isComparison = (test: unknown): test is Columns => Object.prototype.toString.call(test) === '[object Object]'
+export const isComparison = (test: unknown): test is Columns =>
+  Object.prototype.toString.call(test) === '[object Object]'
 
-export function validateFilter(where: Columns): void {
-  if (!isComparison(where)) refuse('a filter is an object, such as { id: 1 } or { total: { gt: 0 } }.')
+export const isIncrement = (value: unknown): value is { readonly increment: unknown } =>
+  isComparison(value) && 'increment' in value
+
+export const filterShape: Shape<Columns> = (where, path, fail) => {
+  if (!isComparison(where))
+    fail(`${path} is ${shown(where)}; it must be a filter, such as { id: 1 } or { total: { gt: 0 } }.`)
   for (const [column, test] of Object.entries(where)) {
-    if ((isComparison(test) ? Object.values(test) : [test]).includes(undefined))
-      refuse(`the filter compares "${column}" with undefined. Give a value, or null.`)
-    const unknown = isComparison(test) && Object.keys(test).find((name) => !Object.hasOwn(operators, name))
-    if (unknown) refuse(`"${unknown}" is no comparison. Use one of: ${Object.keys(operators).join(', ')}.`)
+    if (/^(AND|OR|NOT|\$\w+)$/.test(column))
+      fail(`a filter has no ${column}. A row must pass the tests of all its columns.`)
+    const comparisons = isComparison(test) ? test : {}
+    const unknown = Object.keys(comparisons).find((name) => !Object.hasOwn(operators, name))
+    if (unknown) fail(`"${unknown}" is no comparison. Use one of: ${Object.keys(operators).join(', ')}.`)
+    const { in: list = [] } = comparisons
+    if (!Array.isArray(list) && !(list instanceof Set)) fail(`${column}.in is ${shown(list)}; it must be a list.`)
+    const operands = [test, ...Object.values(comparisons), ...(list as unknown[])]
+    if (operands.includes(undefined)) fail(`the filter compares "${column}" with undefined. Give a value, or null.`)
+    const nested = Object.keys(Object(comparisons.not)).find((name) => Object.hasOwn(operators, name))
+    if (nested) fail(`${column}.not takes a value, not the comparison "${nested}".`)
+  }
+}
+
+export const rowShape: Shape<Columns> = (row, path, fail) => {
+  if (!isComparison(row)) fail(`${path} is ${shown(row)}; it must be an object with the value of each column.`)
+  if (!['string', 'number', 'undefined'].includes(typeof row.id))
+    fail(`${path}.id is ${shown(row.id)}; it must be a string or a number.`)
+}
+
+/** Operators of Prisma. A column would take such an object as its value. */
+const otherOperators = ['decrement', 'multiply', 'divide', 'set', 'push']
+
+export const changesShape: Shape<Columns> = (changes, path, fail) => {
+  rowShape(changes, path, fail)
+  for (const [column, value] of Object.entries(changes)) {
+    const keys = isComparison(value) ? Object.keys(value) : []
+    if (keys.length === 1 && otherOperators.includes(keys[0]))
+      fail(`"${keys[0]}" is no change. Give the new value of "${column}", or add to it, as in { increment: -1 }.`)
+    if (isIncrement(value) && (keys.length > 1 || !/^-?\d[\d.e+-]*$/.test(String(value.increment))))
+      fail(`the change of "${column}" must be { increment: amount }, with a number as the amount.`)
   }
 }
 
@@ -75,8 +108,7 @@ export const matches = (row: Row, where: Columns = {}): boolean =>
 export function withChanges(row: Row, set: Columns): Row {
   const changed: Record<string, unknown> = { ...row }
   for (const [column, value] of Object.entries(set)) {
-    if (isComparison(value) && 'increment' in value)
-      changed[column] = isNull(row[column]) ? null : Number(row[column]) + Number(value.increment)
+    if (isIncrement(value)) changed[column] = isNull(row[column]) ? null : Number(row[column]) + Number(value.increment)
     else if (value !== undefined) changed[column] = value
   }
   return changed as Row

@@ -1,20 +1,23 @@
 /** `rowStore`: tables with the transactions of PostgreSQL. */
 import type { AnyStateMachine } from 'xstate'
 import { type AsyncTraits, asyncTraitsOf } from '../../../model/roles/asyncRoles.js'
-import { byName, listOf, object, that } from '../../../model/validation/shape.js'
+import { byName, listOf, object, oneOf, that } from '../../../model/validation/shape.js'
 import { service } from '../../async/service.js'
 import { distinct, failIn, markAsStore, type Store } from '../store.js'
 import { makeClient, type RowClient } from './client.js'
 import { describeState } from './description.js'
-import { entriesOf, type Indexes } from './execution.js'
+import { entriesOf } from './execution.js'
 import { methodsWith } from './methods.js'
 import { compareRows, type Row, type TransactionIsolation } from './query.js'
+import { type ColumnType, columnTypes, Schema, type Table } from './schema.js'
 import { copyState, type State } from './state.js'
 
 /** Options of a {@link rowStore}. */
 export interface RowStoreOptions<Rows> {
   /** The unique keys of each table besides `id`. A key is a column, or a list of columns. Default: none. */
   readonly unique?: { readonly [Table in keyof Rows]?: readonly (keyof Rows[Table] | readonly (keyof Rows[Table])[])[] }
+  /** All columns of a table, with their types. Any other column is refused. Default: its rows show them. */
+  readonly columns?: { readonly [Table in keyof Rows]?: { readonly [Column in keyof Rows[Table]]?: ColumnType } }
 }
 
 type Tables<Rows> = { readonly [Table in keyof Rows]: readonly Rows[Table][] }
@@ -42,17 +45,19 @@ function makeStore(
   options: RowStoreOptions<AnyRows>,
   weakened?: TransactionIsolation,
 ): AnyStateMachine {
-  const initial: State = { tables: {}, sequences: {}, transactions: new Set(), commits: [] }
-  const indexes: Record<string, Indexes> = {}
+  const initial: State = { tables: {}, sequences: {}, durableNumbers: {}, transactions: new Set(), commits: [] }
+  const definitions: Record<string, Table> = {}
   for (const [table, rows] of Object.entries(tables)) {
-    indexes[table] = distinct(['id', ...(options.unique?.[table] ?? [])].map((key) => [key].flat()))
-    const entries = rows.flatMap((row) => entriesOf(table, indexes[table], row))
+    const indexes = distinct(['id', ...(options.unique?.[table] ?? [])].map((key) => [key].flat()))
+    definitions[table] = { name: table, indexes, declared: options.columns?.[table], initialRows: rows }
+    new Schema(definitions[table], [], fail).validate()
+    const entries = rows.flatMap((row) => entriesOf(table, indexes, row))
     if (distinct(entries).length < entries.length) fail(`two rows of "${table}" have the same id or unique key.`)
     initial.tables[table] = [...rows].sort(compareRows)
     initial.sequences[table] = Math.max(0, ...rows.map(({ id }) => (typeof id === 'number' ? id : 0)))
   }
   const names = Object.keys(tables)
-  const machine = service(initial, methodsWith(indexes, weakened), {
+  const machine = service(initial, methodsWith(definitions, weakened), {
     client: (stubs, run) => makeClient(names, stubs, run),
   })
   const traits = asyncTraitsOf(machine) as Required<AsyncTraits>
@@ -60,7 +65,8 @@ function makeStore(
     service: { ...traits.service, endsSession: 'rollback' },
     weaken: (level) => makeStore(tables, options, level),
   } satisfies Partial<AsyncTraits>)
-  return markAsStore(machine, ['sequences', 'transactions', 'commits'], { copy: copyState, show: describeState })
+  const internalKeys = ['sequences', 'durableNumbers', 'transactions', 'commits']
+  return markAsStore(machine, internalKeys, { copy: copyState, show: describeState })
 }
 
 function validate(tables: Tables<AnyRows>, options: RowStoreOptions<AnyRows>): void {
@@ -73,6 +79,7 @@ function validate(tables: Tables<AnyRows>, options: RowStoreOptions<AnyRows>): v
   const key = that('a column or a list of columns', (value) =>
     [value].flat().every((column) => typeof column === 'string'),
   )
-  const unique = byName({ known: Object.keys(tables), lack: 'is no table' }, listOf(key))
-  object<RowStoreOptions<AnyRows>>({ unique })(options, 'options', fail)
+  const names = { known: Object.keys(tables), lack: 'is no table' }
+  const columns = byName(names, byName({ known: undefined, lack: '' }, oneOf<ColumnType>(...columnTypes)))
+  object<RowStoreOptions<AnyRows>>({ unique: byName(names, listOf(key)), columns })(options, 'options', fail)
 }

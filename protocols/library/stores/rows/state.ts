@@ -5,7 +5,10 @@ import type { ErrorCode, Query, Row, TransactionIsolation } from './query.js'
 export interface State {
   /** Committed rows, in the order of their ids. */
   readonly tables: Record<string, readonly Row[]>
+  /** The last number that each has given out. */
   readonly sequences: Record<string, number>
+  /** The last number that a crash cannot take back, of each sequence that has been used since the store started. */
+  readonly durableNumbers: Record<string, number>
   readonly transactions: Set<Transaction>
   /** Serializable commits that an open transaction does not see, each with all that must be serialized after it. */
   commits: { readonly own: Footprint; later: Footprint[] }[]
@@ -82,12 +85,13 @@ export const committedRow = ({ tables }: State, table: string, id: Row['id']): R
  * A copy for a method to change. It shares what never changes in place, such as rows, which the engine then need not
  * intern again. No method may depend on the order of a Set.
  */
-export function copyState({ tables, sequences, transactions, commits }: State): State {
+export function copyState({ tables, sequences, durableNumbers, transactions, commits }: State): State {
   const { unordered } = asyncRuntime()
   const copyFootprint = (each: Footprint): Footprint => ({ ...each, hiddenFrom: new Set(unordered(each.hiddenFrom)) })
   return {
     tables: { ...tables },
     sequences: { ...sequences },
+    durableNumbers: { ...durableNumbers },
     transactions: new Set(unordered(transactions).map(copyTransaction)),
     commits: commits.map(({ own, later }) => ({ own: copyFootprint(own), later: later.map(copyFootprint) })),
   }

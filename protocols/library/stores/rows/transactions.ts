@@ -1,6 +1,7 @@
 /** How transactions begin, end, and wait for each other. */
 import { has } from '../store.js'
 import { compareRows, type ErrorCode } from './query.js'
+import { commitNumber } from './sequences.js'
 import { forget } from './serializable.js'
 import { committedRow, type Lock, type Name, type State, type Transaction, versionIn } from './state.js'
 
@@ -21,6 +22,7 @@ export function begin(state: State, name: Name, isolation?: Transaction['isolati
 
 export function commit(state: State, transaction: Transaction): void {
   for (const { table, id, row, wasDeleted } of transaction.writes) {
+    commitNumber(state, table, id)
     const old = committedRow(state, table, id)
     if (!old && !row) continue
     for (const { isolation = 'read committed', outdated, statement } of state.transactions) {

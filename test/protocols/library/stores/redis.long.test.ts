@@ -26,11 +26,13 @@ interface Step {
 
 function randomRequest(pick: Pick): Request {
   const key = pick(['a', 'a', 'constructor'])
-  const value = pick(['1', '1', '2', '-1', 'x', '', '01'])
+  const value = pick(['1', '1', '2', '-1', 'x', '', '01', `${2n ** 63n}`])
   const expiry = pick([{}, {}, {}, { PX: hourMs }, { PX: hourMs }, { EX: 7200 }, { PX: 1 }])
+  const keys = pick([[key], [key], [key, 'a'], [key, 'constructor']])
   const [type, ...args] = pick([
     ['get'],
     ['del'],
+    ['set', value, pick([{ PX: -1 }, { EX: -1, NX: true }])],
     ['incr'],
     ['incrBy', pick([-2, 0, 3])],
     ['set', pick([value, 1]), expiry],
@@ -38,7 +40,7 @@ function randomRequest(pick: Pick): Request {
     ['pExpire', pick([0, 1, hourMs, 3 * hourMs])],
     ['compareAndSet', pick([null, '1', '2']), pick([null, value]), expiry],
   ])
-  return { type, args: [key, ...args] }
+  return { type, args: type === 'del' ? keys : [key, ...args] }
 }
 
 function agrees(steps: Step[], tamper = (request: string) => request): boolean {
@@ -69,7 +71,7 @@ test('on 5,000 random interleavings, the store does what Redis does, and a fault
     const call =
       request.type === 'compareAndSet'
         ? redis.eval(compareAndSet, script).then(Boolean)
-        : redis[request.type](...request.args)
+        : redis[request.type](...(request.type === 'del' ? [request.args] : request.args))
     const result = await call.catch((error: Error) => error.message)
     let leftMs = 0
     while (leftMs === 0 || leftMs === 1) leftMs = await redis.pTTL(key)
@@ -90,6 +92,7 @@ test('on 5,000 random interleavings, the store does what Redis does, and a fault
     ['"EX"', '"PX"'],
     ['{"PX":1}', '{}'],
     ['"01"', '"1"'],
+    ['"a","constructor"', '"a"'],
   ]
   for (const [right, wrong] of faults)
     assert.ok(

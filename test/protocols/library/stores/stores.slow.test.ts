@@ -3,78 +3,17 @@ import assert from 'node:assert/strict'
 import {
   check,
   fromAsync,
-  type HandlerOptions,
   keyValueStore,
   messageQueue,
   protocol,
   replay,
-  rowStore,
-  type Store,
   simulate,
   synchronous,
   type TransactionIsolation,
 } from '../../../../server/api.js'
 import { longTest, test } from '../../../effort.js'
 import { stepsOf } from '../../../laws/counterexamples.js'
-
-const db = rowStore({
-  rows: [
-    { id: 1, n: 0 },
-    { id: 2, n: 0 },
-  ],
-})
-type Db = ReturnType<typeof db.client>
-
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
-const connected = { order: 'fifo', connections: {} } as const
-
-function using<Contents, Client>(
-  store: Store<Contents, Client>,
-  run: (client: Client, node: string) => Promise<unknown>,
-  count = 1,
-  options?: HandlerOptions,
-) {
-  const machine = fromAsync({ store }, ({ store }, _, node) => run(store, node), { atStart: true, ...options })
-  return protocol({
-    name: 'Store',
-    nodes: { store: { machine: store as unknown as typeof db }, api: { machine, count } },
-  })
-}
-
-/** What the handlers may end with. No end may leave a transaction open, or half done. */
-async function endsOf(model: ReturnType<typeof using>): Promise<string[]> {
-  const ends = new Set<string>()
-  const report = await check(
-    model.with({
-      properties: ({ quiescent }) => ({
-        clean: quiescent(({ api, store: [store] }) => {
-          if (!store.up) return true
-          if (api.every(({ up }) => up))
-            ends.add(
-              api
-                .map(({ context: { error, result } }) => (error ? (Object(error).code ?? 'error') : result))
-                .sort()
-                .join(' '),
-            )
-          const { tables, transactions } = Object(store.context)
-          return !tables || (transactions.size === 0 && tables.rows[0].n === tables.rows[1].n)
-        }),
-      }),
-    }),
-  )
-  assert.equal(
-    report.verdict,
-    'holds',
-    Object.values(report.properties)
-      .map(({ text }) => text)
-      .join('\n'),
-  )
-  assert.deepEqual(
-    report.vacuity.transitions.filter((each) => each.startsWith('store')),
-    [],
-  )
-  return [...ends].sort()
-}
+import { connected, type Db, db, endsOf, faultless, sleep, using } from './models.js'
 
 const increment =
   (isolation?: TransactionIsolation, forUpdate = false) =>
@@ -103,7 +42,7 @@ const readAfter = (ms: number) =>
 test('a key expires, and a message comes again until it is acknowledged', async () => {
   assert.deepEqual(await endsOf(readAfter(10)), ['gone', 'there'])
   const workers = using(
-    messageQueue({ messages: ['job'] }),
+    messageQueue({ messages: ['job'], ...faultless }),
     async (queue) => {
       const message = await queue.poll()
       await message?.ack()
@@ -121,20 +60,20 @@ test('a network on which a transaction would stay open is refused', () => {
   assert.throws(() => using(db, increment(), 1, { timeoutMs: 10 }), /order: 'fifo'/)
 })
 
-longTest('bad arguments are refused', async () => {
-  assert.throws(() => rowStore({ rows: [{ id: 1 }, { id: 1 }] }), /the same id/)
-  // @ts-expect-error
-  await assert.rejects(check(using(db, (db) => db.rows.select({ n: { above: 1 } }))), /"above" is no comparison/)
-  // @ts-expect-error
-  await assert.rejects(check(using(db, (db) => db.rows.update({}, { id: 3 }))), /id of a row cannot change/)
-  await assert.rejects(check(using(db, (db) => db.rows.delete({ n: undefined }).catch(() => {}))), /with undefined/)
-  // @ts-expect-error
-  await assert.rejects(check(using(keyValueStore(), (cache) => cache.set('key', 1, { nx: true }))), /nx/)
+test('no catch swallows a missing method', async () => {
+  const decrement = async (cache: object) => Object(cache).decr('key')
+  const swallowing = using(keyValueStore(), (cache) => decrement(cache).catch(() => {}))
+  await assert.rejects(check(swallowing), /"decr", which a keyValueStore does not have/)
+})
+
+test('a poll may miss a visible message', async () => {
+  const polling = using(messageQueue({ messages: ['job'] }), async (queue) => (await queue.poll())?.body ?? 'none')
+  assert.deepEqual(await endsOf(polling), ['job', 'none'])
 })
 
 longTest('with a timing, and in a simulation, timeouts come on time', async () => {
   const pollAfter = (ms: number) =>
-    using(messageQueue({ visibilityMs: 30 }), async (queue) => {
+    using(messageQueue({ visibilityMs: 30, ...faultless }), async (queue) => {
       await queue.send('job')
       await (await queue.receive()).changeVisibility(100)
       await sleep(ms)
@@ -225,7 +164,7 @@ longTest('the clients of a database are interchangeable', async () => {
 })
 
 test('a delayed ack does not delete a newer, equal message', async () => {
-  const queue = messageQueue({ messages: ['job'] })
+  const queue = messageQueue({ messages: ['job'], ...faultless })
   const api = fromAsync(
     { queue },
     async ({ queue }, { type }) => {

@@ -1,0 +1,154 @@
+/** A store does what the real one does, or ends the check. Each handler here swallows all errors. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { inspect } from 'node:util'
+import { check, keyValueStore, messageQueue, protocol, rowStore, type Store } from '../../../../server/api.js'
+import { faultless, using } from './models.js'
+
+// biome-ignore lint/suspicious/noExplicitAny: real code often has the types of another client.
+type Use = (client: any) => unknown
+type AnyStore = Store<unknown, unknown>
+
+const shop = rowStore({ items: [{ id: 1, stock: 1, name: '7', due: new Date(0) }], orders: [] }) as AnyStore
+const cache = keyValueStore({ a: '1', b: `${2n ** 63n - 1n}` }) as AnyStore
+const queue = messageQueue({ messages: ['job'], ...faultless }) as AnyStore
+
+const catching = (store: AnyStore, use: Use) =>
+  using(store, async (client) => {
+    try {
+      return await use(client)
+    } catch (error) {
+      return `caught ${Object(error).message}`
+    }
+  })
+
+async function refuses(store: AnyStore, cases: [Use, RegExp][]): Promise<void> {
+  for (const [use, message] of cases) await assert.rejects(check(catching(store, use)), message, String(use))
+}
+
+/** The only result of the handler, and the kinds of the report's assumptions. */
+async function outcomeOf(store: AnyStore, use: Use): Promise<{ result: unknown; kinds: string[] }> {
+  const results = new Set<unknown>()
+  const { assumed = [] } = await check(
+    catching(store, use).with({
+      properties: ({ quiescent }) => ({ ends: quiescent(({ api }) => Boolean(results.add(api[0].context.result))) }),
+    }),
+  )
+  assert.equal(results.size, 1)
+  return { result: [...results][0], kinds: assumed.map(({ kind }) => kind) }
+}
+
+async function gives(store: AnyStore, cases: [Use, unknown][]): Promise<void> {
+  for (const [use, expected] of cases) assert.equal((await outcomeOf(store, use)).result, expected, String(use))
+}
+
+test('a row store refuses what it does not model', async () => {
+  const order = async (db: Parameters<Use>[0]) => (await db.orders.insert({ status: 'new' })) && db.orders
+  await refuses(shop, [
+    [(db) => db.items.update({ id: { equals: 1 } }, { stock: 0 }), /"equals" is no comparison/],
+    [(db) => db.items.select({ colour: 'red' }), /no row of items has the column "colour"/],
+    [(db) => db.item.get(1), /did you mean items/],
+    [(db) => db.items.findMany(), /"findMany", which a table does not have/],
+    [(db) => db.transaction((tx: { nextval: Use }) => tx.nextval('a')), /a transaction does not have/],
+    [(db) => db.transaction([]), /work is an empty list/],
+    [(db) => db.nextval(), /sequence is missing/],
+    [(db) => db.items.get({ id: 1 }), /id is an object/],
+    [(db) => db.items.get('one'), /items.id has the type number, but gets "one"/],
+    [(db) => db.items.get(Number('one')), /gets NaN/],
+    [(db) => db.items.select({ due: { lt: '2020-01-01' } }), /items.due has the type date/],
+    [(db) => db.items.select({ id: [1] }), /gets a list/],
+    [(db) => db.items.select({ id: { in: 1 } }), /id.in is 1/],
+    [(db) => db.items.select({ id: { not: { in: [1] } } }), /not the comparison "in"/],
+    [(db) => db.items.select({ OR: [] }), /has no OR/],
+    [(db) => db.items.select({}, { orderBy: 'price' }), /the column "price"/],
+    [(db) => db.items.delete({ stock: undefined }), /with undefined/],
+    [(db) => db.items.delete({}, { limit: 1 }), /argument 2 is an object/],
+    [(db) => db.items.update({}, { id: 3 }), /id of a row cannot change/],
+    [(db) => db.items.update({}, { stock: { decrement: 1 } }), /"decrement" is no change/],
+    [(db) => db.items.update({}, { stock: { increment: undefined } }), /a number as the amount/],
+    [(db) => db.items.update({}, { name: { increment: 1 } }), /items.name has the type string/],
+    [(db) => db.items.update({}, { stock: '0' }), /items.stock has the type number/],
+    [(db) => db.items.update({}, { stok: 0 }), /did you mean "stock"/],
+    [(db) => db.items.update({}, { data: { stock: 0 } }), /the column "data"/],
+    [(db) => db.items.insert([{ stock: 1 }]), /row is a list/],
+    [(db) => db.items.insert({ id: null }), /row.id is null/],
+    [async (db) => (await order(db)).select({ Status: 'new' }), /did you mean "status"/],
+    [async (db) => (await order(db)).select({ status: true }), /orders.status has the type string/],
+    [async (db) => (await db.orders.insert({ id: 'a' })) && db.orders.insert({}), /the row needs an id/],
+  ])
+  assert.throws(() => rowStore({ rows: [{ id: 1 }, { id: 1 }] }), /the same id/)
+  const users = [{ id: 1, email: 'a' }]
+  assert.throws(() => rowStore({ users }, { unique: { users: ['emial' as never] } }), /did you mean "email"/)
+  assert.throws(() => rowStore({ users }, { columns: { users: { email: 'number' } } }), /gets "a"/)
+})
+
+test('a row store converts operands, and takes optional columns', async () => {
+  await gives(shop, [
+    [async (db) => (await db.items.get('1')).stock, 1],
+    [async (db) => (await db.items.select({ id: { in: ['1'] }, name: 7 })).length, 1],
+    [async (db) => (await db.orders.select({ status: 'new' }, { orderBy: 'total' })).length, 0],
+    [async (db) => (await db.orders.insert({})).id + (await db.nextval('orders_id_seq')), 3],
+    [(db) => db.nextval('constructor'), 1],
+    [(db) => db.items.insert({ id: 1 }), 'caught duplicate key value violates unique constraint'],
+  ])
+  const claim: Use = async ({ items }) =>
+    (await items.update({ owner: null }, { owner: 'me' })).length + (await items.select({ owner: 'me' })).length
+  const guessed = await outcomeOf(shop, claim)
+  assert.ok(guessed.result === 2 && guessed.kinds.includes('optionalColumns'))
+
+  type Tables = { items: { id: number; owner?: string; note?: unknown } }
+  const columns = { items: { owner: 'string', note: 'json' } } as const
+  const declared = rowStore<Tables>({ items: [{ id: 1, note: 1 }] }, { columns }) as AnyStore
+  const known = await outcomeOf(declared, claim)
+  assert.ok(known.result === 2 && !known.kinds.includes('optionalColumns'))
+  await gives(declared, [[async (db) => (await db.items.update({ owner: { not: 'a' } }, { note: 'x' })).length, 0]])
+  await refuses(declared, [
+    [(db) => db.items.insert({ colour: 'red' }), /"colour", which is no column of items/],
+    [(db) => db.items.insert({ owner: 1 }), /items.owner has the type string/],
+  ])
+})
+
+test('the commands of Redis take its arguments, and throw its errors', async () => {
+  await refuses(cache, [
+    [(redis) => redis.expiry('a'), /does not have/],
+    [(redis) => redis.pExpire('a', 10, 'GT'), /argument 3 is "GT"/],
+    [(redis) => redis.incr('a', 2), /argument 2 is 2/],
+    [(redis) => redis.set('a', 1, 'NX'), /options is "NX"/],
+    [(redis) => redis.set('a', 1, { nx: true }), /did you mean NX/],
+    [(redis) => redis.del('a', 1), /keys\[1\] is 1/],
+    [(redis) => redis.compareAndSet('c', undefined, '1'), /expected is missing/],
+  ])
+  await gives(cache, [
+    [(redis) => redis.del('a', 'b', 'a', 'c'), 2],
+    [(redis) => redis.del(['a', 'b']), 2],
+    [(redis) => redis.compareAndSet('a', 1, '2'), true],
+    [(redis) => redis.incr('b'), 'caught ERR increment or decrement would overflow'],
+    [(redis) => redis.set('a', 1, { PX: 0 }), "caught ERR invalid expire time in 'set' command"],
+  ])
+  const inputs = { cache: [{ event: { type: 'incr', args: ['a', 2] }, max: 1 }] } as never
+  await assert.rejects(check(protocol({ name: 'Input', nodes: { cache: { machine: cache } }, inputs })), /argument 2/)
+})
+
+test('a queue refuses what it does not model', async () => {
+  await refuses(queue, [
+    [(jobs) => jobs.send('job', { delayMs: 10 }), /argument 2/],
+    [(jobs) => jobs.receive({ max: 10 }), /argument 1/],
+    [async (jobs) => (await jobs.receive()).nack(), /"nack", which a message of a queue does not have/],
+    [async (jobs) => (await jobs.receive()).changeVisibility('10'), /ms is "10"/],
+  ])
+  await gives(queue, [
+    [async (jobs) => (await jobs.receive()).changeVisibility(1e8), 'caught a message is hidden for at most 12 hours'],
+  ])
+})
+
+test('a client may be awaited, printed, spread and mapped over', async () => {
+  await gives(shop, [
+    [async (db) => JSON.stringify(await db), '{"items":{},"orders":{}}'],
+    [(db) => `${db}${inspect(db).includes('items')}${'quit' in db}`, '[object Object]truefalse'],
+    [async (db) => (await { ...db }.items.get(1, undefined, undefined)).id, 1],
+  ])
+  await gives(cache, [
+    [async (redis) => (await Promise.all(['a', 'c'].map(redis.get))).join(), '1,'],
+    [async (redis) => (await Promise.all(['a', 'c'].map(redis.del))).join(), '1,0'],
+  ])
+})
