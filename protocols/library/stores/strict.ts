@@ -1,5 +1,5 @@
 /** Makes a store refuse what it does not model. Otherwise the call would do nothing, or throw into a `catch`. */
-import { nameOf, type Shape, shown } from '../../model/validation/shape.js'
+import { type Shape, shown } from '../../model/validation/shape.js'
 import { refuse } from './store.js'
 
 /** The name and the shape of each parameter of a method. */
@@ -50,7 +50,7 @@ export function strict<Members extends object>(
   return new Proxy(checked as Members, {
     get(target, key) {
       if (typeof key === 'string' && !(key in target) && !probedKeys.includes(key))
-        nameOf({ known: Object.keys(target), lack: `${owner} does not have` })(key, 'the name', refuse)
+        refuse(`${owner} has no "${key}". It has only ${Object.keys(target).join(', ')}.`)
       return Reflect.get(target, key)
     },
   })

@@ -29,23 +29,22 @@ const transactionAt = (isolation: TransactionIsolation) =>
     q.transaction(async ({ rows }) => (await rows.update({ id: 1, n: 0 }, { n: 1 })).length, { isolation }),
   )
 
-const drain = (max: number) =>
-  using(messageQueue({ messages: [1], visibilityMs: 10, duplicates: { max }, emptyPolls: { max } }), async (q) => {
-    const message = await q.poll()
-    await message?.changeVisibility(20)
-    await message?.ack()
-    return message?.body ?? 2
-  })
+/** Each fault has a use of its own, because a law compares only searches that end. */
+const queueWith = (duplicates: number, emptyPolls: number) =>
+  messageQueue({ messages: [1], visibilityMs: 10, duplicates: { max: duplicates }, emptyPolls: { max: emptyPolls } })
 
 export const storeUses = {
   lease: using(keyValueStore(), async (q) => ((await q.set('key', 1, { NX: true, PX: 10 })) ? 1 : 2)),
-  queue: using(messageQueue({ messages: [1], visibilityMs: 10 }), async (q) => {
+  queue: using(queueWith(0, 0), async (q) => {
     const message = await q.receive()
     await message.ack()
     return message.body
   }),
-  poll: drain(1),
-  faultlessPoll: drain(0),
+  duplicate: using(queueWith(1, 0), (q) => q.receive().then(({ ack }) => ack().then(() => 1))),
+  emptyPoll: using(queueWith(0, 1), async (q) => (await q.poll())?.body ?? 2),
+  extension: using(queueWith(0, 0), (q) =>
+    q.receive().then(({ changeVisibility }) => changeVisibility(20).then(() => 1)),
+  ),
   twoKeys: using(keyValueStore({ key: '1', other: '1' }), (q) => q.del('key', 'other')),
   // The row that is there keeps a handler that repeats from taking numbers for ever.
   sequence: using(rowStore({ rows: [{ id: 1, n: 0 }] }, { columns: { rows: { n: 'number' } } }), (q) =>

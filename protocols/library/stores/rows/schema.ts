@@ -1,7 +1,7 @@
 /** The columns of a table and their types. Unless the option `columns` declares them, its rows show them. */
 import { asyncRuntime } from '../../../model/roles/asyncRuntime.js'
 import { nearest } from '../../../model/validation/nearest.js'
-import { type Fail, nameOf, shown } from '../../../model/validation/shape.js'
+import { type Fail, shown } from '../../../model/validation/shape.js'
 import { type Columns, isComparison, isIncrement, isNull, type Query } from './query.js'
 
 export const columnTypes = ['string', 'number', 'bigint', 'boolean', 'date', 'json'] as const
@@ -82,11 +82,8 @@ export class Schema {
     const { name, declared, initialRows, indexes } = this.table
     if (column === 'id') return
     if (declared) {
-      nameOf({ known: Object.keys({ id: 0, ...declared }), lack: `is no column of ${name}` })(
-        column,
-        'the name',
-        this.fail,
-      )
+      const known = Object.keys({ id: undefined, ...declared })
+      if (!known.includes(column)) this.fail(`${name} has no column "${column}". It has only ${known.join(', ')}.`)
       return
     }
     if (this.#rows.some((row) => Object.hasOwn(row, column))) return

@@ -47,9 +47,9 @@ test('a row store refuses what it does not model', async () => {
   await refuses(shop, [
     [(db) => db.items.update({ id: { equals: 1 } }, { stock: 0 }), /"equals" is no comparison/],
     [(db) => db.items.select({ colour: 'red' }), /no row of items has the column "colour"/],
-    [(db) => db.item.get(1), /did you mean items/],
-    [(db) => db.items.findMany(), /"findMany", which a table does not have/],
-    [(db) => db.transaction((tx: { nextval: Use }) => tx.nextval('a')), /a transaction does not have/],
+    [(db) => db.item.get(1), /a rowStore has no "item". It has only items, orders/],
+    [(db) => db.items.findMany(), /a table has no "findMany"/],
+    [(db) => db.transaction((tx: { nextval: Use }) => tx.nextval('a')), /a transaction has no "nextval"/],
     [(db) => db.transaction([]), /work is an empty list/],
     [(db) => db.nextval(), /sequence is missing/],
     [(db) => db.items.get({ id: 1 }), /id is an object/],
@@ -103,14 +103,14 @@ test('a row store converts operands, and takes optional columns', async () => {
   assert.ok(known.result === 2 && !known.kinds.includes('optionalColumns'))
   await gives(declared, [[async (db) => (await db.items.update({ owner: { not: 'a' } }, { note: 'x' })).length, 0]])
   await refuses(declared, [
-    [(db) => db.items.insert({ colour: 'red' }), /"colour", which is no column of items/],
+    [(db) => db.items.insert({ colour: 'red' }), /items has no column "colour"/],
     [(db) => db.items.insert({ owner: 1 }), /items.owner has the type string/],
   ])
 })
 
 test('the commands of Redis take its arguments, and throw its errors', async () => {
   await refuses(cache, [
-    [(redis) => redis.expiry('a'), /does not have/],
+    [(redis) => redis.expiry('a'), /has no "expiry"/],
     [(redis) => redis.pExpire('a', 10, 'GT'), /argument 3 is "GT"/],
     [(redis) => redis.incr('a', 2), /argument 2 is 2/],
     [(redis) => redis.set('a', 1, 'NX'), /options is "NX"/],
@@ -133,7 +133,7 @@ test('a queue refuses what it does not model', async () => {
   await refuses(queue, [
     [(jobs) => jobs.send('job', { delayMs: 10 }), /argument 2/],
     [(jobs) => jobs.receive({ max: 10 }), /argument 1/],
-    [async (jobs) => (await jobs.receive()).nack(), /"nack", which a message of a queue does not have/],
+    [async (jobs) => (await jobs.receive()).nack(), /a message of a queue has no "nack"/],
     [async (jobs) => (await jobs.receive()).changeVisibility('10'), /ms is "10"/],
   ])
   await gives(queue, [
