@@ -110,6 +110,8 @@ export function stackOfLastThrow(work: () => void): string | undefined {
       const thrown = { what: description ?? value }
       Error.captureStackTrace(thrown, record)
       throws.push(thrown)
+      // Each pause copies the variables of every frame's scopes, some 20 MB in the bundle, and would keep them.
+      post(session, 'Runtime.releaseObjectGroup', { objectGroup: 'backtrace' })
     })
     post(session, 'Debugger.enable', {})
     post(session, 'Debugger.setPauseOnExceptions', { state: 'all' })

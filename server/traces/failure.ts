@@ -45,11 +45,15 @@ export function failureIn(
   }
 }
 
+/** Code that is in no script, such as that of a mutant, has no place that a debugger could find. */
+const frameWithoutScript = /^\s+at (?:[^(\n]*\()?<anonymous>:\d+:\d+\)?$/m
+
 /**
  * The failure with the place of its `throw`, where the error does not tell: it was made elsewhere, or is no `Error`.
  * @param repeat takes the failed step again
  */
 export function located(failure: Failure, repeat: () => void): Failure {
+  if (failure.stack && frameWithoutScript.test(failure.stack)) return failure
   const isUnplaced = failure.isRethrown || (failure.actor === undefined && !placeOf(failure.stack))
   return isUnplaced ? { ...failure, stack: stackOfLastThrow(repeat) ?? failure.stack } : failure
 }

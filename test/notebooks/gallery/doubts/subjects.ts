@@ -145,7 +145,6 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // One addition cannot show a lost entry, so a follower that stores nothing survives, as does a leader without its
   // no-op. If one call of `replicate` is removed, another sends the same log. Most mutants that compare terms survive
   // or reach the limit on states. The client never gives up, and has no earlier call whose answer could mislead it.
-  // Two mutants of `isConfirmed` loop within a step, and reach the limit on memory before that on microsteps.
   'raft-service': [['tickets', 'tickets.with({ nodes: { server: { count: 2 } } })']],
   // A client that retries forever needs neither its count of tries nor the answer to its first call.
   'remote-calls': [['durable', 'durable']],
