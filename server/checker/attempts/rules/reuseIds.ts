@@ -27,7 +27,7 @@ const maxStatesAfter = ({ statistics: { distinct } }: CheckReport): number =>
   Math.min(10 * distinct, 2 * distinct + 20_000)
 
 /** The states that they get for properties that reuse cannot prove, unless the user sets `states`. */
-const maxStatesAlone = ({ statistics: { distinct } }: CheckReport): number => 2 * distinct + 20_000
+const maxStatesAlone = ({ statistics: { distinct } }: CheckReport): number => 2 * (distinct + maxFirstStates)
 
 /** The share of `seconds` that confirming a run gets, even if the search that has found it has used them up. */
 const minConfirmingShare = 0.25
