@@ -1,8 +1,9 @@
 import { type Machines, type Protocol, ProtocolError, type View } from '../../protocols/model/index.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { type CheckOptions, checkFields, prepared, type SearchOptions } from '../search/index.js'
-import { holdingPatches, placed, refuseUnknownOrder } from '../semantics/index.js'
+import { holdingPatches, placed, refuseUnknownOrder, watchMachines } from '../semantics/index.js'
 import { printable } from '../text/index.js'
+import { withAssumptions } from '../wire/assumptions.js'
 import type { CheckReport } from '../wire/report.js'
 import { type Attempt, only } from './attempts/attempt.js'
 import { noEvidence } from './attempts/evidence.js'
@@ -54,7 +55,10 @@ export async function checkWith<R extends Machines, P extends string>(
   let checked: CheckReport
   try {
     const first = firstAttempt(declared, { ...options, untilViolation })
+    const outsideState = untilViolation ? undefined : watchMachines(declared)
     checked = await holdingPatches(() => new AttemptLoop({ ...helpers, machines, warnings }).run(first))
+    const unwatched = outsideState?.() ?? []
+    if (unwatched.length > 0) checked = withAssumptions(checked, unwatched)
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
   } finally {

@@ -75,6 +75,17 @@ export const privateMethodsOf = (object: object): NamedValue[] =>
     return Array.from(methods as { name: string; value: unknown }[], ({ name, value }) => [name, value])
   })
 
+/** The target and the handler of a Proxy. */
+export const proxyPartsOf = (proxy: object): unknown[] =>
+  readSlots(proxy, ({ internalProperties = [] }, fetch) => internalProperties.map(({ value }) => fetch(value)))
+
+/** All objects of this realm that have a prototype. It takes a full garbage collection. */
+export const allObjects = (): object[] =>
+  withRemote(Object.prototype, (session, prototypeObjectId, fetch) => {
+    const { objects } = post<Runtime.QueryObjectsReturnType>(session, 'Runtime.queryObjects', { prototypeObjectId })
+    return fetch(objects) as object[]
+  })
+
 /** URLs of this thread's scripts, by script id. */
 const urls = new Map<string, string>()
 
@@ -156,18 +167,25 @@ const hookExpression = `globalThis[Symbol.for('${hook.description}')]`
 /** Node's type declarations lack the private fields. */
 type Slots = Partial<Record<'internalProperties' | 'privateProperties', Runtime.InternalPropertyDescriptor[]>>
 
-/** @param read gets the object's hidden slots, and a function that fetches the value of one */
-function readSlots<T>(object: object, read: (slots: Slots, fetch: (slot?: Runtime.RemoteObject) => unknown) => T): T {
+/** Turns the inspector's handle of a value into the value. */
+type Fetch = (remote?: Runtime.RemoteObject) => unknown
+
+/** @param read gets the object's hidden slots */
+const readSlots = <T>(object: object, read: (slots: Slots, fetch: Fetch) => T): T =>
+  withRemote(object, (session, objectId, fetch) =>
+    read(post(session, 'Runtime.getProperties', { objectId, ownProperties: true }), fetch),
+  )
+
+/** @param work gets the id by which the session knows the object */
+function withRemote<T>(object: object, work: (session: Session, id: string | undefined, fetch: Fetch) => T): T {
   return withSession((session) => {
-    const fetch = (slot?: Runtime.RemoteObject): unknown => {
+    const fetch: Fetch = (slot) => {
       if (!slot?.objectId) return slot?.unserializableValue ?? slot?.value
       const functionDeclaration = `function () { ${hookExpression} = this }`
       post(session, 'Runtime.callFunctionOn', { objectId: slot.objectId, functionDeclaration })
       return Reflect.get(mainGlobal, hook)
     }
-    return withObjectId(session, object, (objectId) =>
-      read(post(session, 'Runtime.getProperties', { objectId, ownProperties: true }), fetch),
-    )
+    return withObjectId(session, object, (objectId) => work(session, objectId, fetch))
   })
 }
 

@@ -120,6 +120,7 @@ export {
   type OperationsProperty,
 } from './observers/recordedHistory.js'
 export { Refinement } from './observers/refinement.js'
+export { watchMachines } from './outside/machines.js'
 export { holdingPatches } from './patches.js'
 export {
   contextIdentity,

@@ -83,7 +83,9 @@ test('code of a machine either runs or is recorded', async () => {
   for (const [index, [state, role]] of cases.entries()) {
     hasRun = false
     const kinds = await addedKinds(entering(state, role))
-    assert.equal(kinds.length, hasRun ? 0 : 1, `case ${index}: ${kinds}`)
+    // The assigner changes `hasRun`, which is outside of its machine.
+    if (index === 4) assert.deepEqual([hasRun, kinds], [true, ['unwatchedState']])
+    else assert.equal(kinds.length, hasRun ? 0 : 1, `case ${index}: ${kinds}`)
   }
 })
 

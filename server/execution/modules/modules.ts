@@ -28,6 +28,7 @@ import { xstateVersion } from '../xstateVersion.js'
 import { createBrowserScope, isMissingBrowserGlobal } from './browserGlobals.js'
 import { attemptCall, failedModule, reasonOf, throwIfFailed } from './failedModule.js'
 import { resetPrints, silence } from './fileConsole.js'
+import { ImportedModules, refuseImport } from './imported.js'
 import { type Exports, loadPackage, viewOf } from './packages.js'
 import { createPlaceholder, UnknownValueError } from './placeholder.js'
 import { replacementsOfCell } from './replaceModule.js'
@@ -72,6 +73,7 @@ export class Modules {
   readonly #current = new Set<LoadedFile>()
   /** Specifiers of the missing modules of which the author has been warned. */
   readonly #reported = new Set<string>()
+  readonly #imported = new ImportedModules()
   /** Set if this loader serves a single cell, which calls `replaceModule`. */
   #replaced:
     | { readonly cell: string; readonly importer: string; readonly modules: ReadonlyMap<string, object> }
@@ -147,7 +149,12 @@ export class Modules {
     const own = new Modules(dirname(this.#notebook), this.#own, this.#quiet, this.#sources)
     own.#replaced = { cell, importer, modules }
     loadingAssumptions.delete(cell)
-    const evaluate = () => run(cell, compiled, (specifier) => load(modules.size > 0 ? own : this, specifier), names)
+    const loader = () => (modules.size > 0 ? own : this)
+    const imports: Imports = {
+      load: (specifier) => load(loader(), specifier),
+      loaded: (specifier) => loader().#loaded(specifier, importer),
+    }
+    const evaluate = () => run(cell, compiled, imports, names)
     // Tracking the cell slows down all promises.
     await (compiled.code.includes('replaceModule') ? replacementsOfCell.run(modules, evaluate) : evaluate())
     const used = loadingAssumptions.get(cell)?.flatMap(({ names }) => names)
@@ -185,8 +192,29 @@ export class Modules {
     return this.#load(specifier, this.#notebook, () => {})
   }
 
+  /** The exports of a module, if they are at hand without waiting. */
+  #loaded(specifier: string, from: string): unknown {
+    return this.#imported.get(specifier, from) ?? this.#own.get(specifier)
+  }
+
   /** @param from path of the file with the import */
   async #load(
+    specifier: string,
+    from: string,
+    note: (file: LoadedFile) => void,
+    importer?: LoadedFile,
+  ): Promise<unknown> {
+    let source: string | undefined
+    const noteSource = (file: LoadedFile) => {
+      source = file.source
+      note(file)
+    }
+    const exports = await this.#find(specifier, from, noteSource, importer)
+    this.#imported.add(specifier, from, { exports, source })
+    return exports
+  }
+
+  async #find(
     specifier: string,
     from: string,
     note: (file: LoadedFile) => void,
@@ -285,7 +313,11 @@ export class Modules {
           globals: createBrowserScope(needed, (name) => noteGlobal(name, source)),
           moduleFor: (specifier, error) => this.#goOnWithout(specifier, error, file),
         }
-    await run(source, compiled, (specifier) => load(this, specifier), names, standIns)
+    const imports: Imports = {
+      load: (specifier) => load(this, specifier),
+      loaded: (specifier) => this.#loaded(specifier, path),
+    }
+    await run(source, compiled, imports, names, standIns)
   }
 
   /** Checks each file only once per import of a cell, because many import paths may lead to it. */
@@ -368,11 +400,17 @@ interface StandIns {
   moduleFor?(specifier: string, error: unknown): object | undefined
 }
 
+interface Imports {
+  load(specifier: string): Promise<unknown>
+  /** `undefined` unless the module is loaded already. */
+  loaded(specifier: string): unknown
+}
+
 /** Runs compiled code as the body of an asynchronous function that sees `names`. See `awaitRequires` for its imports. */
 async function run(
   file: string,
   { code, nestedRequires }: CompiledModule,
-  load: (specifier: string) => Promise<unknown>,
+  imports: Imports,
   names: Record<string, unknown>,
   { globals, moduleFor }: StandIns = {},
 ): Promise<void> {
@@ -381,7 +419,7 @@ async function run(
   // A missing module causes an error only when the code requires it.
   const __load = async (specifier: string) => {
     try {
-      const exports = await load(specifier)
+      const exports = await imports.load(specifier)
       loaded.set(specifier, () => exports)
     } catch (error) {
       const fail = () => {
@@ -403,7 +441,13 @@ async function run(
   const __require = (specifier: string) =>
     (errors.has(specifier) && moduleFor?.(specifier, errors.get(specifier))) || require(specifier)
   const __namespace = (exports: unknown) => (Object(exports).__esModule ? exports : viewOf({ default: exports }))
-  const __import = async (specifier: unknown) => __namespace(await load(String(specifier)))
+  const __import = async (given: unknown) => {
+    const specifier = String(given)
+    if (!(clockOfNode in globalThis)) return __namespace(await imports.load(specifier))
+    return __namespace(imports.loaded(specifier) ?? refuseImport(specifier))
+  }
+  // Lets a check watch what a function imports itself.
+  __import.loaded = imports.loaded
   for (const specifier of nestedRequires) await __load(specifier)
   const all = { ...names, require, __require, __namespace, __ran: throwIfFailed, __load, __import }
   // Put the code in an inner function, so that it may redeclare names such as `__dirname`.

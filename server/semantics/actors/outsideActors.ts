@@ -2,9 +2,8 @@
 import type { EventObject } from 'xstate'
 import { isPlainObject } from '../../code/objects.js'
 import { isInspecting, placeholders } from '../../code/standIns.js'
-import { walk } from '../../code/walk.js'
 import { noteOpaque } from '../../wire/text/instances.js'
-import { areSame, contentsOf } from '../values/instances/hiddenState.js'
+import { OutsideState } from '../outside/outsideState.js'
 import { given, isCollection } from '../values/instances/opaque.js'
 import { ImpureError, refuseStep } from '../values/purity.js'
 import { standIn } from './peers.js'
@@ -42,25 +41,14 @@ export function createOutsideActor(
   return Object.freeze({ ...standIn(id, 'it is outside of the model'), send, getSnapshot: () => snapshot })
 }
 
-/** A later check would start from the changed data, and might see no further change. */
-const changed = new WeakSet<object>()
-
 /** Returns a function that refuses the step if the snapshot's data has changed, which would leak into other runs. */
 export function watchSnapshot(id: string, declared: object): () => void {
-  const readings = new Map<object, readonly unknown[]>()
-  walk<undefined>([declared], (part, follow) => {
-    if (!isPlainObject(part) && !isCollection(part)) return
-    const contents = contentsOf(part)
-    readings.set(part, contents)
-    for (const each of contents) follow(each, undefined)
-  })
+  const select = (part: object) => (isPlainObject(part) || isCollection(part) ? part : undefined)
+  const state = new OutsideState({ depth: 'properties', select }).add([declared], { variable: id })
   return () => {
-    for (const [part, first] of readings) {
-      if (!changed.has(part) && areSame(contentsOf(part), first)) continue
-      changed.add(part)
-      throw new ImpureError(
-        `this step or an earlier one changes the snapshot of "${id}" in system. Change a copy, or make "${id}" a node.`,
-      )
-    }
+    if (state.changes().length === 0) return
+    throw new ImpureError(
+      `this step or an earlier one changes the snapshot of "${id}" in system. Change a copy, or make "${id}" a node.`,
+    )
   }
 }

@@ -8,7 +8,7 @@ import { isPlaceholder, storageNames } from '../../code/standIns.js'
 import { mutators } from '../../code/syntax.js'
 import { instanceOf, isOpaque } from '../../wire/text/instances.js'
 import { fieldsOf } from '../values/instances/classes.js'
-import { mayChangeState } from '../values/instances/hiddenState.js'
+import { mayChangeState } from './changingMethods.js'
 import type { Readings } from './readings.js'
 
 export interface Info {

@@ -3,6 +3,7 @@
  * side effects is skipped, and recorded as an observation. A role's options `effects` and `runs` override this.
  * A simulation also runs an action whose only side effects are on the notebook's own variables.
  */
+
 import { type AnyStateMachine, enqueueActions } from 'xstate'
 import { isSync, type Machines, type Protocol, type Role } from '../../../protocols/model/index.js'
 import { anonymous, type WrittenAction, withActions } from '../../../protocols/model/roles/actionNames.js'
@@ -13,6 +14,7 @@ import { getOrMake } from '../../wire/collections.js'
 import { withCure } from '../../wire/cures.js'
 import { listed } from '../../wire/text/amounts.js'
 import { UndeclaredRead } from '../actors/outsideActors.js'
+import { refuseClients } from '../outside/machines.js'
 import { engineName } from '../values/instances/opaque.js'
 import { ImpureError, unguarded } from '../values/purity.js'
 import { conductOf, type Info } from './conduct.js'
@@ -213,6 +215,22 @@ export class EffectRules {
   /** The role's machine, without the wrappers that measure coverage. */
   get #declared(): AnyStateMachine | undefined {
     return this.protocol?.nodes[this.role as string].machine
+  }
+
+  /**
+   * Refuses a machine whose steps would use a real client.
+   * @param child the machine, unless it is the node's own
+   * @param data its input or its first context, by that name
+   */
+  refuseClients(child: AnyStateMachine | undefined, data: object): void {
+    const machine = child ?? this.#declared
+    if (this.isProgram || !machine) return
+    unguarded(() => {
+      refuseClients(machine, this.options, data)
+      if (child || !('input' in data)) return
+      for (const { event } of this.protocol?.inputs[this.role as string] ?? [])
+        refuseClients(machine, this.options, { event })
+    })
   }
 
   /** May a step read what an action has put into browser storage? */

@@ -8,7 +8,7 @@ import { ChildProcess } from 'node:child_process'
 import { Socket as DatagramSocket } from 'node:dgram'
 import fs, { WriteStream } from 'node:fs'
 import { Server, Socket } from 'node:net'
-import { Worker } from 'node:worker_threads'
+import { BroadcastChannel, MessagePort, Worker } from 'node:worker_threads'
 import { addPatches, type Patch, withPatches, wrapping } from '../patches.js'
 import { interceptAddons, interceptSqlite } from './addons.js'
 import { endingPatches, noteExitCode } from './ending.js'
@@ -154,6 +154,25 @@ export class WorldGuard {
       workerPatch(() => this.#check('Starting a worker')),
     ]
   }
+}
+
+const channels: readonly (readonly [made: abstract new (...args: never) => object, kind: string])[] = [
+  [Socket, 'a socket'],
+  [DatagramSocket, 'a socket'],
+  [Worker, 'a worker'],
+  [MessagePort, 'a message port'],
+  [BroadcastChannel, 'a message port'],
+  [ChildProcess, 'a child process'],
+]
+
+/** Names an object through which data leaves this thread, such as "a socket". The standard output is none. */
+export function channelKindOf(value: object): string | undefined {
+  if (Object.hasOwn(value, 'constructor')) return undefined
+  // Reading the global `WebSocket` would load it.
+  if (Object.getOwnPropertyDescriptor(Object(Object.getPrototypeOf(value)), Symbol.toStringTag)?.value === 'WebSocket')
+    return 'a socket'
+  const kind = channels.find(([made]) => Object.prototype.isPrototypeOf.call(made.prototype, value))?.[1]
+  return kind && !isOutput.call(value) ? kind : undefined
 }
 
 /** `dns.promises` keeps the binding's functions when it loads. But each request gets a callback before it is sent. */

@@ -9,12 +9,11 @@ import type {
 } from '../../../protocols/model/roles/asyncRuntime.js'
 import { isRefusal } from '../machine/machineError.js'
 import { BlockedEffect, ImpureError } from '../values/purity.js'
-import type { ClientState } from './clientState.js'
+import { type ClientState, statefulClient } from './clientState.js'
 import { copy, equalsStored, holdsFunction, isMistake } from './data.js'
 import { type Guest, Host } from './host.js'
 import { viewOf, withKnownMembers, withoutViews } from './knownMembers.js'
 import { drainMicrotasks, prepareDraining } from './microtasks.js'
-import { type OutsideState, statefulClient } from './outsideState.js'
 import { Sleep } from './sleep.js'
 
 export class Replay implements Guest {
@@ -29,7 +28,7 @@ export class Replay implements Guest {
   #aborted: { readonly error: unknown } | undefined
   /** One source may use another, as `Math.random()` uses `choose()`. */
   #isDrawing = false
-  readonly #watchedClients: OutsideState[] = []
+  readonly #clientChecks: (() => void)[] = []
   /** The service whose client is being made, if that is watched. */
   #making: string | undefined
 
@@ -55,7 +54,7 @@ export class Replay implements Guest {
       this.#start()
       for (drainMicrotasks(); !this.isLive && !this.#aborted; drainMicrotasks()) this.#settleNext()
       open = [...this.#open.keys()].filter((at) => this.#isOpen(at))
-      for (const client of this.#watchedClients) client.check()
+      for (const check of this.#clientChecks) check()
     })
     if (!this.#aborted && !this.#end && open.length === 0) this.abort(new Stalled())
     if (this.#aborted) {
@@ -116,7 +115,7 @@ export class Replay implements Guest {
       const known = viewOf(stubs, service)
       const made = client ? client(known as never, this.recording.id ?? 1) : known
       this.#making = undefined
-      if (watcher) this.#watchedClients.push(watcher.watch(service, made, stubs))
+      if (watcher) this.#clientChecks.push(watcher.watch(service, made, stubs))
       clients[service] = withKnownMembers(made, service)
     }
     return clients

@@ -13,6 +13,7 @@ import {
 } from '../../../protocols/model/roles/asyncRuntime.js'
 import { positionIn, stackAt } from '../../code/scripts.js'
 import { getOrMake } from '../../wire/collections.js'
+import type { OutsideState } from '../outside/outsideState.js'
 import { currentSources, nodeClock } from '../timers/nodeClock.js'
 import { itemsIn } from '../values/orders.js'
 import { ImpureError } from '../values/purity.js'
@@ -20,29 +21,27 @@ import type { Sources } from '../values/sources.js'
 import { ClientState } from './clientState.js'
 import { copy, equalsStored, isMistake } from './data.js'
 import { requireTasks } from './microtasks.js'
-import { OutsideState } from './outsideState.js'
 import { noteReach } from './reach.js'
 import { describe, Replay, Stalled } from './replay.js'
+import { WatchedCode } from './watchedCode.js'
 
 /** `undefined` under XState's own `createActor`. */
 const sourcesOfNode = (): Sources | undefined => (clockOfNode in globalThis ? currentSources() : undefined)
 
 /** By role of a model, because the user may change a variable between two checks. */
-const outsideStates = new WeakMap<object, Map<UserCode, OutsideState>>()
+const watchedCodes = new WeakMap<object, Map<UserCode, WatchedCode>>()
 const clientStates = new WeakMap<OutsideState, ClientState>()
 
 function watchOutsideState<T>(code: UserCode, work: (state?: OutsideState) => T): T {
   const sources = sourcesOfNode()
   if (!sources) return work()
-  const ofRole = outsideStates.get(sources.names.prefixes) ?? new Map<UserCode, OutsideState>()
-  const state = ofRole.get(code) ?? new OutsideState(code)
-  outsideStates.set(sources.names.prefixes, ofRole.set(code, state))
+  const ofRole = getOrMake(watchedCodes, sources.names.prefixes, () => new Map<UserCode, WatchedCode>())
+  const watched = getOrMake(ofRole, code, () => new WatchedCode(code))
   try {
-    return work(state)
+    return watched.run(() => work(watched.state))
   } finally {
-    const names = [...code.ignore, ...state.unwatched]
+    const names = [...code.ignore, ...watched.state.unwatched]
     if (names.length > 0) sources.substitutions.note({ kind: 'unwatchedState', names })
-    state.check()
   }
 }
 

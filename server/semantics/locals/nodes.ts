@@ -20,6 +20,7 @@ import { mayHit } from '../environment/topology.js'
 import { checkAfter } from '../machine/delays.js'
 import { LocalStepper } from '../machine/localStep.js'
 import { prepareMachine } from '../machine/preparedMachine.js'
+import { refuseClientsOfProperties } from '../outside/machines.js'
 import { namedDelays } from '../timers/clock.js'
 import { Aliases } from '../values/identity/aliases.js'
 import { type Constants, constantsOf } from '../values/identity/constants.js'
@@ -83,6 +84,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   for (const [role, { machine }] of Object.entries((protocol as Protocol<Machines>).nodes)) {
     checkAfter(role, machine)
   }
+  refuseClientsOfProperties(protocol)
   const byRole = idsByRole(protocol)
   const machines = Object.fromEntries(
     Object.entries((protocol as Protocol<Machines>).nodes).map(([role, { machine }]) => [

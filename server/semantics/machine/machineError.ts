@@ -7,10 +7,10 @@ import { cureOf, withCure } from '../../wire/cures.js'
 import { errorMessage } from '../../wire/errors.js'
 import type { OutsideVariable } from '../effects/outsideVariable.js'
 import { skipSuspects } from '../effects/suspects.js'
+import { ConstantChanged } from '../outside/constants.js'
 import { packageFailures } from '../substitutions.js'
 import { IdentityError } from '../values/identity/culprit.js'
 import { isChangeInPlace, sharedObject } from '../values/inPlace/frozen.js'
-import { HiddenChange } from '../values/instances/hiddenState.js'
 import { OrderMatters } from '../values/orders.js'
 import { ImpureError } from '../values/purity.js'
 import { NotPlainError } from '../values/values.js'
@@ -27,7 +27,7 @@ export class MachineError extends ProtocolError {
     super(`${text}: ${message}${adviceOn(cause)}`, { cause })
     about(this, { ...step, ...(cause instanceof NotPlainError && { value: cause.path }) })
     if (cause instanceof NotPlainError) withCure(this, skipSuspects('stores something that is not data'))
-    if (cause instanceof HiddenChange || isChangeInPlace(cause))
+    if (cause instanceof ConstantChanged || isChangeInPlace(cause))
       withCure(this, skipSuspects('changes a shared object in place (which may be a bug)'))
     if (cause instanceof Error && cause.stack) this.stack = withStackOf(cause, `${this.name}: ${this.message}`)
   }

@@ -29,7 +29,7 @@ export function prepareMachine(
   path = '',
 ): AnyStateMachine {
   const { config, actions } = effects.applyTo(machine, path)
-  const context = firstContext(config.context)
+  const context = firstContext(config.context, (data) => effects.refuseClients(path ? machine : undefined, data))
   // The machine's own class, because there may be two copies of xstate.
   const StateMachine = machine.constructor as new (config: object, implementations: object) => AnyStateMachine
   const asked = config.options?.maxIterations
@@ -65,11 +65,14 @@ interface Start {
   }
 }
 
-function firstContext(declared: object | undefined): (start: Start) => object {
+/** @param inspect gets the input and the context before any step uses them */
+function firstContext(declared: object | undefined, inspect: (data: object) => void): (start: Start) => object {
   const first = new FirstMade()
   const made = (start: Start): object => {
     const { self, input } = start
+    inspect({ input })
     const fresh = (typeof declared === 'function' ? declared(start) : declared) ?? {}
+    inspect({ context: fresh })
     const own = self.owned?.(fresh) ?? fresh
     if (typeof declared !== 'function') return own
     const isChild = (part: unknown) => isActor(part) && part.system === self.system && !(engineName in part)

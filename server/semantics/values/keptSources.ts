@@ -12,11 +12,12 @@ import { refusal } from '../../../protocols/model/refusal.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { creators, exportedName } from '../../code/effects/builtins.js'
 import { type AnyFunction, isFunction, isNative, nodesIn, referencesOf } from '../../code/functions.js'
-import { closureOf, privateFieldsOf, urlOf, watchCalls } from '../../code/inspector.js'
+import { privateFieldsOf, watchCalls } from '../../code/inspector.js'
 import { isMachine, isObject, itemsOf, propertyOf, xstateMembers } from '../../code/objects.js'
 import { operandsOf } from '../../code/syntax.js'
 import { capturedBy, walk } from '../../code/walk.js'
 import { knownGlobals } from '../../wire/globals.js'
+import { makerOf } from '../outside/uses.js'
 import { addPatches, arePatchesKept, isPatched, type Patch } from '../patches.js'
 import { realSources } from './hostSources.js'
 import { hidesState } from './instances/classes.js'
@@ -57,10 +58,9 @@ function readClosure(value: AnyFunction): unknown[] {
 /** These are looked up when they are called, and lead to much of Node.js. */
 const hosts = new Set<unknown>([globalThis, process, performance, crypto, Math, console, nodeCrypto, os])
 
-/** Node.js keeps all sources for itself. Its functions are told by their use of its own names. */
+/** Node.js keeps all sources for itself. */
 const isOfNode = (value: AnyFunction): boolean =>
-  referencesOf(value).some(({ name }) => /^(ERR_[A-Z_]+|validate[A-Z]\w+|[A-Z]\w+Prototype[A-Z]\w+)$/.test(name)) &&
-  urlOf(closureOf(value).script ?? '').startsWith('node:')
+  referencesOf(value).some(({ name }) => !knownGlobals.has(name)) && makerOf(value).kind === 'host'
 
 const isOpaque = (value: object): boolean =>
   types.isProxy(value) ||

@@ -12,6 +12,7 @@
 import { isPlainObject } from '../../code/objects.js'
 import { noteTrapped, untrapped } from '../../code/readOnly.js'
 import { classNameOf, instanceOf, isOpaque } from '../../wire/text/instances.js'
+import { WatchedConstants } from '../outside/constants.js'
 import {
   type Canonical,
   Composite,
@@ -29,7 +30,6 @@ import type { NewObjects } from './identity/aliases.js'
 import type { LastingObjects } from './identity/lasting.js'
 import { compared, refuseWrite, trapped } from './inPlace/traps.js'
 import { fieldsOf, isAlwaysValue, withFields } from './instances/classes.js'
-import { HiddenState } from './instances/hiddenState.js'
 import { isActor, isConstant, meet, renewName } from './instances/opaque.js'
 import { frozenList, itemsOf } from './longLists.js'
 import { entriesIn, type ForgottenOrders, itemsIn, keysIn, OrderMatters } from './orders.js'
@@ -64,7 +64,7 @@ export class CanonicalValues {
   lasting: LastingObjects | undefined
   newObjects: NewObjects | undefined
   /** Detects mutation of this table's opaque constants. */
-  readonly hidden = new HiddenState()
+  readonly hidden = new WatchedConstants()
   /** False once any value has held an instance or an opaque constant. Cached code paths are then not safe to replay. */
   arePlain = true
   /** The composite values, by the first of their hashes. */

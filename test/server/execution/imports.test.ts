@@ -147,3 +147,24 @@ longTest('a missing or broken import has one error, at its place', async (contex
   assert.match(torn?.message ?? '', /torn\.json is not JSON/)
   assert.deepEqual(notebook.texts, ['1'], 'types need no package')
 })
+
+longTest('a handler imports a file that is loaded, whose state is watched, and is refused another', async (context) => {
+  const checking = (
+    name: string,
+    use: string,
+  ) => `const ${name} = fromAsync({ db }, async ({ db }) => db.add(${use}), { atStart: true })
+console.log(await check(protocol({ name: 'P', nodes: { db: { machine: db }, api: { machine: ${name} } } }), { threads: 1 })
+  .then(({ verdict }) => verdict, ({ message }) => message))`
+  const notebook = await run(
+    context,
+    { 'fees.ts': 'let last = 0\nexport const fee = 1, next = () => ++last', 'taxes.ts': 'export const tax = 1' },
+    `import { check, fromAsync, protocol, service } from 'protocol-notebook'
+import './fees'
+const db = service({ n: 0 }, { add: (state, n: number) => (state.n += n) })
+${checking('unloaded', "(await import('./taxes.ts').catch(() => ({ tax: 0 }))).tax")}
+${checking('loaded', "(await import('./fees.ts')).fee")}
+${checking('counting', "(await import('./fees.ts')).next()")}`,
+  )
+  assert.deepEqual(notebook.errors, [])
+  assert.match(notebook.texts.join(), /import\("\.\/taxes\.ts"\) cannot load.*holds.*changes "last"/s)
+})

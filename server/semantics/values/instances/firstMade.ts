@@ -3,9 +3,9 @@
  * must be repeatable, so later calls reuse those of the first equivalent call.
  */
 import { isPlainObject } from '../../../code/objects.js'
+import { objectsIn } from '../../outside/constants.js'
 import { changeableWith, isObject, partsOf } from '../identity/parts.js'
 import { CanonicalValues } from '../values.js'
-import { objectsIn } from './hiddenState.js'
 import { given, isCollection, isConstant, isOnlyData, meet, uniquesIn } from './opaque.js'
 
 export class FirstMade {

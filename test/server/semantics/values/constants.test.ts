@@ -141,19 +141,19 @@ function weakFlag() {
 }
 
 const flags = {
-  'a private field': new Flag(),
-  'a property': new OpenFlag(),
-  'a variable': closedFlag(),
-  'a WeakSet': weakFlag(),
+  'a private field': () => new Flag(),
+  'a property': () => new OpenFlag(),
+  'a variable': closedFlag,
+  'a WeakSet': weakFlag,
 }
-for (const [name, flag] of Object.entries(flags)) {
+for (const [name, makeFlag] of Object.entries(flags)) {
   test(`a step that changes ${name} of a constant is refused`, async () => {
     const sets = assign(({ context }: Any) => {
       context.flag.set()
       return {}
     })
     const machine = machineOf(({ input }: Any) => ({ flag: input }), { actions: sets })
-    await assert.rejects(checked(machine, { input: flag }), /p1 on input "go": it changes something inside of \[/)
+    await assert.rejects(checked(machine, { input: makeFlag() }), /p1 on input "go": it changes something inside of \[/)
   })
 
   test(`an action that would change ${name} of a constant which a guard reads is not skipped`, async () => {
@@ -162,6 +162,6 @@ for (const [name, flag] of Object.entries(flags)) {
       actions: ({ context }: Any) => context.flag.set(),
     }
     const machine = machineOf(({ input }: Any) => ({ flag: input }), go)
-    await assert.rejects(checked(machine, { input: flag }), /may also change (flag|the context)/)
+    await assert.rejects(checked(machine, { input: makeFlag() }), /may also change (flag|the context)/)
   })
 }

@@ -1,0 +1,57 @@
+/** Keeps a handler, or the methods of a service, from reaching real clients and from changing anything outside its node. */
+import { executionAsyncId } from 'node:async_hooks'
+import type { UserCode } from '../../../protocols/model/roles/asyncRuntime.js'
+import { OutsideState } from '../outside/outsideState.js'
+import { ClientSearch, realClientError } from '../outside/realClients.js'
+import { pointingTo } from '../outside/uses.js'
+import { ImpureError } from '../values/purity.js'
+
+const inHandler =
+  'Model that system with service() or a ready-made store, and pass its client to this code. If the code imports ' +
+  'the real one, replace that module: with replaceModule, or with a mock of your test runner.'
+
+export class WatchedCode {
+  readonly state: OutsideState
+  /** The callback of the event loop in which the latest step ran. */
+  #task = executionAsyncId()
+
+  /** @throws ImpureError if the code can reach a real client */
+  constructor(readonly code: UserCode) {
+    this.#refuseClients(code.ignore)
+    this.state = new OutsideState({ ignore: code.ignore }).add(code.functions)
+  }
+
+  /** @throws ImpureError if something outside has changed */
+  run<T>(work: () => T): T {
+    // What other code has changed in the meantime must not be taken back.
+    if (this.#task !== executionAsyncId()) this.#refuseChanges(false)
+    this.#task = executionAsyncId()
+    try {
+      return work()
+    } finally {
+      this.#refuseChanges(true)
+    }
+  }
+
+  #refuseClients(ignore: readonly string[]): void {
+    const found = new ClientSearch({ ignore }).find(this.code.functions)
+    if (found) throw realClientError(found, inHandler)
+  }
+
+  #refuseChanges(areOwn: boolean): void {
+    const [origin] = this.state.changes()
+    if (!origin) return
+    if (areOwn) this.state.undo()
+    const { variable, user } = origin
+    // `ignore` is no advice for something that sends its contents on.
+    this.#refuseClients([variable])
+    throw pointingTo(
+      origin,
+      new ImpureError(
+        `it changes "${variable}"${user?.name ? ` (used in ${user.name})` : ''}, which outlives the call, so a check ` +
+          'cannot follow it. Keep it in the state of a service, or create it inside the handler. If it never affects ' +
+          `what the code does, and nothing sends it anywhere, add the option ignore: ['${variable}'].`,
+      ),
+    )
+  }
+}

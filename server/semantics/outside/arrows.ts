@@ -1,0 +1,56 @@
+/** The `this` of arrow functions. Even the inspector does not show it, so it is found by the class that holds their code. */
+import { types } from 'node:util'
+import { type AnyFunction, isFunction, sourceOf, syntaxOf } from '../../code/functions.js'
+import { allObjects } from '../../code/inspector.js'
+import { type AnyNode, childrenOf, memoize } from '../../code/syntax.js'
+import { constructorsOf } from '../values/instances/classes.js'
+import { contentsOf } from './contents.js'
+import { makerOf } from './uses.js'
+
+function hasThis(node: AnyNode): boolean {
+  if (node.type === 'ThisExpression') return true
+  if (/^(Function|Class)(Expression|Declaration)$/.test(node.type)) return false
+  // For old targets, compilers turn `async () => ...` into `helper(this, ..., function* () { ... })`.
+  const body = node.type === 'CallExpression' && node.arguments.at(-1)
+  return body && body.type === 'FunctionExpression' && body.generator
+    ? hasThis(body.body)
+    : childrenOf(node).some(hasThis)
+}
+
+/** Is it an arrow function of the user's that uses the `this` of the code around it? */
+export const capturesThis = memoize((value: AnyFunction): boolean => {
+  const syntax = /\bthis\b/.test(sourceOf(value)) && syntaxOf(value)
+  return Boolean(
+    syntax && syntax.type === 'ArrowFunctionExpression' && hasThis(syntax) && makerOf(value).kind === 'user',
+  )
+})
+
+const encloses = (code: unknown, arrow: AnyFunction): boolean =>
+  isFunction(code) && sourceOf(code) !== sourceOf(arrow) && sourceOf(code).includes(sourceOf(arrow))
+
+const isOfItsClass = (object: object, arrow: AnyFunction): boolean =>
+  isFunction(object)
+    ? sourceOf(object).startsWith('class') && /\bstatic\b/.test(sourceOf(object)) && encloses(object, arrow)
+    : !Object.hasOwn(object, 'constructor') &&
+      constructorsOf(Object.getPrototypeOf(object)).some((each) => encloses(each, arrow))
+
+const found = new WeakMap<AnyFunction, readonly object[]>()
+
+/**
+ * The objects that may be the `this` of each arrow function. The list is empty if none is found.
+ * @param near objects that are tried first, because a search of the heap takes some tenths of a second
+ */
+export function receiversOf(arrows: readonly AnyFunction[], near: Iterable<object>): (readonly object[])[] {
+  const readable = (objects: Iterable<object>) => [...objects].filter((object) => !types.isProxy(object))
+  let heap: object[] | undefined
+  return arrows.map((arrow) => {
+    const hasMethod = (object: object) => contentsOf(object).some((part) => encloses(part, arrow))
+    const known = found.get(arrow) ?? readable(near).filter((each) => isOfItsClass(each, arrow) || hasMethod(each))
+    if (known.length > 0 || found.has(arrow)) return known
+    heap ??= readable(allObjects())
+    const instances = heap.filter((object) => isOfItsClass(object, arrow))
+    const holders = instances.filter((object) => contentsOf(object).includes(arrow))
+    found.set(arrow, holders.length > 0 ? holders : instances)
+    return found.get(arrow) as object[]
+  })
+}

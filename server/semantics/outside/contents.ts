@@ -1,0 +1,95 @@
+/** What an object holds, read without running its code. */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { inspect, types } from 'node:util'
+import { type AnyFunction, isFunction } from '../../code/functions.js'
+import { isBytes } from '../values/instances/classes.js'
+import { engineName } from '../values/instances/opaque.js'
+import { entriesIn, itemsIn } from '../values/orders.js'
+import { makerOf } from './uses.js'
+
+const maxComparedBytes = 20_000
+
+/** Is this a machine, or one of its states? XState fills their caches as they are used. */
+const isOfMachine = (value: object): boolean =>
+  (Object.hasOwn(value, 'implementations') && Object.hasOwn(value, 'root')) ||
+  (Object.hasOwn(value, 'machine') && Object.hasOwn(value, 'transitions') && Object.hasOwn(value, 'config'))
+
+/** Skips objects that the engine or the host changes by itself, and that lead to everything. */
+export const isWalked = (value: object): boolean =>
+  !Object.hasOwn(value, engineName) &&
+  !isOfMachine(value) &&
+  !types.isModuleNamespaceObject(value) &&
+  !(value instanceof AsyncLocalStorage) &&
+  // A timer is linked to all others, and a CommonJS module to all modules.
+  !Object.hasOwn(value, '_idleNext') &&
+  !(Object.hasOwn(value, 'exports') && Object.hasOwn(value, 'children')) &&
+  ![globalThis, process, console].includes(value as never)
+
+const keysOf = (object: object): PropertyKey[] =>
+  isFunction(object)
+    ? Reflect.ownKeys(object).filter((key) => Object.prototype.propertyIsEnumerable.call(object, key))
+    : Reflect.ownKeys(object)
+
+/** A shallow snapshot of an object's keys, values and items. Getters are not called. */
+export function contentsOf(object: object): unknown[] {
+  if (isBytes(object)) return [object.byteLength > maxComparedBytes ? '' : String(new Uint8Array(object))]
+  const parts: unknown[] = []
+  for (const key of keysOf(object)) parts.push(key, Object.getOwnPropertyDescriptor(object, key)?.value)
+  if (types.isMap(object)) return parts.concat([...entriesIn(object)].flat())
+  if (types.isSet(object)) return parts.concat([...itemsIn(object)])
+  if (types.isWeakMap(object) || types.isWeakSet(object)) parts.push(inspect(object, { showHidden: true, depth: 1 }))
+  if (types.isDate(object)) parts.push(object.getTime())
+  return parts
+}
+
+export const areSame = (one: readonly unknown[], other: readonly unknown[]): boolean =>
+  one.length === other.length && one.every((part, i) => Object.is(part, other[i]))
+
+export const accessorsOf = (object: object): unknown[] =>
+  Array.isArray(object) || isBytes(object)
+    ? []
+    : Object.values(Object.getOwnPropertyDescriptors(object)).flatMap(({ get, set }) => [get ?? [], set ?? []].flat())
+
+/** The class that a prototype belongs to. */
+export function classWith(prototype: object): AnyFunction | undefined {
+  const made: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value
+  return isFunction(made) ? made : undefined
+}
+
+/** The prototypes that hold an object's methods, or those of a class's instances. The host's own are left out. */
+export function prototypesOf(object: object): object[] {
+  if (types.isGeneratorFunction(object)) return []
+  return [Object.getPrototypeOf(object), isFunction(object) && object.prototype].filter((prototype) => {
+    if (Object(prototype) !== prototype) return false
+    const made = classWith(prototype)
+    return !made || makerOf(made).kind !== 'host'
+  })
+}
+
+/**
+ * Makes a function that gives an object its present contents back.
+ * @param contents result of {@link contentsOf}
+ * @returns `undefined` if they are not all in its properties and items
+ */
+export function restorerOf(object: object, contents: readonly unknown[]): (() => void) | undefined {
+  if (isBytes(object) || types.isProxy(object) || types.isDate(object)) return undefined
+  if (types.isWeakMap(object) || types.isWeakSet(object)) return undefined
+  const firstItem = Array.isArray(object) ? contents.length : 2 * keysOf(object).length
+  return () => {
+    const properties = new Map<unknown, unknown>()
+    for (let at = 0; at < firstItem; at += 2) properties.set(contents[at], contents[at + 1])
+    for (const key of keysOf(object)) if (!properties.has(key)) Reflect.deleteProperty(object, key)
+    for (const [key, value] of properties as Map<PropertyKey, unknown>) {
+      const now = Object.getOwnPropertyDescriptor(object, key)
+      if (!now || !Object.is(now.value, value)) Reflect.set(object, key, value)
+    }
+    const items = contents.slice(firstItem)
+    if (types.isSet(object)) {
+      Set.prototype.clear.call(object)
+      for (const item of items) Set.prototype.add.call(object, item)
+    } else if (types.isMap(object)) {
+      Map.prototype.clear.call(object)
+      for (let at = 0; at < items.length; at += 2) Map.prototype.set.call(object, items[at], items[at + 1])
+    }
+  }
+}

@@ -1,0 +1,193 @@
+/**
+ * Watches state that no state of the model holds, such as a variable of a module. A change would leak from one explored
+ * run into others. All that some functions and objects lead to is read once, and later compared.
+ */
+
+import { Stream } from 'node:stream'
+import { types } from 'node:util'
+import { type AnyFunction, isFunction, isNative, mayContain, nodesIn } from '../../code/functions.js'
+import { privateFieldsOf } from '../../code/inspector.js'
+import { wrapperNames } from '../../code/standIns.js'
+import { assignedBy, nameOf } from '../../code/syntax.js'
+import { type Follow, walk } from '../../code/walk.js'
+import { getOrMake } from '../../wire/collections.js'
+import { constructorsOf, hidesState } from '../values/instances/classes.js'
+import { capturesThis, receiversOf } from './arrows.js'
+import { accessorsOf, areSame, contentsOf, isWalked, prototypesOf, restorerOf } from './contents.js'
+import { makerOf, type Origin, usesOf } from './uses.js'
+
+/** How far objects are watched: their own properties, all that properties lead to, or closures as well. */
+export type Depth = 'surface' | 'properties' | 'closures'
+
+/** By object, or by function and variable. */
+export type Changed = WeakMap<object, Set<string>>
+
+export interface WatchRules {
+  /** Default: `closures`. */
+  readonly depth?: Depth
+  /** Names of variables that are left out. */
+  readonly ignore?: readonly string[]
+  /** @returns what to watch in place of an object, or `undefined` to leave it out */
+  readonly select?: (value: object) => object | undefined
+  /** Through how many closures the top-level variables of packages are watched. Most are harmless caches. Default: 0. */
+  readonly packageDepth?: number
+  /** Limits for each call of `add`, which may lead into a large package. The nearest parts come first. */
+  readonly max?: { readonly functions: number; readonly parts: number }
+  /** What has changed once. A later check would start from the changed value, and might see no further change. */
+  readonly changed?: Changed
+}
+
+interface Reading {
+  readonly owner: object
+  /** The variable, if `owner` is the function that uses it. */
+  readonly variable: string
+  readonly origin: Origin
+  readonly first: readonly unknown[]
+  readonly read: () => readonly unknown[]
+  /** Does `read` ask the inspector? */
+  readonly isSlow?: boolean
+  readonly restore?: () => void
+}
+
+/** How a walk has reached a value. Without an origin, it is on its way to the user's code, and watches nothing. */
+interface Way {
+  readonly origin: Origin | undefined
+  readonly closures: number
+}
+
+const refused: Changed = new WeakMap()
+
+export class OutsideState {
+  /** Names of what cannot be read or lies beyond the limits, and of packages whose variables are left out. */
+  readonly unwatched = new Set<string>()
+  readonly reached = new Set<object>()
+  readonly #readings: Reading[] = []
+  readonly #changed: Changed
+  #left = { functions: 0, parts: 0 }
+
+  constructor(readonly rules: WatchRules = {}) {
+    this.#changed = rules.changed ?? refused
+  }
+
+  /** Does the code assign a variable of a closure? */
+  get watchesVariables(): boolean {
+    return this.#readings.some(({ variable, isSlow }) => variable && isSlow)
+  }
+
+  /** @param origin names the roots. Without it, only what their code uses is watched. */
+  add(roots: readonly unknown[], origin?: Origin): this {
+    this.#left = { functions: Number.POSITIVE_INFINITY, parts: Number.POSITIVE_INFINITY, ...this.rules.max }
+    this.#walk(roots, origin)
+    return this
+  }
+
+  /**
+   * The origins of what has changed, in this check or in an earlier one.
+   * @param isQuick leaves out what only the inspector can read
+   */
+  changes(isQuick = false): Origin[] {
+    const origins: Origin[] = []
+    for (const { owner, variable, origin, first, read, isSlow } of this.#readings) {
+      if (!this.#changed.get(owner)?.has(variable) && ((isQuick && isSlow) || areSame(read(), first))) continue
+      getOrMake(this.#changed, owner, () => new Set()).add(variable)
+      origins.push(origin)
+    }
+    return origins
+  }
+
+  /** Takes all changes back, so that nothing sends what a queue has got. A part of them would leave objects broken. */
+  undo(): void {
+    const differing = this.#readings.filter(({ first, read }) => !areSame(read(), first))
+    if (differing.every(({ restore }) => restore)) for (const { restore } of differing) restore?.()
+  }
+
+  #walk(roots: readonly unknown[], origin: Origin | undefined): void {
+    const arrows = new Map<AnyFunction, Origin>()
+    walk<Way>(roots, (value, follow, way = { origin, closures: 0 }) => {
+      const selected = this.rules.select ? this.rules.select(value) : value
+      if (selected !== value) return follow(selected, way)
+      if (this.reached.has(value) || wrapperNames.has(value)) return
+      this.reached.add(value)
+      if (this.rules.depth === 'surface') return void this.#watchContents(value, way.origin)
+      if (this.#left.parts-- <= 0) return this.#leaveOut(way)
+      if (isFunction(value) && this.rules.depth !== 'properties') {
+        this.#visitClosure(value, follow, way)
+        if (capturesThis(value)) arrows.set(value, way.origin ?? { variable: 'this', user: value })
+      }
+      this.#visitObject(value, follow, way)
+    })
+    const origins = [...arrows.values()]
+    for (const [at, receivers] of receiversOf([...arrows.keys()], this.reached).entries()) {
+      if (receivers.length === 0) this.unwatched.add(origins[at].variable)
+      else this.#walk(receivers, origins[at])
+    }
+  }
+
+  #leaveOut({ origin }: Way): void {
+    if (origin) this.unwatched.add(origin.variable)
+  }
+
+  #watchContents(owner: object, origin: Origin | undefined): readonly unknown[] {
+    const read = () => contentsOf(owner)
+    const first = read()
+    // The contents of a Proxy may differ from read to read.
+    if (types.isProxy(owner) && !areSame(read(), first)) return []
+    if (origin) this.#readings.push({ owner, variable: '', origin, first, read, restore: restorerOf(owner, first) })
+    return first
+  }
+
+  #visitObject(object: object, follow: Follow<Way>, way: Way): void {
+    const isProxy = types.isProxy(object)
+    const isUnread = !isProxy && isUnreadable(object)
+    if (isProxy || isUnread) this.#leaveOut(way)
+    if (isUnread || !isWalked(object) || (isFunction(object) && isOfHost(object))) return
+    for (const part of this.#watchContents(object, way.origin)) follow(part, way)
+    if (isProxy) return
+    for (const part of [...accessorsOf(object), ...prototypesOf(object)]) follow(part, way)
+    const prototype = isFunction(object) ? (object.prototype ?? null) : Object.getPrototypeOf(object)
+    if (!hidesState(prototype)) return
+    const read = () => privateFieldsOf(object).flat()
+    const first = read()
+    for (const part of first) follow(part, way)
+    // Only the code of a class can assign its private fields.
+    const assigns = (code: AnyFunction) =>
+      mayContain(code, (node) => assignedBy(node).some((target) => first.includes(nameOf(target))))
+    if (way.origin && first.length > 0 && constructorsOf(prototype).some(assigns))
+      this.#readings.push({ owner: object, variable: '', origin: way.origin, first, read, isSlow: true })
+  }
+
+  #visitClosure(user: AnyFunction, follow: Follow<Way>, way: Way): void {
+    if (this.#left.functions-- <= 0) return void this.#leaveOut(way)
+    const { ignore = [], packageDepth = 0 } = this.rules
+    // Only a notebook can tell what Node's own `import()` will give.
+    if (importsIn(user) && makerOf(user).kind === 'user') this.unwatched.add('import()')
+    const uses = usesOf(user)
+    if (uses.length === 0) return
+    const { kind, name } = makerOf(user)
+    const entersPackage = way.closures < packageDepth
+    if (kind === 'package' && !entersPackage) this.unwatched.add(name)
+    for (const { variable, values, scope, isOfFile, read, isSlow } of uses) {
+      // The inner scopes of a package's function hold what the user has made with it, such as a limiter or a memo.
+      if (kind === 'package' && (!scope || (isOfFile && !entersPackage))) continue
+      if (ignore.includes(variable)) continue
+      const own = { variable, user }
+      const origin = kind === 'engine' ? way.origin : (kind !== 'user' && way.origin) || own
+      if (origin && read) this.#readings.push({ owner: user, variable, origin, first: values, read, isSlow })
+      for (const value of values) follow(value, { origin, closures: way.closures + 1 })
+    }
+  }
+}
+
+const importsIn = (user: AnyFunction): boolean => nodesIn(user).some(({ type }) => type === 'ImportExpression')
+
+const iterators: object = Object.getPrototypeOf(Object.getPrototypeOf([].values()))
+
+const isUnreadable = (value: object): boolean =>
+  types.isPromise(value) ||
+  value instanceof Stream ||
+  Object.prototype.isPrototypeOf.call(iterators, value) ||
+  types.isGeneratorObject(value)
+
+/** Node.js keeps its own state in the properties of some functions, such as `require.cache`. */
+const isOfHost = (value: AnyFunction): boolean =>
+  Object.keys(value).length > 0 && !isNative(value) && makerOf(value).kind === 'host'

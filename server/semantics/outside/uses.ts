@@ -1,0 +1,219 @@
+/** What a function takes from outside: variables, exports, globals, modules that it loads itself, and `this`. */
+
+import { isBuiltin } from 'node:module'
+import { types } from 'node:util'
+import { heedingRefusals } from '../../../protocols/model/refusal.js'
+import {
+  type AnyFunction,
+  isFunction,
+  isNative,
+  mayContain,
+  nodesIn,
+  type Reference,
+  referencesOf,
+  sourceOf,
+  wordsIn,
+} from '../../code/functions.js'
+import {
+  type Closure,
+  closureOf,
+  isOfYarn,
+  isOurBundle,
+  scopeWith,
+  urlOf,
+  type Variables,
+} from '../../code/inspector.js'
+import { exportOf, isModule } from '../../code/objects.js'
+import { positionIn, stackAt } from '../../code/scripts.js'
+import { isModelledStorage } from '../../code/standIns.js'
+import {
+  type AnyNode,
+  assignedBy,
+  childrenOf,
+  descendantsOf,
+  memoize,
+  nameOf,
+  stringOf,
+  targetsOf,
+} from '../../code/syntax.js'
+import { unlessThrown } from '../../wire/errors.js'
+
+/** Who has written a function. XState counts as a part of the engine. */
+export interface Maker {
+  readonly kind: 'host' | 'engine' | 'package' | 'user'
+  /** The name of the package, or the URL of the script. */
+  readonly name: string
+}
+
+const makers = new WeakMap<AnyFunction, Maker>()
+
+/** @param closure saves a call of the inspector */
+export function makerOf(value: AnyFunction, closure?: Closure): Maker {
+  if (!makers.has(value)) makers.set(value, isNative(value) ? native : makerIn(closure ?? closureOf(value)))
+  return makers.get(value) as Maker
+}
+
+const native: Maker = { kind: 'host', name: '' }
+
+function makerIn({ scopes, script = '' }: Closure): Maker {
+  const url = urlOf(script)
+  if (url.startsWith('node:') || isOfYarn(script)) return { kind: 'host', name: url }
+  const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(url)?.[1]
+  if (scopes.some(isOurBundle) || isOfEngine(url) || name === 'xstate' || name === 'protocol-notebook')
+    return { kind: 'engine', name: url }
+  return name ? { kind: 'package', name } : { kind: 'user', name: url }
+}
+
+let folderOfEngine: string | undefined
+
+/** Unless the engine is bundled, only their folder marks its functions, such as those that stand in for built-ins. */
+function isOfEngine(url: string): boolean {
+  folderOfEngine ??=
+    /^(.*)server\/semantics\/outside\/uses\.js$/.exec(urlOf(closureOf(isOfEngine).script ?? ''))?.[1] ?? ''
+  return folderOfEngine !== '' && ['server/', 'protocols/'].some((each) => url.startsWith(folderOfEngine + each))
+}
+
+/** The variable of the user's code that leads to a value, and the function that uses it. */
+export interface Origin {
+  readonly variable: string
+  readonly user?: AnyFunction
+}
+
+/** Makes an error point to where the variable is changed, or else used. */
+export function pointingTo({ variable, user }: Origin, error: Error): Error {
+  if (!user || isNative(user)) return error
+  const isVariable = (node: AnyNode) => nameOf(node) === variable
+  const changes = nodesIn(user)
+    .flatMap(targetsOf)
+    .flatMap((target) => descendantsOf(target))
+  const place = positionIn(user, changes.find(isVariable) ?? nodesIn(user).find(isVariable))
+  return Object.assign(error, { stack: error + stackAt(place) })
+}
+
+export interface Use {
+  /** As the user knows it: an export or a global has its own name. */
+  readonly variable: string
+  readonly values: readonly unknown[]
+  /** The expression that has these values, if the function's syntax shows it. */
+  readonly node: AnyNode | undefined
+  /** The scope that declares the variable; `undefined` for a global. */
+  readonly scope: Variables | undefined
+  /** Is it declared at the top level of the function's file? */
+  readonly isOfFile: boolean
+  /** Reads the values again, if the function may replace them. */
+  readonly read?: () => readonly unknown[]
+  /** Does `read` ask the inspector? */
+  readonly isSlow?: boolean
+}
+
+/** The inspector takes very long over a whole library in one scope, such as lodash. So that is read only once. */
+const ofLibraries = new WeakMap<AnyFunction, Use[]>()
+
+/** @returns nothing for a function of the host, and no top-level variable of the engine */
+export function usesOf(user: AnyFunction): Use[] {
+  if (isNative(user)) return boundBy(user)
+  // Many functions only read their arguments, which saves a slow call of the inspector.
+  if (makers.get(user)?.kind === 'host' || referencesOf(user).length === 0) return []
+  const known = ofLibraries.get(user)
+  if (known) return known.map((use) => (use.read ? { ...use, values: use.read() } : use))
+  const closure = closureOf(user)
+  const { kind } = makerOf(user, closure)
+  if (kind === 'host') return []
+  const uses = referencesOf(user).map((reference) => useOf(user, reference, closure.scopes))
+  if (kind === 'package' && closure.scopes.some((scope) => Object.keys(scope).length > 200)) ofLibraries.set(user, uses)
+  return kind === 'engine' ? uses.filter(({ scope, isOfFile }) => scope && !isOfFile && !isOurBundle(scope)) : uses
+}
+
+const boundBy = memoize((user: AnyFunction): Use[] => {
+  const { bound } = closureOf(user)
+  if (!bound) return []
+  return [{ variable: 'this', values: [bound[0], bound[1], ...bound[2]], node: undefined, scope: {}, isOfFile: false }]
+})
+
+function useOf(user: AnyFunction, { name, member, node }: Reference, scopes: readonly Variables[]): Use {
+  const scope = scopeWith(name, scopes)
+  const held = scope?.[name]
+  const use = { variable: name, values: [held], node, scope, isOfFile: scope === scopes.at(-1) }
+  const parent = node && parentsIn(user).get(node)
+  if (isFunction(held) && isLoader(name, held)) {
+    const specifier = parent?.type === 'CallExpression' && parent.arguments[0] && stringOf(parent.arguments[0])
+    if (!specifier) return { ...use, values: [] }
+    return { ...use, variable: specifier, values: exportsOf(user, held, specifier), node: parent }
+  }
+  const isGlobalObject = scope ? held === globalThis : name === 'globalThis' || name === 'global'
+  const isMember = member !== '' && (isGlobalObject || isModule(name, held))
+  const named = isMember ? { ...use, variable: member, node: parent } : use
+  const rereading = (read: () => unknown[]): Use => ({ ...named, values: read(), read })
+  if (isGlobalObject && !member) return rereading(() => addedGlobals().flatMap((key) => readGlobal(key, '')))
+  if (isGlobalObject || !scope) return rereading(() => readGlobal(named.variable, member))
+  if (isModule(name, held)) {
+    const names = member ? [member] : Object.keys(held)
+    return rereading(() => names.map((each) => exportOf(held, each)))
+  }
+  // Of a library that is one function, such as `_`, only the member is used.
+  const part: unknown = isFunction(held) && !types.isProxy(held) && Object.getOwnPropertyDescriptor(held, member)?.value
+  if (isFunction(part) && !/\bthis\b/.test(sourceOf(part)) && makerOf(part).kind === 'package')
+    return { ...use, values: [part], node: parent }
+  const isTarget = (target: AnyNode) => (node ? target === node : nameOf(target) === name)
+  // The inspector is slow, so it is asked again only about what the code assigns.
+  if (!mayContain(user, (each) => assignedBy(each).some(isTarget))) return use
+  return { ...use, read: () => [scopeWith(name, closureOf(user).scopes)?.[name]], isSlow: true }
+}
+
+/** What `createRequire` returns may have any name. */
+const isLoader = (name: string, value: AnyFunction): boolean =>
+  name === 'require' ||
+  name === '__import' ||
+  (!types.isProxy(value) && ['resolve', 'cache', 'extensions'].every((key) => Object.hasOwn(value, key)))
+
+export const parentsIn = memoize(
+  (user: AnyFunction): ReadonlyMap<AnyNode, AnyNode> =>
+    new Map(nodesIn(user).flatMap((parent) => childrenOf(parent).map((child) => [child, parent] as const))),
+)
+
+/**
+ * What a `require` or an `import()` inside a function gives. A file that `require` has not loaded yet is loaded now,
+ * because its first state would otherwise be lost.
+ *
+ * @param load in a notebook, `import()` is a function that knows what is loaded
+ */
+function exportsOf(user: AnyFunction, load: AnyFunction, specifier: string): unknown[] {
+  if (makerOf(user).kind !== 'user' && !isBuiltin(specifier)) return []
+  const { loaded = load } = load as { loaded?: AnyFunction }
+  const exports = unlessThrown(() => heedingRefusals(() => Reflect.apply(loaded, undefined, [specifier])))
+  return isModule('', exports) ? Object.keys(exports).map((name) => exportOf(exports, name)) : [exports]
+}
+
+/** Node's enumerable globals that a check replaces. */
+const replacedGlobals =
+  /^(Date|fetch|queueMicrotask|setTimeout|setInterval|setImmediate|performance|crypto|structuredClone|global)$/
+
+const isOfHostOrEngine = (key: symbol): boolean =>
+  /^(Symbol|nodejs|undici|protocol-notebook)\b/.test(key.description ?? '')
+
+const addedGlobals = (): PropertyKey[] => [
+  ...Object.keys(globalThis),
+  ...Object.getOwnPropertySymbols(globalThis).filter((key) => !isOfHostOrEngine(key)),
+]
+
+/** The value of a global variable that a program has added. */
+function readGlobal(key: PropertyKey, member: string): unknown[] {
+  if (key === 'process' && member === 'env') return [JSON.stringify(process.env)]
+  if (key === 'process' && /^(on|once|(add|prepend|prependOnce)Listener)$/.test(member))
+    return process.eventNames().map((event) => process.listenerCount(event))
+  const { value, enumerable } = Object.getOwnPropertyDescriptor(globalThis, key) ?? {}
+  if (typeof key !== 'string') return [value]
+  return enumerable && !isModelledStorage(key) && !replacedGlobals.test(key) ? [value] : []
+}
+
+/** Those globals that a function may mean by `globalThis[key]`: it names their keys, or has them in its variables. */
+export function globalsNamedBy(user: AnyFunction, uses: readonly Use[]): unknown[] {
+  const keys = new Set(uses.flatMap(({ values }) => values))
+  const words = wordsIn(user)
+  const strings = nodesIn(user).map(stringOf)
+  const isNamed = (key: PropertyKey) =>
+    keys.has(key) || (typeof key === 'symbol' ? strings.includes(key.description ?? '') : words.includes(String(key)))
+  return addedGlobals()
+    .filter(isNamed)
+    .flatMap((key) => readGlobal(key, ''))
+}
