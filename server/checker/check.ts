@@ -4,6 +4,7 @@ import { type CheckOptions, checkFields, prepared, type SearchOptions } from '..
 import { holdingPatches, placed, refuseUnknownOrder, watchMachines } from '../semantics/index.js'
 import { printable } from '../text/index.js'
 import { withAssumptions } from '../wire/assumptions.js'
+import { heedingInvariants } from '../wire/invariant.js'
 import type { CheckReport } from '../wire/report.js'
 import { type Attempt, only } from './attempts/attempt.js'
 import { noEvidence } from './attempts/evidence.js'
@@ -56,7 +57,8 @@ export async function checkWith<R extends Machines, P extends string>(
   try {
     const first = firstAttempt(declared, { ...options, untilViolation })
     const outsideState = untilViolation ? undefined : watchMachines(declared)
-    checked = await holdingPatches(() => new AttemptLoop({ ...helpers, machines, warnings }).run(first))
+    const loop = new AttemptLoop({ ...helpers, machines, warnings })
+    checked = await heedingInvariants(() => holdingPatches(() => loop.run(first)))
     const unwatched = outsideState?.() ?? []
     if (unwatched.length > 0) checked = withAssumptions(checked, unwatched)
   } catch (error) {

@@ -1,6 +1,6 @@
 /** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
-import { type Ended, isOutOfMemory, Liveness, type SearchDriver, secondsOf } from '../../search/index.js'
-import { clockOf, inTask, Slices } from '../../semantics/index.js'
+import { auditSearch, type Ended, isOutOfMemory, Liveness, type SearchDriver, secondsOf } from '../../search/index.js'
+import { clockOf, inTask, pure, Slices } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport } from '../../wire/report.js'
@@ -19,6 +19,7 @@ export async function concludeSearch(
   advisor: SizeAdvisor,
 ) {
   const { search, options } = driver
+  if (!ended) await inTask(() => pure(() => auditSearch(search)))
   const isUnseen = options.untilViolation || attempt.purpose === 'symmetryGain'
   const advice =
     isUnseen || driver.isSuperseded || options.proofs ? undefined : await inTask(() => advisor.conclude(search))

@@ -12,6 +12,7 @@ import { ProofThread } from '../proving/proofThread.js'
 import type { ProverPool } from '../proving/requests.js'
 import type { Attempt, FollowUp, Probe, Proposal, Proposals, Request } from './attempt.js'
 import { concludeSearch, withPremises } from './conclusion.js'
+import { EarnedVerdicts } from './earned.js'
 import { purposes } from './purposes.js'
 
 /** Threads and machines that help with a check. */
@@ -79,6 +80,7 @@ export class AttemptLoop {
   #keptCheckpoint: SearchDriver['checkpoint']
   /** Waits for the next search for proofs. */
   #proofThread: ProofThread | undefined
+  readonly #earned = new EarnedVerdicts()
 
   constructor(readonly helpers: Helpers) {}
 
@@ -128,6 +130,7 @@ export class AttemptLoop {
     }
     if ('error' in result) throw result.error
     const report = result.report!
+    this.#earned.assertCovers(report)
     if (!report.limits.some(({ limit }) => resumable.includes(limit))) await this.#keptCheckpoint?.remove()
     this.#warn(this.#keptCheckpoint?.warnings ?? [])
     return report
@@ -138,7 +141,9 @@ export class AttemptLoop {
     let result: Result<CheckReport> | undefined
     for (let searched = open.attempt; !result; ) {
       try {
-        result = { report: yield* this.#search(open, searched) }
+        const report = yield* this.#search(open, searched)
+        this.#earned.add(report)
+        result = { report }
       } catch (error) {
         let retry: Attempt | undefined
         for (const followUp of open.followUps) retry ??= followUp.retry?.(error, searched)

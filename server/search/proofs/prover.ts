@@ -1,5 +1,6 @@
 import { type Finding, isImplied, propertiesOf } from '../../properties/index.js'
 import { sumOf } from '../../wire/collections.js'
+import { invariant } from '../../wire/invariant.js'
 import type { ProofReport } from '../../wire/proof.js'
 import type { ReductionReport } from '../../wire/report.js'
 import { runOf } from '../contentRuns/runs.js'
@@ -144,6 +145,7 @@ export class Prover implements Expander, Schedule {
     const run = yield* guesses.findRun()
     if (run) return this.#addFinding(name, replay(search, goal.tables, run, name))
     const proof = guesses.proof()
+    invariant(proof.goal === goal, `the proof that is checked is about "${name}"`)
     yield* checkProof(proof, task.meter)
     task.proofs.set(name, proof)
     this.proved.set(name, yield* explain(search.model, proof))

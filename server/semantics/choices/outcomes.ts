@@ -3,6 +3,7 @@
  * nothing. The first choice interrupts it, and it is replaced by a *fork*: a placeholder with one real step per
  * outcome.
  */
+import { invariant } from '../../wire/invariant.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { nothingElse, type Outcomes, Step } from '../locals/steps.js'
 import { everyOutcome, mayPass, type Played } from './everyOutcome.js'
@@ -56,6 +57,7 @@ export function unlessChoosing<M, C, S>(
 export function forkOf(make: () => Step, isSampled: boolean): Step {
   if (isSampled) return new Step(nowhere, { ...nothingElse, outcomes: new StepOutcomes(make) })
   const steps = stepsOf(make)
+  invariant(steps.length > 0 && steps.every(({ next }) => next !== nowhere), 'the outcomes of a fork are steps')
   const [{ silent }] = steps
   const handled = steps.some((step) => step.handled)
   return new Step(nowhere, { ...nothingElse, handled, silent, outcomes: new StepOutcomes(make, steps) })

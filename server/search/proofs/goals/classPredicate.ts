@@ -10,6 +10,7 @@ import {
   Views,
   watchObject,
 } from '../../../semantics/index.js'
+import { invariant } from '../../../wire/invariant.js'
 import { unlessFailing } from '../../contentRuns/endings.js'
 import { type Meter, NoProof, type Work } from '../work.js'
 import { Classifier, type LocalClass, NewFact, type StandIn } from './classes.js'
@@ -76,7 +77,9 @@ export class ClassPredicate {
     for (; ; yield) {
       this.meter.count('call', all.length)
       try {
-        return yield* work(this.#classifier.classify(locals))
+        const result = yield* work(this.#classifier.classify(locals))
+        invariant(!this.#classifier.isOutdated, 'the classes of a proof tell apart all that its predicate reads')
+        return result
       } catch (error) {
         if (!(error instanceof NewFact)) throw error
       }

@@ -7,6 +7,7 @@ import {
   Successors,
   slot,
 } from '../../../semantics/index.js'
+import { invariant } from '../../../wire/invariant.js'
 import { NoProof } from '../work.js'
 
 /** In place of a message, a budget, a class, or the local state of a node that has not started. */
@@ -104,6 +105,7 @@ export class LocalSteps implements StepSource {
   #describe(node: number, step: Step | undefined): LocalStep {
     const { envelopes, surroundings } = this.model
     const { configuration } = this.#successors
+    invariant(!step?.outcomes, 'no fork is taken for a step')
     const sent = step?.sent ?? []
     if (sent.some((envelope) => envelopes.all[envelope].from !== node))
       throw new NoProof('A node sends in the name of another.')
