@@ -125,6 +125,7 @@ export { holdingPatches } from './patches.js'
 export {
   contextIdentity,
   FactViews,
+  KnownFacts,
   type NodeFact,
   NodeReads,
   type RoleFact,

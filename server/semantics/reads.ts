@@ -3,17 +3,20 @@
  * read is missed. A read is reported before it is answered, so it counts even if it throws and the error is caught.
  */
 
+import { inspect } from 'node:util'
 import { heedingRefusals } from '../../protocols/model/refusal.js'
-import { withTraps } from '../code/traps.js'
+import { countClosedMirrors, mirror, withTraps } from '../code/traps.js'
+import { getOrMake } from '../wire/collections.js'
 import { toJson } from '../wire/text/json.js'
 import type { Model } from './model.js'
 import { type InnerNodeView as Node, Views } from './view.js'
 
-/** Is called before a read. `key` is `undefined` if the keys are listed. */
+/** Is called before a read. `key` is `undefined` if it concerns the whole object, such as the list of its keys. */
 type OnRead = (key: string | symbol | undefined) => unknown
 
 /**
- * Traps for every way to read an object: a member, `in`, its keys, a descriptor, and so a spread or a loop.
+ * Traps for every way to read an object: a member, `in`, its keys, a descriptor, and so a spread or a loop; its
+ * prototype, and whether it is frozen.
  * @param onInspect is called in place of `onGet` for all but a member
  */
 export const readTraps = (onGet: OnRead, onInspect = onGet): ProxyHandler<object> => ({
@@ -33,41 +36,18 @@ export const readTraps = (onGet: OnRead, onInspect = onGet): ProxyHandler<object
     onInspect(undefined)
     return Reflect.ownKeys(target)
   },
+  getPrototypeOf(target) {
+    onInspect(undefined)
+    return Reflect.getPrototypeOf(target)
+  },
+  isExtensible(target) {
+    onInspect(undefined)
+    return Reflect.isExtensible(target)
+  },
 })
 
 export const watchObject = <T extends object>(object: T, onGet: OnRead, onInspect = onGet): T =>
   withTraps(object, readTraps(onGet, onInspect))
-
-/** A target of our own needs no second proxy: `util.inspect` calls this member of it on the proxy. */
-const customInspect = Symbol.for('nodejs.util.inspect.custom')
-
-function copyMembers(this: object): object {
-  return { ...this }
-}
-
-/**
- * An object with the keys of `current()`, whose values all come from `get`, also those in its descriptors. The target is
- * a blank object, because a proxy may not replace the values of a frozen one.
- */
-function routeObject<T extends object>(
-  current: () => T,
-  get: (key: string | symbol) => unknown,
-  onInspect?: () => unknown,
-): T {
-  const inspect = () => {
-    onInspect?.()
-    return current()
-  }
-  return new Proxy({ [customInspect]: copyMembers } as T, {
-    get: (_, key) => get(key),
-    has: (_, key) => key in inspect(),
-    ownKeys: () => Reflect.ownKeys(inspect()),
-    getOwnPropertyDescriptor(_, key) {
-      const found = Reflect.getOwnPropertyDescriptor(inspect(), key)
-      return found && { ...found, configurable: true, ...(found.get ? { get: () => get(key) } : { value: get(key) }) }
-    },
-  })
-}
 
 /** Views of global states that notice which roles are read. */
 export class RoleViews extends Views {
@@ -172,14 +152,21 @@ function contextFact(key: string | symbol | undefined): NodeFact {
   return new NodeFact('key', key, ({ context }) => context[key], key in Object.prototype ? ownIn : undefined)
 }
 
+type Method = 'matches' | 'hasTag' | 'can'
+
+const isMethod = (key: unknown): key is Method => key === 'matches' || key === 'hasTag' || key === 'can'
+
+const methodFact = (method: Method, argument: unknown): NodeFact =>
+  new NodeFact(method, argument, (node) => node[method](argument as never))
+
 /** View of a node that gets all its facts from `answer`, which may record or replace them. */
 export function routeNode(node: Node, answer: (fact: NodeFact) => unknown, onInspect?: () => unknown): Node {
+  const methods: Partial<Record<Method, unknown>> = {}
   const get = (key: string | symbol) => {
-    if (key === 'matches' || key === 'hasTag' || key === 'can')
-      return (argument: never) => answer(new NodeFact(key, argument, (other) => other[key](argument)))
+    if (isMethod(key)) return (methods[key] ??= (argument: unknown) => answer(methodFact(key, argument)))
     return Object.hasOwn(fields, key) ? answer(fields[key as keyof typeof fields]) : Reflect.get(node, key)
   }
-  return routeObject(() => node, get, onInspect)
+  return mirror(() => node, get, onInspect)
 }
 
 /**
@@ -194,7 +181,7 @@ export function watchNode(current: () => Node, report: (fact: NodeFact) => unkno
     return current().context[key]
   }
   const watchContext = () =>
-    routeObject(
+    mirror(
       () => current().context,
       getKey,
       () => report(wholeContext),
@@ -224,6 +211,7 @@ export class FactViews extends Views {
   readonly #nodes: (Node | undefined)[] = []
   /** Equal contexts are one object, also across roles. */
   readonly #contexts = new Map<object, { readonly watched: object; readonly roles: Set<string> }>()
+  #closedMirrors = countClosedMirrors()
 
   /** @param isMovable may a renaming move the value under this key to another? Then the whole context counts as read. */
   constructor(
@@ -236,6 +224,10 @@ export class FactViews extends Views {
   override forget(): void {
     super.forget()
     this.read.clear()
+    if (this.#closedMirrors === countClosedMirrors()) return
+    this.#closedMirrors = countClosedMirrors()
+    this.#nodes.length = 0
+    this.#contexts.clear()
   }
 
   override node(local: number): Node {
@@ -275,6 +267,108 @@ export class FactViews extends Views {
   }
 }
 
+/**
+ * Records like {@link watchNode}, for a predicate that is called millions of times on the same few views. A fact that is
+ * known when a view is made is a plain property of it, so only a new one costs a call. It is answered as usual, because
+ * an exception could leave a predicate's own variables half updated.
+ */
+export class KnownFacts {
+  /** The keys that were read of any context. Roles may share a context object, so they share these. */
+  readonly keys = new Set<string>()
+  /** By role; then by field or method, and by the name of the argument. */
+  readonly #ofRoles = new Map<string, Map<string, Map<string, NodeFact>>>()
+  /** Shared, so that V8 gives the views one hidden class. */
+  readonly #getters = new Map<string, PropertyDescriptor>()
+  /** The node that each view, or its context, stands for. */
+  readonly #nodes = new WeakMap<object, Node>()
+
+  /** @param report gets each new fact. Reflection and guards read {@link wholeNode}, which never becomes known. */
+  constructor(readonly report: (fact: NodeFact) => unknown) {}
+
+  /** The fields and answers that were read of a role's nodes. */
+  of(role: string): NodeFact[] {
+    return [...this.#ofRole(role).values()].flatMap((named) => [...named.values()])
+  }
+
+  /**
+   * @param mayReflect `false` if the predicate is known to read only by name. Then the view needs no proxy.
+   * @returns the view, and its target, in which the caller may replace a known context
+   */
+  view(node: Node, role: string, mayReflect: boolean): { view: object; facts: { context: object } } {
+    const facts = {} as { context: object }
+    for (const key of Object.keys(node) as (keyof Node)[]) {
+      const known = getOrMake(this.#ofRole(role), key, () => new Map<string, NodeFact>())
+      const plain = (value: unknown) => ({ value, enumerable: true, writable: key === 'context' })
+      const describe = (): PropertyDescriptor => {
+        if (isMethod(key)) return plain(this.#method(node, key, known))
+        if (known.size === 0) return this.#getter(`${key} of ${role}`, fields[key], () => known.set('', fields[key]))
+        return plain(key === 'context' ? this.#context(node, mayReflect) : node[key])
+      }
+      Object.defineProperty(facts, key, describe())
+    }
+    Object.defineProperty(facts, 'clock', { get: this.#getter('clock', fields.clock).get })
+    return { view: this.#finish(facts, node, node, mayReflect), facts }
+  }
+
+  #ofRole(role: string): Map<string, Map<string, NodeFact>> {
+    return getOrMake(this.#ofRoles, role, () => new Map([['id', new Map([['', fields.id]])]]))
+  }
+
+  /** It does not notice that a missing key is read, so the caller must count the list of keys as read. */
+  #context(node: Node, mayReflect: boolean): object {
+    const context = {}
+    for (const key of Object.keys(node.context)) {
+      const known = this.keys.has(key) && { value: node.context[key], enumerable: true }
+      Object.defineProperty(context, key, known || this.#getter(`.${key}`, contextFact(key), () => this.keys.add(key)))
+    }
+    return this.#finish(context, node, node.context, mayReflect)
+  }
+
+  #method(node: Node, method: Method, known: Map<string, NodeFact>): (argument: unknown) => unknown {
+    const answers = new Map([...known].map(([name, fact]) => [name, fact.valueIn(node)]))
+    return (argument) => {
+      const name = typeof argument === 'string' ? argument : `\0${methodFact(method, argument).name}`
+      const answer = answers.get(name)
+      if (answer !== undefined) return answer
+      if (method === 'can') this.report(wholeNode)
+      // An argument that the real method refuses must fail here, and not become known.
+      const result = node[method](argument as never)
+      if (method === 'can') return result
+      // The predicate may change its object later.
+      const fact = methodFact(method, typeof argument === 'object' ? JSON.parse(JSON.stringify(argument)) : argument)
+      known.set(name, fact)
+      this.report(fact)
+      return result
+    }
+  }
+
+  /** @param learn is missing if the fact cannot become known */
+  #getter(name: string, fact: NodeFact, learn?: () => unknown): PropertyDescriptor {
+    const read = (view: object): unknown => {
+      learn?.()
+      this.report(learn ? fact : wholeNode)
+      return fact.valueIn(this.#nodes.get(view)!)
+    }
+    function get(this: object): unknown {
+      return read(this)
+    }
+    return getOrMake(this.#getters, name, () => ({ get, enumerable: true }))
+  }
+
+  /** Adds what notices the reads that bypass getters. The prototype is always that of plain objects. */
+  #finish(target: object, node: Node, original: object, mayReflect: boolean): object {
+    const show = (): object => {
+      this.report(wholeNode)
+      return original
+    }
+    Object.seal(Object.defineProperty(target, inspect.custom, { value: show }))
+    const { ownKeys, getOwnPropertyDescriptor, isExtensible } = readTraps(show)
+    const view = mayReflect ? new Proxy(target, { ownKeys, getOwnPropertyDescriptor, isExtensible }) : target
+    this.#nodes.set(view, node)
+    return view
+  }
+}
+
 /** A state with other views of its nodes. A role is mapped once, when it is first read, so that `===` finds its nodes. */
 export function withNodes<T extends object>(state: T, replace: (node: Node, role: string) => object): T {
   const roles = new Map<string | symbol, object[]>()
@@ -285,7 +379,7 @@ export function withNodes<T extends object>(state: T, replace: (node: Node, role
     roles.set(key, nodes)
     return nodes
   }
-  return routeObject(() => state, get)
+  return mirror(() => state, get)
 }
 
 /** A state with other messages in flight. `messages` is an inherited getter, so no descriptor shows it. */

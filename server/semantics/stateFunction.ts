@@ -1,12 +1,14 @@
 /**
- * Calls the user's functions of the state, and refuses two mistakes that would otherwise go unnoticed.
+ * Calls the user's functions of the state, and refuses three mistakes that would otherwise go unnoticed.
  *
  * - No part of a state is the same object as a user constant, although in XState it may be. So if a state has an
  *   object that equals a constant of the function, the function also runs with the constant in its place.
  * - `every(async ...)` and `!promise` turn a promise into a boolean before anybody can see it.
+ * - `util.types.isProxy` tells which reads a search is recording, and nothing about the state.
  */
 
 import { promiseHooks } from 'node:v8'
+import { asksForProxies } from '../code/traps.js'
 import { getOrMake } from '../wire/collections.js'
 import { type Constants, constantsOfFunction, usesAsync } from './values/identity/constants.js'
 import { isObject, replaced } from './values/identity/parts.js'
@@ -21,6 +23,9 @@ type State = readonly [locals: Int32Array, network: Int32Array]
  * After watching this many calls for promises, it is cheaper to ask V8's inspector whether `async` code is reachable.
  */
 const maxWatched = 200
+
+/** By function, because each trace makes its own judges, and the answer takes calls of the inspector. */
+const askingForProxies = new WeakMap<object, boolean>()
 
 export class StateFunction<Outcome> {
   /** True while {@link over} is inside the user's function, as opposed to examining its arguments. */
@@ -96,11 +101,16 @@ export class StateFunction<Outcome> {
     })
   }
 
-  /** May the function make one of the two mistakes in these local states, without reading messages or an action? */
+  /** May the function make one of the mistakes in these local states, without reading messages or an action? */
   needsWatching(locals: readonly number[]): boolean {
     const { all } = this.views.model.localStates
     const hasConstants = (local: number) => this.#withConstants(all[local].context, 0) !== all[local].context
+    if (this.#asksForProxies) return true
     return (this.#usesAsync ??= usesAsync(this.run)) || (!this.#constants.isEmpty && locals.some(hasConstants))
+  }
+
+  get #asksForProxies(): boolean {
+    return getOrMake(askingForProxies, this.run, () => asksForProxies(this.#constants.reached))
   }
 
   get #isHarmless(): boolean {
@@ -123,6 +133,8 @@ export class StateFunction<Outcome> {
   }
 
   #watched(args: readonly object[]): Outcome {
+    if (this.#asksForProxies)
+      throw new TypeError('it uses util.types.isProxy, whose answer depends on how the check searches. Remove that call.')
     if (this.#calls++ === maxWatched) this.#usesAsync ??= usesAsync(this.run)
     if (this.#usesAsync === false) return this.#outcome(args)
     let hasPromised = false
@@ -199,7 +211,7 @@ function viewWith(
     const swapped = Object.fromEntries(['context', ...more].map((key) => [key, swap(node[key as 'context'])]))
     const other = Object.defineProperty({ ...node, ...swapped }, 'clock', { get: () => node.clock })
     const cache = isPlainView(node) ? kept : made
-    cache.set(node, other)
+    cache.set(node, Object.freeze(other))
     return other
   }
   return new Proxy(view, {

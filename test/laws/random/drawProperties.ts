@@ -22,7 +22,7 @@ export const claim: fc.Arbitrary<Claim> = fc.oneof(
       first: fc.nat(5),
       second: sometimes(50, fc.nat(5)),
       is,
-    }),
+    }).map((drawn) => ({ ...drawn, asksIfFrozen: drawn.first === 5 })),
   },
   { weight: 1, arbitrary: fc.record({ not, of: fc.constant('messages' as const), most: fc.nat(2) }) },
 )

@@ -21,7 +21,11 @@ export const questions = ['s0', 's1', 's2', 'marked', 'up', 'voted', 'fired t', 
 export type Question = (typeof questions)[number] | 'voted for itself first'
 
 /** A condition on a global state. */
-export type Claim = { readonly not: boolean } & (
+export type Claim = {
+  readonly not: boolean
+  /** It first asks whether a node is frozen. It is, also if a recorder of reads stands in for it. */
+  readonly asksIfFrozen?: boolean
+} & (
   | { readonly of: 'some' | 'all' | 'two'; readonly is: Question }
   /** `second`: this other node does not answer the question with yes. */
   | { readonly of: 'one'; readonly first: number; readonly second: number | undefined; readonly is: Question }
@@ -138,10 +142,10 @@ function isTrue(claim: Claim, view: AnyView, traits: Traits): boolean {
   return count >= { some: 1, two: 2, all: nodes.length }[claim.of]
 }
 
-export const predicateOf =
-  (claim: Claim, traits: Traits) =>
-  (view: AnyView): boolean =>
-    isTrue(claim, view, traits) !== claim.not
+export function predicateOf(claim: Claim, traits: Traits): (view: AnyView) => boolean {
+  const holds = (view: AnyView): boolean => isTrue(claim, view, traits) !== claim.not
+  return claim.asksIfFrozen ? (view) => Object.isFrozen(view[traits.ids[0]![0]!]![0]) && holds(view) : holds
+}
 
 /** It changes its state, but never its voters. */
 const abstract = createMachine({

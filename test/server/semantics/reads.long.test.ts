@@ -1,7 +1,7 @@
 /** No way to read a state may escape the recorders, because a reduction would then hide a violation. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { inspect } from 'node:util'
+import { inspect, types } from 'node:util'
 import { assign, createMachine } from 'xstate'
 import { protocol, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
@@ -22,6 +22,16 @@ const guest = createMachine({ initial: 'outside', states: { outside: { on: { ent
 
 const described = (object: object, key: string | number) => Object.getOwnPropertyDescriptor(object, key)?.value
 
+/** Tells how an object is locked, and what it inherits. */
+const buildOf = (object: object): string => {
+  const [key] = Object.keys(object)
+  const { configurable, writable } = (key && Object.getOwnPropertyDescriptor(object, key)) || {}
+  const locks = [Object.isFrozen(object), Object.isSealed(object), Reflect.isExtensible(object)]
+  return [configurable, writable, ...locks, object instanceof Object, Object.getOwnPropertySymbols(object).length].join()
+}
+
+const locked = 'false,false,true,true,false,true,0'
+
 /** Ways to find out whether a lamp is on. */
 const ways: Record<string, (state: State, at: number) => unknown> = {
   'a key': ({ lamp }, at) => lamp[at].context.lit,
@@ -39,6 +49,10 @@ const ways: Record<string, (state: State, at: number) => unknown> = {
   'the descriptor of a field': ({ lamp }, at) => described(lamp[at], 'value') === 'on',
   'the descriptor of a role': (state, at) => described(described(state, 'lamp'), at).context.lit,
   'the identity of a node': (state, at) => state.lamp.some((node) => node === state.lamp[at] && node.context.lit),
+  'a node that is frozen': ({ lamp }, at) => Object.isFrozen(lamp[at]) && lamp[at].context.lit,
+  'a node that is built like a real one': ({ lamp }, at) => buildOf(lamp[at]) === locked && lamp[at].context.lit,
+  'a method that keeps its identity': ({ lamp }, at) => new Set([lamp[at].can, lamp[at].can]).size === 1 && lamp[at].context.lit,
+  '`inspect` of a frozen node': ({ lamp }, at) => Object.isFrozen(lamp[at]) && inspect(lamp[at]).includes('lit'),
   'a caught error': ({ lamp }, at) => {
     try {
       return lamp[at].context.lit.valueOf()
@@ -106,4 +120,18 @@ test('`inspect` shows the messages in flight', async () => {
     properties: ({ always }) => ({ silent: always(({ messages }) => !inspect(messages).includes('hello')) }),
   })
   assert.equal((await check(greeting)).verdict, 'violated')
+})
+
+test('a predicate that asks for proxies is refused, but not one that uses another of the tests in `types`', async () => {
+  const { isProxy: isWrapped } = types
+  const asking = (isFine: (node: object) => boolean) =>
+    protocol({
+      name: 'Asking',
+      nodes: { lamp: { machine, count: 2 } },
+      properties: ({ always }) => ({ fine: always(({ lamp }) => lamp.every(isFine)) }),
+    })
+  for (const isFine of [(node: object) => types.isProxy(node), (node: object) => isWrapped(node)])
+    for (const reductions of [undefined, { symmetry: true }, { partialOrder: true }])
+      await assert.rejects(check(asking(isFine), { reductions }), /"fine" failed: it uses util.types.isProxy/)
+  assert.equal((await check(asking((node) => !types.isSet(node) && inspect(node) !== ''))).verdict, 'holds')
 })

@@ -21,6 +21,7 @@ export class Constants {
   #byHash: Map<number, { readonly object: object; readonly canonical: Canonical }[]> | undefined
 
   #named: ReadonlySet<object> | undefined
+  #reached: readonly object[] | undefined
 
   /** @param declaration holds the functions. Its own objects are not constants. */
   constructor(readonly declaration: readonly object[]) {}
@@ -34,8 +35,13 @@ export class Constants {
     return this.#all.has(object)
   }
 
+  /** The declared functions, and all that they lead to. */
+  get reached(): readonly object[] {
+    return (this.#reached ??= namedIn(this.declaration))
+  }
+
   get #all(): ReadonlySet<object> {
-    this.#named ??= new Set(namedIn(this.declaration).filter(isConstant).slice(0, maxWalked.objects))
+    this.#named ??= new Set(this.reached.filter(isConstant).slice(0, maxWalked.objects))
     return this.#named
   }
 

@@ -64,12 +64,13 @@ test('no read of a predicate is missed', () => {
       caught: always(({ node }) => orTrue(() => node[0].context.n === 0)),
       inspected: always(({ node }) => !inspect(node[0].context).includes('n: 1')),
       described: always(({ node }) => Object.getOwnPropertyDescriptor(node[0].context, 'n')?.value !== 1),
+      frozen: always(({ node }) => !Object.isFrozen(node[0]) || node[0].context.n === 0),
       throws: always(({ node }) => node[0].context.n === 0 || node[3].up),
       messages: always(({ messages }) => messages.length === 0),
       action: step((_, __, { type }) => type !== 'timer'),
     }),
   })
-  assert.deepEqual(outcomesOf(counters), ['found', 'found', 'found', 'found', 'found', 'left', 'left', 'left'])
+  assert.deepEqual(outcomesOf(counters), [...Array(6).fill('found'), 'left', 'left', 'left'])
 })
 
 test('a predicate may compare a context with that of a child, but not change objects that outlive it', () => {
