@@ -77,6 +77,7 @@ export function* searchAssumptions({ model, result, stepFacts, isRelative }: Sea
   if (model.clock?.timing.skew !== undefined && !isRelative) yield { kind: 'startDate', start: clockStart }
   if (model.clock && propertiesOf(model.protocol).some(([, { demand }]) => demand === 'possible'))
     yield { kind: 'wholeTicks' }
+  if (model.values.forgotten?.trust?.isAssumed) yield { kind: 'pureCallbacks' }
   if (model.callNumbers) yield { kind: 'reusedCalls' }
   if (model.clock?.ways.isRounded || stepFacts.rounding) yield { kind: 'roundedTimes' }
 }

@@ -20,6 +20,7 @@ import {
   neverRuns,
   xstateMembers,
 } from './objects.js'
+import { isOfEngine, positionIn } from './scripts.js'
 import { inspect, isStandIn } from './standIns.js'
 import { capturedBy } from './walk.js'
 
@@ -68,13 +69,19 @@ export function numbersIn(values: readonly unknown[]): number[] {
   return [...found].filter(Number.isFinite)
 }
 
-/** Does the code of an author lead to `util.inspect` or `util.format`? */
+/** The ways to get a module, or to run code that does, which no closure shows. */
+const loaders = /\b(?:getBuiltinModule|createRequire|require|mainModule|eval|Function)\s*[.(]/
+
+/** May the code of an author lead to `util.inspect` or `util.format`, also by a global variable or a late import? */
 export function leadsToInspect(values: readonly unknown[]): boolean {
   let isFound = false
-  serialise(values, 'ordinary', (kind, text) => {
+  const write: Write = (kind, text) => {
     isFound ||= kind === 'known' && /^node:(util|sys)(\.(inspect|format|formatWithOptions))?$/.test(text)
-  })
-  return isFound
+  }
+  const functions = serialise(values, 'ordinary', write).filter(isFunction)
+  const added = functions.flatMap(addedGlobalsOf)
+  const all = added.length > 0 ? [...functions, ...serialise(added, 'ordinary', write).filter(isFunction)] : functions
+  return isFound || all.some((each) => loaders.test(String(each)) && !isOurs(each) && !isOfEngine(positionIn(each).url))
 }
 
 /** The objects and functions that values hold or close over. */

@@ -49,6 +49,20 @@ export function stackAt({ url, line, column }: ScriptPosition): string {
   return names.map((name) => `\n${stackFrameAt({ url: name, line, column })}`).join('')
 }
 
+/** The file of a script, with `/` between folders. */
+export const pathOfScript = (url: string): string =>
+  (url.startsWith('file:///') ? fileURLToPath(url.replaceAll('#', '%23')) : url).replaceAll('\\', '/')
+
+/** Is this script our bundle or, where there is none, one of our modules? */
+export function isOfEngine(url: string): boolean {
+  ownPath ??= pathOfScript(callersOf(callersOf, 1)[0]?.getFileName() ?? '')
+  const root = /^(.*\/)server\/code\/scripts\.js$/.exec(ownPath)?.[1]
+  const path = pathOfScript(url)
+  return root ? ['server/', 'protocols/'].some((folder) => path.startsWith(root + folder)) : path === ownPath
+}
+
+let ownPath: string | undefined
+
 /** The line of a stack trace for a position. Whatever maps stack traces to sources maps it, too. */
 export function stackFrameAt({ url, line, column }: Omit<ScriptPosition, 'script'>): string {
   const script = new Script('new Error().stack', { filename: url, lineOffset: line, columnOffset: column })

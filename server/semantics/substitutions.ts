@@ -1,5 +1,7 @@
 /** Whatever replaces or skips a part of a node's code notes that here when it is used, and the report shows it. */
 import type { Protocol } from '../../protocols/model/index.js'
+import { browserTestsIn } from '../code/browserTests.js'
+import { authorsCode } from '../code/scripts.js'
 import type { Assumption, AssumptionOf } from '../wire/assumptions.js'
 import { appendTo } from '../wire/collections.js'
 
@@ -79,7 +81,15 @@ export function substitutionsOf(
     .flatMap(([substitutions, role]) => substitutions.usedIn(steps).map((used): Assumption => ({ ...used, role })))
     .filter((each) => matters(each, protocol))
     .concat(sources.flatMap((source) => loadingAssumptions.get(source) ?? []))
+    .concat(missingBrowser(protocol))
     .sort((one, other) => Number(one.kind > other.kind) - Number(one.kind < other.kind))
+}
+
+/** The loader notes the tests in a project's files. This also finds those in cells, packages and Node programs. */
+function missingBrowser({ declaredAt = '' }: Protocol): Assumption[] {
+  const texts = (loadingScope.sources?.() ?? []).flatMap((source) => authorsCode.get(source) ?? [])
+  const names = browserTestsIn(texts, declaredAt).filter((name) => !(name in globalThis))
+  return names.map((name) => ({ kind: 'noBrowser', names: [name] }))
 }
 
 /** A service notes its approximations without knowing the network or the timing. */

@@ -115,6 +115,7 @@ export type Assumption =
   | { kind: 'childBound' }
   // How it searched.
   | { kind: 'sampledReruns'; after: number }
+  | { kind: 'pureCallbacks' }
   | { kind: 'partialErrorSearch'; states: number }
   | { kind: 'roundedTimes' }
   | { kind: 'probedTick'; tick: number }
@@ -519,6 +520,13 @@ const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Ki
     text: ({ after }) =>
       `machines keep no state outside their context (tested in the first ${number(after)} steps, and in a sample of the others)`,
     brief: () => 'no hidden state',
+  },
+  pureCallbacks: {
+    isFound: true,
+    text: () =>
+      'in a callback over the items of a set, a map or an object, no getter or method such as `has` has a side effect, ' +
+      'and it does not matter which item throws first (only some orders were tried)',
+    brief: () => 'pure callbacks over sets',
   },
   setting: { text: ({ text }) => text },
   asynchronous: {

@@ -19,6 +19,7 @@ import { mayBypassTraps } from '../../code/traps.js'
 import { addPatches, arePatchesKept, isPatched, withPatches, wrapping } from '../patches.js'
 import { arranged, Choices } from './reruns/choices.js'
 import { RerunCosts } from './reruns/costs.js'
+import { CallbackTrust } from './reruns/hiddenEffects.js'
 import { mayListUnnoticed } from './reruns/hiddenListing.js'
 import { mayKeepReader } from './reruns/keptReaders.js'
 import { ordered, type Use, useOfIterator, useOfResult } from './reruns/uses.js'
@@ -65,6 +66,7 @@ export class ForgottenOrders {
   /** Keys of objects that occur in several orders. Objects with two of these keys are watched. */
   readonly moving = new Set<string>()
   readonly costs = new RerunCosts()
+  trust: CallbackTrust | undefined
 
   #protocol: object | undefined
   #noticesCopies: boolean | undefined
@@ -72,7 +74,9 @@ export class ForgottenOrders {
 
   /** Names the protocol whose functions get the watched objects. */
   serve(protocol: object): void {
-    if (protocol !== this.#protocol) this.#noticesCopies = this.#bypassesPatches = undefined
+    if (protocol === this.#protocol) return
+    this.#noticesCopies = this.#bypassesPatches = undefined
+    this.trust = new CallbackTrust(protocol, this.trust?.isAssumed)
     this.#protocol = protocol
   }
 
@@ -116,7 +120,7 @@ export class ForgottenOrders {
     // In a process of our own, the patches are older than all user code.
     this.#bypassesPatches ??= this.#protocol && !arePatchesKept() && mayKeepReader(this.#protocol, originals)
     if (this.#bypassesPatches) throw new OrderMatters()
-    costsOf.set(watched(collection), this.costs)
+    searchOf.set(watched(collection), this)
   }
 
   /** Wraps the object in a Proxy that detects key iteration, if its keys occur in several orders. */
@@ -132,8 +136,8 @@ export class ForgottenOrders {
   }
 }
 
-/** Maps a collection to the costs of its search, because several searches may take turns. */
-const costsOf = new WeakMap<Collection, RerunCosts>()
+/** Maps a collection to the orders of its search, because several searches may take turns. */
+const searchOf = new WeakMap<Collection, ForgottenOrders>()
 
 /** Maps each watching Proxy to its target. */
 const bare = new WeakMap<object, object>()
@@ -152,7 +156,7 @@ let choices: Choices | undefined
 /** Set once the running function has read the keys of a watched object. */
 let movingKeys: ForgottenOrders | undefined
 /** Those of the search whose function runs again. */
-let costs: RerunCosts | undefined
+let rerunning: ForgottenOrders | undefined
 /** Number of frames through which a list is followed when it is returned. */
 const maxFrames = 3
 
@@ -204,7 +208,7 @@ function tryOthers(firstReads: number, isSame: () => boolean): void {
     JSON.stringify = stringifying
   }
   try {
-    costs = movingKeys?.costs
+    rerunning = movingKeys
     let all: Choices | undefined = new Choices()
     while (all) all = tryAll(all, firstReads, isSame)
   } finally {
@@ -236,7 +240,7 @@ function tryAll(all: Choices, firstReads: number, isSame: () => boolean): Choice
     if (reads - before < firstReads) throw new OrderRemembered()
     if (!isAgreed || all.areTooMany)
       throw new OrderMatters(undefined, { stack: all.culprit(agrees, !isAgreed).stack, areTooMany: isAgreed })
-    costs?.count(all.orders, () => all.culprit(agrees, false))
+    rerunning?.costs.count(all.orders, () => all.culprit(agrees, false))
   } while (all.next())
   return undefined
 }
@@ -247,7 +251,7 @@ function analysed(find: () => Use): Use {
   choices = undefined
   try {
     const use = find()
-    return reads === before ? use : ordered
+    return reads === before ? (rerunning?.trust?.confirm(use) ?? use) : ordered
   } finally {
     ;[choices, reads, movingKeys] = [all, before, keys]
   }
@@ -334,7 +338,7 @@ const settled = new WeakSet<Collection>()
 /** Reads of copies do not count in a rerun, because the first run has not watched them. */
 function countRead(collection: Collection): void {
   if (!choices || Object.isFrozen(collection)) reads++
-  if (choices) costs ??= costsOf.get(collection)
+  if (choices) rerunning ??= searchOf.get(collection)
 }
 
 type Method = (this: unknown, ...args: unknown[]) => unknown

@@ -493,6 +493,21 @@ longTest('a test for the browser is stated, until the cell defines the global', 
   assert.match(printed, /> holds noBrowser:window\n.*> violated$/ms)
 })
 
+longTest('a test for the browser is also stated if it is in a package or a cell, or uses an alias', async (context) => {
+  const files = {
+    'node_modules/where/package.json': {},
+    'node_modules/where/index.js': "exports.isServer = typeof document === 'undefined'",
+    'door.ts': doorWith('', 'knock: {}'),
+  }
+  const tests = ["import 'where'", "void (typeof window === 'object')", 'const root: any = globalThis\nvoid root.window']
+  const { errors, printed } = await run(context, files, ...[...tests, ''].map((above) => checking('knock', above)))
+  assert.deepEqual(errors, [])
+  assert.deepEqual(printed.match(/> .*/g), [
+    ...['document', 'window', 'window'].map((name) => `> holds noBrowser:${name}`),
+    '> holds',
+  ])
+})
+
 longTest('a check states only the stand-ins of the files that its cell needs', async (context) => {
   const files = { 'other.ts': "import 'polyfill'\nexport const one = 1", 'door.ts': doorWith('', 'knock: {}') }
   const cells = ["import { one } from './other'\nconst two = 2 * one", checking('knock'), checking('knock', 'void two')]

@@ -4,9 +4,9 @@ import { callersOf, expressionAt } from '../../../code/scripts.js'
 import { type AnyNode, type CallExpression, childrenOf, memberOf, memoize } from '../../../code/syntax.js'
 
 const pureSyntax =
-  /^(Literal|Property|Template\w+|(Array|Object)Pattern|(Array|Object|Member|Chain|Binary|Logical|Conditional)Expression)$/
+  /^(Literal|Property|PrivateIdentifier|Template\w+|(Array|Object)Pattern|(This|Array|Object|Member|Chain|Binary|Logical|Conditional)Expression)$/
 /** `get` is missing, because that of a cache changes the cache. */
-const queries = ['has', 'includes', 'startsWith', 'endsWith', 'localeCompare']
+export const queries = ['has', 'includes', 'startsWith', 'endsWith', 'localeCompare']
 
 /** Is an expression or a pattern free of side effects? */
 export function isPure(node: AnyNode): boolean {
@@ -23,11 +23,14 @@ function isPureBody(node: AnyNode): boolean {
   return /^(Block|If|Return)Statement$/.test(node.type) ? childrenOf(node).every(isPureBody) : isPure(node)
 }
 
+/** Is it a function without side effects? */
+export const isPureFunction = (node: AnyNode): boolean =>
+  'params' in node && !node.async && !node.generator && node.params.every(isPure) && isPureBody(node.body)
+
 /** Is it a function without side effects that takes only an item, and not its index? */
-export const isPureCallback = memoize((node: AnyNode): boolean => {
-  if (!('params' in node) || node.async || node.generator) return false
-  return node.params.length <= 1 && node.params.every(isPure) && isPureBody(node.body)
-})
+export const isPureCallback = memoize(
+  (node: AnyNode): boolean => 'params' in node && node.params.length <= 1 && isPureFunction(node),
+)
 
 /** By source text, because each step makes new closures. */
 const pureSources = new Map<string, boolean>()

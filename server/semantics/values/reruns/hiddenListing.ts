@@ -11,8 +11,8 @@ import { isMachine, xstateMembers } from '../../../code/objects.js'
 import { type AnyNode, memberOf, operandsOf } from '../../../code/syntax.js'
 import { capturedBy, type Follow, walk } from '../../../code/walk.js'
 
-const maxValues = 20_000
-const maxFunctions = 500
+export const maxValues = 20_000
+export const maxFunctions = 500
 
 const errors = ['Error', 'TypeError', 'RangeError']
 const constructors = [
@@ -36,7 +36,7 @@ const harmless = new Set([
 ])
 const harmlessCalls =
   /^(Object\.(keys|values|entries|fromEntries|assign|hasOwn|is|freeze|defineProperty|getPrototypeOf)|JSON\.(parse|stringify))$/
-const builtins = new Set<unknown>([
+export const builtins = new Set<unknown>([
   ...[...constructors, 'Object', 'Function'].map((name) => Reflect.get(globalThis, name).prototype),
   ...constructors.map((name) => Reflect.get(globalThis, name)),
   ...Object.getOwnPropertyNames(Math).map((name) => Reflect.get(Math, name)),
@@ -55,10 +55,29 @@ export function mayListUnnoticed(protocol: object): boolean {
     isFound ||= types.isProxy(value) || (isFunction(value) && (functions++ > maxFunctions || mayList(syntaxOf(value))))
     if (!isFound) for (const part of partsOf(value)) follow(part)
   }
-  return walk([protocol], visit, maxValues).length === maxValues || isFound
+  return walkWithWeakMaps(protocol, visit).length === maxValues || isFound
 }
 
-function partsOf(value: object): unknown[] {
+/** Also follows what a WeakMap holds for the values that are reached. Code has no other keys to ask it with. */
+export function walkWithWeakMaps<Note>(
+  root: object,
+  visit: (value: object, follow: Follow<Note>, note: Note | undefined) => void,
+): object[] {
+  const keys: object[] = []
+  const maps: [map: object, note: Note | undefined][] = []
+  const visitWithEntries: typeof visit = (value, follow, note) => {
+    keys.push(value)
+    for (const [map, ofMap] of maps) follow(WeakMap.prototype.get.call(map, value), ofMap)
+    if (types.isWeakMap(value)) {
+      maps.push([value, note])
+      for (const key of keys) follow(WeakMap.prototype.get.call(value, key), note)
+    }
+    visit(value, follow, note)
+  }
+  return walk([root], visitWithEntries, maxValues)
+}
+
+export function partsOf(value: object, captured = isFunction(value) ? capturedBy(value) : []): unknown[] {
   // A search calls neither of these two.
   if (isProtocol(value)) return Object.values({ ...value, with: undefined, picture: undefined })
   if (isMachine(value)) return [value.config, value.implementations]

@@ -22,10 +22,13 @@ export type Use = (
 ) & {
   /** Calls such as `list.filter(test)`. The kind is right only if their callbacks turn out to be pure. */
   readonly calls?: readonly CallExpression[]
+  /** True if the kind is right only unless a getter or a method has side effects: see hiddenEffects.ts. */
+  readonly runsCode?: boolean
 }
 
 export const ordered: Use = { kind: 'ordered' }
 const unorderedIf = (condition: boolean | undefined): Use => (condition ? { kind: 'unordered' } : ordered)
+const runningCode = (use: Use): Use => ({ ...use, runsCode: true })
 
 /** An array whose order comes from a collection. */
 interface List {
@@ -63,7 +66,7 @@ const isPlainCall = (node: AnyNode): node is CallExpression => node.type === 'Ca
 
 function ofIterable({ node, parent }: Path, list: List): Use {
   const around = parent!.node
-  if (around.type === 'ForOfStatement') return unorderedIf(around.right === node && isSumLoop(parent!, list))
+  if (around.type === 'ForOfStatement') return runningCode(unorderedIf(around.right === node && isSumLoop(parent!, list)))
   if (around.type === 'CallExpression' && around.arguments[0] === node) return ofArrayFrom(parent!, list)
   if (around.type === 'NewExpression' && around.arguments[0] === node) {
     const name = codeOf(around.callee)
@@ -75,13 +78,15 @@ function ofIterable({ node, parent }: Path, list: List): Use {
   const whole = parent!.parent!
   if (whole.node.type === 'ArrayExpression')
     return ofList(whole, { ...list, isMixed: list.isMixed || whole.node.elements.length > 1 })
-  return unorderedIf(whole.node.type === 'CallExpression' && /^Math\.m(ax|in)$/.test(codeOf(whole.node.callee)))
+  const isExtreme = whole.node.type === 'CallExpression' && /^Math\.m(ax|in)$/.test(codeOf(whole.node.callee))
+  return runningCode(unorderedIf(isExtreme))
 }
 
 function ofArrayFrom(call: Path, list: List): Use {
   const { node } = call
   if (!isPlainCall(node) || codeOf(node.callee) !== 'Array.from') return ordered
-  return node.arguments.length === 1 ? ofList(call, list) : ofMethod('map', node.arguments.slice(1), call, list)
+  const [, ...args] = node.arguments
+  return runningCode(args.length === 0 ? ofList(call, list) : ofMethod('map', args, call, list))
 }
 
 function ofList(path: Path, list: List): Use {
@@ -138,7 +143,11 @@ function ofConstant(id: AnyNode, { node, parent: block }: Path, list: List): Use
   const uses = references.get(id)!.map((path) => (path.node.start < node.end ? ordered : ofList(path, later)))
   const kinds = uses.map(({ kind }) => kind)
   if (kinds.includes('ordered') || kinds.includes('copied')) return ordered
-  return { kind: kinds.includes('searched') ? 'searched' : 'unordered', calls: uses.flatMap(({ calls = [] }) => calls) }
+  return {
+    kind: kinds.includes('searched') ? 'searched' : 'unordered',
+    calls: uses.flatMap(({ calls = [] }) => calls),
+    runsCode: uses.some(({ runsCode }) => runsCode),
+  }
 }
 
 function ofMethod(name: string, args: readonly AnyNode[], call: Path, list: List): Use {
@@ -154,9 +163,10 @@ function ofMethod(name: string, args: readonly AnyNode[], call: Path, list: List
       return ifPure(args[0], call, { kind: 'searched' })
     case 'sort':
     case 'toSorted':
-      return unorderedIf(args.length === 0 ? hasOneOrder(list.items, byText) : isSortedBy(args[0], list))
+      if (args.length > 0) return runningCode(unorderedIf(isSortedBy(args[0], list)))
+      return { ...unorderedIf(hasOneOrder(list.items, byText)), runsCode: list.isMixed || !list.items?.every(isPrimitive) }
     case 'reduce':
-      return unorderedIf(isSumCall(args, list))
+      return runningCode(unorderedIf(isSumCall(args, list)))
     default:
       return ordered
   }
@@ -165,10 +175,10 @@ function ofMethod(name: string, args: readonly AnyNode[], call: Path, list: List
 /** A use that needs the callback of a call to be pure. One that is not written in place is known only in a run. */
 function ifPure(callback: AnyNode | undefined, { node }: Path, use: Use): Use {
   if (!callback || use.kind === 'ordered') return ordered
-  if ('params' in callback) return isPureCallback(callback) ? use : ordered
+  if ('params' in callback) return isPureCallback(callback) ? runningCode(use) : ordered
   const call = node as CallExpression
   // A run watches only the methods of arrays, and not `Array.from(items, callback)`.
-  return call.arguments[0] === callback ? { ...use, calls: [call, ...(use.calls ?? [])] } : ordered
+  return call.arguments[0] === callback ? runningCode({ ...use, calls: [call, ...(use.calls ?? [])] }) : ordered
 }
 
 function inline(node: AnyNode | undefined, count: number): Formula | undefined {
@@ -281,4 +291,4 @@ function compile(params: readonly AnyNode[], body: AnyNode): Formula {
 
 /** The names that occur in a node, apart from those of properties. */
 const variablesOf = (node: AnyNode): string[] =>
-  node.type === 'Identifier' ? [node.name] : operandsOf(node).flatMap(variablesOf)
+  node.type === 'Identifier' ? [node.name] : node.type === 'ThisExpression' ? ['this'] : operandsOf(node).flatMap(variablesOf)

@@ -195,6 +195,7 @@ const ofObjects: Seeing<Record<string, number>> = {
   'a copy by a borrowed structuredClone': (object) => Object.keys(clone(object))[0],
   inspect: (object) => inspect(object),
   'inspect from outside': (object) => inspect([{ object }], { depth: 9 }),
+  'inspect, loaded while the code runs': (object) => process.getBuiltinModule('util').inspect(object),
   serialize: (object) => serialize(object).toString('hex'),
 }
 

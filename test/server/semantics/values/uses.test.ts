@@ -204,6 +204,55 @@ test('code that looks alike, but depends on the order, is found and its place is
   }
 })
 
+/** Says yes only if it is asked for `b` in its second call. */
+class Counting {
+  calls = 0
+  has(key: string): boolean {
+    return this.calls++ === 1 && key === 'b'
+  }
+}
+
+const kept = new WeakMap([[Counting, { list: Object.getOwnPropertyNames }]])
+
+const withHiddenEffects: Reader[] = [
+  ({ set }) => {
+    const cache = new Counting()
+    return [...set].filter((key) => cache.has(key)).length
+  },
+  ({ set }) => {
+    const seen: string[] = []
+    const log = { includes: (key: string) => seen.push(key) > 0 }
+    return [...set].filter((key) => log.includes(key)).length && seen[1]
+  },
+  ({ set }) => {
+    let reads = 0
+    const meter = {
+      get next() {
+        return reads++
+      },
+    }
+    return [...set].filter((key) => meter.next === 1 && key === 'b').length
+  },
+  ({ set }) => {
+    let reads = 0
+    const meter = { toString: () => `${reads++}` }
+    return [...set].map((key) => `${meter}${key}`).includes('1b')
+  },
+  ({ set }) => {
+    // biome-ignore lint/suspicious/noShadowRestrictedNames: the analysis knows it only by name
+    const Math = { max: (...keys: string[]) => keys[1] }
+    return Math.max(...set)
+  },
+  ({ object }) => kept.get(Counting)!.list({ ...object })[1],
+]
+
+test('a getter, a method or a conversion with a side effect makes a callback run in every order', () => {
+  for (const read of withHiddenEffects) {
+    assert.deepEqual(read(filled('abc')), read(filled('cba')), String(read))
+    assert.throws(() => runsOf(read, 'abc'), OrderMatters, String(read))
+  }
+})
+
 test('a Proxy of the engine, which records reads, hides no order', () => {
   const wrap = (given: Given) => ({ ...given, object: new Proxy(given.object, {}) })
   assert.throws(() => runsOf(({ object }) => Object.keys(object)[1], 'abc', wrap), OrderMatters)

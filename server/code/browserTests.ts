@@ -1,0 +1,126 @@
+/**
+ * Finds code that asks whether it runs in a browser. Such a test often runs when its file loads, before anything could
+ * watch it. So the text of the files is searched, and a false alarm only adds an assumption to a report.
+ */
+import { readFileSync, statSync } from 'node:fs'
+import { builtinModules, createRequire } from 'node:module'
+import { dirname, resolve } from 'node:path'
+import { getOrMake } from '../wire/collections.js'
+import { loadedUrls } from './inspector.js'
+import { isOfEngine, pathOfScript } from './scripts.js'
+
+const name = '(window|document|navigator|localStorage|sessionStorage)'
+const global = String.raw`\b(?:globalThis|global)\b`
+const patterns = (...sources: string[]): RegExp => new RegExp(sources.join('|'), 'g')
+
+const tests = patterns(
+  String.raw`\btypeof\s*\(?${name}\)?\s*[!=<>]`,
+  String.raw`[!=]=\s*typeof\s*\(?${name}\b(?![.[])`,
+  String.raw`${global}(?:\s+as\s[^)]*\))?(?:\??\.|\[['"])${name}\b`,
+  String.raw`['"]${name}['"]\s*in\s*${global}`,
+)
+/** The global object is stored or returned, so a member of anything may be one of its members. */
+const alias = new RegExp(String.raw`(?:[=>?:|&]|\breturn)\s*\(?${global}(?!\s*\??[.[])`)
+const page = '(window|document)'
+const members = patterns(
+  String.raw`(?<!context|event)(?:\.${page}\b|\[['"]${page}['"]\])`,
+  String.raw`['"]${page}['"]\s*(?:in\b|\))`,
+  String.raw`[{,]\s*${page}\b[^{}]{0,200}\}\s*=[^=>]`,
+)
+const imports = /\b(?:from|import|require)\s*\(?\s*['"]([^'"\n]+)['"]/g
+const typeImports = /\b(?:im|ex)port\s+type\s[^'"]*['"][^'"]*['"]/g
+
+/** Packages whose tests no machine depends on. */
+const unrelated = /^(?:xstate|protocol-notebook|@?vitest|@?jest|mocha|chai|ava|tslib)(?:\/|$)|^node:/
+
+interface Scan {
+  readonly tested: readonly string[]
+  readonly hasAlias: boolean
+  /** What it would test if it had an alias of the global object. */
+  readonly members: readonly string[]
+  readonly specifiers: readonly string[]
+}
+
+const found = (text: string, pattern: RegExp): string[] => [
+  ...new Set(Array.from(text.matchAll(pattern), (match) => match.slice(1).find(Boolean)!)),
+]
+
+const scan = (text: string): Scan => ({
+  tested: found(text, tests),
+  hasAlias: alias.test(text),
+  members: found(text, members),
+  specifiers: found(text.replace(typeImports, ''), imports).filter(
+    (specifier) => !unrelated.test(specifier) && !builtinModules.includes(specifier),
+  ),
+})
+
+const scansByPath = new Map<string, Scan>()
+const pathsBySpecifier = new Map<string, readonly string[]>()
+
+/**
+ * The globals of a browser for which some code, or what it imports, tests.
+ *
+ * @param texts code that a kernel has loaded. All files of the project that it imports must be among it.
+ * @param stack has the files of a Node program from which to start
+ */
+export function browserTestsIn(texts: readonly string[], stack: string): string[] {
+  let loaded: readonly string[] | undefined
+  const pathsOf = (specifier: string) =>
+    getOrMake(pathsBySpecifier, specifier, () => pathsFor(specifier, (loaded ??= loadedPaths())))
+  const scans = texts.map(scan)
+  const paths = new Set(scans.flatMap(({ specifiers }) => specifiers.flatMap(pathsOf)).filter(isInstalled))
+  for (const [, url] of texts.length > 0 ? [] : stack.matchAll(/^\s+at (?:.*? \(|async )?(.+?):\d+:\d+\)?$/gm))
+    if (!isInstalled(url)) paths.add(pathOfScript(url))
+  const tested = new Set<string>()
+  for (const path of paths) {
+    if (isOfEngine(path)) continue
+    const ofFile = getOrMake(scansByPath, path, () => scan(isFile(path) ? readFileSync(path, 'utf8') : ''))
+    if (!isInstalled(path)) scans.push(ofFile)
+    else for (const each of testedBy([ofFile])) tested.add(each)
+    for (const specifier of ofFile.specifiers) {
+      if (!specifier.startsWith('.')) for (const each of pathsOf(specifier)) paths.add(each)
+      else if (!isInstalled(path)) paths.add(fileAt(resolve(dirname(path), specifier)))
+    }
+  }
+  return [...new Set([...tested, ...testedBy(scans)])].sort()
+}
+
+/** One file of a project may export its alias to another. */
+function testedBy(scans: readonly Scan[]): string[] {
+  const hasAlias = scans.some((each) => each.hasAlias)
+  return scans.flatMap((each) => (hasAlias ? [...each.tested, ...each.members] : each.tested))
+}
+
+/** V8 forgets a CommonJS file that has left no function behind. */
+const loadedPaths = (): string[] => [...loadedUrls(), ...Object.keys(createRequire(import.meta.url).cache)].map(pathOfScript)
+
+/** The loaded files of a package. Another specifier is an alias, such as `@/env`, whose last part names the file. */
+function pathsFor(specifier: string, loaded: readonly string[]): string[] {
+  const parts = specifier.split('/')
+  const folder = `/node_modules/${parts.slice(0, specifier.startsWith('@') ? 2 : 1).join('/')}/`
+  const ofPackage = loaded.filter((path) => path.includes(folder))
+  if (ofPackage.length > 0) return ofPackage
+  const stem = `/${withoutExtension(parts.at(-1)!).replace(/^[#~]/, '')}`
+  const isNamed = (path: string) => withoutExtension(path).endsWith(stem) || path.includes(`${stem}/`)
+  return loaded.filter((path) => !isInstalled(path) && isNamed(path))
+}
+
+const isInstalled = (path: string): boolean => /[\\/]node_modules[\\/]/.test(path)
+
+const withoutExtension = (path: string): string => path.replace(/\.[cm]?[jt]sx?$/, '')
+
+const extensions = ['.ts', '.tsx', '.mts', '.cts', '.js', '.jsx', '.mjs', '.cjs']
+
+function fileAt(path: string): string {
+  const candidates = [withoutExtension(path), `${path}/index`].flatMap((stem) => extensions.map((end) => stem + end))
+  return [path, ...candidates].find(isFile) ?? path
+}
+
+function isFile(path: string): boolean {
+  try {
+    return statSync(path, { throwIfNoEntry: false })?.isFile() ?? false
+  } catch {
+    // Node's permission model may forbid it.
+    return false
+  }
+}

@@ -1,0 +1,140 @@
+/**
+ * A callback such as `(id) => cache.has(id)` looks pure, so its calls are not tried in every order. But `has` may be the
+ * author's own method, and so may a getter or a conversion. This file looks for such code in the whole protocol.
+ */
+import { types } from 'node:util'
+import { exportedName } from '../../../code/effects/builtins.js'
+import { type AnyFunction, isFunction, isNative, nodesIn, syntaxOf } from '../../../code/functions.js'
+import { closureOf, isOurBundle, urlOf } from '../../../code/inspector.js'
+import { isOfEngine } from '../../../code/scripts.js'
+import {
+  type AnyNode,
+  assignedBy,
+  declaredIn,
+  descendantsOf,
+  memberOf,
+  mutators,
+  nameOf,
+  stringOf,
+  variablesIn,
+} from '../../../code/syntax.js'
+import { capturedBy, type Follow } from '../../../code/walk.js'
+import { isPureFunction, queries } from './callbacks.js'
+import { builtins, maxFunctions, maxValues, partsOf, walkWithWeakMaps } from './hiddenListing.js'
+import { ordered, type Use } from './uses.js'
+
+/** `possible`: the code cannot be read well enough to tell. */
+type Effects = 'none' | 'possible' | 'found'
+
+/** Decides whether the reruns of one protocol may rely on the syntax of its callbacks. */
+export class CallbackTrust {
+  #effects: Effects | undefined
+
+  /** @param isAssumed has a rerun left out orders although a side effect is possible? Then the report must say so. */
+  constructor(
+    readonly protocol: object,
+    public isAssumed = false,
+  ) {}
+
+  /** The use itself, or one that tries all orders. */
+  confirm(use: Use): Use {
+    if (!use.runsCode || use.kind === 'ordered') return use
+    this.#effects ??= hiddenEffectsIn(this.protocol)
+    this.isAssumed ||= this.#effects === 'possible'
+    return this.#effects === 'found' ? ordered : use
+  }
+}
+
+/** The members that a pure callback may call, by name or in a conversion. */
+const trusted = new Set<unknown>([...queries, 'toString', 'valueOf', 'toPrimitive', Symbol.toPrimitive])
+/** The globals that `uses.ts` recognises by name. */
+const recognised = ['Array', 'Math']
+
+function hiddenEffectsIn(protocol: object): Effects {
+  const all = new Set<Effects>()
+  let functions = 0
+  const visit = (value: object, follow: Follow<boolean>, isKeptByUs = false): void => {
+    if (builtins.has(value) || value === globalThis || (isFunction(value) && exportedName(value))) return
+    if (types.isProxy(value) || (isFunction(value) && functions++ > maxFunctions)) {
+      if (!isKeptByUs || functions > maxFunctions) all.add('possible')
+      return
+    }
+    const owner = isFunction(value) ? ownerOf(value) : undefined
+    if (owner === 'node') return
+    const captured = isFunction(value) ? capturedBy(value) : []
+    if (owner === 'author') {
+      for (const node of nodesIn(value as AnyFunction)) all.add(effectsOfSyntax(node))
+      if (captured.some(([name, part]) => recognised.includes(name) && part !== Reflect.get(globalThis, name)))
+        all.add('found')
+    }
+    for (const member of trustedMembersOf(value)) all.add(effectsOfMember(member))
+    for (const part of partsOf(value, captured)) follow(part, owner ? owner === 'engine' : isKeptByUs)
+  }
+  try {
+    if (walkWithWeakMaps(protocol, visit).length === maxValues) all.add('possible')
+  } catch {
+    all.add('possible')
+  }
+  return all.has('found') ? 'found' : all.has('possible') ? 'possible' : 'none'
+}
+
+function ownerOf(value: AnyFunction): 'node' | 'engine' | 'author' {
+  const { scopes, script, bound } = closureOf(value)
+  const url = script === undefined ? '' : urlOf(script)
+  if (url.startsWith('node:') || (isNative(value) && !bound)) return 'node'
+  return scopes.some(isOurBundle) || isOfEngine(url) || url.includes('/node_modules/xstate/') ? 'engine' : 'author'
+}
+
+const trustedMembersOf = (owner: object): AnyFunction[] =>
+  Reflect.ownKeys(owner)
+    .map((key) => {
+      const { get, value } = Object.getOwnPropertyDescriptor(owner, key)!
+      return get ?? (trusted.has(key) && value)
+    })
+    .filter(isFunction)
+
+function effectsOfMember(member: AnyFunction): Effects {
+  if (types.isProxy(member)) return 'possible'
+  return ownerOf(member) === 'author' ? effectsOfDefinition(syntaxOf(member)) : 'none'
+}
+
+/** Objects that a step makes do not exist yet, so their members are found in the source. */
+function effectsOfSyntax(node: AnyNode): Effects {
+  const declared = 'params' in node ? variablesIn(node) : declaredIn(node).map(([name]) => name)
+  if (declared.some((name) => recognised.includes(name))) return 'found'
+  switch (node.type) {
+    case 'Property':
+    case 'MethodDefinition':
+    case 'PropertyDefinition': {
+      const isGetter = 'kind' in node && node.kind === 'get'
+      return node.value && (isGetter || isTrusted(node.key)) ? effectsOfDefinition(node.value) : 'none'
+    }
+    case 'AssignmentExpression':
+      return node.left.type === 'MemberExpression' && isTrusted(node.left.property)
+        ? effectsOfDefinition(node.right)
+        : 'none'
+    case 'Identifier':
+      return node.name === 'Proxy' ? 'possible' : 'none'
+    case 'CallExpression':
+      // TypeScript's own helpers define only values.
+      return /^definePropert/.test(memberOf(node.callee)) && descendantsOf(node).some((each) => nameOf(each) === 'get')
+        ? 'possible'
+        : 'none'
+    case 'CatchClause':
+      // If a callback throws for several items, the order decides which error is caught.
+      return node.param ? 'possible' : 'none'
+    default:
+      return 'none'
+  }
+}
+
+const isTrusted = (key: AnyNode): boolean => trusted.has(stringOf(key) ?? nameOf(key))
+
+function effectsOfDefinition(node: AnyNode | undefined): Effects {
+  if (!node) return 'possible'
+  if (/^(Literal|(Array|Object)Expression)$/.test(node.type) || isPureFunction(node)) return 'none'
+  return 'params' in node && descendantsOf(node).some(writes) ? 'found' : 'possible'
+}
+
+const writes = (node: AnyNode): boolean =>
+  assignedBy(node).length > 0 || (node.type === 'CallExpression' && mutators.has(memberOf(node.callee)))
