@@ -55,7 +55,8 @@ const scan = (text: string): Scan => ({
 })
 
 const scansByPath = new Map<string, Scan>()
-const pathsBySpecifier = new Map<string, readonly string[]>()
+/** By importer and specifier. The answer is final, because the importer has loaded what it needs. */
+const pathsByImport = new Map<string, readonly string[]>()
 
 /**
  * The globals of a browser for which some code, or what it imports, tests.
@@ -65,10 +66,12 @@ const pathsBySpecifier = new Map<string, readonly string[]>()
  */
 export function browserTestsIn(texts: readonly string[], stack: string): string[] {
   let loaded: readonly string[] | undefined
-  const pathsOf = (specifier: string) =>
-    getOrMake(pathsBySpecifier, specifier, () => pathsFor(specifier, (loaded ??= loadedPaths())))
+  const pathsOf = (specifier: string, importer = '') =>
+    getOrMake(pathsByImport, `${importer} ${specifier}`, () => pathsFor(specifier, (loaded ??= loadedPaths())))
   const scans = texts.map(scan)
-  const paths = new Set(scans.flatMap(({ specifiers }) => specifiers.flatMap(pathsOf)).filter(isInstalled))
+  const paths = new Set(
+    scans.flatMap(({ specifiers }) => specifiers.flatMap((each) => pathsOf(each))).filter(isInstalled),
+  )
   for (const [, url] of texts.length > 0 ? [] : stack.matchAll(/^\s+at (?:.*? \(|async )?(.+?):\d+:\d+\)?$/gm))
     if (!isInstalled(url)) paths.add(pathOfScript(url))
   const tested = new Set<string>()
@@ -78,7 +81,7 @@ export function browserTestsIn(texts: readonly string[], stack: string): string[
     if (!isInstalled(path)) scans.push(ofFile)
     else for (const each of testedBy([ofFile])) tested.add(each)
     for (const specifier of ofFile.specifiers) {
-      if (!specifier.startsWith('.')) for (const each of pathsOf(specifier)) paths.add(each)
+      if (!specifier.startsWith('.')) for (const each of pathsOf(specifier, path)) paths.add(each)
       else if (!isInstalled(path)) paths.add(fileAt(resolve(dirname(path), specifier)))
     }
   }
@@ -92,7 +95,8 @@ function testedBy(scans: readonly Scan[]): string[] {
 }
 
 /** V8 forgets a CommonJS file that has left no function behind. */
-const loadedPaths = (): string[] => [...loadedUrls(), ...Object.keys(createRequire(import.meta.url).cache)].map(pathOfScript)
+const loadedPaths = (): string[] =>
+  [...loadedUrls(), ...Object.keys(createRequire(import.meta.url).cache)].map(pathOfScript)
 
 /** The loaded files of a package. Another specifier is an alias, such as `@/env`, whose last part names the file. */
 function pathsFor(specifier: string, loaded: readonly string[]): string[] {

@@ -2,6 +2,7 @@
 
 export type { Finding } from '../properties/index.js'
 export { type DirectSearch, directSearch } from './assemble.js'
+export { auditSearch } from './audit.js'
 export { BeyondSearch, type BeyondTask, type RunBeyond } from './bounds/beyondSearch.js'
 export type { BorderFacts, CutFacts } from './bounds/border.js'
 export { childBound } from './bounds/cuts.js'
@@ -79,4 +80,3 @@ export { stepFactsOf } from './stepFacts.js'
 export { collectGarbage } from './storage/tableStore.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from './storage/temporaryFiles.js'
 export { actionBetween, envelopesIn, isOneOf, pairIn, pairOf, pathTo } from './vectorPairs.js'
-export { auditSearch } from './audit.js'

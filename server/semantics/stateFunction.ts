@@ -134,7 +134,9 @@ export class StateFunction<Outcome> {
 
   #watched(args: readonly object[]): Outcome {
     if (this.#asksForProxies)
-      throw new TypeError('it uses util.types.isProxy, whose answer depends on how the check searches. Remove that call.')
+      throw new TypeError(
+        'it uses util.types.isProxy, whose answer depends on how the check searches. Remove that call.',
+      )
     if (this.#calls++ === maxWatched) this.#usesAsync ??= usesAsync(this.run)
     if (this.#usesAsync === false) return this.#outcome(args)
     let hasPromised = false

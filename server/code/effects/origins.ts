@@ -1,4 +1,6 @@
 /** Classifies the functions that an action calls by origin, and gets their source and closure. */
+
+import { refusal } from '../../../protocols/model/refusal.js'
 import { type AnyFunction, syntaxOf } from '../functions.js'
 import { type Closure, closureOf, isOfYarn, scopeWith, urlOf } from '../inspector.js'
 import { cellScripts } from '../scripts.js'
@@ -36,6 +38,8 @@ export class Origins {
   of(callee: AnyFunction, self: Things): Origin {
     const known = exportedName(callee)
     if (known) return exported(known)
+    // What it notes ends the check, so no later call sees it.
+    if (callee === refusal) return { kind: 'computation' }
     const closure = this.#closureOf(callee)
     const { bound, script } = closure
     if (bound) return { kind: 'bound', parts: [bound[0], bound[1], ...bound[2]] }

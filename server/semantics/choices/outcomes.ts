@@ -3,8 +3,9 @@
  * nothing. The first choice interrupts it, and it is replaced by a *fork*: a placeholder with one real step per
  * outcome.
  */
-import { invariant } from '../../wire/invariant.js'
+
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { invariant } from '../../wire/invariant.js'
 import { nothingElse, type Outcomes, Step } from '../locals/steps.js'
 import { everyOutcome, mayPass, type Played } from './everyOutcome.js'
 import { type Chooser, exchangeChooser } from './nodeChooser.js'

@@ -16,13 +16,15 @@ export const claim: fc.Arbitrary<Claim> = fc.oneof(
   },
   {
     weight: 6,
-    arbitrary: fc.record({
-      not,
-      of: fc.constant('one' as const),
-      first: fc.nat(5),
-      second: sometimes(50, fc.nat(5)),
-      is,
-    }).map((drawn) => ({ ...drawn, asksIfFrozen: drawn.first === 5 })),
+    arbitrary: fc
+      .record({
+        not,
+        of: fc.constant('one' as const),
+        first: fc.nat(5),
+        second: sometimes(50, fc.nat(5)),
+        is,
+      })
+      .map((drawn) => ({ ...drawn, asksIfFrozen: drawn.first === 5 })),
   },
   { weight: 1, arbitrary: fc.record({ not, of: fc.constant('messages' as const), most: fc.nat(2) }) },
 )

@@ -68,6 +68,10 @@ test('a test for the browser is named if the program that declares the protocol 
     }
     const { declare } = await import(pathToFileURL(join(folder, `main${index}.mjs`)).href)
     const { assumed } = await check(declare(protocol, { name: 'Idle', nodes }) as Protocol)
-    assert.deepEqual(assumed!.flatMap((each) => (each.kind === 'noBrowser' ? each.names : [])), names, imported)
+    assert.deepEqual(
+      assumed!.flatMap((each) => (each.kind === 'noBrowser' ? each.names : [])),
+      names,
+      imported,
+    )
   }
 })

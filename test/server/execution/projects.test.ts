@@ -499,7 +499,11 @@ longTest('a test for the browser is also stated if it is in a package or a cell,
     'node_modules/where/index.js': "exports.isServer = typeof document === 'undefined'",
     'door.ts': doorWith('', 'knock: {}'),
   }
-  const tests = ["import 'where'", "void (typeof window === 'object')", 'const root: any = globalThis\nvoid root.window']
+  const tests = [
+    "import 'where'",
+    "void (typeof window === 'object')",
+    'const root: any = globalThis\nvoid root.window',
+  ]
   const { errors, printed } = await run(context, files, ...[...tests, ''].map((above) => checking('knock', above)))
   assert.deepEqual(errors, [])
   assert.deepEqual(printed.match(/> .*/g), [

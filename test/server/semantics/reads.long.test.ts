@@ -27,7 +27,13 @@ const buildOf = (object: object): string => {
   const [key] = Object.keys(object)
   const { configurable, writable } = (key && Object.getOwnPropertyDescriptor(object, key)) || {}
   const locks = [Object.isFrozen(object), Object.isSealed(object), Reflect.isExtensible(object)]
-  return [configurable, writable, ...locks, object instanceof Object, Object.getOwnPropertySymbols(object).length].join()
+  return [
+    configurable,
+    writable,
+    ...locks,
+    object instanceof Object,
+    Object.getOwnPropertySymbols(object).length,
+  ].join()
 }
 
 const locked = 'false,false,true,true,false,true,0'
@@ -51,7 +57,8 @@ const ways: Record<string, (state: State, at: number) => unknown> = {
   'the identity of a node': (state, at) => state.lamp.some((node) => node === state.lamp[at] && node.context.lit),
   'a node that is frozen': ({ lamp }, at) => Object.isFrozen(lamp[at]) && lamp[at].context.lit,
   'a node that is built like a real one': ({ lamp }, at) => buildOf(lamp[at]) === locked && lamp[at].context.lit,
-  'a method that keeps its identity': ({ lamp }, at) => new Set([lamp[at].can, lamp[at].can]).size === 1 && lamp[at].context.lit,
+  'a method that keeps its identity': ({ lamp }, at) =>
+    new Set([lamp[at].can, lamp[at].can]).size === 1 && lamp[at].context.lit,
   '`inspect` of a frozen node': ({ lamp }, at) => Object.isFrozen(lamp[at]) && inspect(lamp[at]).includes('lit'),
   'a caught error': ({ lamp }, at) => {
     try {

@@ -1,6 +1,15 @@
 /** Groups the local states of each node by what a predicate has read of them so far. */
 import { types } from 'node:util'
-import { contextIdentity, type InnerNodeView, KnownFacts, type Model, type NodeFact, replaced, Views, wholeNode } from '../../../semantics/index.js'
+import {
+  contextIdentity,
+  type InnerNodeView,
+  KnownFacts,
+  type Model,
+  type NodeFact,
+  replaced,
+  Views,
+  wholeNode,
+} from '../../../semantics/index.js'
 import { getOrMake } from '../../../wire/collections.js'
 
 /** Local states of one node that a predicate cannot tell apart. */
@@ -116,7 +125,9 @@ export class Classifier {
   }
 
   #keyOf(facts: readonly NodeFact[], real: InnerNodeView): string {
-    return facts.map((fact) => (fact === contextIdentity ? this.#lookOf(real) : this.#numberOf(fact.valueIn(real)))).join()
+    return facts
+      .map((fact) => (fact === contextIdentity ? this.#lookOf(real) : this.#numberOf(fact.valueIn(real))))
+      .join()
   }
 
   /** A stand-in does not notice that a missing key is read, so the list of keys always counts. */

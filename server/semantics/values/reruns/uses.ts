@@ -66,7 +66,8 @@ const isPlainCall = (node: AnyNode): node is CallExpression => node.type === 'Ca
 
 function ofIterable({ node, parent }: Path, list: List): Use {
   const around = parent!.node
-  if (around.type === 'ForOfStatement') return runningCode(unorderedIf(around.right === node && isSumLoop(parent!, list)))
+  if (around.type === 'ForOfStatement')
+    return runningCode(unorderedIf(around.right === node && isSumLoop(parent!, list)))
   if (around.type === 'CallExpression' && around.arguments[0] === node) return ofArrayFrom(parent!, list)
   if (around.type === 'NewExpression' && around.arguments[0] === node) {
     const name = codeOf(around.callee)
@@ -164,7 +165,10 @@ function ofMethod(name: string, args: readonly AnyNode[], call: Path, list: List
     case 'sort':
     case 'toSorted':
       if (args.length > 0) return runningCode(unorderedIf(isSortedBy(args[0], list)))
-      return { ...unorderedIf(hasOneOrder(list.items, byText)), runsCode: list.isMixed || !list.items?.every(isPrimitive) }
+      return {
+        ...unorderedIf(hasOneOrder(list.items, byText)),
+        runsCode: list.isMixed || !list.items?.every(isPrimitive),
+      }
     case 'reduce':
       return runningCode(unorderedIf(isSumCall(args, list)))
     default:
@@ -291,4 +295,8 @@ function compile(params: readonly AnyNode[], body: AnyNode): Formula {
 
 /** The names that occur in a node, apart from those of properties. */
 const variablesOf = (node: AnyNode): string[] =>
-  node.type === 'Identifier' ? [node.name] : node.type === 'ThisExpression' ? ['this'] : operandsOf(node).flatMap(variablesOf)
+  node.type === 'Identifier'
+    ? [node.name]
+    : node.type === 'ThisExpression'
+      ? ['this']
+      : operandsOf(node).flatMap(variablesOf)
