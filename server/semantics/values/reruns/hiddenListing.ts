@@ -8,6 +8,7 @@ import { exportedName } from '../../../code/effects/builtins.js'
 import { isFunction, syntaxOf } from '../../../code/functions.js'
 import { privateFieldsOf } from '../../../code/inspector.js'
 import { isMachine, xstateMembers } from '../../../code/objects.js'
+import { isOfEngine, positionIn } from '../../../code/scripts.js'
 import { type AnyNode, memberOf, operandsOf } from '../../../code/syntax.js'
 import { capturedBy, type Follow, walk } from '../../../code/walk.js'
 
@@ -68,7 +69,7 @@ export function walkWithWeakMaps<Note>(
   const visitWithEntries: typeof visit = (value, follow, note) => {
     keys.push(value)
     for (const [map, ofMap] of maps) follow(WeakMap.prototype.get.call(map, value), ofMap)
-    if (types.isWeakMap(value)) {
+    if (types.isWeakMap(value) && !keys.some((each) => isCacheOf(each, value))) {
       maps.push([value, note])
       for (const key of keys) follow(WeakMap.prototype.get.call(value, key), note)
     }
@@ -76,6 +77,10 @@ export function walkWithWeakMaps<Note>(
   }
   return walk([root], visitWithEntries, maxValues)
 }
+
+/** Unless the engine is bundled, its functions lead to its caches, and these to all that earlier checks have met. */
+const isCacheOf = (user: object, map: object): boolean =>
+  isFunction(user) && capturedBy(user).flat().includes(map) && isOfEngine(positionIn(user).url)
 
 export function partsOf(value: object, captured = isFunction(value) ? capturedBy(value) : []): unknown[] {
   // A search calls neither of these two.
@@ -90,7 +95,7 @@ export function partsOf(value: object, captured = isFunction(value) ? capturedBy
     prototype,
     ...members,
     ...(types.isSet(value) || types.isMap(value) ? value : []),
-    ...(isFunction(value) ? capturedBy(value).flat() : []),
+    ...captured.flat(),
     ...(builtins.has(prototype) ? [] : privateFieldsOf(value).flat()),
   ]
 }
