@@ -18,6 +18,7 @@ import {
 import { type Closure, closureOf, isOurBundle, privateFieldsOf, scopeWith, urlOf } from './inspector.js'
 import { isBuiltIn, isCollection, isMachine, isPlainObject, itemsOf, xstateMembers } from './objects.js'
 import { untrapped } from './readOnly.js'
+import { isOfEngine } from './scripts.js'
 import { isStorageName } from './standIns.js'
 import { isStrict } from './strictMode.js'
 import { type AnyNode, assignedBy, memberOf, nameOf, stringOf } from './syntax.js'
@@ -98,7 +99,7 @@ function acceptFunction(value: AnyFunction, follow: Follow): boolean {
   for (const [, part] of capturedBy(value, references, closure)) follow(part)
   followMembers(value, follow)
   if (isClass) for (const [, field] of privateFieldsOf(value)) follow(field)
-  return isHarmless || isOfEngine(closure)
+  return isHarmless || isOfEngine(urlOf(closure.script ?? ''))
 }
 
 /** What the text of a function says. */
@@ -146,10 +147,4 @@ function isOfPlatform({ script = '' }: Closure): boolean {
   return (
     url.includes('/node_modules/xstate/') || (url.startsWith('node:') && (isOfAssertions(url) || isHarmlessInNode(url)))
   )
-}
-
-/** Is it a function of this program, where that is not bundled? */
-function isOfEngine({ script = '' }: Closure): boolean {
-  const root = /^(.*)server\/code\/silentWrites\.js$/.exec(urlOf(closureOf(isOfEngine).script!))?.[1]
-  return root !== undefined && ['server/', 'protocols/'].some((folder) => urlOf(script).startsWith(root + folder))
 }
