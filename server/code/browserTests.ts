@@ -27,7 +27,8 @@ const members = patterns(
   String.raw`['"]${page}['"]\s*(?:in\b|\))`,
   String.raw`[{,]\s*${page}\b[^{}]{0,200}\}\s*=[^=>]`,
 )
-const imports = /\b(?:from|import|require)\s*\(?\s*['"]([^'"\n]+)['"]/g
+/** The code of a kernel has `__import` and `__require`. */
+const imports = /\b(?:from|_*import|_*require)\s*\(?\s*['"]([^'"\n]+)['"]/g
 const typeImports = /\b(?:im|ex)port\s+type\s[^'"]*['"][^'"]*['"]/g
 
 /** Packages whose tests no machine depends on. */
