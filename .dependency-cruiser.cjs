@@ -238,7 +238,7 @@ module.exports = {
       from: {
         path: [...engines, 'server/code'].map(folder),
         pathNot:
-          '^server/(driver/|semantics/effects/worldGuard.ts$|search/(checkpoint/(checkpoint|fileFormat).ts|storage/(recordFiles|temporaryFiles).ts|core/threads.ts|core/assembly/build.mjs)$)',
+          '^server/(driver/|semantics/effects/(worldGuard|yarnFiles).ts$|search/(checkpoint/(checkpoint|fileFormat).ts|storage/(recordFiles|temporaryFiles).ts|core/threads.ts|core/assembly/build.mjs)$)',
       },
       to: { path: '^(node:)?(fs|path|child_process|worker_threads)$|vscode-languageserver' },
     },

@@ -2,10 +2,9 @@ import { ProtocolError } from '../../../protocols/model/index.js'
 import { propertiesOf, StatePredicate } from '../../properties/index.js'
 import { type Model, OrderMatters, RoleViews, type VectorPair, Views } from '../../semantics/index.js'
 import type { BoundReport } from '../../wire/bounds.js'
-import type { Search } from '../search.js'
 import { apartBound, Cuts } from './cuts.js'
 import { MessageBound } from './messageBound.js'
-import { Survey, type SurveyFacts } from './survey.js'
+import { Survey, type SurveyedSearch, type SurveyFacts } from './survey.js'
 
 interface Invariant {
   readonly name: string
@@ -64,7 +63,7 @@ export class Border {
    * See {@link Survey.run}.
    * @param mayCut may a bound have cut a step? A partition does not know what the others have met.
    */
-  survey(search: Search, mayCut: boolean): Generator<void, void> {
+  survey(search: SurveyedSearch, mayCut: boolean): Generator<void, void> {
     this.#survey ??= new Survey(search, () => this.#cuts)
     return this.#survey.run(mayCut)
   }

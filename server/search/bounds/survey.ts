@@ -4,9 +4,11 @@
  * bound for each transition that was tried, and expands only the nodes that can take a missing one.
  */
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import type { ReplayableStates } from '../../properties/index.js'
 import {
   budgetedTimers,
   copyOf,
+  type States,
   type Step,
   type Successors,
   transitionId,
@@ -15,10 +17,18 @@ import {
 } from '../../semantics/index.js'
 import type { BoundReport } from '../../wire/bounds.js'
 import { getOrMake, groupBy } from '../../wire/collections.js'
+import type { ReductionReport } from '../../wire/report.js'
 import { branchText } from '../../wire/text/transitions.js'
-import type { Search } from '../search.js'
+import type { Schedule } from '../parts.js'
 import { pairOf } from '../vectorPairs.js'
 import { type Cuts, timerBound, unlessFailing } from './cuts.js'
+
+/** What a survey reads of a search. */
+export interface SurveyedSearch extends Pick<ReplayableStates, 'model' | 'load' | 'successors'> {
+  readonly states: States
+  readonly schedule: Pick<Schedule, 'kind'>
+  readonly reductions: ReductionReport | undefined
+}
 
 /** Plain JSON, because the workers of a cluster send it. */
 export interface SurveyFacts {
@@ -54,7 +64,7 @@ export class Survey {
   #next = 0
 
   constructor(
-    readonly search: Search,
+    readonly search: SurveyedSearch,
     readonly cuts: () => Cuts,
   ) {}
 

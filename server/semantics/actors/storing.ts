@@ -1,7 +1,7 @@
 /** Turns the children of a node into plain data at the end of a step. */
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Items } from '../effects/storedItems.js'
-import type { SavePoint } from '../environment/heldWrites.js'
+import type { SavePoint } from '../environment/storage.js'
 import { chartText } from '../machine/snapshotKey.js'
 import type { Pending, Timer } from '../timers/timers.js'
 import { isObject } from '../values/identity/parts.js'

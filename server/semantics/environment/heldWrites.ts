@@ -9,16 +9,7 @@ import type { LocalStep } from '../machine/localStep.js'
 import type { Canonical } from '../values/canonical.js'
 import { partsOf } from '../values/identity/parts.js'
 import type { CanonicalValues } from '../values/values.js'
-import { inOrder, type Storage } from './storage.js'
-
-/** A moment in a step: a `sync()`, or the end of a macrostep. */
-export interface SavePoint {
-  readonly context: object
-  readonly isSync: boolean
-  /** Numbers of the step's messages and observations so far. */
-  readonly sent: number
-  readonly observed: number
-}
+import { inOrder, type SavePoint, type Storage } from './storage.js'
 
 type Survivors = readonly Canonical[]
 

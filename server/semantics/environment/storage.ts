@@ -2,6 +2,15 @@
 import type { Canonical } from '../values/canonical.js'
 import type { CanonicalValues } from '../values/values.js'
 
+/** A moment in a step: a `sync()`, or the end of a macrostep. */
+export interface SavePoint {
+  readonly context: object
+  readonly isSync: boolean
+  /** Numbers of the step's messages and observations so far. */
+  readonly sent: number
+  readonly observed: number
+}
+
 export class Storage {
   constructor(
     readonly values: CanonicalValues,

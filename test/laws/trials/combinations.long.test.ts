@@ -18,7 +18,7 @@ const pinned: Record<string, Pinned> = {
 
 for (const name of Object.keys(combinations)) {
   test(`the laws hold of ${name}`, async () => {
-    const trials = Object.values(pinned[name]).reduce((sum, count) => sum + count)
+    const trials = Object.values(pinned[name]).reduce((sum: number, count = 0) => sum + count, 0)
     const counts = await tryCombination(name, trials)
     counts.pin(pinned[name])
   })
