@@ -35,6 +35,8 @@ await once(server, 'listening')
 const { port } = server.address() as AddressInfo
 const socket = connect(port, '127.0.0.1')
 await once(socket, 'connect')
+/** A check refuses code that it sees reach a socket. It cannot see through this, so the guard has to stop the write. */
+const hidden = new WeakRef(socket)
 after(async () => {
   socket.destroy()
   server.close()
@@ -60,7 +62,8 @@ suite('an assigner is refused', () => {
     'a folder': [() => mkdirSync(file), /Writing a file/],
     'a stream that is open': [() => log.write('x'), /Writing a file/],
     'a connection': [() => connect(port, '127.0.0.1'), /Using the network/],
-    'a connection that is open': [() => socket.write('x'), /Using the network/],
+    'a connection that is open': [() => socket.write('x'), /"socket", which holds a socket/],
+    'a hidden connection that is open': [() => hidden.deref()!.write('x'), /Using the network/],
     'a process': [() => spawn(process.execPath, ['-v']), /Starting a process/],
     'a process that it waits for': [() => execFileSync(process.execPath, ['-v']), /Starting a process/],
     'a worker': [() => new Worker('', { eval: true }), /Starting a worker/],
@@ -111,7 +114,7 @@ suite('what an assigner schedules has no effect, and the process goes on', () =>
       const attempts = [
         () => writeFileSync(file, 'x'),
         () => writeFile(file, 'x'),
-        () => socket.write('x'),
+        () => hidden.deref()!.write('x'),
         () => fetch(`http://127.0.0.1:${port}`),
       ]
       const work = () => {
