@@ -118,10 +118,14 @@ test('messages that only lead out of the bound are sent and never delivered', as
       callee: { machine: callee },
     },
     inputs: { talker: [{ event: { type: 'go' }, max: 1 }] },
-    within: ({ messages }) => messages.length === 0,
+    within: ({ messages }) => messages.every(({ message }) => message.type !== 'call'),
   })
   const { vacuity } = await check(deaf)
   assert.deepEqual(vacuity.undeliveredMessages, ['callee: call'])
+  // A check ignores a bound on the number of messages that lets none be sent.
+  const counted = await check(deaf.with({ within: ({ messages }) => messages.length === 0 }))
+  assert.match(String(counted.warnings), /so the check has ignored it/)
+  assert.deepEqual(counted.vacuity.undeliveredMessages, [])
 })
 
 const conditions: ((view: AnyView) => boolean)[] = [
@@ -171,6 +175,6 @@ test('messages are listed by name, not in the order in which a search meets them
   const nodes = { sender: { machine: sender }, deaf: { machine: setup({}).createMachine({}) } }
   const unheard = protocol({ name: 'Unheard', nodes, network: { unhandled: 'consume' } })
   assert.deepEqual((await check(unheard)).vacuity.unhandledMessages, ['first', 'second'])
-  const { vacuity } = await check(unheard.with({ within: ({ messages }) => messages.length === 0 }))
+  const { vacuity } = await check(unheard.with({ within: ({ sender }) => sender[0].matches('waiting') }))
   assert.deepEqual(vacuity.undeliveredMessages, ['deaf: first', 'deaf: second'])
 })
