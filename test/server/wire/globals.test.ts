@@ -1,5 +1,6 @@
 /** A long test runs this file on the newest Node.js. */
 import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { test } from 'node:test'
 import { Temporal } from 'temporal-polyfill'
@@ -25,10 +26,15 @@ function unclassified(path: string, read: () => unknown): string[] {
   return keysOf(owner).flatMap((key) => unclassified(`${path}.${key}`, () => Reflect.get(owner, key)))
 }
 
+/** Asks a new process, because other tests of this one load packages that add globals. */
+function globalsOfNode(): string[] {
+  // With `--eval`, every built-in module would be a global.
+  const input = 'console.log(JSON.stringify(Object.getOwnPropertyNames(globalThis)))'
+  return JSON.parse(execFileSync(process.execPath, ['--input-type=module'], { input, encoding: 'utf8' }))
+}
+
 test('the table classifies every global of this Node.js, and every member of a namespace', () => {
-  const missing = Object.getOwnPropertyNames(globalThis).flatMap((name) =>
-    unclassified(name, () => Reflect.get(globalThis, name)),
-  )
+  const missing = globalsOfNode().flatMap((name) => unclassified(name, () => Reflect.get(globalThis, name)))
   assert.deepEqual(missing, [])
 })
 
