@@ -17,7 +17,12 @@ export { maelstrom } from './maelstrom/index.js'
 export * from './parts/index.js'
 export { type QueueOperation, queue } from './queue.js'
 export { type RegisterOperation, register } from './register.js'
-export { type KeyValueClient, type KeyValueSetOptions, keyValueStore } from './stores/keyValueStore.js'
+export {
+  type KeyValueClient,
+  type KeyValueSetOptions,
+  type KeyValueStoreClient,
+  keyValueStore,
+} from './stores/keyValueStore.js'
 export {
   type MessageQueueClient,
   type MessageQueueOptions,

@@ -18,16 +18,12 @@ export interface KeyValueSetOptions {
   readonly EX?: number
 }
 
-/** The client of a {@link keyValueStore}. */
+/** The commands of a {@link keyValueStore} on single keys. An adapter for a real client can implement them. */
 export interface KeyValueClient {
   /** Returns the value, or `null` if the key does not exist. */
   get(key: string): Promise<string | null>
   /** Stores the value as a string. Returns `null` if `NX` or `XX` prevents that. */
   set(key: string, value: string | number, options?: KeyValueSetOptions): Promise<'OK' | null>
-  /** Deletes the keys in one step, and returns how many of them existed. */
-  del(keys: readonly string[]): Promise<number>
-  /** Deletes the keys in one step, and returns how many of them existed. */
-  del(key: string, other: string, ...more: string[]): Promise<number>
   /** Deletes the key. Returns 1 if it existed, or else 0. */
   del(key: string): Promise<number>
   /** Adds 1, and returns the sum. A missing key counts as 0. The expiry stays. */
@@ -43,6 +39,16 @@ export interface KeyValueClient {
     value: string | null,
     options?: Pick<KeyValueSetOptions, 'PX' | 'EX'>,
   ): Promise<boolean>
+}
+
+/** The client of a {@link keyValueStore}. */
+export interface KeyValueStoreClient extends KeyValueClient {
+  /** Deletes the keys in one step, and returns how many of them existed. */
+  del(keys: readonly string[]): Promise<number>
+  /** Deletes the keys in one step, and returns how many of them existed. */
+  del(key: string, other: string, ...more: string[]): Promise<number>
+  /** Deletes the key. Returns 1 if it existed, or else 0. */
+  del(key: string): Promise<number>
 }
 
 interface State {
@@ -165,7 +171,7 @@ const methods = {
   },
 } satisfies ServiceMethods<State>
 
-function client({ get, set, del, incr, incrBy, pExpire, compareAndSet }: Stubs<typeof methods>): KeyValueClient {
+function client({ get, set, del, incr, incrBy, pExpire, compareAndSet }: Stubs<typeof methods>): KeyValueStoreClient {
   function delAll(...args: unknown[]): Promise<number> {
     const keys = withoutIndex(args).flat() as string[]
     validateKeys(keys)
@@ -181,7 +187,7 @@ function client({ get, set, del, incr, incrBy, pExpire, compareAndSet }: Stubs<t
  */
 export function keyValueStore(
   values: Readonly<Record<string, string>> = {},
-): Store<{ readonly values: Readonly<Record<string, string | undefined>> }, KeyValueClient> {
+): Store<{ readonly values: Readonly<Record<string, string | undefined>> }, KeyValueStoreClient> {
   byName({ known: undefined, lack: '' }, text)(values, 'values', failIn('keyValueStore'))
   const initial: State = { values, lifetimesMs: new Map() }
   return markAsStore(service(initial, methods, { client }), ['lifetimesMs']) as never
