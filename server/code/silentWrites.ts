@@ -4,6 +4,7 @@
  */
 import { types } from 'node:util'
 import { traitsOf } from '../wire/globals.js'
+import { closureFor } from './constantClosures.js'
 import { builtinName, exportedName, isHarmlessInNode, isOfAssertions } from './effects/builtins.js'
 import {
   type AnyFunction,
@@ -90,7 +91,7 @@ function acceptFunction(value: AnyFunction, follow: Follow): boolean {
     followMembers(value, follow)
     return true
   }
-  const closure = closureOf(value)
+  const closure = closureFor(value, references)
   const isAllowed = ({ name, member }: Reference) =>
     scopeWith(name, closure.scopes) || isHarmlessGlobal(member ? `${name}.${member}` : name)
   const isOurs = closure.scopes.some(isOurBundle)

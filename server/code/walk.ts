@@ -1,6 +1,7 @@
 /** Walks what functions and objects lead to. */
+import { closureFor } from './constantClosures.js'
 import { type AnyFunction, isNative, referencesOf } from './functions.js'
-import { type Closure, closureOf, isOfYarn, isOurBundle, type NamedValue, scopeWith, urlOf } from './inspector.js'
+import { type Closure, isOfYarn, isOurBundle, type NamedValue, scopeWith, urlOf } from './inspector.js'
 import { exportOf, isModule, isObject, neverRuns } from './objects.js'
 import { isStandIn } from './standIns.js'
 
@@ -11,7 +12,7 @@ import { isStandIn } from './standIns.js'
 export function capturedBy(value: AnyFunction, references = referencesOf(value), closure?: Closure): NamedValue[] {
   // Many functions only read their arguments, which saves a slow call of the inspector.
   if (references.length === 0 && !isNative(value)) return []
-  const { scopes, bound, script } = closure ?? closureOf(value)
+  const { scopes, bound, script } = closure ?? closureFor(value, references)
   if (bound) return [bound[0], bound[1], ...bound[2]].map((part) => ['', part])
   // Its closures lead to a whole file system, with caches that keep changing.
   if (isOfYarn(script)) return []

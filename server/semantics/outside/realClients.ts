@@ -7,7 +7,14 @@
  */
 import { types } from 'node:util'
 import { type AnyFunction, isFunction, isNative, nodesIn, referencesOf, sourceOf } from '../../code/functions.js'
-import { privateFieldsOf, privateMethodsOf, proxyPartsOf, variablesOf } from '../../code/inspector.js'
+import {
+  closureOf,
+  privateFieldsOf,
+  privateMethodsOf,
+  proxyPartsOf,
+  scopeWith,
+  variablesOf,
+} from '../../code/inspector.js'
 import { hasBuiltinMethods, isObject, isPlainObject, neverRuns } from '../../code/objects.js'
 import { isStandIn } from '../../code/standIns.js'
 import { type AnyNode, memberOf, memoize, targetsOf } from '../../code/syntax.js'
@@ -162,7 +169,7 @@ export class ClientSearch {
       const isGlobalObject = use.variable === 'globalThis' || use.variable === 'global'
       const values = isGlobalObject ? globalsNamedBy(user, uses) : use.values.map((each) => partUsed(each, use, user))
       for (const value of values) this.#follow(value, { origin, holder, isIgnored })
-      if (written.has(use.node)) this.#followReaders(use, { origin, holder: way.holder ?? origin, isIgnored })
+      if (written.has(use.node)) this.#followReaders(use, user, { origin, holder: way.holder ?? origin, isIgnored })
     }
   }
 
@@ -181,8 +188,10 @@ export class ClientSearch {
   }
 
   /** A variable that the code writes may be the queue of a socket beside it, or of a function that sends it. */
-  #followReaders({ variable, scope = {} }: Use, way: Way): void {
-    for (const [, value] of variablesOf(scope)) {
+  #followReaders({ variable, scope }: Use, user: AnyFunction, way: Way): void {
+    // The scope of a use may lack the variables that its function does not name.
+    const whole = scope && Object.hasOwn(scope, variable) ? scopeWith(variable, closureOf(user).scopes) : scope
+    for (const [, value] of variablesOf(whole ?? {})) {
       if (!isObject(value) || types.isProxy(value)) continue
       const isReader = isFunction(value) && referencesOf(value).some(({ name }) => name === variable)
       if (isReader || channelKindOf(value) === 'a socket') this.#follow(value, way)

@@ -3,15 +3,16 @@
 import { isBuiltin } from 'node:module'
 import { types } from 'node:util'
 import { heedingRefusals } from '../../../protocols/model/refusal.js'
+import { closureFor, isOfLargeLibrary } from '../../code/constantClosures.js'
 import {
   type AnyFunction,
   isFunction,
   isNative,
-  mayContain,
   nodesIn,
   type Reference,
   referencesOf,
   sourceOf,
+  syntaxOf,
   wordsIn,
 } from '../../code/functions.js'
 import {
@@ -49,7 +50,8 @@ const makers = new WeakMap<AnyFunction, Maker>()
 
 /** @param closure saves a call of the inspector */
 export function makerOf(value: AnyFunction, closure?: Closure): Maker {
-  if (!makers.has(value)) makers.set(value, isNative(value) ? native : makerIn(closure ?? closureOf(value)))
+  if (!makers.has(value))
+    makers.set(value, isNative(value) ? native : makerIn(closure ?? closureFor(value, referencesOf(value))))
   return makers.get(value) as Maker
 }
 
@@ -106,7 +108,6 @@ export interface Use {
   readonly isSlow?: boolean
 }
 
-/** The inspector takes very long over a whole library in one scope, such as lodash. So that is read only once. */
 const ofLibraries = new WeakMap<AnyFunction, Use[]>()
 
 /** @returns nothing for a function of the host, and no top-level variable of the engine */
@@ -116,11 +117,11 @@ export function usesOf(user: AnyFunction): Use[] {
   if (makers.get(user)?.kind === 'host' || referencesOf(user).length === 0) return []
   const known = ofLibraries.get(user)
   if (known) return known.map((use) => (use.read ? { ...use, values: use.read() } : use))
-  const closure = closureOf(user)
+  const closure = closureFor(user, referencesOf(user))
   const { kind } = makerOf(user, closure)
   if (kind === 'host') return []
   const uses = referencesOf(user).map((reference) => useOf(user, reference, closure.scopes))
-  if (kind === 'package' && closure.scopes.some((scope) => Object.keys(scope).length > 200)) ofLibraries.set(user, uses)
+  if (kind === 'package' && isOfLargeLibrary(closure)) ofLibraries.set(user, uses)
   return kind === 'engine' ? uses.filter(({ scope, isOfFile }) => scope && !isOfFile && !isOurBundle(scope)) : uses
 }
 
@@ -154,11 +155,14 @@ function useOf(user: AnyFunction, { name, member, node }: Reference, scopes: rea
   const part: unknown = isFunction(held) && !types.isProxy(held) && Object.getOwnPropertyDescriptor(held, member)?.value
   if (isFunction(part) && !/\bthis\b/.test(sourceOf(part)) && makerOf(part).kind === 'package')
     return { ...use, values: [part], node: parent }
-  const isTarget = (target: AnyNode) => (node ? target === node : nameOf(target) === name)
+  const assigned = assignedIn(user)
+  const isAssigned = node ? assigned.has(node) : !syntaxOf(user) || [...assigned].some((each) => nameOf(each) === name)
   // The inspector is slow, so it is asked again only about what the code assigns.
-  if (!mayContain(user, (each) => assignedBy(each).some(isTarget))) return use
+  if (!isAssigned) return use
   return { ...use, read: () => [scopeWith(name, closureOf(user).scopes)?.[name]], isSlow: true }
 }
+
+const assignedIn = memoize((user: AnyFunction): ReadonlySet<AnyNode> => new Set(nodesIn(user).flatMap(assignedBy)))
 
 /** What `createRequire` returns may have any name. */
 const isLoader = (name: string, value: AnyFunction): boolean =>

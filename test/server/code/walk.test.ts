@@ -51,3 +51,22 @@ test('the arguments of a bound function are constants, but their list is none', 
   assert.ok(constantsOfFunction(Object.is.bind(undefined, list)).has(list))
   assert.ok(constantsOfFunction(Object.is.bind(undefined)).isEmpty)
 })
+
+test('a closure that is read again and again shows each change of its variables', () => {
+  const list = [1]
+  let limit = 1
+  const [ofConstant, ofVariable, ofLate] = [() => list, () => limit, () => late]
+  for (let read = 0; read < 110; read++) for (const each of [ofConstant, ofVariable]) capturedBy(each)
+  assert.deepEqual(capturedBy(ofLate), [['late', undefined]])
+  const late = 'set'
+  limit++
+  list.push(2)
+  assert.deepEqual(
+    [ofConstant, ofVariable, ofLate].flatMap((each) => capturedBy(each)),
+    [
+      ['list', [1, 2]],
+      ['limit', 2],
+      ['late', 'set'],
+    ],
+  )
+})
