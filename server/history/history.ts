@@ -1,5 +1,5 @@
 import type { SequentialSpec } from '../../protocols/model/index.js'
-import { Sequential, tooManyOrders } from '../semantics/index.js'
+import { Sequential, tooManyOrders, withPatches } from '../semantics/index.js'
 import { groupBy } from '../wire/collections.js'
 import { conflictText, demandOf, explain } from './explain.js'
 import { Linearization } from './linearize.js'
@@ -44,7 +44,8 @@ export type HistoryReport =
  * ]).linearizable // false
  */
 export function checkHistory(spec: SequentialSpec, events: readonly HistoryEvent[]): HistoryReport {
-  return judge(new Sequential(spec), operationsOf(events))
+  // Otherwise each step of the specification would install and remove the patches.
+  return withPatches(() => judge(new Sequential(spec), operationsOf(events)))
 }
 
 /** Work after which the search gives up. It bounds the memory, too. A long history gets more for each operation. */

@@ -10,6 +10,7 @@ import {
   singleOf,
   tooManyOrders,
   type Work,
+  withPatches,
 } from '../semantics/index.js'
 import { operationText, valueText } from '../wire/text/values.js'
 import type { TraceCycle } from '../wire/trace/trace.js'
@@ -162,7 +163,7 @@ export const violationIn = (
   spec: SequentialSpec,
   operations: readonly Operation[],
   failed: readonly Operation[],
-): Violation | undefined => violationOf(kind, sequentialOf({ kind, spec }), operations, failed)
+): Violation | undefined => withPatches(() => violationOf(kind, sequentialOf({ kind, spec }), operations, failed))
 
 /** The name of an operation in the cycle of a violation, as a part of a trace's operation. */
 export function nameInCycleOf(violation: Violation | undefined, operation: Operation): { nameInCycle?: string } {

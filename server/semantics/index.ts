@@ -121,7 +121,7 @@ export {
 } from './observers/recordedHistory.js'
 export { Refinement } from './observers/refinement.js'
 export { watchMachines } from './outside/machines.js'
-export { holdingPatches } from './patches.js'
+export { holdingPatches, withPatches } from './patches.js'
 export {
   contextIdentity,
   FactViews,
