@@ -8,6 +8,7 @@ const cores = 2
 /** The rest of the ten minutes goes to installations, to waiting, and to a machine that is slower on some days. */
 const maxShortCpuSeconds = 7.5 * 60 * cores
 const maxLongCpuSeconds = 60 * 60 * cores
+const maxWineCpuSeconds = 10 * 60 * cores
 const maxFileCpuSeconds = 15
 const maxLongPartCpuSeconds = 5 * 60
 
@@ -44,4 +45,9 @@ test('the long tests fit into an hour, and each part into five minutes', () => {
   const total = totalOf('setUp', 'long')
   assert.ok(total <= maxLongCpuSeconds, `${total} of ${maxLongCpuSeconds} CPU seconds`)
   assert.deepEqual(above('long', maxLongPartCpuSeconds), [])
+})
+
+test('their parts on Windows fit into ten minutes more', () => {
+  assert.ok(totalOf('wine') <= maxWineCpuSeconds, `${totalOf('wine')} of ${maxWineCpuSeconds} CPU seconds`)
+  assert.deepEqual(above('wine', maxLongPartCpuSeconds), [])
 })

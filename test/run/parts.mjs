@@ -3,7 +3,7 @@
  *
  * @typedef {object} Part a command that can run beside others
  * @property {string} name
- * @property {'setUp' | 'quick' | 'slow' | 'windows' | 'long' | undefined} group the budget that pays for it
+ * @property {'setUp' | 'quick' | 'slow' | 'windows' | 'long' | 'wine' | undefined} group the budget that pays for it
  * @property {string[]} entries its names in test/times.json: one for each test file
  * @property {string[]} command
  * @property {Record<string, string>} [env]
@@ -133,6 +133,7 @@ async function longParts() {
   const onWindows = subjectParts('long', 'windows', 'test/windows/quick.mjs', batches)
   const single = [...parts, ...subjectParts('long', 'gallery', galleryRuns, large), ...onWindows].map((part) => ({
     ...part,
+    group: /^windows[/:]/.test(part.name) ? 'wine' : 'long',
     entries: [part.name],
     env: { ...part.env, ...longEnv },
   }))
