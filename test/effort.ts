@@ -3,8 +3,12 @@
  * not repeat the others.
  */
 import { test as nodeTest, type TestContext } from 'node:test'
+import { holdingPatches } from '../server/semantics/patches.js'
 
 type Body = (context: TestContext) => unknown
+
+/** Many tests call parts of the engines, which are slow unless the patches stay between steps, as they do in a check. */
+const run = (body: Body, context: TestContext) => holdingPatches(async () => body(context))
 
 export const isLong = Boolean(process.env.PROTOCOL_NOTEBOOK_LONG)
 
@@ -17,7 +21,7 @@ export function test(name: string, body: Body): void {
   nodeTest(name, async (context) => {
     shortTestName = name
     try {
-      await body(context)
+      await run(body, context)
     } finally {
       shortTestName = undefined
     }
@@ -32,7 +36,7 @@ export function longTest(name: string, body: Body): void {
 /** Declares a test of both runs, which takes its size from `effort` or `trials`. */
 export function scaledTest(name: string, body: Body): void {
   nodeTest(name, async (context) => {
-    await body(context)
+    await run(body, context)
   })
 }
 

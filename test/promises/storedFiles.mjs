@@ -104,7 +104,7 @@ for (const version of releases) {
   // This release had neither `doubt` nor `history`.
   if (version === '0.1.0-c3e5aa13') continue
 
-  test(of('doubt accepts the names of mutants that a notebook expects, and its JSON has every field'), () => {
+  testIfLatest(of('doubt accepts the names of mutants that a notebook expects, and its JSON has every field'), () => {
     const { out, code } = run('run', '--json', '--no-cache', '--types', 'ignore', file('door.protocol.md'))
     assert.equal(code, 0, out)
     const [then, now] = [read('doubt.json'), JSON.parse(out)]

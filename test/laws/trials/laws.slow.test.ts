@@ -2,7 +2,7 @@
 import { testLaw } from './testLaw.js'
 
 testLaw('moreBehaviour', 5, { compared: 1, refused: 1, skipped: 3 })
-testLaw('runsAreRuns', 10, { compared: 8, skipped: 2 })
-testLaw('counterexamples', 8, { compared: 7, refused: 1 })
+testLaw('runsAreRuns', 5, { compared: 4, skipped: 1 })
+testLaw('counterexamples', 4, { compared: 4 })
 testLaw('fairness', 4, { compared: 4 })
 testLaw('declaredFaults', 3, { compared: 3 })

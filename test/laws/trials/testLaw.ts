@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { scaledTest } from '../../effort.js'
 import { Counts, type Pinned } from '../../seeded.js'
 import { type LawName, tryLaw } from '../laws.js'
 import { onlyProofs } from '../messageSets.js'
@@ -7,7 +7,7 @@ import { timeLimited } from '../neutralOptions.js'
 
 /** Declares the test of a law on the same protocols each time. `npm run fuzz` tries others. */
 export function testLaw(name: LawName, protocols: number, pinned: Pinned, seed = 0): void {
-  test(`the law ${name} holds of ${protocols} random protocols${seed ? ` of seed ${seed}` : ''}`, async () => {
+  scaledTest(`the law ${name} holds of ${protocols} random protocols${seed ? ` of seed ${seed}` : ''}`, async () => {
     const { outcomes, broken } = await tryLaw(name, seed, protocols)
     if (broken) assert.fail(broken)
     const counts = new Counts()
