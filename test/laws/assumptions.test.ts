@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { test as testAlone } from 'node:test'
 import { assign, createMachine, fromCallback, fromPromise } from 'xstate'
 import { type Protocol, ProtocolError, protocol, send, synchronous } from '../../protocols/model/index.js'
 import { check, frontier } from '../../server/checker/index.js'
@@ -37,7 +38,7 @@ async function addedKinds(model: Protocol): Promise<string[]> {
   return kindsOf(report).filter((kind) => !usual.includes(kind))
 }
 
-test('each built-in function that a check replaces is refused or recorded', async () => {
+testAlone('each built-in function that a check replaces is refused or recorded', async () => {
   // Find the replacements by comparison, so that a new one is tested, too. Patches are in place on both sides: they
   // substitute nothing by themselves.
   const own = (owner: object, key: string): unknown => Object.getOwnPropertyDescriptor(owner, key)?.value

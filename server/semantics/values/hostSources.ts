@@ -40,7 +40,11 @@ const replaced = [
 
 /** Code that keeps such a function, as `const { now } = Date` does, gets one that asks the replacement. */
 const forwarding = replaced.flatMap(([global, owner, key]) => {
-  const forward = inSteps((args) => Object(globalThis[global])[key](...args))
+  const forward = inSteps((args, real, self) => {
+    const holder = Object(globalThis[global])
+    // Code outside of a check may give a node its clock, too. Then there is no replacement to ask.
+    return wrapperNames.has(holder[key]) ? Reflect.apply(real, self, args) : holder[key](...args)
+  })
   const named = (real: Method): Method => {
     const wrapper = forward(real)
     wrapperNames.set(wrapper, `${global}.${key}`)

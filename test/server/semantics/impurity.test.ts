@@ -1,6 +1,6 @@
 /** A machine whose steps depend on more than its state and the event is refused. The error names the faulty line. */
 import assert from 'node:assert/strict'
-import { suite } from 'node:test'
+import { suite, test as testAlone } from 'node:test'
 import { type AnyStateMachine, assign, createMachine, emit, sendTo } from 'xstate'
 import { ProtocolError, protocol, send } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
@@ -123,7 +123,7 @@ suite('what a machine must not do', () => {
     })
   }
 
-  test('the world is as before when the check is over', async () => {
+  testAlone('the world is as before when the check is over', async () => {
     const before = [Math.random, Date, fetch, setTimeout, performance.now]
     const machine = assigning(() => ({ value: Math.random() }))
     const broken = protocol({
