@@ -15,6 +15,7 @@ import { typeErrors } from './types.js'
 
 const costlyPages = [
   'bounds',
+  'doubt',
   'examples/parts.protocol',
   'faults',
   'large-models',
@@ -25,6 +26,7 @@ const costlyPages = [
   'parts',
   'programs',
   'simulation',
+  'stores',
   'time',
 ].map((name) => `docs/${name}.md`)
 

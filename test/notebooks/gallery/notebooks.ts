@@ -19,7 +19,7 @@ export const translations: readonly string[] = names.filter((name) => name.endsW
 export const originals: readonly string[] = names.filter((name) => !name.endsWith('.ko'))
 
 /** Notebooks that `npm test` runs. Each of the others is a part of the long tests. */
-export const small: readonly string[] = ['checkout', 'logs-of-a-system', 'two-generals']
+export const small: readonly string[] = ['logs-of-a-system', 'two-generals']
 
 /** The notebook that a part such as `gallery:raft` is about. */
 export const subject: string | undefined = process.env.PROTOCOL_NOTEBOOK_SUBJECT

@@ -134,7 +134,7 @@ longTest('a long answer comes in pages, and each of its traces can be explained'
   await ask('explain_protocol_trace', { trace: pages[0].checks[0].violated[0].trace })
 })
 
-test('an assistant walks through a protocol step by step', async () => {
+longTest('an assistant walks through a protocol step by step', async () => {
   const { next, nodes } = await ask('follow_protocol_run', {})
   assert.equal(nodes.queue1, 'up {added: [], waiting: []}')
   const { step } = next.find(({ leadsTo }: { readonly leadsTo: string }) => leadsTo.startsWith('queue1 is given add'))

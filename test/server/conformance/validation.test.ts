@@ -11,7 +11,7 @@ import { unnoticed } from '../../../server/conformance/log/hiddenSteps.js'
 import { conforms } from '../../../server/conformance/replayRun.js'
 import type { SystemLog } from '../../../server/wire/log.js'
 import type { JsonValue } from '../../../server/wire/trace/trace.js'
-import { effort, longTest, scaledTest, test, trials } from '../../effort.js'
+import { effort, longTest, test, trials } from '../../effort.js'
 import { client, server } from '../../models/retry.js'
 import { successors } from '../../reference/actions.js'
 import { initialStates } from '../../reference/initialStates.js'
@@ -94,7 +94,7 @@ async function grown(of: Protocol, { entries, file }: SystemLog, how: 'hosts' | 
 /** Limit on the combinations of a state and the entries so far that the slow search may try. */
 const most = 300
 
-scaledTest('random protocols: the verdict on a log is that of trying everything', async () => {
+longTest('random protocols: the verdict on a log is that of trying everything', async () => {
   const counts = new Counts()
   const tampered = fc.record({ at: fc.nat(), n: fc.nat(2), drop: fc.boolean(), really: fc.nat(3).map(Boolean) })
   const property = fc.asyncProperty(

@@ -6,7 +6,7 @@ import { branchRows } from '../../../notebooks/renderer/explore/branches/branchR
 import { oneOf, type Property, type Protocol, protocol } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { Walk } from '../../../server/explorer/walk.js'
-import { effort, longTest, scaledTest, test, trials } from '../../effort.js'
+import { effort, longTest, test, trials } from '../../effort.js'
 import { client, server } from '../../models/retry.js'
 import { successors } from '../../reference/actions.js'
 import { keyOfState } from '../../reference/globalState.js'
@@ -17,7 +17,7 @@ import { Counts, seedOr } from '../../seeded.js'
 
 const distinct = (values: Iterable<unknown>): number => new Set(values).size
 
-scaledTest('the possible actions of a random walk are those of the reference', () => {
+longTest('the possible actions of a random walk are those of the reference', () => {
   const counts = new Counts()
   const property = fc.property(protocolSpec, fc.array(fc.nat(), { maxLength: 6 }), (spec, choices) => {
     const declared = protocolOf({ ...spec, within: undefined }) as unknown as Protocol

@@ -4,7 +4,7 @@ import { kvMap, listMap } from '../../../protocols/library/index.js'
 import type { IsolationLevel, Outcome, SequentialSpec } from '../../../protocols/model/index.js'
 import { failedOperationsOf, type HistoryEvent, operationsOf, violationOf } from '../../../server/history/index.js'
 import { CanonicalValues, sequentialOf } from '../../../server/semantics/index.js'
-import { effort, longTest, scaledTest, test } from '../../effort.js'
+import { effort, longTest, test } from '../../effort.js'
 import { keeps } from '../../reference/judging/promises.js'
 import { seedsFrom } from '../../seeded.js'
 
@@ -93,7 +93,7 @@ const objects: readonly (readonly [SequentialSpec, string])[] = [
   [sortedLists, 'append'],
 ]
 
-scaledTest('small random histories: every level is judged as all orders say', () => {
+longTest('small random histories: every level is judged as all orders say', () => {
   const patterns = new Set<string>()
   for (const seed of seedsFrom(0, effort(450, 30_000))) {
     const [spec, write] = objects[seed % 3]!

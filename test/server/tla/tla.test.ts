@@ -12,7 +12,7 @@ import { assign, createMachine } from 'xstate'
 import { anyNode, protocol as declare, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { type TlaModule, tlaOf } from '../../../server/tla/index.js'
-import { effort, scaledTest, test, trials } from '../../effort.js'
+import { effort, longTest, test, trials } from '../../effort.js'
 import { diningPhilosophers } from '../../models/diningPhilosophers.js'
 import { twoPhaseCommit } from '../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
@@ -80,7 +80,7 @@ for (const protocol of [diningPhilosophers(3), twoPhaseCommit(3)] as unknown as 
   test(`the module of "${protocol.name}" agrees with the checker`, () => compare(protocol, tlaOf(protocol)))
 }
 
-scaledTest('the modules of random protocols agree with the checker', async () => {
+longTest('the modules of random protocols agree with the checker', async () => {
   const counts = new Counts()
   let compared = 0
   const property = fc.asyncProperty(protocolSpec, async (drawn) => {

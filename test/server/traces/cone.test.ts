@@ -15,7 +15,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
-import { effort, scaledTest, test } from '../../effort.js'
+import { effort, longTest, test } from '../../effort.js'
 import type { RandomContext } from '../../reference/random/randomActions.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
 import { replay } from '../../reference/replay.js'
@@ -172,7 +172,7 @@ test('the shortest trace has nothing to leave out', async () => {
   )
 })
 
-scaledTest(
+longTest(
   'on random protocols the cone is closed under happens-before, and by itself a run that shows the same',
   async () => {
     const counts = new Counts()

@@ -6,7 +6,7 @@ import { type Message, type Protocol, ProtocolError, protocol, reply, send } fro
 import { check } from '../../../../server/checker/check.js'
 import { frontier } from '../../../../server/checker/frontier/frontier.js'
 import { frontierText } from '../../../../server/text/index.js'
-import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
+import { effort, longTest, test, trials } from '../../../effort.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { replay } from '../../../reference/replay.js'
 import { Counts, seedOr } from '../../../seeded.js'
@@ -167,7 +167,7 @@ async function everyPoint(random: Protocol, limits: { readonly inFlight: number;
   return points
 }
 
-scaledTest('agrees with a check of each combination on random protocols', async () => {
+longTest('agrees with a check of each combination on random protocols', async () => {
   const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const random = protocolOf(spec)

@@ -11,7 +11,7 @@ import { SearchDriver } from '../../../../server/search/driver.js'
 import { Random } from '../../../../server/search/index.js'
 import { now } from '../../../../server/semantics/index.js'
 import { reportText } from '../../../../server/text/index.js'
-import { effort, longTest, scaledTest, test } from '../../../effort.js'
+import { effort, longTest, test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { result } from './keptCheck.js'
 
@@ -97,7 +97,7 @@ test('a file that cannot be deleted costs a warning', async () => {
   assert.deepEqual(filesBeside(checkpoint), ['search'])
 })
 
-scaledTest('a flipped bit, a block of zeros, a cut or a tail is refused, and the file stays', async () => {
+longTest('a flipped bit, a block of zeros, a cut or a tail is refused, and the file stays', async () => {
   const checkpoint = newFile()
   await check(large, { checkpoint, seconds: 0, threads: 1 })
   const whole = fs.readFileSync(checkpoint)

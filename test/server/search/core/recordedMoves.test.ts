@@ -7,7 +7,7 @@ import { coreSearch, directSearch } from '../../../../server/search/assemble.js'
 import { StateGraph } from '../../../../server/search/liveness/stateGraph.js'
 import type { Search } from '../../../../server/search/search.js'
 import { Model, now, pure } from '../../../../server/semantics/index.js'
-import { effort, scaledTest } from '../../../effort.js'
+import { effort, longTest, scaledTest } from '../../../effort.js'
 import { ask, service } from '../../../models/service.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { Counts, seedOr } from '../../../seeded.js'
@@ -48,7 +48,7 @@ for (const [name, variant] of Object.entries(variants)) {
   })
 }
 
-scaledTest('edges from recorded moves have the targets and labels of computed ones', () => {
+longTest('edges from recorded moves have the targets and labels of computed ones', () => {
   const counts = new Counts()
   const fairness = { deliveries: 'strong', inputs: 'weak', restarts: 'weak', heals: 'weak' } as const
   const edgesOf = (graph: StateGraph, state: number) => {

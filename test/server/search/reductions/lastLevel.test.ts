@@ -6,7 +6,7 @@ import { type PropertyKinds, type Protocol, protocol, type View } from '../../..
 import { check } from '../../../../server/checker/check.js'
 import type { CheckOptions } from '../../../../server/search/options.js'
 import { ReductionRefused } from '../../../../server/search/reductions/refusal.js'
-import { effort, scaledTest, test, trials } from '../../../effort.js'
+import { effort, longTest, test, trials } from '../../../effort.js'
 import { replay } from '../../../reference/replay.js'
 import { Counts, seedOr } from '../../../seeded.js'
 import { type Named, roleProtocol, tables } from './tables.js'
@@ -108,7 +108,7 @@ test('a run whose steps real nodes do not take is refused with the reason', asyn
     replay(declared, found.finished!.trace!)
 })
 
-scaledTest(
+longTest(
   'random protocols that name a node are refused, or have the verdicts of all states up to any depth',
   async () => {
     const counts = new Counts()

@@ -21,7 +21,7 @@ import { coreSearch, directSearch } from '../../../../server/search/assemble.js'
 import { ReductionRefused } from '../../../../server/search/reductions/refusal.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { raft } from '../../../bench/raft.js'
-import { effort, longTest, scaledTest, test } from '../../../effort.js'
+import { effort, longTest, test } from '../../../effort.js'
 import { ballot } from '../../../models/ballot.js'
 import { changRoberts } from '../../../models/changRoberts.js'
 import { dolevKlaweRodeh } from '../../../models/dolevKlaweRodeh.js'
@@ -38,7 +38,7 @@ const seed = seedOr(20261121)
 const numRuns = effort(16, 320)
 const most = 3000
 
-scaledTest('random protocols: the same verdicts and the same stuck states, real runs, no more states', async () => {
+longTest('random protocols: the same verdicts and the same stuck states, real runs, no more states', async () => {
   const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const declared = protocolOf(reorderable(spec))

@@ -20,7 +20,7 @@ import {
 } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { ReductionRefused } from '../../../../server/search/reductions/refusal.js'
-import { effort, longTest, scaledTest, test } from '../../../effort.js'
+import { effort, longTest, test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { interchangeable } from '../../../reference/reducible.js'
@@ -49,7 +49,7 @@ for (const [index, orbits] of [12, 34, 80, 166, 314, 553, 920].entries()) {
   })
 }
 
-scaledTest('random protocols: as many orbits as brute force finds, the same verdicts, real runs', async () => {
+longTest('random protocols: as many orbits as brute force finds, the same verdicts, real runs', async () => {
   const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const declared = protocolOf(interchangeable(spec))

@@ -15,7 +15,7 @@ import { RecordFiles } from '../../../../server/search/storage/recordFiles.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { frontierText } from '../../../../server/text/frontier.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
-import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
+import { effort, longTest, test, trials } from '../../../effort.js'
 import { counters, ranks } from '../../../models/counters.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
@@ -100,7 +100,7 @@ for (const [name, protocol, mostCombinations, isExact] of [
   })
 }
 
-scaledTest('on random protocols', async () => {
+longTest('on random protocols', async () => {
   const counts = new Counts()
   const run = fc.record({ threads: fc.integer({ min: 1, max: 3 }), from: fc.constantFrom(0, 20, 1200) })
   const property = fc.asyncProperty(protocolSpec, run, async (spec, run) => {

@@ -12,7 +12,7 @@ import { reportText } from '../../../../server/text/index.js'
 import { plainLayout } from '../../../../server/text/style.js'
 import type { CheckReport, CheckStatistics, PropertyReport } from '../../../../server/wire/report.js'
 import { raft } from '../../../bench/raft.js'
-import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
+import { effort, longTest, test, trials } from '../../../effort.js'
 import { alternatingBit as model } from '../../../models/alternatingBit.js'
 import { paxos } from '../../../models/paxos.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
@@ -127,7 +127,7 @@ test('fingerprints are refused together with what needs states', async () => {
 /** Limits of the checks of random protocols. */
 const limits = { inFlight: 3, states: 400 }
 
-scaledTest('on random protocols: the same counts and violations, with runs that the reference can follow', async () => {
+longTest('on random protocols: the same counts and violations, with runs that the reference can follow', async () => {
   const counts = new Counts()
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const random = protocolOf(spec)
