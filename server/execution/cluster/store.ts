@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs/promises'
 import { dirname, isAbsolute, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { markTemporary, type Store, tryToRemove } from '../../checker/index.js'
 import { makeFolder } from '../files.js'
@@ -46,6 +47,21 @@ function unlessMissing(error: NodeJS.ErrnoException): undefined {
   if (error.code !== 'ENOENT') throw error
 }
 
+const maxRenames = 20
+
+/** Windows refuses to replace a file while it is open, as it is if a worker reads the result of a repeated task. */
+async function replace(file: string, part: string): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await fs.rename(part, file)
+    } catch (error) {
+      const isBusy = process.platform === 'win32' && /^E(PERM|BUSY|ACCES)$/.test(Object(error).code)
+      if (!isBusy || attempt === maxRenames) throw error
+      await sleep(10 * attempt)
+    }
+  }
+}
+
 function folderStore(root: string): Store {
   const list: Store['list'] = async (folder) => {
     const entries = await fs.readdir(join(root, folder), { withFileTypes: true }).catch(unlessMissing)
@@ -66,7 +82,7 @@ function folderStore(root: string): Store {
       const unmark = markTemporary(part)
       try {
         await fs.writeFile(part, bytes)
-        await fs.rename(part, file)
+        await replace(file, part)
       } catch (error) {
         tryToRemove(part)
         throw error

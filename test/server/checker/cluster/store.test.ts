@@ -1,9 +1,10 @@
 /** Checkpoints in the store, and what a check on many machines refuses. */
 import assert from 'node:assert/strict'
-import { mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { closeSync, mkdirSync, openSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import type { TestContext } from 'node:test'
 import { type CheckOptions, check, type Store } from '../../../../server/checker/index.js'
+import { openStore } from '../../../../server/execution/cluster/store.js'
 import { longTest, test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { assertSame, NearMachines } from './nearMachines.js'
@@ -137,4 +138,15 @@ test('what a cluster cannot do is refused with the reason', async () => {
     check(commit.with({ network: { duplication: undefined }, capacity: { tm: { queue: 1 } } }), { cluster: true }),
     /cannot hold full queues/,
   )
+})
+
+test('a file is replaced although another worker has it open for a moment', async (context) => {
+  const machines = new NearMachines()
+  context.after(() => machines.remove())
+  const store = await openStore(machines.folder, machines.folder)
+  await store.put('level', Uint8Array.of(1))
+  const reader = openSync(join(machines.folder, 'level'), 'r')
+  setTimeout(() => closeSync(reader), 50)
+  await store.put('level', Uint8Array.of(2))
+  assert.deepEqual([...(await store.get('level'))!], [2])
 })
