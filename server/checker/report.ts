@@ -12,12 +12,21 @@ import {
   mayPend,
   networkLimits,
   type Search,
+  type SearchOptions,
   type ShownRun,
   secondsOf,
   unprepared,
 } from '../search/index.js'
-import { pure, reachOf, reachWarnings, requireReach } from '../semantics/index.js'
-import { isMinimal, machinesOf, neverTrueConditions, traceOf } from '../traces/index.js'
+import {
+  columnFaults,
+  columnUsesOf,
+  pure,
+  reachOf,
+  reachWarnings,
+  refuseColumns,
+  requireReach,
+} from '../semantics/index.js'
+import { isMinimal, machinesOf, neverTrueConditions, placeIn, traceOf } from '../traces/index.js'
 import { assuming, assumptionText } from '../wire/assumptions.js'
 import type { Growing } from '../wire/estimate.js'
 import { coveredText } from '../wire/hunt.js'
@@ -51,7 +60,7 @@ export function reportOf(
   search: Search,
   liveness: Liveness,
   runs: ReadonlyMap<string, ShownRun>,
-  options: CheckOptions,
+  options: SearchOptions,
   ended: EndedEarly,
   seconds: number,
   idle = search.reductions?.symmetry || search.reductions?.partialOrder || search.reductions?.proofs
@@ -62,6 +71,9 @@ export function reportOf(
   const { protocol } = model
   const ofSearch = limitsMet(search, options, ended.search, ended.isDiskFull)
   const complete = search.done && ofSearch.length === 0
+  // A mutant may lack the very statement that sets a column.
+  const columns = options.untilViolation ? [] : columnFaults(columnUsesOf(model.nodes), protocol)
+  if (complete || search.schedule.proved?.size) refuseColumns(columns)
   if (complete) requireReach(reachOf(model.nodes))
   const limits = ofSearch.length === 0 ? limitsMet(search, options, ended.paths) : ofSearch
   const bound = counts.outside > 0 ? ' within the declared bound' : ''
@@ -114,6 +126,7 @@ export function reportOf(
   // The bound on children has its own record, and only if some state was excluded.
   const assumed = { ...protocol, within: unprepared(protocol).within }
   const warnings = [
+    ...columns.flatMap(({ message, stack, needsAllRows }) => (needsAllRows ? [] : message + placeIn(stack))),
     ...(complete ? reachWarnings(model.nodes) : []),
     ...actorWarnings(model, complete ? vacuity.unsentMessages : []),
     ...timerWarnings(model),

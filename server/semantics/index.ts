@@ -81,6 +81,7 @@ export {
   type Successor,
   stepsFrom,
 } from './follow.js'
+export { columnFaults, columnUsesOf, keyOfUse, type PlacedUse, refuseColumns } from './handlers/columns.js'
 export { inTask } from './handlers/microtasks.js'
 export { furthest, type Reach, reachOf, reachWarnings, requireReach } from './handlers/reach.js'
 export { stacksOf } from './handlers/runtime.js'

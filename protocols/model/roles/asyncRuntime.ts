@@ -60,7 +60,21 @@ type Approximation =
   | { kind: 'expiredReceipts' }
   | { kind: 'extraAborts' }
   | { kind: 'queueDuplicates' | 'emptyPolls'; max: number }
-  | { kind: 'optionalColumns'; names: string[] }
+  | { kind: 'optionalColumns' | 'mixedColumns'; names: string[] }
+
+/** A `numeral` is a number as text. */
+export type ValueType = 'null' | 'string' | 'numeral' | 'date as text' | 'number' | 'boolean' | 'date' | 'json'
+
+/** A row of a `rowStore`, or what a statement does with some columns, without the values. */
+export interface ColumnUse {
+  readonly store: string
+  readonly table: string
+  /** `compares` includes sorting and adding. A unique key and a test for null only `names` a column. */
+  readonly use: 'initial' | 'row' | 'sets' | 'compares' | 'names'
+  readonly types: Readonly<Record<string, ValueType>>
+  /** The columns that the filter of a statement compares, which `sets` these. */
+  readonly compared?: readonly string[]
+}
 
 export interface AsyncRuntime {
   /** Tells the engines that steps may run async functions from now on. */
@@ -75,6 +89,8 @@ export interface AsyncRuntime {
   blame(error: Error, culprit: (...args: never) => unknown): Error
   /** Notes for the report that the running step relies on an approximation. */
   assume(approximation: Approximation): void
+  /** Notes a use of columns, which is judged when the search has ended. */
+  noteColumns(use: ColumnUse): void
   /** A deep copy that may be changed. */
   copy<T>(value: T): T
   /** The items of a Set, for library code that does the same in any order. A check then tries no other order. */

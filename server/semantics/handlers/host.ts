@@ -142,6 +142,8 @@ const isPending = (promise: object): boolean =>
 
 let current: Host | undefined
 
+export const isReplaying = (): boolean => current !== undefined
+
 const hook = createHook({ init: (_id, type, _trigger, resource) => current?.notice(type, resource) })
 
 export class Host {

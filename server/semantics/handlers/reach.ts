@@ -1,8 +1,7 @@
 /** Notices handlers whose runs all throw before their first call. A verdict about them would say nothing. */
-import { ProtocolError } from '../../../protocols/model/index.js'
 import type { Advanced } from '../../../protocols/model/roles/asyncRuntime.js'
 import { errorMessage } from '../../wire/errors.js'
-import { withStackOf } from '../machine/machineError.js'
+import { errorAt } from '../machine/machineError.js'
 import type { Substitutions } from '../substitutions.js'
 
 /** What a run has thrown before its first call, as data that may pass between threads. */
@@ -42,10 +41,7 @@ const textOf = ({ role, message }: EarlyThrow): string =>
 
 /** @throws ProtocolError with the error of the runs, if each of them has thrown before its first call */
 export function requireReach(reach: Reach): void {
-  if (typeof reach !== 'object') return
-  const cause = Object.assign(new Error(reach.message), { stack: reach.stack })
-  const error = new ProtocolError(textOf(reach), { cause })
-  throw Object.assign(error, { stack: withStackOf(cause, String(error)) })
+  if (typeof reach === 'object') throw errorAt(textOf(reach), reach.stack, reach.message)
 }
 
 /** A warning for each role whose runs all throw early, while those of another role get further. */

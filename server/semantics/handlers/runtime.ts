@@ -19,7 +19,9 @@ import { itemsIn } from '../values/orders.js'
 import { ImpureError } from '../values/purity.js'
 import type { Sources } from '../values/sources.js'
 import { ClientState } from './clientState.js'
+import { noteColumns } from './columns.js'
 import { copy, equalsStored, isMistake } from './data.js'
+import { isReplaying } from './host.js'
 import { requireTasks } from './microtasks.js'
 import { noteReach } from './reach.js'
 import { describe, Replay, Stalled } from './replay.js'
@@ -112,6 +114,10 @@ const runtime: AsyncRuntime = {
   unordered: (set) => [...itemsIn(set)] as never,
   equalsStored,
   assume: (approximation) => sourcesOfNode()?.substitutions.note(approximation),
+  noteColumns(use) {
+    const sources = sourcesOfNode()
+    if (sources) noteColumns(sources.substitutions, use, isReplaying())
+  },
   takeCallNumber: () => sourcesOfNode()?.names.takeCallNumber() ?? ++callsOutsideModels,
   connected: () => sourcesOfNode()?.options.connected ?? [],
   keepsAnsweredNumbers: () => sourcesOfNode()?.options.keepsAnsweredNumbers ?? false,

@@ -70,6 +70,13 @@ export function placed(error: ProtocolError, declaredAt: string, callers: string
   return error
 }
 
+/** An error that is found after the user's code has run. @param stack that of the place in this code */
+export function errorAt(message: string, stack: string, causeMessage = message): ProtocolError {
+  const cause = Object.assign(new Error(causeMessage), { stack })
+  const error = new ProtocolError(message, { cause })
+  return Object.assign(error, { stack: withStackOf(cause, String(error)) })
+}
+
 /** Builds a stack trace from `headline` and the frames of `cause`. */
 export const withStackOf = (cause: Error, headline: string): string => [headline, ...framesOf(cause)].join('\n')
 

@@ -6,7 +6,7 @@
 import os from 'node:os'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../properties/index.js'
-import { now, pure, requireReach } from '../../semantics/index.js'
+import { columnFaults, now, pure, refuseColumns, requireReach } from '../../semantics/index.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../../wire/simulation/simulation.js'
 import { OptionError } from '../optionError.js'
 import { reportOf } from '../report.js'
@@ -68,6 +68,15 @@ export class Campaign {
     this.#guidance = guided ? new Guidance(protocol, options) : undefined
   }
 
+  /** Refuses handlers that cannot have tested what their author meant. */
+  #judgeHandlers(): void {
+    const { columns, early, reach, warnings } = this.#tally
+    const faults = columnFaults([...columns.values()], this.#work.setting.protocol)
+    if (early === 0) refuseColumns(faults.filter(({ needsAllRows }) => !needsAllRows))
+    if (early === 0) requireReach(reach)
+    for (const { message } of faults) warnings.add(message)
+  }
+
   /** Makes all runs, and the report. */
   async report(): Promise<SimulationReport> {
     const { signal } = this.options
@@ -83,7 +92,7 @@ export class Campaign {
     signal?.addEventListener('abort', stop)
     try {
       await this.#all(stopped)
-      if (this.#tally.early === 0) requireReach(this.#tally.reach)
+      this.#judgeHandlers()
       const seconds = (now() - this.#started) / 1000
       const first = this.#work.first as RunRecord
       const failing = this.#tally.violations[0]?.plan

@@ -1,6 +1,6 @@
 /** Accumulates the results of a simulation's runs, in order. It keeps little of each run, so that there may be many. */
 
-import { furthest, type Reach } from '../../semantics/index.js'
+import { furthest, keyOfUse, type PlacedUse, type Reach } from '../../semantics/index.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import { getOrMake } from '../../wire/collections.js'
 import { unitOfNumber } from '../../wire/simulation/metrics.js'
@@ -51,6 +51,7 @@ export class Tally {
   /** By their JSON. */
   readonly standIns = new Map<string, Assumption>()
   reach: Reach
+  readonly columns = new Map<string, PlacedUse>()
   /** The first violations of each property, in the order of the runs. */
   readonly violations: Shrinking[] = []
 
@@ -65,7 +66,8 @@ export class Tally {
     this.merged = new Merged(goals)
   }
 
-  add({ plan, summary, measured, histograms, warnings = [], standIns = [], reach }: Result): void {
+  add({ plan, summary, measured, histograms, warnings = [], standIns = [], reach, columns = [] }: Result): void {
+    for (const use of columns) getOrMake(this.columns, keyOfUse(use), () => use)
     this.reach = furthest(this.reach, reach)
     for (const each of standIns) this.standIns.set(JSON.stringify(each), each)
     for (const warning of warnings) this.warnings.add(warning)

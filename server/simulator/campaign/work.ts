@@ -1,6 +1,13 @@
 /** The work of one thread in a campaign: executes runs and shrinks violations. Both are generators that yield often. */
 import type { Chaos, Protocol } from '../../../protocols/model/index.js'
-import { type Reach, reachOf, skippedWarnings, substitutionsOf } from '../../semantics/index.js'
+import {
+  columnUsesOf,
+  type PlacedUse,
+  type Reach,
+  reachOf,
+  skippedWarnings,
+  substitutionsOf,
+} from '../../semantics/index.js'
 import { type Assumption, isStandIn } from '../../wire/assumptions.js'
 import type { RunRecord, RunSummary } from '../../wire/simulation/simulation.js'
 import type { HdrHistogram } from '../metrics/histogram.js'
@@ -36,6 +43,8 @@ export interface Result {
   readonly standIns?: readonly Assumption[]
   /** Likewise for how far the runs of handlers have got. */
   readonly reach?: Reach
+  /** Likewise for how the columns of stores are used. */
+  readonly columns?: readonly PlacedUse[]
 }
 
 /** A violation that is to be shrunk. */
@@ -151,6 +160,7 @@ export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
     warnings,
     standIns,
     reach: reachOf(run.memory.model.nodes),
+    columns: columnUsesOf(run.memory.model.nodes),
     histograms: run.meter?.histograms ?? [],
     fresh: coverage.taken(),
   }

@@ -105,6 +105,7 @@ export type Assumption =
   | { kind: 'queueDuplicates'; role: string; max: number }
   | { kind: 'emptyPolls'; role: string; max: number }
   | { kind: 'optionalColumns'; role: string; names: string[] }
+  | { kind: 'mixedColumns'; role: string; names: string[] }
   | { kind: 'outsideActors'; role: string; names: string[] }
   | { kind: 'absentActors'; role: string; names: string[] }
   | { kind: 'separateClones'; role: string }

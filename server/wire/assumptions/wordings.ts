@@ -158,6 +158,12 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
       `${role} has ${quoted(names)}, which a statement names before any row has it (declare the option \`columns\`)`,
     brief: ({ names }) => `${quoted(names)} assumed to exist`,
   },
+  mixedColumns: {
+    isFound: true,
+    text: ({ role, names }) =>
+      `${role} keeps values of several types in ${quoted(names)}, as in a JSON column (declare the option \`columns\`)`,
+    brief: ({ names }) => `${quoted(names)} assumed to take any type`,
+  },
   queueDuplicates: {
     isFound: true,
     text: ({ role, max }) =>

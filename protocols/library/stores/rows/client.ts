@@ -18,6 +18,7 @@ import {
   type SelectOptions,
   type TransactionIsolation,
 } from './query.js'
+import type { Schema } from './schema.js'
 import type { Statement } from './state.js'
 
 /** A numeric `id` may be left to the table's sequence. */
@@ -56,7 +57,8 @@ export type RowClient<Rows> = RowTransaction<Rows> & {
 }
 
 type Server = Stubs<ReturnType<typeof methodsWith>>
-type Execute = (kind: Statement['kind'] | 'upsert', table: string, ...args: Columns[]) => Promise<Row[]>
+type Kind = Statement['kind'] | 'upsert'
+type Execute = (kind: Kind, table: string, ...args: Columns[]) => Promise<Row[]>
 
 const selectOptions = object<SelectOptions<Row>>({
   orderBy: text,
@@ -93,23 +95,28 @@ function validateChanges({ id }: Columns, changes: Columns): void {
 /** The options as a last argument, unless there are none. */
 const ifAny = (options: object): Columns[] => (Object.keys(options).length > 0 ? [options as Columns] : [])
 
-function tableOf(table: string, execute: Execute): RowTable<Row> {
+function tableOf(schema: Schema, execute: Execute): RowTable<Row> {
+  const run = (kind: Kind, query: Query, ...args: Columns[]): Promise<Row[]> => {
+    const { name } = schema.table
+    schema.admit(query, (message) => refuse(`${name}.${kind}(): ${message}`))
+    return execute(kind, name, ...args)
+  }
   const select = (where: Columns = {}, options: SelectOptions<Row> = {}): Promise<Row[]> =>
-    execute('select', table, where, ...ifAny(options))
+    run('select', { where, ...options }, where, ...ifAny(options))
   const methods: RowTable<Row> = {
     select,
     get: async (id, options) => (await select({ id }, options))[0],
     insert: async (row: Row, options: Pick<Query, 'onConflict'> = {}) =>
-      (await execute('insert', table, row, ...ifAny(options)))[0],
+      (await run('insert', { row }, row, ...ifAny(options)))[0],
     async upsert(row, changes) {
       if (changes) validateChanges(row, changes)
-      return (await execute('upsert', table, row, ...(changes ? [changes] : [])))[0]
+      return (await run('upsert', { row, set: changes }, row, ...(changes ? [changes] : [])))[0]
     },
     update(where, changes) {
       validateChanges(where, changes)
-      return execute('update', table, where, changes)
+      return run('update', { where, set: changes }, where, changes)
     },
-    delete: (where) => execute('delete', table, where),
+    delete: (where) => run('delete', { where }, where),
   }
   return strict('a table', methods, tableSignatures)
 }
@@ -166,10 +173,11 @@ function connect(server: Server, id: string, begins: Begins) {
   return { execute, end }
 }
 
-export function makeClient(tables: readonly string[], server: Server, run: number): object {
+export function makeClient(schemas: readonly Schema[], server: Server, run: number): object {
   let connections = 0
   const open = (begins: Begins) => connect(server, `${run}.${++connections}`, begins)
-  const tablesOn = (execute: Execute) => Object.fromEntries(tables.map((table) => [table, tableOf(table, execute)]))
+  const tablesOn = (execute: Execute) =>
+    Object.fromEntries(schemas.map((schema) => [schema.table.name, tableOf(schema, execute)]))
   const transaction: RowClient<unknown>['transaction'] = async (work, options = {}) => {
     const { execute, end } = open(options.isolation ?? 'read committed')
     try {

@@ -1,7 +1,7 @@
 /** Runs a statement as PostgreSQL does: it finds its rows in a snapshot, and then locks them one by one. */
 import { chooseAmong, distinct, has } from '../store.js'
 import { compareRows, type ErrorCode, isNull, matches, type Row, withChanges } from './query.js'
-import type { Indexes } from './schema.js'
+import type { Indexes, Schema } from './schema.js'
 import { failsAsPrecaution } from './serializable.js'
 import { type Lock, type State, type Statement, type Transaction, versionIn } from './state.js'
 import { abort, commit, holderOf } from './transactions.js'
@@ -19,7 +19,7 @@ export class Execution {
     readonly state: State,
     readonly transaction: Transaction,
     readonly statement: Statement,
-    readonly indexes: Indexes,
+    readonly schema: Schema,
   ) {}
 
   start(): void {
@@ -135,6 +135,7 @@ export class Execution {
       const existing = this.#rowWith(entry)
       if (existing && existing !== old) return '23505'
     }
+    if (row) this.schema.noteRow(row)
     const result = (row ?? old) as Row
     const earlier = versionIn(writes, table, result.id)
     const version = { table, id: result.id, row, wasDeleted: !row || Boolean(earlier?.wasDeleted) }
@@ -145,7 +146,7 @@ export class Execution {
   }
 
   #entriesOf(row: Row | undefined): Lock[] {
-    return row ? entriesOf(this.statement.table, this.indexes, row) : []
+    return row ? entriesOf(this.statement.table, this.schema.table.indexes, row) : []
   }
 
   #rowWith(entry: Lock): Row | undefined {

@@ -1,9 +1,9 @@
 /** The methods of a row store's service. */
 import type { ServiceCall, ServiceMethods } from '../../async/service.js'
-import { chooseAmong, distinct, firstFree, type Internal, isEqual, refuse } from '../store.js'
+import { chooseAmong, distinct, firstFree, type Internal, isEqual } from '../store.js'
 import { Execution } from './execution.js'
 import { type Columns, databaseError, isNull, type Query, type Row, type TransactionIsolation } from './query.js'
-import { Schema, type Table } from './schema.js'
+import type { Schema } from './schema.js'
 import { commitNumber, nextval, recoverSequences } from './sequences.js'
 import { certify } from './serializable.js'
 import type { Name, State, Statement, Transaction } from './state.js'
@@ -31,18 +31,14 @@ const runnable = (state: State): Transaction[] =>
   [...state.transactions].filter(({ statement }) => statement && !statement.waitsFor)
 
 /** Fits a statement to its table, and gives a new row its id. */
-function prepare(state: State, table: Table, kind: Statement['kind'], query: Query): Query {
+function prepare(state: State, schema: Schema, query: Query): Query {
+  const { name } = schema.table
   const written = [...state.transactions].flatMap(({ writes }) =>
-    writes.flatMap((each) => (each.table === table.name && each.row) || []),
+    writes.flatMap((each) => (each.table === name && each.row) || []),
   )
-  const fail = (message: string): never =>
-    refuse(`${table.name}.${query.row && query.set ? 'upsert' : kind}(): ${message}`)
-  const schema = new Schema(table, [...state.tables[table.name], ...written], fail)
-  const conformed = schema.conform(query)
-  if (!query.row || !isNull(query.row.id)) return conformed
-  const id = nextval(state, table.name)
-  if (!schema.takes('id', id)) fail('the row needs an id. Only a table with numeric ids takes them from a sequence.')
-  return { ...conformed, row: { ...query.row, id } }
+  const { row } = query
+  const numbered = row && isNull(row.id) ? { ...query, row: { ...row, id: nextval(state, name) } } : query
+  return schema.conform(numbered, [...state.tables[name], ...written])
 }
 
 /** Gives a method the timers that its changes call for. A timer that is set stays as it is, so that it is treated fairly. */
@@ -79,7 +75,7 @@ function abandon(state: State, transaction: Transaction): void {
 }
 
 /** @param weakened the level whose transactions run at the next weaker one */
-export function methodsWith(tables: Readonly<Record<string, Table>>, weakened?: TransactionIsolation) {
+export function methodsWith(tables: Readonly<Record<string, Schema>>, weakened?: TransactionIsolation) {
   function isolationOf(begins: Begins): Transaction['isolation'] {
     if (begins === weakened) return begins === 'serializable' ? 'repeatable read' : 'read committed'
     return begins === 'autocommit' ? undefined : begins
@@ -93,7 +89,7 @@ export function methodsWith(tables: Readonly<Record<string, Table>>, weakened?: 
       const transaction = named(state, name) ?? (begins && begin(state, name, isolationOf(begins)))
       if (!transaction) throw databaseError('08006')
       if (!transaction.statement && !transaction.outcome) {
-        const query = prepare(state, tables[table], kind, queryOf(...args))
+        const query = prepare(state, tables[table], queryOf(...args))
         const statement: Statement = {
           kind,
           table,
@@ -103,7 +99,7 @@ export function methodsWith(tables: Readonly<Record<string, Table>>, weakened?: 
           returned: [],
           waitsFor: undefined,
         }
-        new Execution(state, transaction, statement, tables[table].indexes).start()
+        new Execution(state, transaction, statement, tables[table]).start()
       }
       const { outcome } = transaction
       this.waitUntil(outcome, { keepChanges: true })
@@ -143,7 +139,7 @@ export function methodsWith(tables: Readonly<Record<string, Table>>, weakened?: 
     resume: withTimers((state) => {
       const transaction = chooseTransaction(state, runnable(state))
       const statement = transaction.statement as Statement
-      new Execution(state, transaction, statement, tables[statement.table].indexes).advance()
+      new Execution(state, transaction, statement, tables[statement.table]).advance()
     }, 'resume'),
     deadlockTimeout: withTimers(
       (state) => abort(state, chooseTransaction(state, deadlocked(state)), '40P01'),

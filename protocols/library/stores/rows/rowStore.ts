@@ -9,7 +9,7 @@ import { describeState } from './description.js'
 import { entriesOf } from './execution.js'
 import { methodsWith } from './methods.js'
 import { compareRows, type Row, type TransactionIsolation } from './query.js'
-import { type ColumnType, columnTypes, Schema, type Table } from './schema.js'
+import { type ColumnType, columnTypes, Schema } from './schema.js'
 import { copyState, type State } from './state.js'
 
 /** Options of a {@link rowStore}. */
@@ -46,19 +46,19 @@ function makeStore(
   weakened?: TransactionIsolation,
 ): AnyStateMachine {
   const initial: State = { tables: {}, sequences: {}, durableNumbers: {}, transactions: new Set(), commits: [] }
-  const definitions: Record<string, Table> = {}
+  const schemas: Record<string, Schema> = {}
+  const store = JSON.stringify(Object.entries(tables).map(([table, [row = {}]]) => [table, Object.keys(row)]))
   for (const [table, rows] of Object.entries(tables)) {
     const indexes = distinct(['id', ...(options.unique?.[table] ?? [])].map((key) => [key].flat()))
-    definitions[table] = { name: table, indexes, declared: options.columns?.[table], initialRows: rows }
-    new Schema(definitions[table], [], fail).validate()
+    schemas[table] = new Schema({ name: table, store, indexes, declared: options.columns?.[table], initialRows: rows })
+    schemas[table].validate(fail)
     const entries = rows.flatMap((row) => entriesOf(table, indexes, row))
     if (distinct(entries).length < entries.length) fail(`two rows of "${table}" have the same id or unique key.`)
     initial.tables[table] = [...rows].sort(compareRows)
     initial.sequences[table] = Math.max(0, ...rows.map(({ id }) => (typeof id === 'number' ? id : 0)))
   }
-  const names = Object.keys(tables)
-  const machine = service(initial, methodsWith(definitions, weakened), {
-    client: (stubs, run) => makeClient(names, stubs, run),
+  const machine = service(initial, methodsWith(schemas, weakened), {
+    client: (stubs, run) => makeClient(Object.values(schemas), stubs, run),
   })
   const traits = asyncTraitsOf(machine) as Required<AsyncTraits>
   Object.assign(traits, {

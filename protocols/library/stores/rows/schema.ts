@@ -1,7 +1,11 @@
-/** The columns of a table and their types. Unless the option `columns` declares them, its rows show them. */
-import { asyncRuntime } from '../../../model/roles/asyncRuntime.js'
-import { nearest } from '../../../model/validation/nearest.js'
+/**
+ * The columns of a table. If the option `columns` declares them, a statement that does not fit is refused at once.
+ * Otherwise no single state can tell an optional column from a misspelt one. So the store notes how each column is used,
+ * and the engine judges that when the search has ended.
+ */
+import { asyncRuntime, type ColumnUse, type ValueType } from '../../../model/roles/asyncRuntime.js'
 import { type Fail, shown } from '../../../model/validation/shape.js'
+import { distinct } from '../store.js'
 import { type Columns, isComparison, isIncrement, isNull, type Query } from './query.js'
 
 export const columnTypes = ['string', 'number', 'bigint', 'boolean', 'date', 'json'] as const
@@ -14,137 +18,156 @@ export type Indexes = readonly (readonly string[])[]
 
 export interface Table {
   readonly name: string
+  /** Tells the table from one of the same name in another store. */
+  readonly store: string
   readonly indexes: Indexes
   readonly declared: Readonly<Record<string, ColumnType | undefined>> | undefined
   readonly initialRows: readonly Columns[]
 }
 
-/** A comparison with a column that no row has matches nothing, so it hides all that the program does with the rows. */
-type Use = 'compared' | 'named'
+const isNumeral = (value: unknown): boolean => typeof value === 'string' && /^-?\d+(\.\d+)?$/.test(value)
 
-function typeOf(value: unknown): string {
-  if (value instanceof Date) return Number.isNaN(value.getTime()) ? 'invalid date' : 'date'
-  if (Number.isNaN(value)) return 'NaN'
-  return typeof value === 'object' ? 'json' : typeof value
+function typeOf(value: unknown): ColumnType {
+  if (value instanceof Date) return 'date'
+  return typeof value === 'object' ? 'json' : (typeof value as ColumnType)
 }
 
-/** The known column that differs only in case, in underscores, or in one letter of a longer word. */
-function misspeltAs(column: string, known: readonly string[]): string | undefined {
-  const plain = (name: string) => name.replaceAll('_', '')
-  const typos = column.length >= 4 && !/\d/.test(column) ? 1 : 0
-  return known.find((each) => nearest(plain(column), [plain(each)], typos) !== undefined)
+function valueTypeOf(value: unknown): ValueType {
+  if (isNull(value)) return 'null'
+  if (isNumeral(value)) return 'numeral'
+  if (typeof value === 'string' && /^\d{4}-\d\d-\d\d/.test(value)) return 'date as text'
+  return typeof value === 'bigint' ? 'number' : (typeOf(value) as ValueType)
+}
+
+const given = (columns: Columns = {}): [column: string, value: unknown][] =>
+  Object.entries(columns).filter(([, value]) => value !== undefined)
+
+const operandsOf = (test: unknown): unknown[] =>
+  isComparison(test)
+    ? Object.entries(test).flatMap(([operator, operand]) => (operator === 'in' ? [...(operand as [])] : [operand]))
+    : [test]
+
+/** What a driver may turn an operand into: it sends text, which the server reads as the type of the column. */
+function readingsOf(operand: unknown): unknown[] {
+  const text = typeOf(operand) === 'json' ? '' : String(operand)
+  if (!isNumeral(text)) return []
+  return [Number(text), ...(text.includes('.') ? [] : [BigInt(text)]), text]
 }
 
 export class Schema {
-  readonly #rows: readonly Columns[]
+  constructor(readonly table: Table) {}
 
-  /** @param rows that the table has now, committed or not */
-  constructor(
-    readonly table: Table,
-    rows: readonly Columns[],
-    readonly fail: Fail,
-  ) {
-    this.#rows = [...table.initialRows, ...rows]
+  /** Refuses initial rows and unique keys that do not fit the declared columns. */
+  validate(fail: Fail): void {
+    const { initialRows, indexes } = this.table
+    for (const [column, value] of initialRows.flatMap(given)) this.#require(column, [value], fail)
+    for (const column of indexes.flat()) this.#require(column, [null], fail)
   }
 
-  /** Refuses initial rows and unique keys that do not fit the table. */
-  validate(): void {
-    for (const row of this.table.initialRows) this.#requireRow(row)
-    for (const column of this.table.indexes.flat()) this.#requireColumn(column, 'named')
-  }
-
-  /** Refuses what does not fit the table. @returns the query, with the operands that PostgreSQL would convert */
-  conform(query: Query): Query {
-    const { where, set, row, orderBy } = query
-    if (orderBy !== undefined) this.#requireColumn(orderBy, 'compared')
-    if (row) this.#requireRow(row)
-    for (const [column, value] of Object.entries(set ?? {})) {
-      if (value === undefined) continue
-      const isAdded = isIncrement(value) && set !== row
-      this.#requireColumn(column, isAdded ? 'compared' : 'named', set)
-      this.#requireType(column, isAdded ? Number(value.increment) : value)
+  /** Runs in the handler, so that a refusal points to the line of the statement. */
+  admit({ where = {}, orderBy, row, set = {} }: Query, fail: Fail): void {
+    const read = (use: ColumnUse['use'], column: string, operand: unknown): void => {
+      this.#require(column, [operand, ...readingsOf(operand)], fail)
+      this.#note(use, [[column, operand]])
     }
-    if (!where) return query
-    const tests = Object.entries(where).map(([column, test]) => [column, this.#conformTest(column, test)])
+    for (const [column, test] of Object.entries(where))
+      for (const operand of operandsOf(test)) read(test === null ? 'names' : 'compares', column, operand)
+    if (orderBy !== undefined) read('compares', orderBy, null)
+    const changes = given(set).filter(([, value]) => !isIncrement(value))
+    for (const [column, value] of given(set)) {
+      if (!isIncrement(value)) continue
+      this.#require(column, [Number(value.increment)], fail)
+      this.#note('compares', [[column, 0]])
+    }
+    for (const values of [given(row), changes].filter(({ length }) => length > 0)) {
+      for (const [column, value] of values) this.#require(column, [value], fail)
+      this.#refuseWrapper(values, fail)
+      const compared = Object.keys(where).filter((column) => where[column] !== null)
+      this.#note('sets', values, compared)
+    }
+    if (row && isNull(row.id)) this.#require('id', [1], () => fail('the row needs an id, which is no number here.'))
+  }
+
+  /**
+   * Runs in the store.
+   * @param rows that the table has now, committed or not
+   * @returns the query, with the operands that PostgreSQL would convert
+   */
+  conform(query: Query, rows: readonly Columns[]): Query {
+    const { initialRows, indexes } = this.table
+    const known = [...initialRows, ...rows]
+    for (const row of initialRows) this.#note('initial', Object.entries(row))
+    for (const column of indexes.flat()) this.#note('names', [[column, null]])
+    if (!this.table.declared) this.#noteGuesses(query, known)
+    if (!query.where) return query
+    const tests = Object.entries(query.where).map(([column, test]) => {
+      const convert = (operand: unknown) => this.#convert(column, operand, known)
+      if (!isComparison(test)) return [column, convert(test)]
+      const comparisons = Object.entries(test).map(([operator, operand]) => [
+        operator,
+        operator === 'in' ? [...(operand as unknown[])].map(convert) : convert(operand),
+      ])
+      return [column, Object.fromEntries(comparisons)]
+    })
     return { ...query, where: Object.fromEntries(tests) }
   }
 
-  #requireRow(row: Columns): void {
-    for (const [column, value] of Object.entries(row)) {
-      if (value === undefined) continue
-      this.#requireColumn(column, 'named', row)
-      this.#requireType(column, value)
-    }
+  noteRow(row: Columns): void {
+    this.#note('row', given(row))
   }
 
-  /** @param beside the columns that are given with it, and so are not what it misspells */
-  #requireColumn(column: string, use: Use, beside: Columns = {}): void {
-    const { name, declared, initialRows, indexes } = this.table
-    if (column === 'id') return
-    if (declared) {
-      const known = Object.keys({ id: undefined, ...declared })
-      if (!known.includes(column)) this.fail(`${name} has no column "${column}". It has only ${known.join(', ')}.`)
-      return
-    }
-    if (this.#rows.some((row) => Object.hasOwn(row, column))) return
-    const known = [...new Set([...this.#rows.flatMap(Object.keys), ...indexes.flat()])]
-    const meant = misspeltAs(
-      column,
-      known.filter((each) => each !== column && !Object.hasOwn(beside, each)),
-    )
-    const inner = isComparison(beside[column]) ? Object.keys(beside[column]) : []
-    if (column === 'data' && inner.some((each) => known.includes(each)))
-      this.fail(`no row of ${name} has the column "data". Leave it out, and pass the columns themselves.`)
-    const isSuspect = use === 'compared' && initialRows.length > 0 && !known.includes(column)
-    if (meant || isSuspect) {
-      const others = known.filter((each) => each !== column).join(', ')
-      this.fail(
-        `no row of ${name} has the column "${column}"${meant ? `; did you mean "${meant}"?` : '.'} Known columns: ` +
-          `${others}. If it is optional, give it to an initial row as null, or declare it in the option \`columns\`.`,
-      )
-    }
-    if (this.#rows.length > 0 && !known.includes(column))
+  #note(use: ColumnUse['use'], values: readonly (readonly [string, unknown])[], compared?: string[]): void {
+    const { store, name, declared } = this.table
+    const inferred = values.filter(([column]) => !declared?.[column])
+    const types = Object.fromEntries(inferred.map(([column, value]) => [column, valueTypeOf(value)]))
+    if (inferred.length > 0) asyncRuntime().noteColumns({ store, table: name, use, types, compared })
+  }
+
+  #noteGuesses({ where, orderBy, set, row }: Query, rows: readonly Columns[]): void {
+    const { name, indexes } = this.table
+    const values = [...given(row), ...given(set)]
+    const named = [...Object.keys(where ?? {}), ...(orderBy ? [orderBy] : []), ...values.map(([column]) => column)]
+    for (const column of rows.length > 0 ? named : []) {
+      if (indexes.flat().includes(column) || rows.some((each) => Object.hasOwn(each, column))) continue
       asyncRuntime().assume({ kind: 'optionalColumns', names: [`${name}.${column}`] })
-  }
-
-  #conformTest(column: string, test: unknown): unknown {
-    this.#requireColumn(column, test === null ? 'named' : 'compared')
-    const convert = (operand: unknown) => this.#convert(column, operand)
-    if (!isComparison(test)) return convert(test)
-    const comparisons = Object.entries(test).map(([operator, operand]) => [
-      operator,
-      operator === 'in' ? [...(operand as unknown[])].map(convert) : convert(operand),
-    ])
-    return Object.fromEntries(comparisons)
-  }
-
-  /** A driver sends an operand as text, which the server reads as the type of its column. */
-  #convert(column: string, operand: unknown): unknown {
-    if (!this.takes(column, operand) && /^-?\d+$/.test(`${typeOf(operand) === 'json' ? '' : operand}`)) {
-      const text = String(operand)
-      const converted = [Number(text), BigInt(text), text].find((each) => this.takes(column, each))
-      if (converted !== undefined) return converted
     }
-    this.#requireType(column, operand)
-    return operand
+    for (const [column, value] of values) {
+      if (isNull(value) || isIncrement(value)) continue
+      if (rows.some((each) => !isNull(each[column]) && typeOf(each[column]) !== typeOf(value)))
+        asyncRuntime().assume({ kind: 'mixedColumns', names: [`${name}.${column}`] })
+    }
   }
 
-  takes(column: string, value: unknown): boolean {
-    if (isNull(value)) return true
-    const [declared, type] = [this.table.declared?.[column], typeOf(value)]
-    if (declared) return declared === 'json' || declared === type
-    const isSet = (row: Columns) => !isNull(row[column])
-    return !this.#rows.some(isSet) || this.#rows.some((row) => isSet(row) && typeOf(row[column]) === type)
+  #convert(column: string, operand: unknown, rows: readonly Columns[]): unknown {
+    const declared = this.table.declared?.[column]
+    const values = rows.map((row) => row[column]).filter((value) => !isNull(value))
+    // Beside numbers, a column of mixed types may hold words.
+    const typed = values.filter((value) => typeof value !== 'string' || isNumeral(value))
+    const types = declared ? [declared] : distinct(typed.map(typeOf))
+    return [operand, ...readingsOf(operand)].find((each) => types.includes(typeOf(each))) ?? operand
   }
 
-  #requireType(column: string, value: unknown): void {
-    if (this.takes(column, value)) return
+  /** @param readings the value, and what it may be converted to */
+  #require(column: string, readings: readonly unknown[], fail: Fail): void {
     const { name, declared } = this.table
-    const type = declared?.[column] ?? typeOf(this.#rows.find((row) => !isNull(row[column]))?.[column])
-    const given = value instanceof Date ? `a${typeOf(value) === 'date' ? '' : 'n'} ${typeOf(value)}` : shown(value)
-    this.fail(
-      `${name}.${column} has the type ${type}, but gets ${given}. Convert the value, or declare the column's type in ` +
-        'the option `columns`.',
-    )
+    const [value] = readings
+    const known = Object.keys({ id: undefined, ...declared })
+    if (declared && !known.includes(column)) fail(`${name} has no column "${column}". It has only ${known.join(', ')}.`)
+    const type = declared?.[column]
+    if (isNull(value) || type === 'json') return
+    if (Number.isNaN(value instanceof Date ? value.getTime() : value))
+      fail(`${name}.${column} gets ${value instanceof Date ? 'an invalid date' : 'NaN'}.`)
+    if (type && !readings.some((each) => typeOf(each) === type))
+      fail(`${name}.${column} has the type ${type}, but gets ${value instanceof Date ? 'a date' : shown(value)}.`)
+  }
+
+  /** Prisma takes the columns in `{ data: { ... } }`. */
+  #refuseWrapper([[column, value], ...others]: readonly (readonly [string, unknown])[], fail: Fail): void {
+    const { name, declared, initialRows } = this.table
+    if (declared || column !== 'data' || others.length > 0 || !isComparison(value)) return
+    const isKnown = (key: string) => initialRows.some((row) => Object.hasOwn(row, key))
+    const keys = Object.keys(value).filter((key) => key !== 'id')
+    if (!isKnown('data') && keys.length > 0 && keys.every(isKnown))
+      fail(`no row of ${name} has the column "data". Leave it out, and pass the columns themselves.`)
   }
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { inspect } from 'node:util'
-import { check, keyValueStore, messageQueue, protocol, rowStore, type Store } from '../../../../server/api.js'
+import { check, keyValueStore, messageQueue, protocol, rowStore, type Store, simulate } from '../../../../server/api.js'
 import { faultless, using } from './models.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: real code often has the types of another client.
@@ -46,17 +46,17 @@ test('a row store refuses what it does not model', async () => {
   const order = async (db: Parameters<Use>[0]) => (await db.orders.insert({ status: 'new' })) && db.orders
   await refuses(shop, [
     [(db) => db.items.update({ id: { equals: 1 } }, { stock: 0 }), /"equals" is no comparison/],
-    [(db) => db.items.select({ colour: 'red' }), /no row of items has the column "colour"/],
+    [(db) => db.items.select({ colour: 'red' }), /No row of items ever has the column "colour"/],
     [(db) => db.item.get(1), /a rowStore has no "item". It has only items, orders/],
     [(db) => db.items.findMany(), /a table has no "findMany"/],
     [(db) => db.transaction((tx: { nextval: Use }) => tx.nextval('a')), /a transaction has no "nextval"/],
     [(db) => db.transaction([]), /work is an empty list/],
     [(db) => db.nextval(), /sequence is missing/],
     [(db) => db.items.get({ id: 1 }), /id is an object/],
-    [(db) => db.items.get('one'), /items.id has the type number, but gets "one"/],
+    [(db) => db.items.get('one'), /items.id holds a number, but a statement uses it with a string/],
     [(db) => db.items.get(Number('one')), /gets NaN/],
-    [(db) => db.items.select({ due: { lt: '2020-01-01' } }), /items.due has the type date/],
-    [(db) => db.items.select({ id: [1] }), /gets a list/],
+    [(db) => db.items.select({ due: { lt: '2020-01-01' } }), /items.due holds a date, but .* a date as text/],
+    [(db) => db.items.select({ id: [1] }), /an object or a list/],
     [(db) => db.items.select({ id: { in: 1 } }), /id.in is 1/],
     [(db) => db.items.select({ id: { not: { in: [1] } } }), /not the comparison "in"/],
     [(db) => db.items.select({ OR: [] }), /has no OR/],
@@ -66,19 +66,25 @@ test('a row store refuses what it does not model', async () => {
     [(db) => db.items.update({}, { id: 3 }), /id of a row cannot change/],
     [(db) => db.items.update({}, { stock: { decrement: 1 } }), /"decrement" is no change/],
     [(db) => db.items.update({}, { stock: { increment: undefined } }), /a number as the amount/],
-    [(db) => db.items.update({}, { name: { increment: 1 } }), /items.name has the type string/],
-    [(db) => db.items.update({}, { stock: '0' }), /items.stock has the type number/],
+    [(db) => db.items.update({}, { due: { increment: 1 } }), /items.due holds a date/],
+    [(db) => db.items.update({}, { stock: '0' }), /items.stock holds a number, but .* sets it to a number as text/],
+    [(db) => db.items.update({ stock: 1 }, { stock: '0' }), /a number as text/],
+    [(db) => db.items.update({ left: { gt: 0 } }, { left: 0 }), /ever has the column "left"/],
+    [(db) => db.items.update({ stok: null }, { name: 'a' }), /did you mean "stock"/],
+    [(db) => db.items.update({ stok: null }, { stok: 0 }), /did you mean "stock"/],
+    [(db) => db.items.insert({ Stock: 0 }), /did you mean "stock"/],
     [(db) => db.items.update({}, { stok: 0 }), /did you mean "stock"/],
     [(db) => db.items.update({}, { data: { stock: 0 } }), /the column "data"/],
     [(db) => db.items.insert([{ stock: 1 }]), /row is a list/],
     [(db) => db.items.insert({ id: null }), /row.id is null/],
     [async (db) => (await order(db)).select({ Status: 'new' }), /did you mean "status"/],
-    [async (db) => (await order(db)).select({ status: true }), /orders.status has the type string/],
-    [async (db) => (await db.orders.insert({ id: 'a' })) && db.orders.insert({}), /the row needs an id/],
+    [async (db) => (await order(db)).select({ status: true }), /orders.status holds a string/],
+    [async (db) => (await order(db)).update({}, { statsu: 'paid' }), /did you mean "status"/],
   ])
   assert.throws(() => rowStore({ rows: [{ id: 1 }, { id: 1 }] }), /the same id/)
   const users = [{ id: 1, email: 'a' }]
-  assert.throws(() => rowStore({ users }, { unique: { users: ['emial' as never] } }), /did you mean "email"/)
+  const misspelt = rowStore({ users }, { unique: { users: ['emial' as never] } }) as AnyStore
+  await refuses(misspelt, [[(db) => db.users.insert({ email: 'a' }), /did you mean "email"/]])
   assert.throws(() => rowStore({ users }, { columns: { users: { email: 'number' } } }), /gets "a"/)
 })
 
@@ -106,6 +112,55 @@ test('a row store converts operands, and takes optional columns', async () => {
     [(db) => db.items.insert({ colour: 'red' }), /items has no column "colour"/],
     [(db) => db.items.insert({ owner: 1 }), /items.owner has the type string/],
   ])
+})
+
+test('a row store takes the optional columns and mixed types that some run gives its rows', async () => {
+  const after =
+    (changes: object, use: Use): Use =>
+    async ({ items }) => {
+      const before = await use(items)
+      await items.update({}, changes)
+      return `${before} ${await use(items)}`
+    }
+  const count = (where: object) => async (items: Parameters<Use>[0]) => (await items.select(where)).length
+  await gives(shop, [
+    [after({ owner: 'me' }, count({ owner: 'me' })), '0 1'],
+    [after({ until: 5 }, count({ until: { lt: 9 } })), '0 1'],
+    [after({ stack: 'a' }, count({ stack: 'a' })), '0 1'],
+    [async ({ items }) => (await items.update({}, { stack: 'a' }))[0].stack, 'a'],
+    [async ({ items }) => (await items.update({}, { stock: 2, Stock: 3 })).length, 1],
+    [after({ stock: 'none' }, count({ stock: 'none' })), '0 1'],
+    [after({ name: { first: 'a' } }, count({ name: '7' })), '1 0'],
+    [({ items }) => count({ deletedAt: null })(items), 1],
+    [async ({ items }) => (await items.update({ id: 2 }, { owner: 'me' })) && count({ owner: 'me' })(items), 0],
+  ])
+  assert.ok((await outcomeOf(shop, (db) => db.items.update({}, { stock: 'none' }))).kinds.includes('mixedColumns'))
+  const mixed = rowStore<{ items: { id: number; value: unknown } }>({
+    items: [1, '2', 'three'].map((value, id) => ({ id, value })),
+  })
+  await gives(mixed as AnyStore, [[({ items }) => count({ value: { in: [1, '2'] } })(items), 2]])
+})
+
+test('the refusal of a column points to its statement, and a search that ends early warns', async () => {
+  async function sellOut(db: Parameters<Use>[0]) {
+    await db.items.update({}, { stok: 0 })
+  }
+  const declared = rowStore({ items: [{ id: 1, stock: 1 }] }, { columns: { items: { stock: 'number' } } }) as AnyStore
+  for (const store of [shop, declared]) {
+    await assert.rejects(check(catching(store, sellOut)), { stack: /at sellOut/ })
+    await assert.rejects(simulate(catching(store, sellOut), { runs: 2 }), { stack: /at sellOut/ })
+  }
+  const ending = catching(shop, sellOut).with({
+    properties: ({ always }) => ({
+      same: always(({ store }) => !('stok' in Object(store[0].context).tables.items[0])),
+    }),
+  })
+  assert.match(String((await check(ending)).warnings), /did you mean "stock"/)
+  const sampled = await simulate(
+    catching(shop, (db) => db.items.select({ colour: 'red' })),
+    { runs: 2 },
+  )
+  assert.match(String(sampled.warnings), /the column "colour"/)
 })
 
 test('the commands of Redis take its arguments, and throw its errors', async () => {
