@@ -70,6 +70,7 @@ export type {
 } from './wire/simulation/simulation.js'
 export type { FaultBand } from './wire/simulation/spans.js'
 export type { Trace, TraceAction, TraceMessage, TraceStep } from './wire/trace/trace.js'
+export type { Untested } from './wire/untested.js'
 
 // Engine helpers that stay exported for compatibility. They are redeclared so that the deprecation warnings reach
 // users, but not our own code.

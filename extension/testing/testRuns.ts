@@ -16,9 +16,9 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { boundNotes } from '../../server/wire/bounds.js'
 import { coverageOf } from '../../server/wire/editor/messages.js'
 import type { CheckReport } from '../../server/wire/report.js'
+import { scopeNotes } from '../../server/wire/untested.js'
 import type { Server } from '../client.js'
 import type { ViewerTrace } from '../debug/configurations.js'
 import { debugTrace } from '../debug/debugTrace.js'
@@ -265,5 +265,5 @@ function childrenOf(item: TestItem): TestItem[] {
 
 const summaryOf = ({ protocol, properties, statistics }: CheckReport): string =>
   `${protocol}: ${Object.entries(properties)
-    .map(([name, { verdict, bounds }]) => [`${name} ${verdict}`, ...boundNotes(bounds)].join(' · '))
+    .map(([name, property]) => [`${name} ${property.verdict}`, ...scopeNotes(property)].join(' · '))
     .join(', ')} (${statistics.distinct} ${statistics.distinct === 1 ? 'state' : 'states'})`

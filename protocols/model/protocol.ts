@@ -5,11 +5,12 @@ import type { Budget, Faults, Input, Network } from './environment.js'
 import type { Fairness } from './fairness.js'
 import type { Membership } from './membership.js'
 import { figureKinds, type Picture } from './pictures.js'
-import { type Property, type PropertyKinds, propertyKinds, type View } from './properties.js'
+import type { Property, View } from './properties.js'
 import { renumbered } from './roles/anyNode.js'
 import { withDurableDefaults } from './roles/asyncRoles.js'
 import { asynchronous, type Delay, type Timing } from './timing.js'
-import { validate, validateProperty } from './validation/validation.js'
+import { declaredProperties } from './validation/declaredProperties.js'
+import { validate } from './validation/validation.js'
 import { type Changes, isOfAKind, nameOfChanges } from './variants/variant.js'
 import { describeChanges } from './variants/variantName.js'
 
@@ -79,10 +80,10 @@ function made<const R extends Machines, const P extends string>(
   caller: (...args: never[]) => unknown,
 ): Protocol<R, P> {
   validate(definition as unknown as Definition<Machines, string>)
-  const properties = definition.properties?.(propertyKinds as unknown as PropertyKinds<View<R>>) ?? {}
-  for (const [name, property] of Object.entries<Property<View<R>>>(properties)) {
-    validateProperty(definition as unknown as Definition<Machines, string>, name, property as Property<never>)
-  }
+  const properties = declaredProperties(definition as unknown as Definition<Machines, string>) as Protocol<
+    R,
+    P
+  >['properties']
   return {
     [brand]: true,
     declaredAt: callers(caller),
@@ -102,7 +103,7 @@ function made<const R extends Machines, const P extends string>(
     within: definition.within as Protocol<R, P>['within'],
     growing: definition.growing,
     picture: definition.picture && ((state) => definition.picture!(state as never, figureKinds)),
-    properties: properties as Protocol<R, P>['properties'],
+    properties,
     with<const Q extends string = P>(changes: VariantOf<R, P, Q>) {
       const merged = merge(definition, changes) as Definition<R, Q, number | 'unbounded'>
       const { picture: _, ...named } = changes

@@ -13,7 +13,7 @@ import { withBoundTexts } from './bounds.js'
 import type { Cluster } from './cluster/tasks.js'
 import { withWarnings } from './report.js'
 import { forCheck, ignoredByCheck } from './sharedOptions.js'
-import { vacuityWarnings } from './vacuityWarnings.js'
+import { withUntested } from './untested/withUntested.js'
 
 export type { CheckOptions }
 
@@ -67,9 +67,7 @@ export async function checkWith<R extends Machines, P extends string>(
     helpers.provers?.end()
     await cluster?.close().catch(({ message }) => warnings.add(`The queue could not be cleaned up: ${message}`))
   }
-  // These come last: other warnings may name their cause.
-  const vacuous = untilViolation ? [] : vacuityWarnings(declared, checked)
-  if (vacuous.length > 0) checked = { ...checked, warnings: [...(checked.warnings ?? []), ...vacuous] }
+  if (!untilViolation) checked = withUntested(declared, checked)
   return printable(withWarnings(withBoundTexts(checked), warnings)) as CheckReport<P>
 }
 

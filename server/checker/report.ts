@@ -49,6 +49,7 @@ import { impossibleFaults } from './faults/declared.js'
 import { reasonsFrom } from './faults/searched.js'
 import { pathVerdict } from './pathVerdict.js'
 import { allVisited, boundsOf, noneSatisfies, provedFrom, roundingText, sentenceOf, stoppedAt } from './sentences.js'
+import { untestedIn } from './untested/searched.js'
 
 /**
  * @param runs runs by property, shown in place of the runs that the search found
@@ -77,6 +78,8 @@ export function reportOf(
   if (complete) requireReach(reachOf(model.nodes))
   const limits = ofSearch.length === 0 ? limitsMet(search, options, ended.paths) : ofSearch
   const bound = counts.outside > 0 ? ' within the declared bound' : ''
+  const impossible = impossibleFaults(protocol, complete ? reasonsFrom(search) : {})
+  const untestedOf = untestedIn(search, options, idle, impossible)
   const properties: Record<string, PropertyReport> = {}
   for (const [name, property] of propertiesOf(protocol)) {
     const finding = search.findings.find((found) => found.property === name)
@@ -95,9 +98,11 @@ export function reportOf(
     }
     const expected = options.expect?.[name]
     const never = judged.verdict === 'holds' ? idle.filter(({ property }) => property === name) : []
+    const untested = judged.verdict === 'holds' && !judged.trace ? untestedOf(name, property) : []
     properties[name] = {
       kind,
       ...judged,
+      ...(untested.length > 0 && { untested }),
       ...(proof && { proof }),
       text: [judged.text, ...never.map(({ text }) => `But “${text}” was never true${bound}.`)].join(' '),
       ...(expected && { expected }),
@@ -113,7 +118,6 @@ export function reportOf(
   const advised = limits.map((limit) => withBound(limit, ended.growing))
   const verdicts = Object.values(properties).map(({ verdict }) => verdict)
   const roles = exercisedBy(search)
-  const impossible = impossibleFaults(protocol, complete ? reasonsFrom(search) : {})
   const neverFalse = complete && !search.distributedResult ? model.coverage.neverFalse() : []
   const vacuity = search.reductions?.partialOrder
     ? unknownVacuity

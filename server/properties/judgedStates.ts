@@ -39,6 +39,7 @@ export abstract class JudgedStates {
   abstract readonly states: States
   readonly judge: Judge
   readonly findings: Finding[] = []
+  hasJudgedStuck = false
   /** Vectors of the state that is judged, or of the state before a transition that is judged. */
   readonly #locals: Int32Array
   readonly #mailboxes: Int32Array
@@ -157,6 +158,7 @@ export abstract class JudgedStates {
 
   /** Judges a state in which only faults can happen. */
   judgeStuck(state: number): void {
+    this.hasJudgedStuck = true
     const configuration = this.states.configuration(state)
     this.readState(state, this.#locals, this.#mailboxes)
     this.#report(this.judge.stuck(configuration, this.#locals, this.#mailboxes), state)

@@ -34,6 +34,12 @@ export class Coverage {
   hasErrors = false
   /** Has a step recorded that an operation failed? */
   hasFailures = false
+  /** The types of all observations. */
+  readonly emitted = new Set<string>()
+  /** For each type of operation that was invoked: has one got a result? Those without a type count as `''`. */
+  readonly operations = new Map<string, boolean>()
+  /** The inputs whose `when` has been true, as indices of `Model.inputs`. */
+  readonly allowedInputs = new Set<number>()
   /** The bounds on live children that steps have exceeded. */
   readonly excesses = new Map<string, { readonly role: string; readonly name: string; readonly max: number }>()
   /** What the machines of properties and their copies have skipped, each with the name of its machine. */
@@ -111,6 +117,12 @@ export class Coverage {
     this.propertySubstitutions.set(substitutions, name)
     // Keep only the first machine with this name, which the search uses. Minimising a counterexample adds copies.
     if (!this.#judging.some((known) => known.name === name)) this.#judging.push({ name, machine, awaits })
+  }
+
+  operation(operation: unknown, hasResult: boolean): void {
+    const { type } = Object(operation) as { type?: unknown }
+    const name = typeof type === 'string' ? type : ''
+    if (hasResult || !this.operations.has(name)) this.operations.set(name, hasResult)
   }
 
   /** Records an observation. @param transitions transitions that a monitor took on it */

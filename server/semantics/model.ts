@@ -8,6 +8,7 @@ import type { EventObject } from 'xstate'
 import { nodesOf, type Property, type Protocol } from '../../protocols/model/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { CallNumbers } from './actors/callNumbers.js'
+import { AskedNames } from './askedNames.js'
 import { Coverage } from './coverage.js'
 import { type Relative, RelativeNumbers } from './displacement/relative.js'
 import { type ByzantineMessage, byzantineMessagesOf } from './environment/byzantine.js'
@@ -48,6 +49,7 @@ export class Model {
   readonly observers: Observers
   readonly observations: Observations
   readonly partitions: readonly Partition[]
+  readonly askedNames: AskedNames
   /** `undefined` if no node has a bounded queue. */
   readonly queues: Queues | undefined
   /** `undefined` if the network has none. */
@@ -133,6 +135,7 @@ export class Model {
       ...budgetedTimers(protocol).map(({ max }) => max),
     ])
     this.timerBudgets = new TimerBudgets(protocol, this.localStates, this.surroundings)
+    this.askedNames = new AskedNames(Object.values(protocol.nodes).map(({ machine }) => machine))
     this.partitions = partitionsOf(protocol, this.topology)
     const queues = new Queues(protocol, this.nodes, this.localStates, this.mailboxes, this.envelopes)
     this.queues = queues.areLimited ? queues : undefined

@@ -338,7 +338,11 @@ export class NodeActions extends LoadedState {
     const { when, event } = this.model.inputs[input]
     if (!when) return true
     const condition = (this.#conditions[input] ??= new StateFunction(this.views, when, truthOf))
-    return evaluate(`the condition of input ${event.type}`, () => condition.at(this.configuration, this.network))
+    const isAllowed = evaluate(`the condition of input ${event.type}`, () =>
+      condition.at(this.configuration, this.network),
+    )
+    if (isAllowed) this.model.coverage.allowedInputs.add(input)
+    return isAllowed
   }
 
   /** Crashes, restarts, joins and leaves, node by node. */

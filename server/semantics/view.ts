@@ -166,6 +166,7 @@ export class Views {
     const { node, up, isAbsent, chart, context } = this.model.localStates.all[local]
     let matched: Map<StateValue, boolean> | undefined
     const tree = treeOf(chart)
+    const { askedNames } = this.model
     const facts = {
       id: this.model.nodes[node].id,
       up,
@@ -175,7 +176,7 @@ export class Views {
       context,
       status: chart?.status ?? 'stopped',
       error: chart?.error,
-      children: childViews(tree),
+      children: childViews(tree, askedNames),
       tree,
       hasExcess: tree !== undefined && actorsBeyondBound(chart) !== undefined,
       can: (event: EventObject) => this.#can(local, event),
@@ -183,14 +184,17 @@ export class Views {
         let result = matched?.get(value)
         if (result === undefined) {
           result = chart?.matches(value as never) ?? false
-          if (typeof value === 'string') {
+          if ((result || askedNames.askState(value)) && typeof value === 'string') {
             matched ??= new Map()
             matched.set(value, result)
           }
         }
         return result
       },
-      hasTag: (tag: string) => chart?.hasTag(tag as never) ?? false,
+      hasTag: (tag: string) => {
+        askedNames.askTag(tag)
+        return chart?.hasTag(tag as never) ?? false
+      },
     }
     Object.defineProperty(facts, 'clock', clock)
     clocks.set(facts, () => this.clockOf(local))

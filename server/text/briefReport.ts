@@ -1,19 +1,20 @@
 /** A check's report as the editor first shows it: the verdict, its reason, and the diagram. */
-import { boundNotes } from '../wire/bounds.js'
+
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
 import {
-  boundsOfHolding,
   byUrgency,
   expectationNote,
   headlineOf,
   holdsWithAnyMessages,
   othersHold,
+  scopeOfHolding,
   toneOf,
 } from '../wire/text/headline.js'
 import { briefAssumptions, warningsOf } from '../wire/text/smallPrint.js'
 import { distanceText, reasonOf, verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
+import { scopeNotes } from '../wire/untested.js'
 import { columnsOf } from './columns.js'
 import { cutLines, otherRunLines, reportText, warningLines } from './report.js'
 import { blocksText, type Layout, marks, wrap } from './style.js'
@@ -27,12 +28,16 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
   if (!tone) return reportText(report, layout)
   const all = byUrgency(properties)
   const findings = all.filter((name) => toneOf(properties[name]) !== 'good')
-  const holding = all.length - findings.length
+  const good = all.filter((name) => !findings.includes(name))
+  const holding = good.length
   const blocks = findings.map((name, index) =>
     findingLines(
       report,
       name,
-      index === 0 ? [protocol, holding > 0 && othersHold(holding), ...boundNotes(boundsOfHolding(report))] : [],
+      [
+        ...(index === 0 ? [protocol, holding > 0 && othersHold(holding)] : []),
+        ...scopeNotes(scopeOfHolding(report, index === 0 ? [name, ...good] : [name])),
+      ],
       layout,
     ),
   )
@@ -41,7 +46,7 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
       protocol,
       statistics.complete &&
         (statistics.reductions?.proofs ? 'proved from facts about single nodes' : plural(statistics.distinct, 'state')),
-      ...boundNotes(report.bounds),
+      ...scopeNotes(scopeOfHolding(report)),
       holdsWithAnyMessages(report) && 'with any number of messages',
     ]
     // Without a complete search, as for a log, only the verdict's sentence says how much was checked.

@@ -1,17 +1,17 @@
 /** A check's report as text. */
 
 import { rankedTexts } from '../wire/assumptions.js'
-import { boundNotes } from '../wire/bounds.js'
 import { estimateText, growthRemedyText, growthText } from '../wire/estimate.js'
 import { huntLines } from '../wire/hunt.js'
 import { factorText, measuredText, partText, remedyText } from '../wire/largeParts.js'
 import type { CheckReport, LimitReport, PropertyReport, ReductionReport, StorageReport } from '../wire/report.js'
 import { bytes, capital, duration, listed, number, plural, rounded } from '../wire/text/amounts.js'
-import { toneOf } from '../wire/text/headline.js'
+import { scopeOfHolding, toneOf } from '../wire/text/headline.js'
 import { argumentText, type ProvedProperty, proofReasonText, provedIn } from '../wire/text/proofs.js'
 import { neverTaken } from '../wire/text/transitions.js'
 import { verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
+import { mayBeVacuous, scopeNotes } from '../wire/untested.js'
 import { columnsOf, toLeft } from './columns.js'
 import { blocksText, indentAfter, type Layout, marks, plainLayout, wrap } from './style.js'
 import { traceTextBelowVerdict } from './trace.js'
@@ -68,10 +68,13 @@ const proofLines = (name: string, property: ProvedProperty, { style, width }: La
 
 const indent = (text: string): string[] => text.split('\n').map((line) => (line ? `  ${line}` : line))
 
-function headline({ protocol, verdict, asExpected, bounds }: CheckReport, { style, width }: Layout): string[] {
+function headline(report: CheckReport, { style, width }: Layout): string[] {
+  const { protocol, verdict, asExpected } = report
+  const scope = scopeOfHolding(report)
   const word = asExpected && verdict !== 'holds' ? `${verdict}, as expected` : verdict
-  const colour = asExpected ? style.good : verdict === 'unknown' ? style.open : style.bad
-  const notes = verdict === 'holds' ? boundNotes(bounds).join(' · ') : ''
+  const isOpen = asExpected ? mayBeVacuous(scope) : verdict === 'unknown'
+  const colour = isOpen ? style.open : asExpected ? style.good : style.bad
+  const notes = verdict === 'holds' ? scopeNotes(scope).join(' · ') : ''
   const margin = `${protocol}: ${word} · `
   const line = `${style.bold(protocol)}: ${colour(word)}`
   if (!notes) return [line]

@@ -1,7 +1,7 @@
 /** Turns a finding of a search into a trace with an explanation. */
 
 export { traitsAt } from './awaits.js'
-export { type IdleCondition, neverTrueConditions } from './explain/antecedents.js'
+export { functionsOf, type IdleCondition, neverTrueConditions } from './explain/antecedents.js'
 export { partsAlong } from './explain/explanation.js'
 export { directlyBefore } from './explain/happensBefore.js'
 export { type ExpressionKind, registerInstrumented, type SubExpression } from './explain/instrumented.js'

@@ -12,6 +12,7 @@ import type { StateOutline } from './outline.js'
 import type { ProofReport } from './proof.js'
 import type { propertyKinds } from './propertyKinds.js'
 import type { Trace, TransitionId } from './trace/trace.js'
+import type { Untested } from './untested.js'
 
 /**
  * Verdict on a property. `holds`: it is true in every reachable state of the model, by a full search or a proof.
@@ -46,6 +47,8 @@ export interface PropertyReport {
   readonly anyMessages?: true
   /** The bounds that have cut the search, if no run decides the property. The verdict is only about runs inside them. */
   readonly bounds?: readonly BoundReport[]
+  /** Reasons why a `holds` says less than it seems to. `undefined` if none is known. */
+  readonly untested?: readonly Untested[]
   /** Set if a proof, and no visit of all states, shows that no run inside `within` violates or reaches the property. */
   readonly proof?: ProofReport
 }

@@ -1,7 +1,6 @@
 /** Report of a check on one screen: the verdict, then its trace or what it assumed. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
-import { boundNotes } from '../../../server/wire/bounds.js'
 import {
   type Estimate,
   estimateText,
@@ -12,17 +11,18 @@ import {
 import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
 import { capital } from '../../../server/wire/text/amounts.js'
 import {
-  boundsOfHolding,
   byUrgency,
   expectationNote,
   headlineOf,
   holdsWithAnyMessages,
   isPlain,
   othersHold,
+  scopeOfHolding,
 } from '../../../server/wire/text/headline.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { briefAssumptions, limitText, warningsOf } from '../../../server/wire/text/smallPrint.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
+import { scopeNotes } from '../../../server/wire/untested.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
@@ -54,6 +54,7 @@ export function CheckView({ report }: { report: CheckReport }) {
   const all = Object.values<PropertyReport>(properties)
   const plain = all.filter(isPlain).length
   const isGood = tone === 'good'
+  const scope = scopeNotes(scopeOfHolding(report))
   // Omit the list of properties if it would only repeat the heading.
   const others = all.length - plain - names.filter((name) => !isPlain(properties[name])).length
   const hasLine = isGood ? !!opened.trace && all.length > 1 : others > 0 || traced.length > 1
@@ -103,10 +104,10 @@ export function CheckView({ report }: { report: CheckReport }) {
           isGood &&
             report.statistics.complete &&
             (report.statistics.reductions?.proofs ? l10n.t('proved') : l10n.count(report.statistics.distinct, 'state')),
-          ...(isGood ? boundNotes(report.bounds) : []),
+          ...(isGood ? scope : []),
           isGood && holdsWithAnyMessages(report) && l10n.t('with any number of messages'),
           !isGood && !hasLine && plain > 0 && othersHold(plain),
-          ...(isGood ? [] : boundNotes(boundsOfHolding(report))),
+          ...(isGood ? [] : scope),
         ]}
       >
         {text}

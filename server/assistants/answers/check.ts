@@ -1,13 +1,13 @@
 /** `check_protocol`: can a protocol go wrong, and why? */
 
 import type { CheckResult } from '../../terminal/result.js'
-import { boundNotes } from '../../wire/bounds.js'
 import { growthText } from '../../wire/estimate.js'
 import type { PropertyReport } from '../../wire/report.js'
 import { plural } from '../../wire/text/amounts.js'
-import { boundsOfHolding } from '../../wire/text/headline.js'
+import { scopeOfHolding } from '../../wire/text/headline.js'
 import { argumentText, proofReasonText, provedIn } from '../../wire/text/proofs.js'
 import { neverTaken } from '../../wire/text/transitions.js'
+import { scopeNotes } from '../../wire/untested.js'
 import { type Call, runCells } from '../call.js'
 import { notebookFor } from '../notebooks.js'
 import { checkingCells, withOwnCell, withoutOtherRuns } from '../protocols.js'
@@ -68,7 +68,7 @@ function briefly(report: CheckResult): string {
   const violated = violatedIn(report).map(([property]) => property)
   const count = (wanted: string) => propertiesOf(report).filter(([, { verdict }]) => verdict === wanted).length
   const parts = [
-    ...(count('holds') > 0 ? [[`${count('holds')} true`, ...boundNotes(boundsOfHolding(report))].join(', ')] : []),
+    ...(count('holds') > 0 ? [[`${count('holds')} true`, ...scopeNotes(scopeOfHolding(report))].join(', ')] : []),
     ...(count('unknown') > 0 ? [`${count('unknown')} unknown`] : []),
     ...(violated.length > 0 ? [`violated on purpose: ${violated.join(', ')}`] : []),
   ]

@@ -63,6 +63,10 @@ export class Histories {
     return this.#ended(state, process, (operation) => [{ operation, result: this.sequential.result(result) }])
   }
 
+  waitingOf(state: number, process: string): number | undefined {
+    return this.#sessionOf(state, process).waiting
+  }
+
   /** State after the waiting operation of a process has failed without an effect. Throws like {@link respond}. */
   fail(state: number, process: string): number {
     return this.#sessionOf(state, process).isSeen ? unexplained : this.#ended(state, process, () => [])

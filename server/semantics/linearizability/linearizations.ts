@@ -103,6 +103,11 @@ export class Linearizations {
     return this.#ended(state, process, this.sequential.result(result))
   }
 
+  /** Id of the operation for which a process waits. */
+  waitingOf(state: number, process: string): number | undefined {
+    return this.#states[state].flatMap(({ waiting }) => waiting).find((each) => each.process === process)?.operation
+  }
+
   /** State after the waiting operation of a process has failed without an effect. Throws like {@link respond}. */
   fail(state: number, process: string): number {
     return this.#ended(state, process, open)

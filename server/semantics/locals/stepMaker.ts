@@ -360,6 +360,7 @@ export class StepMaker {
     for (let i = 0; i < step.observed.length; i++) {
       const event = step.observed[i]
       this.coverage.hasFailures ||= isFailedResponse(event)
+      this.coverage.emitted.add(event.type)
       observed.push(this.values.of(event, `observation "${event.type}"`).value as EventObject)
     }
     return { sent, observed, observations: this.#observe(node, observed, sent) }

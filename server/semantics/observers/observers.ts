@@ -165,7 +165,7 @@ export function observersOf(
       case 'strictlySerializable':
       case 'readCommitted':
       case 'snapshotIsolation':
-        return [new RecordedHistory(name, property, ids, values, !protocol.isWithoutFailures)]
+        return [new RecordedHistory(name, property, ids, values, !protocol.isWithoutFailures, coverage)]
       case 'causally':
         return [new Causality(name, property.relation, ids, values, envelopes, protocol.network.order === 'fifo')]
       default:

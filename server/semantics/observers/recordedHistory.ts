@@ -10,6 +10,7 @@ import { propertyError } from '../../../protocols/model/refusal.js'
 import { Agreements } from '../consistency/agreements.js'
 import { Histories } from '../consistency/histories.js'
 import { sequentialOf } from '../consistency/transactions/transactions.js'
+import type { Coverage } from '../coverage.js'
 import { Linearizations, unexplained } from '../linearizability/linearizations.js'
 import type { Sequential } from '../linearizability/sequential.js'
 import type { CanonicalValues } from '../values/values.js'
@@ -66,7 +67,10 @@ export type OperationsProperty = Extract<
 >
 
 /** An incremental history checker whose states are ids. The violating state {@link unexplained} is absorbing. */
-type GrowingHistory = Pick<Linearizations, 'initial' | 'invoke' | 'respond' | 'fail' | 'content' | 'renamed'> &
+type GrowingHistory = Pick<
+  Linearizations,
+  'initial' | 'invoke' | 'respond' | 'fail' | 'content' | 'renamed' | 'waitingOf'
+> &
   Partial<Pick<Agreements, 'mistake' | 'ended'>>
 
 function growingHistory(kind: OperationsProperty['kind'], sequential: Sequential, mayFail: boolean): GrowingHistory {
@@ -78,6 +82,7 @@ function growingHistory(kind: OperationsProperty['kind'], sequential: Sequential
 export class RecordedHistory implements Observer {
   readonly initial: number
   readonly #history: GrowingHistory
+  readonly #sequential: Sequential
 
   /**
    * @param ids ids of the nodes, by node index
@@ -89,8 +94,10 @@ export class RecordedHistory implements Observer {
     readonly ids: readonly NodeId[],
     values: CanonicalValues,
     mayFail: boolean,
+    readonly coverage: Coverage,
   ) {
-    this.#history = growingHistory(promise.kind, sequentialOf(promise, values), mayFail)
+    this.#sequential = sequentialOf(promise, values)
+    this.#history = growingHistory(promise.kind, this.#sequential, mayFail)
     this.initial = this.#history.initial
   }
 
@@ -98,9 +105,15 @@ export class RecordedHistory implements Observer {
     const event = historyObservation(observation, this.ids[node])
     if (!event) return state
     return namingProperty(this.property, () => {
-      if (event.type === 'invoke') return this.#history.invoke(state, event.process, event.operation)
+      if (event.type === 'invoke') {
+        this.coverage.operation(event.operation, false)
+        return this.#history.invoke(state, event.process, event.operation)
+      }
       if (event.type === 'fail') return this.#history.fail(state, event.process)
-      return this.#history.respond(state, event.process, event.result)
+      const next = this.#history.respond(state, event.process, event.result)
+      const answered = state === unexplained ? undefined : this.#history.waitingOf(state, event.process)
+      if (answered !== undefined) this.coverage.operation(this.#sequential.operationAt(answered), true)
+      return next
     })
   }
 

@@ -1,6 +1,5 @@
 /** Reads the results of notebooks property by property, for the reporters. */
 
-import { boundNotes } from '../../wire/bounds.js'
 import { doubtFindings, isFlaw } from '../../wire/doubt.js'
 import { endlessText } from '../../wire/estimate.js'
 import type { FrontierProperty } from '../../wire/frontier.js'
@@ -8,6 +7,7 @@ import type { PropertyReport } from '../../wire/report.js'
 import type { SimulatedProperty } from '../../wire/simulation/simulation.js'
 import { verdictText } from '../../wire/trace/reason.js'
 import type { Trace } from '../../wire/trace/trace.js'
+import { scopeNotes } from '../../wire/untested.js'
 import { type FileCell, placeOf } from '../notebookFile.js'
 import type { ErrorResult, FinishedNotebook, NotebookResult } from '../result.js'
 import type { Claim, ExaminedNotebook, Finding, Severity } from './finding.js'
@@ -91,6 +91,7 @@ interface Judged {
   readonly text: string
   readonly trace?: Trace
   readonly bounds?: PropertyReport['bounds']
+  readonly untested?: PropertyReport['untested']
 }
 
 /** The claims of a notebook, in the order of its lines. */
@@ -98,10 +99,11 @@ function claimsOf(result: NotebookResult, places: ReportPlaces): Claim[] {
   return judgedIn(result)
     .sort((one, other) => one.line - other.line)
     .map((judged) => {
-      const { protocol, scenario, property, asExpected, verdict, bounds } = judged
+      const { protocol, scenario, property, asExpected, verdict } = judged
       const name = [protocol, scenario, property].filter((part) => part !== undefined).join(' › ')
       if (!asExpected) return { name, finding: findingOf(judged, places) }
-      return verdict === 'holds' && bounds ? { name, bounded: `holds ${boundNotes(bounds).join('; ')}` } : { name }
+      const notes = verdict === 'holds' ? scopeNotes(judged).join('; ') : ''
+      return notes ? { name, bounded: `holds${judged.untested ? ':' : ''} ${notes}` } : { name }
     })
 }
 

@@ -48,7 +48,7 @@ export interface Claim {
   readonly name: string
   /** `undefined` if the property is as expected. */
   readonly finding?: Finding
-  /** For a property that holds within bounds: `holds only for term ≤ 2`. */
+  /** For a property that holds within bounds, or was not fully tested: `holds only for term ≤ 2`. */
   readonly bounded?: string
 }
 

@@ -69,6 +69,10 @@ function isNeverTrue(search: Search, property: string, condition: Condition, fro
 }
 
 function conditionsOf(property: KnownProperty): { readonly text: string; readonly condition: Condition }[] {
+  if (property.kind === 'converges') {
+    const condition: Condition = (state) => property.values(state).some((value) => value !== undefined)
+    return [{ text: 'a value is not undefined', condition }]
+  }
   const condition = antecedentOf(property)
   if (condition) return [{ text: textOf(condition), condition }]
   return property.decidedBy === 'state' && !property.decisive ? implications(property.predicate) : []

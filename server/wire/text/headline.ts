@@ -1,9 +1,10 @@
 /** Result of a check in one line. Its tone is that of the verdict: an expected violation is still a violation. */
 
-import { type BoundReport, joinBounds } from '../bounds.js'
+import { joinBounds } from '../bounds.js'
 import { walked } from '../exploring/exploring.js'
 import type { CheckReport, PropertyReport, Verdict } from '../report.js'
 import { traceTitle } from '../trace/traceTexts.js'
+import { mayBeVacuous, type Scope } from '../untested.js'
 import { l10n } from './l10n.js'
 
 export type Tone = 'good' | 'bad' | 'open'
@@ -27,11 +28,14 @@ export function headlineOf({ properties, statistics }: CheckReport): Headline {
   if (trace?.purpose === 'record' || trace?.property === walked)
     return { tone: undefined, text: traceTitle(trace), names: all }
   const names = mostUrgent(properties)
-  const { verdict, asExpected, expected } = properties[names[0]]
-  const say = (text: string): Headline => ({ tone: toneOf({ verdict, asExpected }), text, names })
+  const first = properties[names[0]]
+  const { verdict, asExpected, expected } = first
+  const say = (text: string): Headline => ({ tone: toneOf(first), text, names })
   const [isOne, list] = [names.length === 1, listed(names)]
   if (verdict === 'violated') return say(l10n.t(isOne ? '{0} is violated' : '{0} are violated', list))
   if (verdict === 'unknown') return say(l10n.t(isOne ? '{0} is unknown' : '{0} are unknown', list))
+  if (asExpected && mayBeVacuous(first))
+    return say(l10n.t(isOne ? '{0} holds, but may test nothing' : '{0} hold, but may test nothing', list))
   if (asExpected)
     return say(
       names.length > 2
@@ -53,8 +57,12 @@ const urgency: readonly (readonly [Verdict, asExpected: boolean])[] = [
   ['holds', true],
 ]
 
-const rankOf = (property: PropertyReport): number =>
-  urgency.findIndex(([verdict, asExpected]) => property.verdict === verdict && property.asExpected === asExpected)
+function rankOf(property: PropertyReport): number {
+  const rank = urgency.findIndex(
+    ([verdict, asExpected]) => property.verdict === verdict && property.asExpected === asExpected,
+  )
+  return toneOf(property) === 'good' ? rank + 1 : rank
+}
 
 /** Names of all properties, the most urgent first. */
 export const byUrgency = (properties: CheckReport['properties']): string[] =>
@@ -69,10 +77,11 @@ function mostUrgent(properties: CheckReport['properties']): string[] {
   )
 }
 
-/** Tone of a single verdict. Only a property that holds as expected is `good`. */
-export function toneOf({ verdict, asExpected }: { verdict: Verdict; asExpected: boolean }): Tone {
-  if (verdict === 'unknown') return 'open'
-  return verdict === 'holds' && asExpected ? 'good' : 'bad'
+/** Tone of a single verdict. Only a property that holds as expected, and was tested, is `good`. */
+export function toneOf(property: Pick<PropertyReport, 'verdict' | 'asExpected' | 'untested'>): Tone {
+  if (property.verdict === 'unknown') return 'open'
+  if (property.verdict !== 'holds' || !property.asExpected) return 'bad'
+  return mayBeVacuous(property) ? 'open' : 'good'
 }
 
 export const verdictText = (verdict: Verdict): string =>
@@ -108,6 +117,12 @@ export function holdsWithAnyMessages({ properties }: CheckReport): boolean {
   return proved.length > 0 && proved.every(({ anyMessages }) => anyMessages)
 }
 
-/** The bounds within which the properties hold that are as expected, for a headline that only counts them. */
-export const boundsOfHolding = ({ properties }: CheckReport): BoundReport[] =>
-  joinBounds(Object.values(properties).flatMap((each) => (isPlain(each) ? (each.bounds ?? []) : [])))
+/** How far the verdicts go that hold as expected. @param names of the properties to look at. Default: all */
+export function scopeOfHolding({ properties, bounds }: CheckReport, names = Object.keys(properties)): Scope {
+  if (Object.keys(properties).length === 0) return { bounds }
+  const holding = names.map((name) => properties[name]).filter((each) => each.verdict === 'holds' && each.asExpected)
+  return {
+    bounds: joinBounds(holding.flatMap((each) => each.bounds ?? [])),
+    untested: holding.flatMap((each) => each.untested ?? []),
+  }
+}

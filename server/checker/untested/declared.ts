@@ -1,0 +1,99 @@
+/** What the code of a protocol shows to be untested: a property that cannot fail, or a machine that hardly ran. */
+import type { AnyStateMachine } from 'xstate'
+import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { type AnyFunction, nodesIn } from '../../code/functions.js'
+import { descendantsOf, memberOf } from '../../code/syntax.js'
+import type { KnownProperty } from '../../properties/index.js'
+import { mayHit, monitorTags, pure, stateNodes, watchObject } from '../../semantics/index.js'
+import { functionsOf } from '../../traces/index.js'
+import { appendTo } from '../../wire/collections.js'
+import type { Untested } from '../../wire/untested.js'
+import { knownActors } from '../actors/knownActors.js'
+
+export function slipsIn(property: KnownProperty): Untested[] {
+  const methods = new Set(functionsOf(property).flatMap(([, own]) => testsWithoutResult(own)))
+  return [
+    ...(demandsOf(property).some(isTrueUnread) ? [{ kind: 'constant' } as const] : []),
+    ...(property.kind === 'monitor' && !canFail(property.machine) ? [{ kind: 'noViolation' } as const] : []),
+    ...[...methods].map((method) => ({ kind: 'noResult', method }) as const),
+  ]
+}
+
+const canFail = ({ root }: AnyStateMachine): boolean =>
+  stateNodes(root).some(({ tags }) => Object.values(monitorTags).some((tag) => tags.includes(tag)))
+
+const testingMethods = ['filter', 'some', 'every', 'find', 'findIndex', 'findLast', 'findLastIndex']
+
+/** The methods whose result is used in a function, although their callback is like `(node) => { node.up }`. */
+function testsWithoutResult(value: AnyFunction): string[] {
+  const nodes = nodesIn(value)
+  const unused = new Set(nodes.flatMap((node) => (node.type === 'ExpressionStatement' ? node.expression : [])))
+  return nodes.flatMap((node) => {
+    if (node.type !== 'CallExpression' || unused.has(node) || !testingMethods.includes(memberOf(node.callee))) return []
+    const [callback] = node.arguments
+    const hasBlock =
+      callback?.type === 'ArrowFunctionExpression' ? !callback.expression : callback?.type === 'FunctionExpression'
+    return hasBlock && !descendantsOf(callback).some(({ type }) => type === 'ReturnStatement')
+      ? memberOf(node.callee)
+      : []
+  })
+}
+
+type Demand = (...args: never[]) => unknown
+
+/** The functions of a property, each of which makes it hold if it is constantly true. */
+function demandsOf(property: KnownProperty): Demand[] {
+  if (property.kind === 'settles') return [property.value]
+  if (property.kind === 'causally') return [property.relation]
+  if (!('predicate' in property)) return []
+  const implication = 'implication' in property && property.implication
+  return implication ? [property.predicate, implication.consequent] : [property.predicate]
+}
+
+/** One call decides this: a pure function that returns without touching its arguments does the same in every state. */
+function isTrueUnread(demand: Demand): boolean {
+  let isRead = false
+  const read = (): never => {
+    // The function may catch the error.
+    isRead = true
+    throw new Error('The state was read.')
+  }
+  const argument = () => watchObject({}, read) as never
+  try {
+    return Boolean(pure(() => demand(argument(), argument(), argument()))) && !isRead
+  } catch {
+    return false
+  }
+}
+
+/** @param unentered see `VacuityReport.states` */
+export function idleMachines(protocol: Protocol, unentered: ReadonlySet<string>): Untested[] {
+  return [...usersByMachine(protocol)].flatMap(([machine, users]): Untested[] => {
+    const { root } = machine
+    const paths = stateNodes(root)
+      .filter((node) => node !== root && node.type !== 'history')
+      .map(({ path }) => path.join('.'))
+    // Roles may divide the states of one machine between them, as a primary and its backups do.
+    const missed = paths.filter((path) => users.every((user) => unentered.has(`${user}: ${path}`)))
+    if (asyncTraitsOf(machine)?.handler && missed.includes('running')) return [{ kind: 'idleHandler', roles: users }]
+    return 2 * missed.length > paths.length
+      ? [{ kind: 'unenteredStates', roles: users, states: missed, of: paths.length }]
+      : []
+  })
+}
+
+/** The roles and the children (`role.child`) that run each machine. A Byzantine node runs none. */
+function usersByMachine(protocol: Protocol): Map<AnyStateMachine, string[]> {
+  const users = new Map<AnyStateMachine, string[]>()
+  const add = (machine: AnyStateMachine, user: string) => appendTo(users, machine, user)
+  const correct = nodesOf(protocol).filter((node) => !mayHit(protocol.faults.byzantine?.nodes ?? [], node))
+  for (const { role, logics } of knownActors(protocol)) {
+    if (!correct.some((node) => node.role === role)) continue
+    add(protocol.nodes[role].machine, role)
+    for (const { kind, name, source } of logics) {
+      if (kind === 'machine') add(source as AnyStateMachine, `${role}.${name}`)
+    }
+  }
+  return users
+}

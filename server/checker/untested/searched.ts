@@ -1,0 +1,67 @@
+/** What the tables of a search show to be untested. They hold at least all that has happened, so nothing is made up. */
+import type { KnownProperty } from '../../properties/index.js'
+import type { CheckOptions, Search } from '../../search/index.js'
+import type { Model } from '../../semantics/index.js'
+import type { IdleCondition } from '../../traces/index.js'
+import type { ImpossibleFault } from '../../wire/assumptions.js'
+import type { Untested } from '../../wire/untested.js'
+
+/** @returns a function that says it for a property that holds */
+export function untestedIn(
+  search: Search,
+  options: CheckOptions,
+  idle: readonly IdleCondition[],
+  impossible: readonly ImpossibleFault[],
+): (name: string, property: KnownProperty) => Untested[] {
+  const { model } = search
+  const faults = [...new Set(impossible.map(({ fault }) => fault))]
+  const ofFaults: Untested[] = faults.map((fault) => ({ kind: 'impossibleFault', fault }))
+  if (!faults.includes('partition') && stopsNoMessage(model)) ofFaults.push({ kind: 'idlePartition' })
+  // A name that is no property's is that of `within`, `initially` or the condition of an input.
+  const concerns = (by: string, name: string) => by === name || !Object.hasOwn(model.protocol.properties, by)
+  return (property, declared) => [
+    ...model.askedNames.unknown.flatMap(({ by, kind, name }) => (concerns(by, property) ? { kind, name } : [])),
+    ...idle.flatMap((each) => (each.property === property ? ({ kind: 'condition', text: each.text } as const) : [])),
+    ...unobserved(declared, model),
+    ...(declared.decidedBy === 'deadlock' ? neverStuck(declared, search, options) : []),
+    ...(search.reductions?.proofs ? [] : idleInputs(model)),
+    ...ofFaults,
+  ]
+}
+
+const stopsNoMessage = ({ partitions, envelopes, connections }: Model): boolean =>
+  partitions.length > 0 &&
+  !connections &&
+  !partitions.some((partition) => envelopes.all.some(({ from, to }) => partition.blocks(from, to)))
+
+function unobserved(property: KnownProperty, { coverage: { emitted, operations } }: Model): Untested[] {
+  if (property.ofOperations) {
+    const unanswered = [...operations.keys()].filter((name) => !operations.get(name)).sort()
+    if (unanswered.length === operations.size) return [{ kind: 'noOperation' }]
+    return unanswered.map((name) => ({ kind: 'unansweredOperation', name }))
+  }
+  if (property.decidedBy !== 'observations') return []
+  const awaited: readonly string[] = property.kind === 'monitor' ? property.machine.events : ['*']
+  const isSeen = awaited.some((type) => (type.endsWith('*') ? emitted.size > 0 : emitted.has(type)))
+  return isSeen ? [] : [{ kind: 'noObservation' }]
+}
+
+function neverStuck({ kind }: KnownProperty, search: Search, { checkpoint }: CheckOptions): Untested[] {
+  // An earlier check, or another machine, may have judged the stuck states.
+  const hasSeenAll = checkpoint === undefined && !search.distributedResult
+  if (kind === 'quiescent' && hasSeenAll && !search.hasJudgedStuck) return [{ kind: 'noQuiescence' }]
+  const { localStates, timerBudgets } = search.model
+  const names = new Set<string>()
+  for (const { local, timer, step } of localStates.firings())
+    if (step.next === local && !timerBudgets.slots.has(timer.name)) names.add(timer.name)
+  return [...names].sort().map((name) => ({ kind: 'restlessTimer', name }))
+}
+
+/** An input of several payloads or nodes counts as one. */
+function idleInputs({ inputs, coverage }: Model): Untested[] {
+  const possible = inputs.filter(({ when }, input) => !when || coverage.allowedInputs.has(input))
+  const idle = inputs.filter(
+    ({ role, event }) => !possible.some((each) => each.role === role && each.event.type === event.type),
+  )
+  return [...new Set(idle.map(({ event }) => event.type))].map((name) => ({ kind: 'idleInput', name }))
+}

@@ -1,0 +1,63 @@
+/** The last word on what the verdicts of a check have not tested, once all its searches are merged. */
+import type { Protocol } from '../../../protocols/model/index.js'
+import { propertiesOf } from '../../properties/index.js'
+import type { CheckReport } from '../../wire/report.js'
+import { listed, outOf } from '../../wire/text/amounts.js'
+import type { Untested } from '../../wire/untested.js'
+import { idleMachines, slipsIn } from './declared.js'
+
+/** Its warnings come last, because others may name their cause. */
+export function withUntested(protocol: Protocol, report: CheckReport): CheckReport {
+  const isProof = report.verdict === 'holds' && report.statistics.complete
+  const idle = isProof ? idleMachines(protocol, new Set(report.vacuity.states)) : []
+  const properties = { ...report.properties }
+  const warnings: string[] = []
+  for (const [name, property] of propertiesOf(protocol)) {
+    const known = properties[name]
+    if (known?.verdict !== 'holds') continue
+    const own = [...(known.untested ?? []), ...slipsIn(property)]
+    warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
+    const untested = [...own, ...idle]
+    if (untested.length > 0 && !known.trace) properties[name] = { ...known, untested }
+  }
+  warnings.push(...idle.flatMap((each) => warningOf(each, '') ?? []))
+  const all = [...new Set([...(report.warnings ?? []), ...warnings])]
+  return { ...report, properties, ...(all.length > 0 && { warnings: all }) }
+}
+
+const maxNamedStates = 3
+
+/** @returns `undefined` if the note says it all, or if `warningsOf` derives the warning from another part of the report */
+function warningOf(untested: Untested, property: string): string | undefined {
+  switch (untested.kind) {
+    case 'unknownState':
+      return `\`matches\` was asked for \`${untested.name}\`, which is no state of any machine. Correct the name; that of a nested state is \`parent.child\`.`
+    case 'unknownTag':
+      return `\`hasTag\` was asked for \`${untested.name}\`, which is no tag of any machine. Correct the name, or use \`matches\` for a state.`
+    case 'noResult':
+      return `In ${property}, the callback of \`${untested.method}\` has no \`return\`, so it is false for every item. Add one, or remove the braces.`
+    case 'constant':
+      return `What ${property} demands reads nothing of the state, so it holds whatever the nodes do. Keep the data in a node's context, and read it from the property's argument.`
+    case 'noOperation':
+      return `${property} judges the results of operations, and no run has one. Record each operation with \`invoke\` and \`respond\`, and check that a client gets its answer.`
+    case 'noViolation':
+      return `The monitor of ${property} has no state with the tag \`violation\` or \`pending\`, so nothing can violate it. Add \`tags: 'violation'\` to its bad state.`
+    case 'noQuiescence':
+      return `${property} is about states in which nothing can happen, and a timer or an input is always possible. To say what must come about, use \`stabilizes\`.`
+    case 'idlePartition':
+      return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
+    case 'idleHandler':
+      return `The handler of ${listed(untested.roles)} never waited for a call. If nothing starts it, give it \`{ atStart: true }\`, or declare \`inputs\`.`
+    case 'unenteredStates': {
+      const named = listed(untested.states.slice(0, maxNamedStates).map((path) => `\`${path}\``))
+      return `${listed(untested.roles)} never entered ${outOf(untested.states.length, untested.of, 'state')}, such as ${named}, so the verdict says nothing about them. Is an input, a fault or an outcome of an actor missing?`
+    }
+    case 'condition':
+    case 'noObservation':
+    case 'unansweredOperation':
+    case 'restlessTimer':
+    case 'idleInput':
+    case 'impossibleFault':
+      return undefined
+  }
+}

@@ -1,0 +1,87 @@
+/** What a `holds` has not tested, and how the line of its verdict says so. Plain JSON. */
+import type { ImpossibleFault } from './assumptions.js'
+import { type BoundReport, boundNotes } from './bounds.js'
+import { l10n } from './text/l10n.js'
+
+/** A reason why a verdict says less than it seems to. The `warnings` of the report say what to do. */
+export type Untested =
+  /** The property, `within` or a `when` asks for a state or a tag that no machine has. */
+  | { readonly kind: 'unknownState' | 'unknownTag'; readonly name: string }
+  /** The callback of a method such as `filter` has no `return`. */
+  | { readonly kind: 'noResult'; readonly method: string }
+  /** What the property demands reads nothing of the state. */
+  | { readonly kind: 'constant' }
+  /** The condition of an implication was never true. */
+  | { readonly kind: 'condition'; readonly text: string }
+  /** The property judges observations or operations, and no run has one for it. */
+  | { readonly kind: 'noObservation' | 'noOperation' }
+  /** The operations of a type were invoked, and never got a result. */
+  | { readonly kind: 'unansweredOperation'; readonly name: string }
+  /** The machine of a monitor has no state with the tag `violation` or `pending`. */
+  | { readonly kind: 'noViolation' }
+  /** `quiescent` has met no state in which nothing can happen. */
+  | { readonly kind: 'noQuiescence' }
+  /** A timer leads back to the same state. While it is set, no state is quiescent or a deadlock. */
+  | { readonly kind: 'restlessTimer'; readonly name: string }
+  /** The `when` of an input was never true. */
+  | { readonly kind: 'idleInput'; readonly name: string }
+  /** A handler never waited for a call. */
+  | { readonly kind: 'idleHandler'; readonly roles: readonly string[] }
+  /** Most states of a machine were never entered: `states`, out `of` so many. */
+  | {
+      readonly kind: 'unenteredStates'
+      readonly roles: readonly string[]
+      readonly states: readonly string[]
+      readonly of: number
+    }
+  /** A declared fault cannot happen. */
+  | { readonly kind: 'impossibleFault'; readonly fault: ImpossibleFault['fault'] }
+  /** No partition cuts a link that a message takes. */
+  | { readonly kind: 'idlePartition' }
+
+type Kind = Untested['kind']
+
+interface Traits<Of> {
+  /** The phrase in the line of the verdict. */
+  note(untested: Of): string
+  /** True if the verdict is only narrower than it seems, and keeps its tick. */
+  readonly isPartial?: true
+}
+
+const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
+  unknownState: { note: ({ name }) => l10n.t('no machine has a state “{0}”', name) },
+  unknownTag: { note: ({ name }) => l10n.t('no machine has a tag “{0}”', name) },
+  noResult: { note: ({ method }) => l10n.t('the callback of “{0}” returns nothing', method) },
+  constant: { note: () => l10n.t('reads nothing of the state') },
+  condition: { note: () => l10n.t('a condition was never true') },
+  // A right design may never emit what its monitor waits for.
+  noObservation: { isPartial: true, note: () => l10n.t('nothing was observed') },
+  noOperation: { note: () => l10n.t('no operation has a result') },
+  unansweredOperation: { isPartial: true, note: ({ name }) => l10n.t('“{0}” never has a result', name) },
+  noViolation: { note: () => l10n.t('the monitor cannot fail') },
+  noQuiescence: { note: () => l10n.t('no state is quiescent') },
+  restlessTimer: { isPartial: true, note: ({ name }) => l10n.t('not judged while the timer “{0}” repeats', name) },
+  idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
+  idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
+  unenteredStates: {
+    isPartial: true,
+    note: ({ roles }) => l10n.t('most states of {0} never entered', roles.join(', ')),
+  },
+  impossibleFault: { isPartial: true, note: ({ fault }) => l10n.t('the fault “{0}” never happens', fault) },
+  idlePartition: { isPartial: true, note: () => l10n.t('no partition stops a message') },
+}
+
+/** The part of a verdict that says how far it goes. */
+export interface Scope {
+  readonly bounds?: readonly BoundReport[]
+  readonly untested?: readonly Untested[]
+}
+
+/** May the property hold only because nothing was tested? Such a verdict gets no tick. */
+export const mayBeVacuous = ({ untested = [] }: Scope): boolean => untested.some(({ kind }) => !traits[kind].isPartial)
+
+/** Phrases for the line of a verdict. */
+export function scopeNotes({ bounds, untested = [] }: Scope): string[] {
+  const notes = untested.map((each) => (traits[each.kind] as Traits<Untested>).note(each))
+  return [...new Set(notes), ...boundNotes(bounds)]
+}

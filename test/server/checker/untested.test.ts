@@ -1,0 +1,239 @@
+/** A `holds` that has tested little says so in its own line. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { createMachine, emit } from 'xstate'
+import { fromAsync, keyValueStore, register } from '../../../protocols/library/index.js'
+import { broadcast, type NodeInput, type PropertyKinds, protocol } from '../../../protocols/model/index.js'
+import { check } from '../../../server/checker/index.js'
+import { briefReportText } from '../../../server/text/briefReport.js'
+import { plain } from '../../../server/text/style.js'
+import type { AnyView } from '../../reference/view.js'
+
+const machine = createMachine({
+  initial: 'idle',
+  states: { idle: { on: { pay: 'paying' } }, paying: { after: { 10: 'paid' } }, paid: {} },
+})
+const pay = [{ event: { type: 'pay' }, max: 1 }]
+
+test('a property that reads nothing of the state holds with a warning', async () => {
+  const shop = { sold: 0 }
+  const { warnings = [], asExpected } = await check(
+    protocol({
+      name: 'Shop',
+      nodes: { buyer: { machine } },
+      inputs: { buyer: pay },
+      properties: ({ always, leadsTo, step }) => ({
+        outside: always(() => shop.sold <= 1),
+        consequence: always(
+          ({ buyer }) => buyer[0].matches('paid'),
+          () => shop.sold <= 1,
+        ),
+        never: always(
+          ({ buyer }) => !buyer[0].up,
+          () => false,
+        ),
+        unconditional: leadsTo(
+          () => true,
+          ({ buyer }) => !buyer[0].matches('paying'),
+        ),
+        'of the action': step((_before, _after, action) => action.type !== 'crash'),
+        careful: always((state) => {
+          try {
+            return state.buyer[0].up
+          } catch {
+            return true
+          }
+        }),
+      }),
+    }),
+  )
+  assert.ok(asExpected)
+  const named = warnings.map((warning) => /“(.*)” demands reads nothing of the state/.exec(warning)?.[1])
+  assert.deepEqual(named, ['outside', 'consequence'])
+})
+
+test('a holds that never entered most states of a machine has a warning', async () => {
+  const idle = protocol({ name: 'Idle', nodes: { buyer: { machine }, guest: { machine } } })
+  const { warnings, asExpected } = await check(idle)
+  assert.ok(asExpected)
+  assert.match(String(warnings), /^buyer and guest never entered 2 of 3 states, such as `paying` and `paid`/)
+
+  const busy = idle.with({ inputs: { buyer: pay } })
+  assert.equal((await check(busy)).warnings, undefined, 'another role of the machine enters them')
+  assert.equal((await check(busy, { depth: 1 })).warnings, undefined, 'the search was cut')
+
+  const parent = createMachine({ invoke: { id: 'cart', src: machine } })
+  const nested = await check(protocol({ name: 'Nested', nodes: { shop: { machine: parent } } }))
+  assert.match(String(nested.warnings), /^shop\.cart never entered 2 of 3 states/)
+})
+
+test('a handler that nothing starts gets a warning', async () => {
+  const cache = keyValueStore()
+  const warningsOf = async (atStart: boolean) => {
+    const api = fromAsync({ cache }, ({ cache }) => cache.incr('hits'), { atStart })
+    const { warnings = [] } = await check(
+      protocol({
+        name: 'Counter',
+        nodes: { cache: { machine: cache }, api: { machine: api } },
+        properties: ({ always }) => ({ once: always(({ cache }) => cache[0].context.values.hits !== '2') }),
+      }),
+    )
+    return warnings
+  }
+  assert.match((await warningsOf(false)).join(), /^The handler of api .*atStart/)
+  assert.deepEqual(await warningsOf(true), [])
+})
+
+type Kinds = PropertyKinds<AnyView>
+
+/** The lines of the verdicts, as the terminal shows them. */
+async function linesOf(definition: object): Promise<string[]> {
+  const shop = { name: 'Shop', nodes: { buyer: { machine } }, inputs: { buyer: pay }, ...definition }
+  const report = await check(protocol(shop as never))
+  assert.equal(report.verdict, 'holds')
+  return briefReportText(report, { style: plain, width: 300 })
+    .split('\n')
+    .filter((line) => /^[✓?]/.test(line))
+}
+const lineOf = async (predicate: (state: AnyView) => boolean, more = {}) =>
+  (await linesOf({ properties: ({ always }: Kinds) => ({ safe: always(predicate) }), ...more }))[0]
+const vacuous = '? “safe” holds, but may test nothing · Shop · '
+
+test('a state or a tag that no machine has takes the tick from a verdict', async () => {
+  assert.equal(await lineOf(({ buyer }) => !buyer[0].matches('payed')), `${vacuous}no machine has a state “payed”`)
+  assert.equal(await lineOf(({ buyer }) => !buyer[0].hasTag('paid')), `${vacuous}no machine has a tag “paid”`)
+  const when = ({ buyer }: AnyView) => buyer[0].matches('ready')
+  const line = await lineOf(({ buyer }) => buyer[0].up, { inputs: { buyer: [{ ...pay[0], when }] } })
+  assert.match(line, /^\? .* no machine has a state “ready” · the input “pay” never happens$/)
+})
+
+const jobOf = ([till]: AnyView[string]) => (till as never as { children: { job: AnyView[string][0] } }).children.job
+
+test('nested states, those of children and those of other roles are known by their paths', async () => {
+  const child = createMachine({ initial: 'busy', states: { busy: {}, stuck: { tags: 'bad' } } })
+  const nested = createMachine({
+    invoke: { id: 'job', src: child },
+    initial: 'open',
+    states: { open: { initial: 'empty', states: { empty: {}, full: {} } } },
+  })
+  const nodes = { buyer: { machine }, till: { machine: nested } }
+  const isOut = (node: AnyView[string][0]) => node.matches('open.full') || node.matches({ open: 'full' })
+  const right = ({ buyer, till }: AnyView) =>
+    ![...buyer, ...till].some(isOut) && !jobOf(till).matches('stuck') && !jobOf(till).hasTag('bad')
+  assert.match(await lineOf(right, { nodes }), /^✓ “safe” holds · Shop · 3 states$/)
+  assert.match(await lineOf(({ till }) => !till[0].matches('full'), { nodes }), /^\? .* a state “full”$/)
+  assert.match(await lineOf(({ till }) => !jobOf(till).matches('hung'), { nodes }), /^\? .* a state “hung”$/)
+})
+
+test('only the property that has the slip loses its tick', async () => {
+  const properties = ({ always }: Kinds) => ({
+    right: always(({ buyer }: AnyView) => buyer[0].up),
+    safe: always(
+      ({ buyer }: AnyView) =>
+        // biome-ignore lint/suspicious/useIterableCallbackReturn: the slip
+        !buyer.some((node) => {
+          node.matches('paid')
+        }),
+    ),
+  })
+  assert.deepEqual(await linesOf({ properties }), [
+    `${vacuous}1 other property holds · the callback of “some” returns nothing`,
+  ])
+})
+
+test('an implication without a case, and a history without results, get no tick', async () => {
+  const implication = ({ always }: Kinds) => ({
+    safe: always(
+      ({ buyer }: AnyView) => !buyer[0].up,
+      ({ buyer }: AnyView) => buyer[0].up,
+    ),
+  })
+  assert.deepEqual(await linesOf({ properties: implication }), [`${vacuous}a condition was never true`])
+  const history = ({ linearizable }: Kinds) => ({ safe: linearizable(register(0)) })
+  assert.deepEqual(await linesOf({ properties: history }), [`${vacuous}no operation has a result`])
+})
+
+test('a monitor that has seen nothing says so', async () => {
+  const watcher = createMachine({
+    initial: 'fine',
+    states: { fine: { on: { payed: 'bad' } }, bad: { tags: 'violation' } },
+  })
+  const nodes = { buyer: { machine: createMachine({ on: { pay: { actions: emit({ type: 'paid' }) } } }) } }
+  const [line] = await linesOf({ nodes, properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
+  assert.match(line, /^✓ .* · nothing was observed$/)
+})
+
+test('a fault that cannot happen, or that meets no message, is named in the line', async () => {
+  const isUp = ({ buyer }: AnyView) => buyer[0].up
+  assert.match(await lineOf(isUp, { network: { loss: { max: 1 } } }), /^✓ .* · the fault “loss” never happens$/)
+  const faults = { partition: { max: 1 } }
+  assert.match(
+    await lineOf(isUp, { nodes: { buyer: { machine, count: 2 } }, faults }),
+    /^✓ .* · no partition stops a message$/,
+  )
+  const talking = createMachine({
+    context: ({ input }) => ({ peers: (input as NodeInput).peers }),
+    on: { pay: { actions: broadcast({ type: 'paid' }) as never } },
+  })
+  assert.match(await lineOf(isUp, { nodes: { buyer: { machine: talking, count: 2 } }, faults }), /^✓ .* states$/)
+})
+
+test('a property that JavaScript would drop is refused', () => {
+  const declare = (properties: (kinds: Kinds) => object) =>
+    protocol({ name: 'Shop', nodes: { buyer: { machine } }, properties } as never)
+  const [p, q] = [() => true, () => false]
+  assert.throws(() => declare(({ always }) => ({ both: always(q) && always(p) })), /joined with &&/)
+  assert.throws(
+    () => declare((kinds) => ({ 'one of': kinds.always(() => p()) || kinds.reachable(q) })),
+    /joined with \|\|/,
+  )
+  assert.throws(
+    () => declare(({ always }) => ({ all: Reflect.apply(always, undefined, [p, p, q]) })),
+    /would ignore its last function/,
+  )
+  assert.throws(
+    () => declare(({ noDeadlock }) => ({ live: Reflect.apply(noDeadlock, undefined, [q]) })),
+    /would ignore its last function/,
+  )
+  const step = (_: number) => true
+  const given = (): object | undefined => undefined
+  declare(({ always }) => ({ own: always(() => step(1) && step(2)), default: given() || always(p) }))
+})
+
+test('`quiescent` says when a timer keeps the protocol from resting', async () => {
+  const properties = ({ quiescent }: Kinds) => ({ safe: quiescent(({ buyer }) => buyer[0].up) })
+  const polling = { after: { 10: { target: 'polling', reenter: true } } }
+  const nodesFrom = (initial: string) => ({
+    buyer: {
+      machine: createMachine({
+        initial,
+        states: { idle: { on: { pay: 'polling', leave: 'gone' } }, polling, gone: {} },
+      }),
+    },
+  })
+  const inputs = { buyer: [...pay, { event: { type: 'leave' }, max: 1 }] }
+  const [always] = await linesOf({ nodes: nodesFrom('polling'), properties })
+  assert.match(always, /^\? .* · no state is quiescent/)
+  const [sometimes] = await linesOf({ nodes: nodesFrom('idle'), inputs, properties })
+  assert.match(sometimes, /^✓ .* · not judged while the timer “10” repeats$/)
+})
+
+test('an operation that never gets its result is named', async () => {
+  const write = [emit({ type: 'invoke', operation: { type: 'write', value: 1 } }), emit({ type: 'respond' })]
+  const actions = [...write, emit({ type: 'invoke', operation: { type: 'read' } })] as never
+  const nodes = { buyer: { machine: createMachine({ on: { pay: { actions } } }) } }
+  for (const kind of ['linearizable', 'sequentiallyConsistent', 'eventuallyConsistent'] as const) {
+    const [line] = await linesOf({ nodes, properties: (kinds: Kinds) => ({ safe: kinds[kind](register(0)) }) })
+    assert.match(line, /^✓ .* · “read” never has a result$/)
+  }
+})
+
+test('a monitor without a bad state, and agreement on nothing, get no tick', async () => {
+  const watcher = createMachine({ initial: 'fine', states: { fine: { on: { paid: 'violation' } }, violation: {} } })
+  const [line] = await linesOf({ properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
+  assert.match(line, /^\? .* · the monitor cannot fail/)
+  const properties = ({ converges }: Kinds) => ({
+    safe: converges(({ buyer }) => buyer.map(({ context }) => context.sum)),
+  })
+  assert.deepEqual(await linesOf({ properties }), [`${vacuous}a condition was never true`])
+})
