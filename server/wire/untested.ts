@@ -23,7 +23,9 @@ export type Untested =
   | { readonly kind: 'noQuiescence' }
   /** A timer leads back to the same state. While it is set, no state is quiescent or a deadlock. */
   | { readonly kind: 'restlessTimer'; readonly name: string }
-  /** The `when` of an input was never true. */
+  /** After some state, steps that take no time repeat for ever, so nothing that is due later happens. */
+  | { readonly kind: 'timelock' }
+  /** The `when` of an input was never true, or its machine never takes it. */
   | { readonly kind: 'idleInput'; readonly name: string }
   /** A handler never waited for a call. */
   | { readonly kind: 'idleHandler'; readonly roles: readonly string[] }
@@ -61,6 +63,7 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   noViolation: { note: () => l10n.t('the monitor cannot fail') },
   noQuiescence: { note: () => l10n.t('no state is quiescent') },
   restlessTimer: { isPartial: true, note: ({ name }) => l10n.t('not judged while the timer “{0}” repeats', name) },
+  timelock: { note: () => l10n.t('time stops in some runs') },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   unenteredStates: {

@@ -1,4 +1,5 @@
 /** Choices of a protocol's initial state. */
+import { ProtocolError } from '../refusal.js'
 
 const inputs = Symbol.for('protocol-notebook.oneOf')
 
@@ -23,9 +24,29 @@ export function oneOf<
   T extends L | object | { readonly [key: string]: L | object | null | undefined },
 >(...given: readonly T[]): OneOf<T> {
   if (given.length === 0) throw new Error('oneOf() needs at least one input, as in oneOf({ vote: "yes" }).')
+  if (given.length === 1 && Array.isArray(given[0]) && given[0].length > 1)
+    throw new Error('oneOf() has got one list, which would be the only input. Write oneOf(...list).')
   return { [inputs]: given }
 }
 
-/** Returns the inputs of a `oneOf`. Any other value is the only input. */
-export const choicesOf = <T>(value: T | OneOf<T>): readonly T[] =>
-  typeof value === 'object' && value !== null && inputs in value ? value[inputs] : [value as T]
+const isOneOf = (value: unknown): value is OneOf<unknown> =>
+  typeof value === 'object' && value !== null && inputs in value
+
+/**
+ * Returns the inputs of a `oneOf`. Any other value is the only input.
+ *
+ * @throws ProtocolError if a part of an input is a `oneOf`, which the machine would take for an ordinary object
+ */
+export function choicesOf<T>(value: T | OneOf<T>): readonly T[] {
+  const choices = (isOneOf(value) ? value[inputs] : [value]) as readonly T[]
+  const parts = new Set<unknown>(choices)
+  for (const part of parts) {
+    if (isOneOf(part))
+      throw new ProtocolError(
+        'oneOf(...) stands for a whole input, and not for a part of it. Write oneOf({ vote: "yes" }, { vote: "no" }) in place of { vote: oneOf("yes", "no") }.',
+      )
+    const isData = Array.isArray(part) || (part && Object.getPrototypeOf(part) === Object.prototype)
+    if (isData) for (const { value: inner } of Object.values(Object.getOwnPropertyDescriptors(part))) parts.add(inner)
+  }
+  return choices
+}

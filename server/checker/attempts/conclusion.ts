@@ -1,15 +1,24 @@
 /** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
-import { auditSearch, type Ended, isOutOfMemory, Liveness, type SearchDriver, secondsOf } from '../../search/index.js'
+import {
+  auditSearch,
+  type Ended,
+  hasTimelock,
+  isOutOfMemory,
+  Liveness,
+  type SearchDriver,
+  secondsOf,
+} from '../../search/index.js'
 import { clockOf, inTask, pure, Slices } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
-import type { CheckReport } from '../../wire/report.js'
+import type { CheckReport, PropertyReport } from '../../wire/report.js'
 import type { SizeAdvisor } from '../advice/sizeAdvisor.js'
 import { hasMetAllBounds, withBounds } from '../bounds.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'
 import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
+import { exhaustive, mergeVerdicts } from './merge.js'
 
 /** @returns `isFinished`: is nothing left that another check could continue? */
 export async function concludeSearch(
@@ -33,8 +42,19 @@ export async function concludeSearch(
   const early = { search: ended, paths: cut, ...advice, isDiskFull: search.store.files.folder.isFull }
   const found = await inTask(() => reportOf(search, liveness, runs, options, early, seconds))
   await gatherEvidence(attempt.evidence, driver, found)
-  const report = hasMetAllBounds(search) ? await surveyed(found, driver) : found
+  const bounded = hasMetAllBounds(search) ? await surveyed(found, driver) : found
+  const mayStop = !isUnseen && found.statistics.complete && exhaustive(found).length > 0
+  const report = mayStop && (await new Slices().run(hasTimelock(search))) ? withTimelock(bounded) : bounded
   return { report: withPremises(report, attempt, search.isRelative), isFinished: !ended && !(cut && hasPaths) }
+}
+
+function withTimelock(report: CheckReport): CheckReport {
+  const holding = exhaustive(report).filter((name) => report.properties[name].verdict === 'holds')
+  const marked = ({ untested = [], ...property }: PropertyReport): PropertyReport => ({
+    ...property,
+    untested: [...untested, { kind: 'timelock' }],
+  })
+  return mergeVerdicts(report, Object.fromEntries(holding.map((name) => [name, marked(report.properties[name])])))
 }
 
 /** The survey heeds no limit and no signal: a `holds` must not stand without it, and it is short beside the search. */

@@ -1,4 +1,5 @@
 /** What the tables of a search show to be untested. They hold at least all that has happened, so nothing is made up. */
+import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import type { KnownProperty } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
@@ -58,8 +59,11 @@ function neverStuck({ kind }: KnownProperty, search: Search, { checkpoint }: Che
 }
 
 /** An input of several payloads or nodes counts as one. */
-function idleInputs({ inputs, coverage }: Model): Untested[] {
-  const possible = inputs.filter(({ when }, input) => !when || coverage.allowedInputs.has(input))
+function idleInputs({ inputs, coverage, protocol }: Model): Untested[] {
+  const isHandled = (role: string, type: string) => eventsOf(protocol.nodes[role].machine)?.includes(type) ?? true
+  const possible = inputs.filter(
+    ({ when, event, role }, input) => (!when || coverage.allowedInputs.has(input)) && isHandled(role, event.type),
+  )
   const idle = inputs.filter(
     ({ role, event }) => !possible.some((each) => each.role === role && each.event.type === event.type),
   )

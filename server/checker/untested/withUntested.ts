@@ -44,6 +44,8 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `The monitor of ${property} has no state with the tag \`violation\` or \`pending\`, so nothing can violate it. Add \`tags: 'violation'\` to its bad state.`
     case 'noQuiescence':
       return `${property} is about states in which nothing can happen, and a timer or an input is always possible. To say what must come about, use \`stabilizes\`.`
+    case 'timelock':
+      return 'Steps that take no time repeat for ever, so time stops for all nodes, and what is due later is not checked. Give one of these steps a delay, or make `delta` larger than 0.'
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
     case 'idleHandler':

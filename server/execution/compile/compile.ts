@@ -19,6 +19,7 @@ import { neededCells } from '../freshness.js'
 import type { CompiledCell, CompiledModule, FileGlobals } from '../kernel/kernelMessages.js'
 import { assetCode } from './assetCode.js'
 import { cellSpecifier } from './cellSpecifier.js'
+import { markEarlyChoices } from './earlyChoices.js'
 import { globalsOf } from './fileGlobals.js'
 import { expandGlobs } from './globImports.js'
 import { rewriteCounters } from './idCounters.js'
@@ -177,6 +178,7 @@ function compile(
     transformers: {
       before: [
         (context) => (file) => nameImports(addTwins(change(file, context), { file, prefix, context }), context),
+        (context) => (file) => markEarlyChoices(file, context),
         (context) => (file) =>
           replaceImports(path ? rewriteCounters(expandGlobs(file, context, path), context) : file, context),
       ],

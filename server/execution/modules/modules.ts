@@ -6,7 +6,7 @@ import { dirname, join, relative, sep } from 'node:path'
 // biome-ignore lint/style/noRestrictedImports: `import.meta.url` is what Node.js makes it
 import { pathToFileURL } from 'node:url'
 import { Script } from 'node:vm'
-import { clockOfNode, ProtocolError } from '../../../protocols/model/index.js'
+import { choose, clockOfNode, ProtocolError, toss } from '../../../protocols/model/index.js'
 import {
   browserStorages,
   createCount,
@@ -449,11 +449,29 @@ async function run(
   // Lets a check watch what a function imports itself.
   __import.loaded = imports.loaded
   for (const specifier of nestedRequires) await __load(specifier)
-  const all = { ...names, require, __require, __namespace, __ran: throwIfFailed, __load, __import }
+  const all = {
+    ...names,
+    require,
+    __require,
+    __namespace,
+    __ran: throwIfFailed,
+    __load,
+    __import,
+    __early: refuseChoice,
+  }
   // Put the code in an inner function, so that it may redeclare names such as `__dirname`.
   const head = `(function () { ${globals ? 'with (this) ' : ''}return function (${Object.keys(all).join(', ')}) { return async function () {`
   const script = new Script(`${head}${code}\n}}})`, { filename: file, columnOffset: -head.length })
   await script.runInThisContext().call(globals)(...Object.values(all))()
+}
+
+/** See `compile/earlyChoices.ts`. */
+function refuseChoice(called: unknown): unknown {
+  if (called !== choose && called !== toss) return called
+  const name = called === choose ? 'choose' : 'toss'
+  throw new ProtocolError(
+    `${name}(...) is called once, while the code loads, so a check would try only one outcome. Write \`() => ${name}(...)\`. For the input of a node use \`oneOf\`, and for an event declare one input for each payload.`,
+  )
 }
 
 /** Gives an import error a stack that points to the failed import, followed by the chain of importing files. */

@@ -3,7 +3,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine, emit } from 'xstate'
 import { fromAsync, keyValueStore, register } from '../../../protocols/library/index.js'
-import { broadcast, type NodeInput, type PropertyKinds, protocol } from '../../../protocols/model/index.js'
+import {
+  broadcast,
+  type NodeInput,
+  oneOf,
+  type PropertyKinds,
+  protocol,
+  synchronous,
+} from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
 import { briefReportText } from '../../../server/text/briefReport.js'
 import { plain } from '../../../server/text/style.js'
@@ -236,4 +243,41 @@ test('a monitor without a bad state, and agreement on nothing, get no tick', asy
     safe: converges(({ buyer }) => buyer.map(({ context }) => context.sum)),
   })
   assert.deepEqual(await linesOf({ properties }), [`${vacuous}a condition was never true`])
+})
+
+test('an input that its machine does not know is named', async () => {
+  const inputs = { buyer: [...pay, { event: { type: 'payment' }, max: 1 }] }
+  assert.match(await lineOf(({ buyer }) => buyer[0].up, { inputs }), /^✓ .* · the input “payment” never happens$/)
+})
+
+test('a timer of 0 ms that stops time for all nodes takes the tick, and one that lets it pass does not', async () => {
+  const timed = (target: string) => ({
+    timing: synchronous({ delta: 10 }),
+    nodes: {
+      buyer: { machine },
+      poller: {
+        machine: createMachine({
+          initial: 'polling',
+          states: { polling: { after: { 0: { target, reenter: true } } }, resting: { after: { 10: 'polling' } } },
+        }),
+      },
+    },
+  })
+  assert.match(
+    await lineOf(({ buyer }) => !buyer[0].matches('paid'), timed('polling')),
+    /^\? .* · time stops in some runs$/,
+  )
+  assert.match(await lineOf(({ buyer }) => buyer[0].up, timed('resting')), /^✓ .* states$/)
+})
+
+test('a `oneOf` that would give one initial state is refused', async () => {
+  const withInput = (input: () => unknown) => lineOf(() => true, { nodes: { buyer: { machine, input } } })
+  await assert.rejects(
+    withInput(() => ({ votes: [oneOf(true, false)] })),
+    /stands for a whole input/,
+  )
+  await assert.rejects(
+    withInput(() => oneOf([{ vote: true }, { vote: false }])),
+    /Write oneOf\(\.\.\.list\)/,
+  )
 })

@@ -160,3 +160,17 @@ longTest(
     }
   },
 )
+
+test('a choice that would be drawn once, while a machine is declared, is refused at its place', async (context) => {
+  const error = await errorOf(
+    context,
+    `import { assign } from 'xstate'
+import { choose } from 'protocol-notebook'
+const toss = () => true
+const seed = choose(1, 2)
+const right = assign({ vote: () => choose(1, 2), own: toss(), seed })`,
+    'const wrong = assign({ vote: choose(1, 2) })',
+  )
+  assert.match(error.message, /choose\(\.\.\.\) is called once.* Write `\(\) => choose/)
+  assert.equal(error.frames[0].position?.column, 29)
+})
