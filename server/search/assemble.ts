@@ -12,9 +12,9 @@ import { Passes } from './messageSets/passes.js'
 import { SetExpander } from './messageSets/setExpander.js'
 import { SetStore } from './messageSets/setStore.js'
 import type { SetTask } from './messageSets/task.js'
-import type { CheckOptions } from './options.js'
+
 import type { Schedule } from './parts.js'
-import type { Plan } from './plan.js'
+import type { Plan, SearchOptions } from './plan.js'
 import { Prover } from './proofs/prover.js'
 import type { ProofTask } from './proofs/task.js'
 import { Random } from './random.js'
@@ -39,7 +39,7 @@ export type DirectSearch = Search<TableStore, DirectExpander>
 export type CoreSearch = Search<CoreStore, CoreExpander, Levels>
 
 /** Builds the search of a plan, at its initial states. */
-export function searchOf(model: Model, options: CheckOptions, plan: Plan): Search {
+export function searchOf(model: Model, options: SearchOptions, plan: Plan): Search {
   if (plan.messageSets) return setSearch(model, options, plan, plan.messageSets)
   if (plan.proofs) return proofSearch(model, options, plan.proofs)
   try {
@@ -52,7 +52,7 @@ export function searchOf(model: Model, options: CheckOptions, plan: Plan): Searc
 }
 
 /** Builds a search that expands states in TypeScript. @param plan default: breadth-first, without reductions */
-export function directSearch(model: Model, options: CheckOptions, plan: Partial<Plan> = {}): DirectSearch {
+export function directSearch(model: Model, options: SearchOptions, plan: Partial<Plan> = {}): DirectSearch {
   const { order = 'breadth-first' } = plan
   const { seed = 1, complete = false } = options
   const { successors, symmetry, assumptions } = proofsOf(model, plan)
@@ -69,7 +69,7 @@ export function directSearch(model: Model, options: CheckOptions, plan: Partial<
       if (order === 'breadth-first') return new Levels(search)
       if (order === 'depth-first') return new DepthFirst(search, expander)
       return order === 'hunt'
-        ? new Hunt(search, expander, seed, options.milestones)
+        ? new Hunt(search, expander, seed, options.milestones, options.huntTurns !== undefined)
         : new Walks(search, expander, new Random(seed), order)
     },
     ...(order === 'hunt' && { chooseRun: shorterRun }),
@@ -77,7 +77,7 @@ export function directSearch(model: Model, options: CheckOptions, plan: Partial<
 }
 
 /** Builds a search that expands states in the WebAssembly core. @param plan default: without reductions */
-export function coreSearch(model: Model, options: CheckOptions, plan: Partial<Plan> = {}): CoreSearch {
+export function coreSearch(model: Model, options: SearchOptions, plan: Partial<Plan> = {}): CoreSearch {
   const { successors, symmetry, assumptions } = proofsOf(model, plan)
   const store = new CoreStore(successors)
   const orbits = symmetry && new CoreSymmetry(symmetry, store.moves)
@@ -102,7 +102,7 @@ export function coreSearch(model: Model, options: CheckOptions, plan: Partial<Pl
   })
 }
 
-function setSearch(model: Model, options: CheckOptions, plan: Plan, task: SetTask): Search {
+function setSearch(model: Model, options: SearchOptions, plan: Plan, task: SetTask): Search {
   const { successors, symmetry } = proofsOf(model, plan)
   const store = new SetStore(model)
   return new Search(successors, options, options.complete ?? false, {
@@ -121,7 +121,7 @@ function setSearch(model: Model, options: CheckOptions, plan: Plan, task: SetTas
   })
 }
 
-export function proofSearch(model: Model, options: CheckOptions, task: ProofTask): Search<TableStore, Prover> {
+export function proofSearch(model: Model, options: SearchOptions, task: ProofTask): Search<TableStore, Prover> {
   const successors = new Successors(model)
   return new Search(successors, options, false, {
     store: new TableStore(successors),

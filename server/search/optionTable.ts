@@ -11,6 +11,7 @@ export type Heir =
   | 'proofs'
   | 'beyondGoals'
   | 'symmetryGain'
+  | 'sharedHunt'
 
 /**
  * - an {@link Heir}: that search inherits the option.
@@ -25,9 +26,9 @@ const ticks = ['finerTick', 'lessRounding'] as const
 
 /** Stored identities list the options in the order of these rows. */
 const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
-  depth: ['checkOnly', 'limit', 'checkpoint', 'cluster', 'beyondGoals'],
+  depth: ['checkOnly', 'limit', 'checkpoint', 'cluster', 'beyondGoals', 'sharedHunt'],
   states: ['checkOnly', 'limit', 'checkpoint', 'messageSets'],
-  inFlight: ['checkOnly', 'limit', 'checkpoint', 'cluster', 'beyondGoals', ...ticks],
+  inFlight: ['checkOnly', 'limit', 'checkpoint', 'cluster', 'beyondGoals', 'sharedHunt', ...ticks],
   complete: ['checkOnly', 'checkpoint', 'cluster'],
   only: ['checkOnly', 'checkpoint'],
   seconds: ['checkOnly', 'limit', 'beyondGoals', 'withoutBound', ...ticks],
@@ -39,16 +40,17 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   milestones: ['checkOnly'],
   checkpoint: ['checkOnly'],
   threads: ['withoutBound', ...ticks],
-  signal: ['proofs', 'beyondGoals', 'messageSets', 'withoutBound', ...ticks],
+  signal: ['proofs', 'beyondGoals', 'messageSets', 'withoutBound', 'sharedHunt', ...ticks],
   progress: ['messageSets', 'withoutBound', ...ticks],
-  expect: ['proofs', 'messageSets'],
-  seed: [],
+  expect: ['proofs', 'messageSets', 'sharedHunt'],
+  seed: ['sharedHunt'],
   cluster: [],
-  untilViolation: ['proofs', 'messageSets', 'lessRounding'],
+  untilViolation: ['proofs', 'messageSets', 'lessRounding', 'sharedHunt'],
   askedFor: ['lessRounding'],
   isDirect: [],
   messageSets: [],
   proofs: [],
+  huntTurns: [],
 }
 
 export const optionNamesFor = (use: Use): (keyof SearchOptions)[] =>

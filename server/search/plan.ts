@@ -35,6 +35,8 @@ export interface SearchOptions extends CheckOptions {
   readonly messageSets?: SetTask
   /** Decides properties from the tables of single nodes, and visits no states. */
   readonly proofs?: ProofTask
+  /** Makes a hunt wait whenever it has done the work that it is allowed. */
+  readonly huntTurns?: { allowedWork: number; isOver: boolean }
   /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */
   readonly untilViolation?: boolean
   /** The reductions that the author has named, also if this search goes without them. Advice has to fit them. */

@@ -27,6 +27,10 @@ export type Untested =
   | { readonly kind: 'timelock' }
   /** The `when` of an input was never true, or its machine never takes it. */
   | { readonly kind: 'idleInput'; readonly name: string }
+  /** The nodes of a role neither send nor receive a message, although others do. */
+  | { readonly kind: 'loneRole'; readonly role: string }
+  /** A node stops with an error, and `only` has left out the property that would show it. */
+  | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
   | { readonly kind: 'idleHandler'; readonly roles: readonly string[] }
   /** Most states of a machine were never entered: `states`, out `of` so many. */
@@ -64,6 +68,8 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   noQuiescence: { note: () => l10n.t('no state is quiescent') },
   restlessTimer: { isPartial: true, note: ({ name }) => l10n.t('not judged while the timer “{0}” repeats', name) },
   timelock: { note: () => l10n.t('time stops in some runs') },
+  hiddenError: { isPartial: true, note: ({ role }) => l10n.t('{0} stops with an error in some runs', role) },
+  loneRole: { isPartial: true, note: ({ role }) => l10n.t('{0} exchanges no message', role) },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   unenteredStates: {

@@ -23,6 +23,8 @@ export interface Evidence {
   levelEnds?: readonly number[]
   /** Does the network grow, while a search of message sets may still decide the check? */
   needsMessageSets?: boolean
+  /** The properties for which a hunt has a run, and the search of all states is not likely to find a shorter one. */
+  hunted?: readonly string[]
 }
 
 export const noEvidence = (protocol: Protocol): Evidence => ({ borders: new Borders(protocol) })

@@ -176,7 +176,7 @@ export class AttemptLoop {
     if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
     const cluster = options.cluster && (await machines())
     const isVerified = attempt.purpose === 'verification' || attempt.options.reductions === 'verify'
-    if (hunters && options.order === 'hunt' && !isVerified)
+    if (hunters && options.order === 'hunt' && !isVerified && !options.huntTurns)
       return huntTogether(hunters, options, (own) =>
         new AttemptLoop({ machines, warnings }).run({ ...attempt, purpose: 'hunt', options: own }),
       )

@@ -20,6 +20,7 @@ import { noteMessageBound } from './rules/messageBound.js'
 import { tryProofs } from './rules/proofs.js'
 import { reuseIds } from './rules/reuseIds.js'
 import { allowAnySendOrder } from './rules/sendOrder.js'
+import { shareWithHunt } from './rules/sharedHunt.js'
 import { measureSymmetry } from './rules/symmetryGain.js'
 import { verifyReductions } from './rules/verifyReductions.js'
 import { liftBound } from './rules/withoutBound.js'
@@ -34,6 +35,7 @@ const inTicks: readonly Rule[] = [
   liftBound, // `within` leaves liveness unknown: search with a network that is a set.
   verifyReductions, // `reductions: 'verify'`: search with each reduction, and compare.
   chooseReductions, // The states are many: pause, and try reductions.
+  shareWithHunt, // The states multiply: take turns with a hunt, which finds deep bugs sooner.
   tryMessageSets, // The network grows, is large or is bounded: take turns with a search of message sets.
   lookBeyondBound, // A property holds, but the bound has cut states: probe for a violation a little beyond it.
   noteMessageBound, // No search: say which verdicts still depend on a bound on messages.
@@ -73,6 +75,7 @@ export const purposes: Readonly<Record<Purpose, Traits>> = {
   // If the sets do not end soon, they share their turns with a search for proofs.
   messageSets: { rules: [dropPremise, tryProofs, takeTurns], inherits: 'messageSets' },
   proofs: { rules: [dropPremise, takeTurns], inherits: 'proofs' },
+  sharedHunt: { rules: [dropPremise, takeTurns], inherits: 'sharedHunt' },
   reduction: { rules: [dropPremise], sharesTime: true },
   verification: { rules: [dropPremise] },
   withoutBound: { rules: [dropPremise], inherits: 'withoutBound' },

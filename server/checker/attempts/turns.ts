@@ -5,9 +5,9 @@ import type { Proposal, Proposals, Rule } from './attempt.js'
 /** Work between two looks at the clock. */
 export const portion = 20_000
 
-/** A search of message sets or for proofs waits whenever it has done the work that it was allowed. */
-export const takeTurns: Rule = ({ options: { messageSets, proofs } }) => {
-  const task = proofs ?? messageSets!
+/** A search of message sets, a search for proofs or a shared hunt waits whenever it has done the work that it was allowed. */
+export const takeTurns: Rule = ({ options: { messageSets, proofs, huntTurns } }) => {
+  const task = huntTurns ?? proofs ?? messageSets!
   return {
     pauseAbove: () => task.allowedWork - (messageSets?.proofWork ?? 0),
     *onPause() {

@@ -92,7 +92,14 @@ function reasonsIn(protocol: Protocol): Reasons {
       (liars.length === 0 && '`nodes` is empty') ||
       (byzantine?.messages.length === 0 && '`messages` is empty') ||
       (!isLinked(liars, correct) && 'no link leads from a byzantine node to a correct one'),
-    clockSkew: (timing.kind === 'asynchronous' && 'an asynchronous model has no clocks') || nobody(clockSkew?.nodes),
+    clockSkew:
+      timing.kind === 'asynchronous'
+        ? 'an asynchronous model has no clocks'
+        : nobody(clockSkew?.nodes) ||
+          (timing.skew === 0 &&
+            !timing.drift &&
+            among(clockSkew?.nodes).length < correct.length &&
+            '`skew: 0` ties its clocks to exact ones'),
     join: nobody(membership?.join?.nodes),
     leave: nobody(membership?.leave?.nodes),
     capacity:

@@ -1,6 +1,6 @@
 /** What the tables of a search show to be untested. They hold at least all that has happened, so nothing is made up. */
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
-import type { KnownProperty } from '../../properties/index.js'
+import { isImplied, type KnownProperty, propertiesOf } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import type { IdleCondition } from '../../traces/index.js'
@@ -20,12 +20,15 @@ export function untestedIn(
   if (!faults.includes('partition') && stopsNoMessage(model)) ofFaults.push({ kind: 'idlePartition' })
   // A name that is no property's is that of `within`, `initially` or the condition of an input.
   const concerns = (by: string, name: string) => by === name || !Object.hasOwn(model.protocol.properties, by)
+  let errors: Untested[] | undefined
   return (property, declared) => [
     ...model.askedNames.unknown.flatMap(({ by, kind, name }) => (concerns(by, property) ? { kind, name } : [])),
     ...idle.flatMap((each) => (each.property === property ? ({ kind: 'condition', text: each.text } as const) : [])),
     ...unobserved(declared, model),
     ...(declared.decidedBy === 'deadlock' ? neverStuck(declared, search, options) : []),
     ...(search.reductions?.proofs ? [] : idleInputs(model)),
+    ...(errors ??= options.only ? hiddenErrors(search) : []),
+    ...loneRoles(model),
     ...ofFaults,
   ]
 }
@@ -68,4 +71,27 @@ function idleInputs({ inputs, coverage, protocol }: Model): Untested[] {
     ({ role, event }) => !possible.some((each) => each.role === role && each.event.type === event.type),
   )
   return [...new Set(idle.map(({ event }) => event.type))].map((name) => ({ kind: 'idleInput', name }))
+}
+
+/** The tables also have steps that no run takes, so only a stored state shows that a node fails. */
+function hiddenErrors(search: Search): Untested[] {
+  const { model, states, findings } = search
+  const isJudged = ([name, property]: readonly [string, KnownProperty]) =>
+    property.kind === 'noUnhandledError' && (!isImplied(property) || findings.some((each) => each.property === name))
+  if (!model.coverage.hasErrors || !search.store.isIndexed || propertiesOf(model.protocol).some(isJudged)) return []
+  const roles = new Set<string>()
+  const locals = new Int32Array(model.width)
+  for (let state = 0; state < states.size; state++) {
+    search.configurations.read(states.configuration(state), locals)
+    for (const [node, { role }] of model.nodes.entries())
+      if (model.localStates.all[locals[node]].chart?.status === 'error') roles.add(role)
+  }
+  return [...roles].sort().map((role) => ({ kind: 'hiddenError', role }))
+}
+
+/** As when `with` has added a role, because its name was misspelt. */
+function loneRoles({ nodes, envelopes }: Model): Untested[] {
+  const talking = new Set(envelopes.all.flatMap(({ from, to }) => [nodes[from].role, nodes[to].role]))
+  const lone = new Set(nodes.flatMap(({ role }) => (talking.has(role) ? [] : role)))
+  return talking.size > 0 ? [...lone].map((role) => ({ kind: 'loneRole', role })) : []
 }

@@ -59,6 +59,8 @@ function warningOf(untested: Untested, property: string): string | undefined {
     case 'unansweredOperation':
     case 'restlessTimer':
     case 'idleInput':
+    case 'loneRole':
+    case 'hiddenError':
     case 'impossibleFault':
       return undefined
   }

@@ -1,7 +1,7 @@
 /** A `holds` that has tested little says so in its own line. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createMachine, emit } from 'xstate'
+import { assign, createMachine, emit } from 'xstate'
 import { fromAsync, keyValueStore, register } from '../../../protocols/library/index.js'
 import {
   broadcast,
@@ -280,4 +280,38 @@ test('a `oneOf` that would give one initial state is refused', async () => {
     withInput(() => oneOf([{ vote: true }, { vote: false }])),
     /Write oneOf\(\.\.\.list\)/,
   )
+})
+
+test('an error that only a property outside `only` would show is named', async () => {
+  const failing = createMachine({ on: { pay: { actions: assign(({ context }) => ({ sum: context.bill.sum })) } } })
+  const shop = protocol({
+    name: 'Shop',
+    nodes: { buyer: { machine: failing } },
+    inputs: { buyer: pay },
+    properties: ({ always, noUnhandledError }) => ({
+      up: always(({ buyer }) => buyer[0].up),
+      errors: noUnhandledError(),
+    }),
+  })
+  assert.deepEqual((await check(shop, { only: ['up'] })).properties.up.untested, [
+    { kind: 'hiddenError', role: 'buyer' },
+  ])
+  assert.equal((await check(shop, { only: ['up', 'errors'] })).properties.up.untested, undefined)
+})
+
+test('a role that takes no part, and a fast clock that `skew` ties to the others, are named', async () => {
+  const context = ({ input }: { input: unknown }) => ({ peers: (input as NodeInput).peers })
+  const talking = createMachine({
+    context,
+    after: { 10: { actions: broadcast({ type: 'pay' }) as never } },
+    on: { pay: {} },
+  })
+  const nodes = { buyer: { machine: talking, count: 2 }, buyers: { machine: talking } }
+  const isUp = ({ buyer }: AnyView) => buyer[0].up
+  assert.match(await lineOf(isUp, { nodes }), /^✓ .* · buyers exchanges no message$/)
+  const faults = { clockSkew: { drift: 0.5, nodes: ['buyer1'] } }
+  const withSkew = (skew: number) =>
+    lineOf(isUp, { nodes: { buyer: nodes.buyer }, faults, timing: synchronous({ delta: 10, skew }) })
+  assert.match(await withSkew(0), /^✓ .* · the fault “clockSkew” never happens$/)
+  assert.match(await withSkew(10), /^✓ .* states$/)
 })

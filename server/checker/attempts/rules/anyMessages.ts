@@ -98,7 +98,7 @@ class AnyMessages implements FollowUp {
 
   *onPause(search: Search, { options, evidence }: Attempt): Proposals<boolean> {
     this.#nextTurn.set(options, search.states.size * (this.#reason ? 1.25 : 2))
-    this.#isReplaced = yield* this.#replaces(search)
+    this.#isReplaced = yield* this.#replaces(search, evidence.hunted ?? [])
     const isEndless = this.#reason !== undefined && !this.#isForSize && !this.borders.read
     evidence.needsMessageSets = isEndless && !this.#task.isOver
     return this.#isReplaced
@@ -129,7 +129,7 @@ class AnyMessages implements FollowUp {
     return this.#knownScope
   }
 
-  *#replaces(search: Search): Proposals<boolean> {
+  *#replaces(search: Search, hunted: readonly string[]): Proposals<boolean> {
     this.borders.learn(search.model, [search.border.facts])
     if (!this.#reason || this.#reason === 'boundedGrowth' || this.#reason === 'multiplying')
       this.#reason = pure(() => this.#reasonIn(search)) ?? this.#reason
@@ -138,7 +138,7 @@ class AnyMessages implements FollowUp {
       yield* expectProofs(only(this.protocol, this.#scope), this.#memory)
     }
     if (!this.#reason) return false
-    const isFound = (name: string) => search.findings.some(({ property }) => property === name)
+    const isFound = (name: string) => hunted.includes(name) || search.findings.some(({ property }) => property === name)
     yield* this.#takeTurn(workOf(search.countsNow()), isFound)
     const verdicts = this.#verdicts()
     if (this.options.untilViolation && Object.values(verdicts).some(({ verdict }) => verdict === 'violated'))

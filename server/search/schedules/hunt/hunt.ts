@@ -67,6 +67,7 @@ export class Hunt implements Schedule, SuccessorSink {
     readonly expander: DirectExpander,
     readonly seed: number,
     milestones: CheckOptions['milestones'],
+    readonly takesTurns = false,
   ) {
     const { model, limits } = search
     this.#rarity = new Rarity(model)
@@ -97,10 +98,12 @@ export class Hunt implements Schedule, SuccessorSink {
     return this.#deepest + 1
   }
 
-  /**
-   * Work done so far. One unit is about the time that it takes to compute one successor.
-   * It is not {@link Schedule.work}, because a hunt must not pause for other searches.
-   */
+  /** A hunt that the author has asked for does not pause for other searches. */
+  get work(): number | undefined {
+    return this.takesTurns ? this.#work : undefined
+  }
+
+  /** Work done so far. One unit is about the time that it takes to compute one successor. */
   get #work(): number {
     return this.search.generated + this.#steps + look * this.#looks + newStep * this.search.model.localStates.computed
   }

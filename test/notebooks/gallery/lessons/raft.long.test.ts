@@ -48,3 +48,9 @@ test('exercises 2 and 3 reject one too few, and one too many', async () => {
   await raft.assertExercise(2, ['const needed = 2', 'const needed = 4'])
   await raft.assertExercise(3, ['const crashes = 1', 'const crashes = 3'])
 })
+
+test('the forgotten vote is found with more servers, too', async () => {
+  await raft.run(`
+    const seven = raft.with({ faults: { crash: { max: 1 } }, nodes: { server: { count: 7, durable: ['term', 'log'] } } })
+    await check(seven, { only: ['election safety'], expect: { 'election safety': 'violated' } })`)
+})

@@ -1,9 +1,10 @@
 /** Several hunters give one report: what the first one finds, and what all of them have covered. */
 import assert from 'node:assert/strict'
 import { MessageChannel } from 'node:worker_threads'
-import type { Protocol } from '../../../../protocols/model/index.js'
+import { assign, createMachine } from 'xstate'
+import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import type { HuntTask } from '../../../../server/checker/hunting/together.js'
-import { type CheckOptions, checkWith, type HunterPool, serveHunter } from '../../../../server/checker/index.js'
+import { type CheckOptions, check, checkWith, type HunterPool, serveHunter } from '../../../../server/checker/index.js'
 import { Channel, serve } from '../../../../server/threads/channel.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
 import { longTest, test } from '../../../effort.js'
@@ -59,3 +60,25 @@ test('the first violation ends all hunters, and can be followed', async () => {
   assert.ok(foundBy && [1, 2].includes(foundBy.seed))
   assert.deepEqual(report.limits, [])
 })
+
+longTest(
+  'an ordinary check shares its work with a hunt, but only if its own levels will not get to the bug',
+  async () => {
+    const counter = createMachine({
+      context: { count: 0 },
+      on: { add: { actions: assign({ count: ({ context }) => context.count + 1 }) } },
+    })
+    const upTo = (max: number) =>
+      protocol({
+        name: 'Counters',
+        nodes: { counter: { machine: counter, count: 20 } },
+        network: { order: 'fifo' },
+        inputs: { counter: [{ event: { type: 'add' }, max: 'unbounded' }] },
+        properties: ({ always }) => ({ low: always(({ counter: [first] }) => first.context.count < max) }),
+      })
+    const options = { states: 1_000_000, threads: 1 }
+    const deep = await check(upTo(12), options)
+    assert.deepEqual([deep.verdict, deep.limits, deep.properties.low.trace?.steps.length], ['violated', [], 12])
+    assert.equal((await check(upTo(7), options)).properties.low.trace?.shortest, true)
+  },
+)

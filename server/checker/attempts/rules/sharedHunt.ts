@@ -1,0 +1,149 @@
+/**
+ * A search of all states that multiplies with each level never gets to a deep bug, which a hunt may find in seconds. So
+ * a hunt gets a share of the work. It only adds runs: no `holds` rests on it.
+ */
+import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { awaitedNames, propertiesOf } from '../../../properties/index.js'
+import { defaultMemory, NewIncident, type Search, type SearchOptions, workOf } from '../../../search/index.js'
+import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
+import type { CheckReport } from '../../../wire/report.js'
+import { type Attempt, type FollowUp, only, type Proposal, type Proposals, type Rule } from '../attempt.js'
+import { noEvidence } from '../evidence.js'
+import { mergeVerdicts, shownByRun } from '../merge.js'
+import { portion, Turns } from '../turns.js'
+
+/**
+ * Numbers of states. `first`: the search first pauses. `hopeless`: a hunt gets turns while the search is on its way to
+ * so many within `levels` more levels. `shortest`: up to here the search goes on for a shortest run to the hunt's bug.
+ */
+const sizes = { first: 100_000, hopeless: 20_000_000, shortest: 5_000_000 }
+const levels = 8
+/** The hunt gets `min`, plus `share` times the work of the search. Its unit of work takes about ten times as long. */
+const budget = { min: 200_000, share: 0.005 }
+
+export const shareWithHunt: Rule = (attempt, secondsLeft) => {
+  const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = attempt.options
+  const wantsAllStates =
+    reductions === 'none' || reductions === 'verify' || checkpoint !== undefined || cluster || complete
+  return order === 'breadth-first' && !wantsAllStates ? new SharedHunt(attempt, secondsLeft) : undefined
+}
+
+class SharedHunt implements FollowUp {
+  /** Number of states at the next turn, by the options of the search: a retry with other reductions counts anew. */
+  readonly #nextTurn = new Map<SearchOptions, number>()
+  /** A hunt ends at its first violation. Then the next one looks for the other properties. */
+  #hunt:
+    | { readonly turns: Turns; readonly task: { allowedWork: number; isOver: boolean }; readonly proposal: Proposal }
+    | undefined
+  readonly #reports: CheckReport[] = []
+  #work = 0
+  #hasFailed = false
+  /** Was the search of all states ended because nothing was left for it to decide? */
+  #isReplaced = false
+
+  constructor(
+    readonly attempt: Attempt,
+    readonly secondsLeft: () => number | undefined,
+  ) {}
+
+  pauseAbove({ options }: Attempt): number {
+    return this.#nextTurn.get(options) ?? sizes.first
+  }
+
+  *onPause(search: Search, searched: Attempt): Proposals<boolean> {
+    const { size } = search.states
+    if (size <= this.pauseAbove(searched)) return false
+    this.#nextTurn.set(searched.options, size * 1.25)
+    const found = search.findings.map(({ property }) => property)
+    if (sizeAfter(search, levels) > sizes.hopeless) yield* this.#takeTurn(search, found)
+    const runs = Object.entries(this.#runs)
+    const isOutOfReach = (steps: number) =>
+      Math.max(size, sizeAfter(search, steps - search.levelEnds.length)) > sizes.shortest
+    const hunted = runs.flatMap(([name, { trace }]) => (isOutOfReach(trace!.steps.length) ? name : []))
+    searched.evidence.hunted = hunted
+    const isEnough = searched.options.untilViolation && runs.some(([, { verdict }]) => verdict === 'violated')
+    const isDecided = (name: string) => found.includes(name) || hunted.includes(name)
+    this.#isReplaced = isEnough || (hunted.length > 0 && awaitedNames(searched.protocol).every(isDecided))
+    return this.#isReplaced
+  }
+
+  *onError(error: unknown): Proposals {
+    yield* this.#stop()
+    throw error
+  }
+
+  *onReport(report: CheckReport): Proposals {
+    yield* this.#stop()
+    const runs = Object.entries(this.#runs).filter(([name]) => !report.properties[name]?.trace)
+    if (runs.length === 0) return report
+    // The advice about the limits of a search is of no use once its properties are decided.
+    const merged = mergeVerdicts(
+      withAssumptions(report, this.#reports.flatMap(foundAssumptions)),
+      Object.fromEntries(runs),
+    )
+    const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
+    return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
+  }
+
+  get #runs(): CheckReport['properties'] {
+    return Object.assign({}, ...this.#reports.map(shownByRun))
+  }
+
+  *#takeTurn(search: Search, found: readonly string[]): Proposals<void> {
+    const allowed = budget.min + budget.share * workOf(search.countsNow())
+    const reservedSeconds = (this.secondsLeft() ?? 0) / 2
+    const hasTime = () => (this.secondsLeft() ?? Number.POSITIVE_INFINITY) > reservedSeconds
+    while (this.#work < allowed && !this.#hasFailed && hasTime()) {
+      this.#hunt ??= this.#begin([...found, ...Object.keys(this.#runs)])
+      if (!this.#hunt) return
+      const { task, turns, proposal } = this.#hunt
+      this.#work += portion
+      task.allowedWork += portion
+      yield* turns.give(proposal)
+      if (task.isOver) this.#end()
+    }
+  }
+
+  #begin(decided: readonly string[]) {
+    const { protocol, options } = this.attempt
+    const open = huntableIn(protocol).filter((name) => !decided.includes(name))
+    if (!awaitedNames(protocol).some((name) => open.includes(name))) return undefined
+    const task = { allowedWork: 0, isOver: false }
+    const hunted = only(protocol, open)
+    const own = { order: 'hunt', huntTurns: task, memory: (options.memory ?? defaultMemory) / 4 } as const
+    const proposal: Proposal = { purpose: 'sharedHunt', protocol: hunted, options: own, evidence: noEvidence(hunted) }
+    return { task, proposal, turns: new Turns(task, isHarmless) }
+  }
+
+  #end(): void {
+    const report = this.#hunt?.turns.report
+    this.attempt.evidence.isRounded ||= this.#hunt?.proposal.evidence?.isRounded
+    this.#hunt = undefined
+    if (report) this.#reports.push(report)
+    this.#hasFailed = report?.verdict !== 'violated'
+  }
+
+  *#stop(): Proposals<void> {
+    if (!this.#hunt) return
+    yield* this.#hunt.turns.stop()
+    this.#end()
+  }
+}
+
+/** The properties that a finite run can decide. */
+const huntableIn = (protocol: Protocol): string[] =>
+  propertiesOf(protocol).flatMap(([name, { decidedBy }]) => (decidedBy === 'path' ? [] : name))
+
+/** The number of states after some more levels, if they go on growing as the last one did. */
+function sizeAfter({ states: { size }, levelEnds }: Search, more: number): number {
+  return size * (size / (levelEnds.at(-2) ?? size)) ** more
+}
+
+/**
+ * The search of all states may decide all properties before it gets to the same fault, so the check goes on. It begins
+ * again only to let a node's error become a violation.
+ */
+const isHarmless = (error: unknown): boolean =>
+  error instanceof NewIncident
+    ? error.incidents.some((incident) => incident !== 'error')
+    : error instanceof ProtocolError
