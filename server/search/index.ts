@@ -41,12 +41,12 @@ export {
   stepsOf,
 } from './leastPaths.js'
 export { isNetworkCut, type Limits, limitsNetwork, networkLimits } from './limits.js'
+export { blindSpotsOf } from './liveness/blindSpots.js'
 export { Level } from './liveness/fairGraph.js'
 export { defaultFairness, type FairKind, FairLabels } from './liveness/fairLabels.js'
 export { forbiddenBy, isOneValue } from './liveness/forbidden.js'
 export { type FairViolation, Liveness } from './liveness/liveness.js'
 export { Obligations } from './liveness/obligations.js'
-export { hasTimelock } from './liveness/timelock.js'
 export { workOf } from './messageSets/passes.js'
 export { networkGrows, networksPerConfiguration } from './messageSets/signs.js'
 export { CopiesMatter, SetTask } from './messageSets/task.js'

@@ -1,6 +1,8 @@
-/** Notices when a function of the state asks for a state or a tag that no machine has, so that the answer is always no. */
-import { type AnyStateMachine, pathToStateValue, type StateValue } from 'xstate'
+/** Notices when a function of the state asks for a state or a tag that the machine does not have, so that the answer is always no. */
+import { pathToStateValue, type StateValue } from 'xstate'
+import type { Protocol } from '../../protocols/model/index.js'
 import { withDescendants } from '../../protocols/model/validation/machineNames.js'
+import { getOrMake } from '../wire/collections.js'
 import { stateNodes } from './coverage.js'
 import type { AnyStateNode } from './machine/stateNode.js'
 import { evaluatedName } from './values/evaluate.js'
@@ -12,44 +14,65 @@ export interface UnknownName {
   readonly name: string
 }
 
+/** The properties and conditions that have asked the machine of one role for one name. */
+export class Question {
+  readonly askers = new Set<string | undefined>()
+
+  constructor(
+    readonly kind: UnknownName['kind'],
+    readonly name: string,
+    readonly isKnown: boolean,
+  ) {}
+
+  note(): void {
+    this.askers.add(evaluatedName())
+  }
+}
+
 export class AskedNames {
-  readonly #unknown = new Map<string, UnknownName>()
-  readonly #roots: readonly AnyStateNode[]
-  readonly #tags: ReadonlySet<string>
-  /** Most functions ask with a string, and in every state. */
-  readonly #knownPaths = new Set<string>()
+  readonly #questions = new Map<string, Question>()
+  /** By role. The machines of all children count as one more, `undefined`. */
+  readonly #roots = new Map<string | undefined, readonly AnyStateNode[]>()
 
-  /** @param machines those of all roles, because a function may ask several roles for a state of one of them */
-  constructor(machines: readonly AnyStateMachine[]) {
-    this.#roots = machines.flatMap(withDescendants).map(({ root }) => root)
-    this.#tags = new Set(this.#roots.flatMap(stateNodes).flatMap(({ tags }) => tags))
+  constructor(roles: Protocol['nodes']) {
+    for (const [role, { machine }] of Object.entries(roles)) this.#roots.set(role, [machine.root])
+    const children = Object.values(roles).flatMap(({ machine }) => withDescendants(machine).slice(1))
+    this.#roots.set(
+      undefined,
+      children.map(({ root }) => root),
+    )
   }
 
+  /** A function may ask the nodes of several roles for a state that only one of them has. */
   get unknown(): UnknownName[] {
-    return [...this.#unknown.keys()].sort().map((key) => this.#unknown.get(key)!)
+    const all = [...this.#questions.keys()].sort().map((key) => this.#questions.get(key)!)
+    const isExcused = ({ by, kind, name }: UnknownName) =>
+      all.some((other) => other.isKnown && other.kind === kind && other.name === name && other.askers.has(by))
+    return all
+      .flatMap(({ askers, kind, name }) => [...askers].flatMap((by) => (by === undefined ? [] : { by, kind, name })))
+      .filter((each) => !isExcused(each))
   }
 
-  /** Does some machine have this state? */
-  isKnown(value: StateValue): boolean {
-    return this.#roots.some((root) => hasState(root, value))
+  state(role: string | undefined, value: StateValue): Question {
+    const name = typeof value === 'string' ? value : JSON.stringify(value)
+    return this.#question(role, 'unknownState', name, (root) => hasState(root, value))
   }
 
-  /** @returns `true` if some machine has the state */
-  askState(value: StateValue): boolean {
-    if (typeof value === 'string' && this.#knownPaths.has(value)) return true
-    const isKnown = this.isKnown(value)
-    if (!isKnown) this.#note('unknownState', typeof value === 'string' ? value : JSON.stringify(value))
-    else if (typeof value === 'string') this.#knownPaths.add(value)
-    return isKnown
+  tag(role: string | undefined, tag: string): Question {
+    return this.#question(role, 'unknownTag', tag, (root) => stateNodes(root).some(({ tags }) => tags.includes(tag)))
   }
 
-  askTag(tag: string): void {
-    if (!this.#tags.has(tag)) this.#note('unknownTag', String(tag))
-  }
-
-  #note(kind: UnknownName['kind'], name: string): void {
-    const by = evaluatedName()
-    if (by !== undefined) this.#unknown.set(JSON.stringify([by, kind, name]), { by, kind, name })
+  #question(
+    role: string | undefined,
+    kind: UnknownName['kind'],
+    name: string,
+    has: (root: AnyStateNode) => boolean,
+  ): Question {
+    return getOrMake(
+      this.#questions,
+      `${kind} ${name} ${role}`,
+      () => new Question(kind, name, this.#roots.get(role)!.some(has)),
+    )
   }
 }
 

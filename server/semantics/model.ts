@@ -135,7 +135,7 @@ export class Model {
       ...budgetedTimers(protocol).map(({ max }) => max),
     ])
     this.timerBudgets = new TimerBudgets(protocol, this.localStates, this.surroundings)
-    this.askedNames = new AskedNames(Object.values(protocol.nodes).map(({ machine }) => machine))
+    this.askedNames = new AskedNames(protocol.nodes)
     this.partitions = partitionsOf(protocol, this.topology)
     const queues = new Queues(protocol, this.nodes, this.localStates, this.mailboxes, this.envelopes)
     this.queues = queues.areLimited ? queues : undefined

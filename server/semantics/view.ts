@@ -5,6 +5,7 @@ import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
 import { refusal } from '../../protocols/model/refusal.js'
 import { childViews } from './actors/childViews.js'
 import { actorsBeyondBound, type Tree, treeOf } from './actors/tree.js'
+import type { Question } from './askedNames.js'
 import { everyOutcome } from './choices/everyOutcome.js'
 import { messagesView } from './environment/messagesView.js'
 import { heldIn } from './environment/midStep.js'
@@ -164,7 +165,8 @@ export class Views {
 
   #makeNode(local: number): InnerNodeView {
     const { node, up, isAbsent, chart, context } = this.model.localStates.all[local]
-    let matched: Map<StateValue, boolean> | undefined
+    let matched: Map<StateValue, { readonly isYes: boolean; readonly question: Question }> | undefined
+    const { role } = this.model.nodes[node]
     const tree = treeOf(chart)
     const { askedNames } = this.model
     const facts = {
@@ -181,18 +183,17 @@ export class Views {
       hasExcess: tree !== undefined && actorsBeyondBound(chart) !== undefined,
       can: (event: EventObject) => this.#can(local, event),
       matches: (value: StateValue) => {
-        let result = matched?.get(value)
-        if (result === undefined) {
-          result = chart?.matches(value as never) ?? false
-          if ((result || askedNames.askState(value)) && typeof value === 'string') {
-            matched ??= new Map()
-            matched.set(value, result)
-          }
+        let answer = matched?.get(value)
+        if (!answer) {
+          answer = { isYes: chart?.matches(value as never) ?? false, question: askedNames.state(role, value) }
+          matched ??= new Map()
+          if (typeof value === 'string') matched.set(value, answer)
         }
-        return result
+        answer.question.note()
+        return answer.isYes
       },
       hasTag: (tag: string) => {
-        askedNames.askTag(tag)
+        askedNames.tag(role, tag).note()
         return chart?.hasTag(tag as never) ?? false
       },
     }

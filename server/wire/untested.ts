@@ -5,7 +5,7 @@ import { l10n } from './text/l10n.js'
 
 /** A reason why a verdict says less than it seems to. The `warnings` of the report say what to do. */
 export type Untested =
-  /** The property, `within` or a `when` asks for a state or a tag that no machine has. */
+  /** The property, `within` or a `when` asks for a state or a tag that the machine does not have. */
   | { readonly kind: 'unknownState' | 'unknownTag'; readonly name: string }
   /** The callback of a method such as `filter` has no `return`. */
   | { readonly kind: 'noResult'; readonly method: string }
@@ -21,7 +21,7 @@ export type Untested =
   | { readonly kind: 'noViolation' }
   /** `quiescent` has met no state in which nothing can happen. */
   | { readonly kind: 'noQuiescence' }
-  /** A timer leads back to the same state. While it is set, no state is quiescent or a deadlock. */
+  /** A timer leads back to the same state. While it is set, no state is a deadlock. */
   | { readonly kind: 'restlessTimer'; readonly name: string }
   /** After some state, steps that take no time repeat for ever, so nothing that is due later happens. */
   | { readonly kind: 'timelock' }
@@ -29,6 +29,18 @@ export type Untested =
   | { readonly kind: 'idleInput'; readonly name: string }
   /** The nodes of a role neither send nor receive a message, although others do. */
   | { readonly kind: 'loneRole'; readonly role: string }
+  /** In some runs no state is quiescent, and the predicate of `quiescent` can never be true again. */
+  | { readonly kind: 'restless' }
+  /** A callback returns something that `method` ignores, or always takes for true. */
+  | { readonly kind: 'ignoredResult'; readonly method: string }
+  /** The property reads a key that no context ever has. */
+  | { readonly kind: 'unknownKey'; readonly name: string }
+  /** The messages of a type have no link, or only go to machines that do not know them. */
+  | { readonly kind: 'lostMessage'; readonly name: string }
+  /** Connections may break, but no message uses one. */
+  | { readonly kind: 'idleConnections' }
+  /** The witness, or the way to a goal, may exist only because drifting timers are rounded to whole ticks. */
+  | { readonly kind: 'roundedTimes' }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -55,8 +67,8 @@ interface Traits<Of> {
 }
 
 const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
-  unknownState: { note: ({ name }) => l10n.t('no machine has a state “{0}”', name) },
-  unknownTag: { note: ({ name }) => l10n.t('no machine has a tag “{0}”', name) },
+  unknownState: { note: ({ name }) => l10n.t('the machine has no state “{0}”', name) },
+  unknownTag: { note: ({ name }) => l10n.t('the machine has no tag “{0}”', name) },
   noResult: { note: ({ method }) => l10n.t('the callback of “{0}” returns nothing', method) },
   constant: { note: () => l10n.t('reads nothing of the state') },
   condition: { note: () => l10n.t('a condition was never true') },
@@ -70,6 +82,12 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   timelock: { note: () => l10n.t('time stops in some runs') },
   hiddenError: { isPartial: true, note: ({ role }) => l10n.t('{0} stops with an error in some runs', role) },
   loneRole: { isPartial: true, note: ({ role }) => l10n.t('{0} exchanges no message', role) },
+  restless: { note: () => l10n.t('some runs never come to rest') },
+  ignoredResult: { note: ({ method }) => l10n.t('the callback of “{0}” has no effect', method) },
+  unknownKey: { isPartial: true, note: ({ name }) => l10n.t('no context has “{0}”', name) },
+  lostMessage: { isPartial: true, note: ({ name }) => l10n.t('“{0}” never reaches a machine that takes it', name) },
+  idleConnections: { isPartial: true, note: () => l10n.t('no message uses a connection') },
+  roundedTimes: { isPartial: true, note: () => l10n.t('with rounded times') },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   unenteredStates: {

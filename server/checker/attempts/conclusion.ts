@@ -1,8 +1,8 @@
 /** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
 import {
   auditSearch,
+  blindSpotsOf,
   type Ended,
-  hasTimelock,
   isOutOfMemory,
   Liveness,
   type SearchDriver,
@@ -11,14 +11,14 @@ import {
 import { clockOf, inTask, pure, Slices } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
-import type { CheckReport, PropertyReport } from '../../wire/report.js'
+import type { CheckReport } from '../../wire/report.js'
 import type { SizeAdvisor } from '../advice/sizeAdvisor.js'
 import { hasMetAllBounds, withBounds } from '../bounds.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'
 import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
-import { exhaustive, mergeVerdicts } from './merge.js'
+import { exhaustive, noteUntested } from './merge.js'
 
 /** @returns `isFinished`: is nothing left that another check could continue? */
 export async function concludeSearch(
@@ -43,18 +43,12 @@ export async function concludeSearch(
   const found = await inTask(() => reportOf(search, liveness, runs, options, early, seconds))
   await gatherEvidence(attempt.evidence, driver, found)
   const bounded = hasMetAllBounds(search) ? await surveyed(found, driver) : found
-  const mayStop = !isUnseen && found.statistics.complete && exhaustive(found).length > 0
-  const report = mayStop && (await new Slices().run(hasTimelock(search))) ? withTimelock(bounded) : bounded
+  const holding =
+    isUnseen || !found.statistics.complete
+      ? []
+      : exhaustive(found).filter((name) => found.properties[name].verdict === 'holds')
+  const report = noteUntested(bounded, await new Slices().run(blindSpotsOf(search, holding)))
   return { report: withPremises(report, attempt, search.isRelative), isFinished: !ended && !(cut && hasPaths) }
-}
-
-function withTimelock(report: CheckReport): CheckReport {
-  const holding = exhaustive(report).filter((name) => report.properties[name].verdict === 'holds')
-  const marked = ({ untested = [], ...property }: PropertyReport): PropertyReport => ({
-    ...property,
-    untested: [...untested, { kind: 'timelock' }],
-  })
-  return mergeVerdicts(report, Object.fromEntries(holding.map((name) => [name, marked(report.properties[name])])))
 }
 
 /** The survey heeds no limit and no signal: a `holds` must not stand without it, and it is short beside the search. */

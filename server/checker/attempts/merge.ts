@@ -1,5 +1,6 @@
 /** How the results of several attempts become one report. */
 import type { CheckReport, PropertyReport, ReductionReport } from '../../wire/report.js'
+import type { Untested } from '../../wire/untested.js'
 import { overall } from '../report.js'
 
 /**
@@ -48,3 +49,16 @@ export const noteReductions = (report: CheckReport, notes: ReductionReport): Che
   ...report,
   statistics: { ...report.statistics, reductions: { ...report.statistics.reductions, ...notes } },
 })
+
+/** @param found more reasons why verdicts say less than they seem to, by property */
+export function noteUntested(
+  report: CheckReport,
+  found: Iterable<readonly [string, readonly Untested[]]>,
+): CheckReport {
+  const properties = { ...report.properties }
+  for (const [name, more] of found) {
+    if (more.length > 0)
+      properties[name] = { ...properties[name], untested: [...(properties[name].untested ?? []), ...more] }
+  }
+  return { ...report, properties }
+}

@@ -2,43 +2,24 @@
 import type { AnyStateMachine } from 'xstate'
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { type AnyFunction, nodesIn } from '../../code/functions.js'
-import { descendantsOf, memberOf } from '../../code/syntax.js'
 import type { KnownProperty } from '../../properties/index.js'
 import { mayHit, monitorTags, pure, stateNodes, watchObject } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
 import { appendTo } from '../../wire/collections.js'
 import type { Untested } from '../../wire/untested.js'
 import { knownActors } from '../actors/knownActors.js'
+import { slipsInCallbacks } from './syntax.js'
 
 export function slipsIn(property: KnownProperty): Untested[] {
-  const methods = new Set(functionsOf(property).flatMap(([, own]) => testsWithoutResult(own)))
   return [
     ...(demandsOf(property).some(isTrueUnread) ? [{ kind: 'constant' } as const] : []),
     ...(property.kind === 'monitor' && !canFail(property.machine) ? [{ kind: 'noViolation' } as const] : []),
-    ...[...methods].map((method) => ({ kind: 'noResult', method }) as const),
+    ...functionsOf(property).flatMap(([, own]) => slipsInCallbacks(own)),
   ]
 }
 
 const canFail = ({ root }: AnyStateMachine): boolean =>
   stateNodes(root).some(({ tags }) => Object.values(monitorTags).some((tag) => tags.includes(tag)))
-
-const testingMethods = ['filter', 'some', 'every', 'find', 'findIndex', 'findLast', 'findLastIndex']
-
-/** The methods whose result is used in a function, although their callback is like `(node) => { node.up }`. */
-function testsWithoutResult(value: AnyFunction): string[] {
-  const nodes = nodesIn(value)
-  const unused = new Set(nodes.flatMap((node) => (node.type === 'ExpressionStatement' ? node.expression : [])))
-  return nodes.flatMap((node) => {
-    if (node.type !== 'CallExpression' || unused.has(node) || !testingMethods.includes(memberOf(node.callee))) return []
-    const [callback] = node.arguments
-    const hasBlock =
-      callback?.type === 'ArrowFunctionExpression' ? !callback.expression : callback?.type === 'FunctionExpression'
-    return hasBlock && !descendantsOf(callback).some(({ type }) => type === 'ReturnStatement')
-      ? memberOf(node.callee)
-      : []
-  })
-}
 
 type Demand = (...args: never[]) => unknown
 

@@ -1,11 +1,12 @@
 /** What the tables of a search show to be untested. They hold at least all that has happened, so nothing is made up. */
-import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
+import { eventsOf, withDescendants } from '../../../protocols/model/validation/machineNames.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
-import type { Model } from '../../semantics/index.js'
-import type { IdleCondition } from '../../traces/index.js'
+import { type Model, treeOf } from '../../semantics/index.js'
+import { functionsOf, type IdleCondition } from '../../traces/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
+import { contextKeysIn } from './syntax.js'
 
 /** @returns a function that says it for a property that holds */
 export function untestedIn(
@@ -18,8 +19,10 @@ export function untestedIn(
   const faults = [...new Set(impossible.map(({ fault }) => fault))]
   const ofFaults: Untested[] = faults.map((fault) => ({ kind: 'impossibleFault', fault }))
   if (!faults.includes('partition') && stopsNoMessage(model)) ofFaults.push({ kind: 'idlePartition' })
+  if (!faults.includes('breaks') && breaksNoMessage(model)) ofFaults.push({ kind: 'idleConnections' })
   // A name that is no property's is that of `within`, `initially` or the condition of an input.
   const concerns = (by: string, name: string) => by === name || !Object.hasOwn(model.protocol.properties, by)
+  let traffic: Untested[] | undefined
   let errors: Untested[] | undefined
   return (property, declared) => [
     ...model.askedNames.unknown.flatMap(({ by, kind, name }) => (concerns(by, property) ? { kind, name } : [])),
@@ -28,7 +31,8 @@ export function untestedIn(
     ...(declared.decidedBy === 'deadlock' ? neverStuck(declared, search, options) : []),
     ...(search.reductions?.proofs ? [] : idleInputs(model)),
     ...(errors ??= options.only ? hiddenErrors(search) : []),
-    ...loneRoles(model),
+    ...unknownKeys(declared, model),
+    ...(traffic ??= [...loneRoles(model), ...lostMessages(model)]),
     ...ofFaults,
   ]
 }
@@ -37,6 +41,10 @@ const stopsNoMessage = ({ partitions, envelopes, connections }: Model): boolean 
   partitions.length > 0 &&
   !connections &&
   !partitions.some((partition) => envelopes.all.some(({ from, to }) => partition.blocks(from, to)))
+
+const breaksNoMessage = ({ connections, envelopes, protocol }: Model): boolean =>
+  Boolean(protocol.network.connections?.breaks) &&
+  !envelopes.all.some(({ isNotice }, envelope) => !isNotice && connections?.carries(envelope))
 
 function unobserved(property: KnownProperty, { coverage: { emitted, operations } }: Model): Untested[] {
   if (property.ofOperations) {
@@ -53,7 +61,7 @@ function unobserved(property: KnownProperty, { coverage: { emitted, operations }
 function neverStuck({ kind }: KnownProperty, search: Search, { checkpoint }: CheckOptions): Untested[] {
   // An earlier check, or another machine, may have judged the stuck states.
   const hasSeenAll = checkpoint === undefined && !search.distributedResult
-  if (kind === 'quiescent' && hasSeenAll && !search.hasJudgedStuck) return [{ kind: 'noQuiescence' }]
+  if (kind === 'quiescent') return hasSeenAll && !search.hasJudgedStuck ? [{ kind: 'noQuiescence' }] : []
   const { localStates, timerBudgets } = search.model
   const names = new Set<string>()
   for (const { local, timer, step } of localStates.firings())
@@ -94,4 +102,37 @@ function loneRoles({ nodes, envelopes }: Model): Untested[] {
   const talking = new Set(envelopes.all.flatMap(({ from, to }) => [nodes[from].role, nodes[to].role]))
   const lone = new Set(nodes.flatMap(({ role }) => (talking.has(role) ? [] : role)))
   return talking.size > 0 ? [...lone].map((role) => ({ kind: 'loneRole', role })) : []
+}
+
+function lostMessages({ nodes, envelopes, protocol }: Model): Untested[] {
+  const known = new Map(
+    Object.entries(protocol.nodes).map(([role, { machine }]) => {
+      // A child may listen to the messages of its node.
+      return [role, withDescendants(machine).length > 1 ? undefined : eventsOf(machine)]
+    }),
+  )
+  const isTaken = new Map<string, boolean>()
+  for (const {
+    from,
+    to,
+    event: { type },
+    order,
+    isNotice,
+  } of envelopes.all) {
+    if (order || isNotice || isTaken.get(type)) continue
+    isTaken.set(
+      type,
+      nodes[to].byzantine || (envelopes.arrives(from, to) && (known.get(nodes[to].role)?.includes(type) ?? true)),
+    )
+  }
+  return [...isTaken.keys()].sort().flatMap((name) => (isTaken.get(name) ? [] : { kind: 'lostMessage', name }))
+}
+
+function unknownKeys(property: KnownProperty, { localStates }: Model): Untested[] {
+  // The context of a child is not among those of the nodes.
+  if (localStates.all.some(({ chart }) => treeOf(chart))) return []
+  const keys = new Set(functionsOf(property).flatMap(([, own]) => contextKeysIn(own)))
+  return [...keys].flatMap((name) =>
+    localStates.all.some(({ context }) => name in context) ? [] : { kind: 'unknownKey', name },
+  )
 }

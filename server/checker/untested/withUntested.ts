@@ -31,11 +31,11 @@ const maxNamedStates = 3
 function warningOf(untested: Untested, property: string): string | undefined {
   switch (untested.kind) {
     case 'unknownState':
-      return `\`matches\` was asked for \`${untested.name}\`, which is no state of any machine. Correct the name; that of a nested state is \`parent.child\`.`
+      return `\`matches\` was asked for \`${untested.name}\`, which is no state of that node's machine. Correct the name; that of a nested state is \`parent.child\`.`
     case 'unknownTag':
-      return `\`hasTag\` was asked for \`${untested.name}\`, which is no tag of any machine. Correct the name, or use \`matches\` for a state.`
+      return `\`hasTag\` was asked for \`${untested.name}\`, which is no tag of that node's machine. Correct the name, or use \`matches\` for a state.`
     case 'noResult':
-      return `In ${property}, the callback of \`${untested.method}\` has no \`return\`, so it is false for every item. Add one, or remove the braces.`
+      return `In ${property}, the callback of \`${untested.method}\` has no \`return\`, so its result is always \`undefined\`. Add one, or remove the braces.`
     case 'constant':
       return `What ${property} demands reads nothing of the state, so it holds whatever the nodes do. Keep the data in a node's context, and read it from the property's argument.`
     case 'noOperation':
@@ -46,6 +46,10 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `${property} is about states in which nothing can happen, and a timer or an input is always possible. To say what must come about, use \`stabilizes\`.`
     case 'timelock':
       return 'Steps that take no time repeat for ever, so time stops for all nodes, and what is due later is not checked. Give one of these steps a delay, or make `delta` larger than 0.'
+    case 'restless':
+      return `In some runs the protocol never comes to rest, and ${property} stays false for ever. It judges only states in which nothing can happen. To see such a run, use \`alwaysPossible\`.`
+    case 'ignoredResult':
+      return `In ${property}, ${untested.method === 'forEach' ? '`forEach` ignores what its callback returns' : `the callback of \`${untested.method}\` returns a list, which counts as true even if it is empty`}. Use \`every\` or \`some\` there.`
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
     case 'idleHandler':
@@ -59,6 +63,10 @@ function warningOf(untested: Untested, property: string): string | undefined {
     case 'unansweredOperation':
     case 'restlessTimer':
     case 'idleInput':
+    case 'lostMessage':
+    case 'idleConnections':
+    case 'unknownKey':
+    case 'roundedTimes':
     case 'loneRole':
     case 'hiddenError':
     case 'impossibleFault':

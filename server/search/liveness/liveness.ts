@@ -138,7 +138,8 @@ function byNumber<T>(search: Search, of: Evaluated<T>, known: (configuration: nu
 }
 
 type Evaluated<T> = { at(configuration: number, locals: Int32Array, network: Int32Array): T }
-const testOf = (search: Search, test: StatePredicate) => byNumber(search, test, (each) => test.knownValue(each))
+export const testOf = (search: Search, test: StatePredicate): StateTest =>
+  byNumber(search, test, (each) => test.knownValue(each))
 const numberIn = (search: Search, value: StateValue) => byNumber(search, value, (each) => value.known(each))
 
 /** Tests that read one observer's part of a stored state. */

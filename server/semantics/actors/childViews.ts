@@ -31,7 +31,7 @@ function viewOf(
 ): ChildView {
   const value = chart?.value ?? {}
   // An action may spawn a machine that no declaration shows.
-  const known = () => (chart && names?.isKnown(value) ? names : undefined)
+  const known = () => (chart && names?.state(undefined, value).isKnown ? names : undefined)
   return Object.freeze({
     id: ref.id,
     status,
@@ -40,11 +40,11 @@ function viewOf(
     output,
     error,
     matches: (state: StateValue) => {
-      known()?.askState(state)
+      known()?.state(undefined, state).note()
       return chart !== undefined && matchesState(state, value)
     },
     hasTag: (tag: string) => {
-      known()?.askTag(tag)
+      known()?.tag(undefined, tag).note()
       return chart?.tags.includes(tag) ?? false
     },
     children: viewsOf(chart?.children ?? [], tree, names),

@@ -78,7 +78,7 @@ function conditionsOf(property: KnownProperty): { readonly text: string; readonl
   return property.decidedBy === 'state' && !property.decisive ? implications(property.predicate) : []
 }
 
-/** The conditions in `!p || q` and `p ? q : true`. Empty if the source of the function is not known. */
+/** The conditions in `!p || q`, `p ? q : true`, `list.every(q)` and `if (!p) return true`. Empty if the source of the function is not known. */
 function implications(predicate: Condition): { text: string; condition: Condition }[] {
   const instrumented = instrumentedOf(predicate)
   if (!instrumented) return []
@@ -92,14 +92,29 @@ function implications(predicate: Condition): { text: string; condition: Conditio
       return isElseTrue ? parts.filter((each) => rows[each].slot === 'condition') : []
     }),
   )
-  return [...asked].map((row) => ({ text: rows[row].text, condition: sometimes(instrumented, row) }))
+  const when = (text: string, isMet: IsMet) => ({ text, condition: sometimes(instrumented, isMet) })
+  const results = [...rows.keys()].filter((row) => rows[row].result && rows[row].owner < 0)
+  const hasExits = results.length > 1 && results.slice(0, -1).every((row) => rows[row].text === 'true')
+  return [
+    ...[...asked].map((wanted) => when(rows[wanted].text, (row, value) => row === wanted && Boolean(value))),
+    ...rows.flatMap(({ kind, text, owner }, call) =>
+      kind === 'every' && owner < 0 && rows.some((each) => each.owner === call)
+        ? when(`${text.split(/\s*\.every\(/)[0]} has an item`, (row) => rows[row].owner === call)
+        : [],
+    ),
+    ...(hasExits && rows[results.at(-1)!].text !== 'false'
+      ? [when('the last `return` is reached', (row) => row === results.at(-1))]
+      : []),
+  ]
 }
 
-/** Builds a condition that is true if the sub-expression at index `wanted` is truthy at least once during a call. */
-function sometimes({ make }: Instrumented, wanted: number): Condition {
+type IsMet = (row: number, value: unknown) => boolean
+
+/** Builds a condition that is true if some sub-expression meets a test at least once during a call. */
+function sometimes({ make }: Instrumented, isMet: IsMet): Condition {
   let isTrue = false
   const note = <T>(row: number, value: T): T => {
-    if (row === wanted && value) isTrue = true
+    if (isMet(row, value)) isTrue = true
     return value
   }
   const reporter: ValueReporter = {

@@ -9,6 +9,7 @@ import {
   oneOf,
   type PropertyKinds,
   protocol,
+  send,
   synchronous,
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
@@ -107,11 +108,11 @@ const lineOf = async (predicate: (state: AnyView) => boolean, more = {}) =>
 const vacuous = '? “safe” holds, but may test nothing · Shop · '
 
 test('a state or a tag that no machine has takes the tick from a verdict', async () => {
-  assert.equal(await lineOf(({ buyer }) => !buyer[0].matches('payed')), `${vacuous}no machine has a state “payed”`)
-  assert.equal(await lineOf(({ buyer }) => !buyer[0].hasTag('paid')), `${vacuous}no machine has a tag “paid”`)
+  assert.equal(await lineOf(({ buyer }) => !buyer[0].matches('payed')), `${vacuous}the machine has no state “payed”`)
+  assert.equal(await lineOf(({ buyer }) => !buyer[0].hasTag('paid')), `${vacuous}the machine has no tag “paid”`)
   const when = ({ buyer }: AnyView) => buyer[0].matches('ready')
   const line = await lineOf(({ buyer }) => buyer[0].up, { inputs: { buyer: [{ ...pay[0], when }] } })
-  assert.match(line, /^\? .* no machine has a state “ready” · the input “pay” never happens$/)
+  assert.match(line, /^\? .* the machine has no state “ready” · the input “pay” never happens$/)
 })
 
 const jobOf = ([till]: AnyView[string]) => (till as never as { children: { job: AnyView[string][0] } }).children.job
@@ -128,8 +129,9 @@ test('nested states, those of children and those of other roles are known by the
   const right = ({ buyer, till }: AnyView) =>
     ![...buyer, ...till].some(isOut) && !jobOf(till).matches('stuck') && !jobOf(till).hasTag('bad')
   assert.match(await lineOf(right, { nodes }), /^✓ “safe” holds · Shop · 3 states$/)
-  assert.match(await lineOf(({ till }) => !till[0].matches('full'), { nodes }), /^\? .* a state “full”$/)
-  assert.match(await lineOf(({ till }) => !jobOf(till).matches('hung'), { nodes }), /^\? .* a state “hung”$/)
+  assert.match(await lineOf(({ till }) => !till[0].matches('paid'), { nodes }), /^\? .* no state “paid”$/)
+  assert.match(await lineOf(({ till }) => !till[0].matches('full'), { nodes }), /^\? .* no state “full”$/)
+  assert.match(await lineOf(({ till }) => !jobOf(till).matches('hung'), { nodes }), /^\? .* no state “hung”$/)
 })
 
 test('only the property that has the slip loses its tick', async () => {
@@ -180,7 +182,7 @@ test('a fault that cannot happen, or that meets no message, is named in the line
   )
   const talking = createMachine({
     context: ({ input }) => ({ peers: (input as NodeInput).peers }),
-    on: { pay: { actions: broadcast({ type: 'paid' }) as never } },
+    on: { pay: { actions: broadcast({ type: 'paid' }) as never }, paid: {} },
   })
   assert.match(await lineOf(isUp, { nodes: { buyer: { machine: talking, count: 2 } }, faults }), /^✓ .* states$/)
 })
@@ -221,8 +223,15 @@ test('`quiescent` says when a timer keeps the protocol from resting', async () =
   const inputs = { buyer: [...pay, { event: { type: 'leave' }, max: 1 }] }
   const [always] = await linesOf({ nodes: nodesFrom('polling'), properties })
   assert.match(always, /^\? .* · no state is quiescent/)
-  const [sometimes] = await linesOf({ nodes: nodesFrom('idle'), inputs, properties })
-  assert.match(sometimes, /^✓ .* · not judged while the timer “10” repeats$/)
+  const sometimes = async (properties: object) => (await linesOf({ nodes: nodesFrom('idle'), inputs, properties }))[0]
+  assert.match(await sometimes(properties), /^✓ .* states$/)
+  const leaves = ({ quiescent }: Kinds) => ({ safe: quiescent(({ buyer }) => buyer[0].matches('gone')) })
+  assert.match(await sometimes(leaves), /^\? .* · some runs never come to rest$/)
+  const [live] = await linesOf({
+    nodes: nodesFrom('polling'),
+    properties: ({ noDeadlock }: Kinds) => ({ safe: noDeadlock() }),
+  })
+  assert.match(live, /^✓ .* · not judged while the timer “10” repeats/)
 })
 
 test('an operation that never gets its result is named', async () => {
@@ -242,7 +251,7 @@ test('a monitor without a bad state, and agreement on nothing, get no tick', asy
   const properties = ({ converges }: Kinds) => ({
     safe: converges(({ buyer }) => buyer.map(({ context }) => context.sum)),
   })
-  assert.deepEqual(await linesOf({ properties }), [`${vacuous}a condition was never true`])
+  assert.deepEqual(await linesOf({ properties }), [`${vacuous}a condition was never true · no context has “sum”`])
 })
 
 test('an input that its machine does not know is named', async () => {
@@ -314,4 +323,30 @@ test('a role that takes no part, and a fast clock that `skew` ties to the others
     lineOf(isUp, { nodes: { buyer: nodes.buyer }, faults, timing: synchronous({ delta: 10, skew }) })
   assert.match(await withSkew(0), /^✓ .* · the fault “clockSkew” never happens$/)
   assert.match(await withSkew(10), /^✓ .* states$/)
+})
+
+test('callbacks without an effect, and keys that no context has, are named', async () => {
+  const inList = await lineOf(({ buyer }) => buyer.every(() => buyer.filter((node) => !node.up)))
+  assert.equal(inList, `${vacuous}the callback of “every” has no effect`)
+  const inLoop = await lineOf(({ buyer }) => {
+    // biome-ignore lint/suspicious/useIterableCallbackReturn: the slip
+    buyer.forEach((node) => {
+      if (node.matches('paid')) return false
+    })
+    return true
+  })
+  assert.equal(inLoop, `${vacuous}the callback of “forEach” has no effect`)
+  assert.match(await lineOf(({ buyer }) => buyer[0].context.debt !== 1), /^✓ .* · no context has “debt”$/)
+})
+
+test('a message without a link or a taker, and a connection without a message, are named', async () => {
+  const sending = (type: string) => createMachine({ entry: send('buyer1', { type }) as never })
+  const isUp = ({ buyer }: AnyView) => buyer[0].up
+  const withShop = (type: string, network = {}) =>
+    lineOf(isUp, { nodes: { buyer: { machine, count: 2 }, shop: { machine: sending(type) } }, network })
+  assert.match(await withShop('pay'), /^✓ .* states$/)
+  assert.match(await withShop('pey'), /^✓ .* · “pey” never reaches a machine that takes it$/)
+  assert.match(await withShop('pay', { links: [{ from: 'buyer', to: 'shop' }] }), /“pay” never reaches/)
+  const connections = { between: [['buyer', 'buyer']], breaks: { max: 1 } }
+  assert.match(await withShop('pay', { order: 'fifo', connections }), /· no message uses a connection$/)
 })

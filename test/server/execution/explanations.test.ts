@@ -194,6 +194,8 @@ longTest('conditions of implications that were never true are named as they were
     chosen: always(({ lamp }) => (lamp.length > 3 ? lamp[3]!.up : true)),
     leads: leadsTo(({ lamp }) => lamp.some((each) => !each.up), () => false),
     both: always(({ lamp }) => lamp.some((each) => !each.up), () => false),
+    filtered: always(({ lamp }) => lamp.filter((each) => !each.up).every((each) => each.matches('on'))),
+    early: always(({ lamp }) => { if (lamp[0]!.up) return true; return lamp[0]!.matches('on') }),
     other: always(({ lamp }) => lamp.length === 3 || lamp.length > 5),
   }) }))`
   notebook.edit([lamps, helpers, checked.replace(/properties: .*/s, properties)])
@@ -205,6 +207,8 @@ longTest('conditions of implications that were never true are named as they were
     'chosen: lamp.length > 3',
     'leads: lamp.some((each) => !each.up)',
     'both: lamp.some((each) => !each.up)',
+    'filtered: lamp.filter((each) => !each.up) has an item',
+    'early: the last `return` is reached',
   ])
   assert.equal(report.properties.idle!.verdict, 'holds')
   assert.match(report.properties.idle!.text, /But “each.context.n > 2” was never true\.$/)

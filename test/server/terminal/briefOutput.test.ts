@@ -85,7 +85,7 @@ longTest('a check that holds takes three lines, with the most surprising assumpt
     )
   const [, verdict, assumed, next] = (await printed(harmless)).split('\n')
   assert.match(verdict, /^✓ .* hold · An idempotent bank/)
-  assert.match(assumed, /^ {2}Assumes 1 shop, 1 bank · crashes lose no messages .* more with --verbose$/)
+  assert.match(assumed, /^ {2}Assumes 1 shop, 1 bank · crashes lose no messages · ≤ 2 losses · .* asynchronous$/)
   assert.equal(next, '')
 })
 

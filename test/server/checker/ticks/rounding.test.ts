@@ -46,3 +46,20 @@ test('a tick that the author has chosen is kept, and the verdict says that it ro
   assert.equal(verdict, 'violated')
   assert.match(text, /Times are rounded to ticks of 10 ms/)
 })
+
+test('a way to a goal that only the rounding allows is none, and a witness says if it is rounded', async () => {
+  const stopped = createMachine({
+    initial: 'waiting',
+    states: { waiting: { after: { 110: 'first', 100: 'second' } }, first: {}, second: { after: { 10: 'waiting' } } },
+  })
+  const possible = protocol({
+    name: 'Race',
+    nodes: { alarm: { machine: stopped } },
+    timing: synchronous({ delta: 10, drift: 0.01 }),
+    properties: ({ alwaysPossible }) => ({
+      wins: alwaysPossible(({ alarm: [{ value }] }) => value !== 'waiting' && value !== 'second'),
+    }),
+  })
+  assert.equal((await check(possible)).verdict, 'violated')
+  assert.deepEqual((await check(race(110, 0.01, 10))).properties.overtakes.untested, [{ kind: 'roundedTimes' }])
+})

@@ -1,0 +1,42 @@
+/** Slips that the source of a property shows, and that make a test always true or always false. */
+import { type AnyFunction, nodesIn } from '../../code/functions.js'
+import { type AnyNode, childrenOf, memberOf, nameOf } from '../../code/syntax.js'
+import type { Untested } from '../../wire/untested.js'
+
+const testing = ['filter', 'some', 'every', 'find', 'findIndex', 'findLast', 'findLastIndex']
+const listing = ['filter', 'map', 'flatMap']
+
+export function slipsInCallbacks(value: AnyFunction): Untested[] {
+  const nodes = nodesIn(value)
+  const unused = new Set(nodes.flatMap((node) => (node.type === 'ExpressionStatement' ? node.expression : [])))
+  return nodes.flatMap((node): Untested[] => {
+    const callback = node.type === 'CallExpression' && node.arguments[0]
+    if (!callback || !isFunction(callback)) return []
+    const method = methodOf(node)
+    const { body } = callback
+    const results = body.type === 'BlockStatement' ? returnedIn(body) : [body]
+    if (method === 'forEach')
+      return body.type === 'BlockStatement' && results.some(isFalse) ? [{ kind: 'ignoredResult', method }] : []
+    if (unused.has(node) || !(testing.includes(method) || listing.includes(method))) return []
+    if (results.length === 0) return [{ kind: 'noResult', method }]
+    const isList = testing.includes(method) && results.every((result) => listing.includes(methodOf(result)))
+    return isList ? [{ kind: 'ignoredResult', method }] : []
+  })
+}
+
+/** The `b` of each `a.context.b`. */
+export const contextKeysIn = (value: AnyFunction): string[] =>
+  nodesIn(value).flatMap((node) =>
+    node.type === 'MemberExpression' && nameOf(node.object) === 'context' ? memberOf(node) || [] : [],
+  )
+
+const isFunction = (node: AnyNode) => node.type === 'ArrowFunctionExpression' || node.type === 'FunctionExpression'
+
+const isFalse = (node: AnyNode): boolean => node.type === 'Literal' && node.value === false
+
+const methodOf = (node: AnyNode): string => (node.type === 'CallExpression' ? memberOf(node.callee) : '')
+
+function returnedIn(node: AnyNode): AnyNode[] {
+  if (node.type === 'ReturnStatement') return node.argument ? [node.argument] : []
+  return isFunction(node) ? [] : childrenOf(node).flatMap(returnedIn)
+}
