@@ -56,11 +56,14 @@ export async function checkWith<R extends Machines, P extends string>(
   let checked: CheckReport
   try {
     const first = firstAttempt(declared, { ...options, untilViolation })
-    const outsideState = untilViolation ? undefined : watchMachines(declared)
     const loop = new AttemptLoop({ ...helpers, machines, warnings })
-    checked = await heedingInvariants(() => holdingPatches(() => loop.run(first)))
-    const unwatched = outsideState?.() ?? []
-    if (unwatched.length > 0) checked = withAssumptions(checked, unwatched)
+    const run = async () => {
+      const outsideState = untilViolation ? undefined : watchMachines(declared)
+      const report = await loop.run(first)
+      const unwatched = outsideState?.() ?? []
+      return unwatched.length > 0 ? withAssumptions(report, unwatched) : report
+    }
+    checked = await heedingInvariants(() => holdingPatches(run))
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
   } finally {

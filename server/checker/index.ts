@@ -7,6 +7,7 @@ export {
   createCount,
   currentSources,
   forgetItemsOf,
+  holdingPatches,
   ImpureError,
   inTask,
   isProvided,

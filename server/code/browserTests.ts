@@ -27,6 +27,13 @@ const members = patterns(
   String.raw`['"]${page}['"]\s*(?:in\b|\))`,
   String.raw`[{,]\s*${page}\b[^{}]{0,200}\}\s*=[^=>]`,
 )
+/** The keys with which code asks the global object, other than after a dot. */
+const keys = patterns(
+  String.raw`${global}(?:\s+as\s[^)]*\))?(?:\?\.)?\[([^\]]+)\]`,
+  String.raw`(\S+)\s+in\s+${global}`,
+  String.raw`\b(?:get|has|hasOwn|call|getOwnPropertyDescriptor)\(\s*${global}\s*,\s*([^)]+)\)`,
+)
+const quotedNames = patterns(`['"\`]${name}['"\`]`)
 /** The code of a kernel has `__import` and `__require`. */
 const imports = /\b(?:from|_*import|_*require)\s*\(?\s*['"]([^'"\n]+)['"]/g
 const typeImports = /\b(?:im|ex)port\s+type\s[^'"]*['"][^'"]*['"]/g
@@ -39,6 +46,8 @@ interface Scan {
   readonly hasAlias: boolean
   /** What it would test if it had an alias of the global object. */
   readonly members: readonly string[]
+  /** Does it ask the global object for a name that its text does not show? */
+  readonly computesName: boolean
   readonly specifiers: readonly string[]
 }
 
@@ -46,14 +55,21 @@ const found = (text: string, pattern: RegExp): string[] => [
   ...new Set(Array.from(text.matchAll(pattern), (match) => match.slice(1).find(Boolean)!)),
 ]
 
-const scan = (text: string): Scan => ({
-  tested: found(text, tests),
-  hasAlias: alias.test(text),
-  members: found(text, members),
-  specifiers: found(text.replace(typeImports, ''), imports).filter(
-    (specifier) => !unrelated.test(specifier) && !builtinModules.includes(specifier),
-  ),
-})
+function scan(text: string): Scan {
+  const asked = found(text, keys)
+  const computed = asked.filter((key) => !/^(Symbol\b|\W*(['"])[\w$]*\2$)/.test(key))
+  const named = found(computed.length > 0 ? text : asked.join(), quotedNames)
+  const symbols = found(computed.length > 0 ? text : '', /([\w$]+)\s*=\s*Symbol\b/g)
+  return {
+    tested: [...found(text, tests), ...named],
+    hasAlias: alias.test(text),
+    members: found(text, members),
+    computesName: named.length === 0 && computed.some((key) => !symbols.includes(key)),
+    specifiers: found(text.replace(typeImports, ''), imports).filter(
+      (specifier) => !unrelated.test(specifier) && !builtinModules.includes(specifier),
+    ),
+  }
+}
 
 const scansByPath = new Map<string, Scan>()
 /** By importer and specifier. The answer is final, because the importer has loaded what it needs. */
@@ -86,6 +102,8 @@ export function browserTestsIn(texts: readonly string[], stack: string): string[
       else if (!isInstalled(path)) paths.add(fileAt(resolve(dirname(path), specifier)))
     }
   }
+  // Packages look up all kinds of globals in this way, and spell out those of a browser.
+  if (scans.some(({ computesName }) => computesName)) tested.add('window')
   return [...new Set([...tested, ...testedBy(scans)])].sort()
 }
 

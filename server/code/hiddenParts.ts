@@ -28,9 +28,11 @@ export function hiddenPartsOf(value: object): unknown[] {
   return [...properties, isBuiltIn ? maker.name : prototype, types.isDate(value) && value.getTime()]
 }
 
+let pristine: Record<string, { readonly prototype?: object }>
+
 /** What has been put into JavaScript's own objects, as by `Math.quorum = 3` or `Array.prototype.last = ...`. */
 export function patchesOfBuiltIns(): [name: string, value: unknown][] {
-  const pristine = runInNewContext('globalThis')
+  pristine ??= runInNewContext('globalThis')
   const patchesOf = (name: string, owner: unknown, original: object) =>
     (isObject(owner) ? propertiesOf(owner) : []).flatMap(([key, { value, get }]): [string, unknown][] => {
       const part = get ?? value

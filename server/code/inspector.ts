@@ -21,7 +21,7 @@ export interface Closure {
   readonly column: number
 }
 
-/** Takes about half a millisecond. The result is not cached, because variables change. */
+/** Takes a fifth of a millisecond, and more in a large scope. The result is not cached, because variables change. */
 export const closureOf = (value: AnyFunction): Closure =>
   readSlots(value, ({ internalProperties = [] }, fetch) => {
     const slot = <T>(key: string) => fetch(internalProperties.find(({ name }) => name === `[[${key}]]`)?.value) as T
@@ -60,6 +60,9 @@ export const variablesOf = (scope: Variables): [name: string, value: unknown][] 
 /** A variable that identifies our own top-level scope in the bundle. */
 const scopeOfThisProgram = Symbol()
 
+/** That scope, without the variables that no analysis reads. */
+export const ourBundle: Variables = { scopeOfThisProgram }
+
 export const isOurBundle = (scope: Variables): boolean => scope.scopeOfThisProgram === scopeOfThisProgram
 
 export type NamedValue = readonly [name: string, value: unknown]
@@ -75,9 +78,14 @@ export const privateMethodsOf = (object: object): NamedValue[] =>
     return Array.from(methods as { name: string; value: unknown }[], ({ name, value }) => [name, value])
   })
 
-/** The target and the handler of a Proxy. */
-export const proxyPartsOf = (proxy: object): unknown[] =>
-  readSlots(proxy, ({ internalProperties = [] }, fetch) => internalProperties.map(({ value }) => fetch(value)))
+/** What V8 keeps in an object: the target and the handler of a Proxy, the entries of a WeakMap, a promise's result. */
+export const internalsOf = (object: object): unknown[] =>
+  readSlots(object, ({ internalProperties = [] }, fetch) =>
+    internalProperties.flatMap(({ name, value }) => {
+      if (name !== '[[Entries]]') return name === '[[Prototype]]' ? [] : [fetch(value)]
+      return Array.from(fetch(value) as object[], Object.values).flat()
+    }),
+  )
 
 /** All objects of this realm that have a prototype. It takes a full garbage collection. */
 export const allObjects = (): object[] =>
@@ -115,10 +123,12 @@ export const sourceOfScript = (script: string): string | undefined =>
     return scriptId && post<{ scriptSource: string }>(session, 'Debugger.getScriptSource', { scriptId }).scriptSource
   })
 
+/** Then the user would have to step through our breakpoints, so we set none. */
+export const isDebuggerAttached = (): boolean => debuggerUrl() !== undefined
+
 /** The stack at which `work` first throws the value that it throws last, even if it catches that value itself. */
 export function stackOfLastThrow(work: () => void): string | undefined {
-  // An attached debugger would stop at each exception, too.
-  if (debuggerUrl()) return undefined
+  if (isDebuggerAttached()) return undefined
   const throws: { readonly what: unknown; readonly stack?: string }[] = []
   withSession((session) => {
     // The listener runs on top of the frames that throw, and they go on when it returns.
@@ -144,8 +154,6 @@ export function stackOfLastThrow(work: () => void): string | undefined {
  * @returns a function that ends the watch
  */
 export function watchCalls(callee: object, condition: string, onCall: () => void): () => void {
-  // An attached debugger would stop at each call, too.
-  if (debuggerUrl()) return () => {}
   const session = new Session()
   session.connect()
   post(session, 'Debugger.enable', {})

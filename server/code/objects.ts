@@ -36,6 +36,12 @@ export function propertyOf(object: object, key: string): PropertyDescriptor | un
   return undefined
 }
 
+/** The own keys of an object. Two of a function that is not strict are left out: reading them searches the stack. */
+export const ownKeysOf = (object: object): PropertyKey[] =>
+  typeof object === 'function'
+    ? Reflect.ownKeys(object).filter((key) => key !== 'arguments' && key !== 'caller')
+    : Reflect.ownKeys(object)
+
 /** Does the object have or inherit a setter, other than `__proto__`? */
 export function hasSetter(object: object): boolean {
   for (let at: object | null = object; at; at = Object.getPrototypeOf(at)) {
@@ -95,6 +101,10 @@ export const neverRuns = (value: object): boolean =>
 /** Is it an action or a guard that XState has made, such as `assign(...)`? */
 export const isBuiltIn = (value: object): boolean =>
   typeof value === 'function' && ('resolve' in value || 'check' in value)
+
+/** A stricter test. XState never calls such a function, and only reads its members. */
+export const isOfXState = (value: object): boolean =>
+  isBuiltIn(value) && ('type' in value || 'guards' in value || 'stateValue' in value)
 
 /** The members of such an action or guard that hold XState's own code. */
 export const xstateMembers: ReadonlySet<unknown> = new Set(['resolve', 'retryResolve', 'execute', 'check'])

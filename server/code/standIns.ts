@@ -23,6 +23,15 @@ export const countFunctions = new WeakSet<object>()
 /** Our wrappers of global functions, with the names of these: `Date.now`. */
 export const wrapperNames = new Map<unknown, string>()
 
+/** Property key under which engine-provided objects, such as `self`, carry their display name. */
+export const engineName = Symbol('name')
+
+/** What each of our wrappers of a built-in wraps. */
+export const originals = new WeakMap<object, object>()
+
+/** The value as it is while no patch is in place. */
+export const originalOf = (value: unknown): unknown => originals.get(value as object) ?? value
+
 /** Walks do not enter stand-ins, because looking at them would count as a use. */
 export const isStandIn = (value: unknown): boolean =>
   isPlaceholder(value) || storageNames.has(value) || countFunctions.has(value as object)

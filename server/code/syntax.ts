@@ -27,10 +27,14 @@ export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) =
   }
 }
 
-export const childrenOf = (node: AnyNode): AnyNode[] =>
-  Object.values(node)
-    .flat()
-    .filter((part): part is AnyNode => typeof part?.type === 'string')
+export function childrenOf(node: AnyNode): AnyNode[] {
+  const children: AnyNode[] = []
+  for (const part of Object.values(node)) {
+    if (typeof part?.type === 'string') children.push(part)
+    else if (Array.isArray(part)) for (const item of part) if (typeof item?.type === 'string') children.push(item)
+  }
+  return children
+}
 
 /** A node and all nodes inside it, each before its children. */
 export function descendantsOf(node: AnyNode, found: AnyNode[] = []): AnyNode[] {

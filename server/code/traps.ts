@@ -1,28 +1,13 @@
 /** Proxies whose traps also see what `util.inspect` and `util.format` read. These two avoid traps on purpose. */
-import { inspect, types } from 'node:util'
+import { inspect } from 'node:util'
 import { leadsToInspect } from './digest.js'
-import { type AnyFunction, isFunction, isNative, wordsIn } from './functions.js'
-import { closureOf, urlOf } from './inspector.js'
 import { memoize } from './syntax.js'
-import { capturedBy } from './walk.js'
 
 /** Up to Node.js 24 they unwrap only the outermost proxy. Later versions unwrap all. */
 const inspectSkipsAllTraps = inspect(new Proxy(new Proxy({ a: 1 }, { ownKeys: () => [] }), {})).includes('a')
 
 /** Might the code of a protocol read the target of two nested proxies without their traps? */
 export const mayBypassTraps = memoize((protocol: object): boolean => inspectSkipsAllTraps && leadsToInspect([protocol]))
-
-/**
- * Does code call `util.types.isProxy`? That is the one question about an object that no trap can answer.
- * @param reached functions, and all that they lead to
- */
-export function asksForProxies(reached: readonly object[]): boolean {
-  const asks = (value: AnyFunction): boolean =>
-    !isNative(value) &&
-    (wordsIn(value).includes('isProxy') || capturedBy(value).flat().includes(types.isProxy)) &&
-    !urlOf(closureOf(value).script ?? '').startsWith('node:')
-  return reached.includes(types.isProxy) && reached.filter(isFunction).some(asks)
-}
 
 export function withTraps<T extends object>(object: T, traps: ProxyHandler<NoInfer<T>>): T {
   const trapped = new Proxy<T>(object, traps)

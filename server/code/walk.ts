@@ -1,7 +1,7 @@
 /** Walks what functions and objects lead to. */
-import { closureFor } from './constantClosures.js'
+import { givenTo } from '../../protocols/model/actions/action.js'
 import { type AnyFunction, isNative, referencesOf } from './functions.js'
-import { type Closure, isOfYarn, isOurBundle, type NamedValue, scopeWith, urlOf } from './inspector.js'
+import { closureOf, isOfYarn, isOurBundle, type NamedValue, scopeWith, urlOf } from './inspector.js'
 import { exportOf, isModule, isObject, neverRuns } from './objects.js'
 import { isStandIn } from './standIns.js'
 
@@ -9,10 +9,12 @@ import { isStandIn } from './standIns.js'
  * The variables that a function uses from its closure. Of a module, these are the exports that it names, such as
  * `module.member`. A bound function has its target, its `this` and its arguments, without names.
  */
-export function capturedBy(value: AnyFunction, references = referencesOf(value), closure?: Closure): NamedValue[] {
+export function capturedBy(value: AnyFunction, references = referencesOf(value)): NamedValue[] {
+  const given = givenTo(value)
+  if (given) return Object.entries(given)
   // Many functions only read their arguments, which saves a slow call of the inspector.
   if (references.length === 0 && !isNative(value)) return []
-  const { scopes, bound, script } = closure ?? closureFor(value, references)
+  const { scopes, bound, script } = closureOf(value)
   if (bound) return [bound[0], bound[1], ...bound[2]].map((part) => ['', part])
   // Its closures lead to a whole file system, with caches that keep changing.
   if (isOfYarn(script)) return []

@@ -3,7 +3,7 @@
 import type { Machines, Protocol } from '../../protocols/model/index.js'
 import { call, limit, listOf, nameOf, signal, text } from '../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
-import { assumptionsOf, inTask, overall, refuseConnections, SizeAdvisor } from '../checker/index.js'
+import { assumptionsOf, holdingPatches, inTask, overall, refuseConnections, SizeAdvisor } from '../checker/index.js'
 import { Covering, type Found, type Goal } from '../covering/index.js'
 import { slug } from '../exchange/formats.js'
 import { printable } from '../text/index.js'
@@ -53,14 +53,17 @@ const defaultStates = 1_000_000
  * const tests = await cover(election, { roles: ['voter'], folder: 'election-traces' })
  * await drive(election, { program: { voter: ['node', 'voter.js'] }, follow: tests })
  */
-export async function cover<R extends Machines, P extends string>(
+export function cover<R extends Machines, P extends string>(
   protocol: Protocol<R, P>,
   options: CoverOptions<NoInfer<R>> = {},
 ): Promise<CheckReport> {
-  refuseConnections(protocol, 'cover')
-  const chosen = protocol as unknown as Protocol
+  return holdingPatches(() => coverOf(protocol as unknown as Protocol, options as CoverOptions))
+}
+
+async function coverOf(chosen: Protocol, options: CoverOptions): Promise<CheckReport> {
+  refuseConnections(chosen, 'cover')
   const names = { known: Object.keys(chosen.nodes), lack: 'is not a role' }
-  validateOptions<CoverOptions>(`The traces of "${chosen.name}"`, options as CoverOptions, {
+  validateOptions<CoverOptions>(`The traces of "${chosen.name}"`, options, {
     ...{ roles: listOf(nameOf(names)), folder: text, states: limit, signal, progress: call },
   })
   const started = Date.now()

@@ -3,7 +3,7 @@
 import os from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { type ForgottenOrders, inTask, Model, now, pause, pure, Slices, slice } from '../semantics/index.js'
+import { type ForgottenOrders, inTask, Model, now, pause, pure, Slices, slice, withCodeOf } from '../semantics/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckProgress } from '../wire/report.js'
 import { searchOf } from './assemble.js'
@@ -75,7 +75,8 @@ export class SearchDriver {
     started: number,
     advisor?: Advisor,
   ): Promise<SearchDriver> {
-    const model = pure(() => new Model(protocol, undefined, forgotten))
+    const searched = options.milestones ? withCodeOf(protocol, options.milestones) : protocol
+    const model = pure(() => new Model(searched, undefined, forgotten))
     model.datesMatter = datesMatter
     const driver = await inTask(() =>
       pure(() => new SearchDriver(model, planOf(model, options), options, started, advisor)),

@@ -122,6 +122,7 @@ export {
 } from './observers/recordedHistory.js'
 export { Refinement } from './observers/refinement.js'
 export { watchMachines } from './outside/machines.js'
+export { withCodeOf } from './outside/reached.js'
 export { holdingPatches, withPatches } from './patches.js'
 export {
   contextIdentity,
@@ -170,16 +171,8 @@ export { callCarriersOf, idModeOf, withCallCarriers, withIds } from './values/id
 export { valuesFor } from './values/inPlace/needsTraps.js'
 export { fieldsOf, withFields } from './values/instances/classes.js'
 export { isSame } from './values/isSame.js'
-export {
-  entriesIn,
-  ForgottenOrders,
-  inAnyOrder,
-  itemsIn,
-  keysIn,
-  OrderMatters,
-  type OrderRead,
-  runOnProxies,
-} from './values/orders.js'
+export { entriesIn, itemsIn } from './values/items.js'
+export { ForgottenOrders, inAnyOrder, keysIn, OrderMatters, type OrderRead, runOnProxies } from './values/orders.js'
 export { BlockedEffect, guarded, ImpureError, patchProcess, pure, refuseStep, unguarded } from './values/purity.js'
 export { CanonicalValues, NotPlainError } from './values/values.js'
 export { type InnerNodeView, Views } from './view.js'

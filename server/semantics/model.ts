@@ -6,6 +6,7 @@
 
 import type { EventObject } from 'xstate'
 import { nodesOf, type Property, type Protocol } from '../../protocols/model/index.js'
+import type { Assumption } from '../wire/assumptions.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { CallNumbers } from './actors/callNumbers.js'
 import { AskedNames } from './askedNames.js'
@@ -29,7 +30,7 @@ import { type Clock, clockOf } from './timers/clock.js'
 import { RelativeTimes } from './timers/relativeTimes.js'
 import { budgetedTimers, TimerBudgets } from './timers/timerBudgets.js'
 import { callCarriersOf } from './values/ids/modes.js'
-import { codeOf, needsTraps } from './values/inPlace/needsTraps.js'
+import { needsTraps } from './values/inPlace/needsTraps.js'
 import { given } from './values/instances/opaque.js'
 import { watchKeptSources } from './values/keptSources.js'
 import type { ForgottenOrders } from './values/orders.js'
@@ -65,6 +66,8 @@ export class Model {
   readonly relative: Relative | undefined
   /** `undefined` if the numbers of calls never come again. */
   readonly callNumbers: CallNumbers | undefined
+  /** What is assumed about clocks and sources of chance that the code may have kept. */
+  readonly unwatchedSources: readonly Assumption[]
   /** Is absolute time part of the state? Then a tick leads to a new state even if nothing else changes. */
   datesMatter: boolean
 
@@ -82,9 +85,9 @@ export class Model {
     forgotten: ForgottenOrders | undefined = earlier?.values.forgotten,
     seeksDeadlocks = false,
   ) {
-    watchKeptSources(protocol)
+    this.unwatchedSources = watchKeptSources(protocol)
     forgotten?.serve(protocol)
-    this.values = new CanonicalValues(forgotten, earlier?.values.trapsWrites ?? needsTraps(...codeOf(protocol)))
+    this.values = new CanonicalValues(forgotten, earlier?.values.trapsWrites ?? needsTraps(protocol))
     this.coverage = earlier?.coverage ?? new Coverage()
     this.inputs = inputsOf(protocol).map(({ event, ...entry }) => ({
       ...entry,

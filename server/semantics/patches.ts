@@ -3,6 +3,8 @@
  * something needs them. User code runs in {@link withPatches}, which is all that soundness needs. Long work also holds
  * the patches, only to save installing them for each slice.
  */
+import { asOneCheck } from '../code/perCheck.js'
+import { originals } from '../code/standIns.js'
 import { namedImport, type Slot } from './namedImports.js'
 
 /** A change of a built-in. Outside of checked code it must act like the original, because anyone may keep it. */
@@ -42,6 +44,7 @@ export function wrapping<F extends object>(owner: object, keys: readonly Propert
     const wrapper = wrappers.get(real) ?? wrap(real)
     wrappers.set(real, wrapper)
     reals.set(wrapper, real)
+    originals.set(wrapper, real)
     return wrapper
   }
   const patchOf = (key: PropertyKey): Patch => {
@@ -101,8 +104,6 @@ const needed: Patch[] = []
 /** Patches that stay until the last hold ends. */
 const installed = new Set<Patch>()
 let holds = 0
-/** Numbers of the calls of {@link holdingPatches}: all so far, and those that have not ended. */
-const works = { begun: 0, running: 0 }
 let isInside = false
 let areKept = false
 
@@ -143,18 +144,12 @@ export function enterPatches(): () => void {
 /** Runs asynchronous work. Patches that it installs stay until it has ended, and so has all work that overlaps it. */
 export async function holdingPatches<T>(work: () => Promise<T>): Promise<T> {
   holds++
-  works.begun++
-  works.running++
   try {
-    return await work()
+    return await asOneCheck(work)
   } finally {
-    works.running--
     release()
   }
 }
-
-/** A number that changes when a check or a simulation begins; `undefined` while none runs. */
-export const currentHold = (): number | undefined => (works.running > 0 ? works.begun : undefined)
 
 /** Installs the patches for good. For a process or a thread of our own. */
 export function keepPatches(): void {

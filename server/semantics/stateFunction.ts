@@ -7,9 +7,11 @@
  * - `util.types.isProxy` tells which reads a search is recording, and nothing about the state.
  */
 
+import { types } from 'node:util'
 import { promiseHooks } from 'node:v8'
-import { asksForProxies } from '../code/traps.js'
+import { sinceLastCheck } from '../code/perCheck.js'
 import { getOrMake } from '../wire/collections.js'
+import { visitReached } from './outside/reached.js'
 import { type Constants, constantsOfFunction, usesAsync } from './values/identity/constants.js'
 import { isObject, replaced } from './values/identity/parts.js'
 import { IdProbe } from './values/ids/idProbe.js'
@@ -25,7 +27,14 @@ type State = readonly [locals: Int32Array, network: Int32Array]
 const maxWatched = 200
 
 /** By function, because each trace makes its own judges, and the answer takes calls of the inspector. */
-const askingForProxies = new WeakMap<object, boolean>()
+const askingForProxies = sinceLastCheck(() => new WeakMap<object, boolean>())
+
+/** That is the one question about an object that no trap can answer. */
+function reachesIsProxy(run: object): boolean {
+  let isFound = false
+  visitReached([run], ({ value }) => ((isFound = value === types.isProxy) ? 'stop' : undefined))
+  return isFound
+}
 
 export class StateFunction<Outcome> {
   /** True while {@link over} is inside the user's function, as opposed to examining its arguments. */
@@ -34,6 +43,7 @@ export class StateFunction<Outcome> {
   readonly #idProbe: IdProbe | undefined
   #calls = 0
   #usesAsync: boolean | undefined
+  #isAsking: boolean | undefined
   /**
    * Cached copies of objects with the user's constants substituted for equal parts. If several constants are equal,
    * there is one cache for each.
@@ -110,7 +120,7 @@ export class StateFunction<Outcome> {
   }
 
   get #asksForProxies(): boolean {
-    return getOrMake(askingForProxies, this.run, () => asksForProxies(this.#constants.reached))
+    return (this.#isAsking ??= getOrMake(askingForProxies(), this.run, () => reachesIsProxy(this.run)))
   }
 
   get #isHarmless(): boolean {
@@ -135,7 +145,7 @@ export class StateFunction<Outcome> {
   #watched(args: readonly object[]): Outcome {
     if (this.#asksForProxies)
       throw new TypeError(
-        'it uses util.types.isProxy, whose answer depends on how the check searches. Remove that call.',
+        'it uses util.types.isProxy, whose answer depends on how the check searches. Remove that call, and name each member of `util` that it needs.',
       )
     if (this.#calls++ === maxWatched) this.#usesAsync ??= usesAsync(this.run)
     if (this.#usesAsync === false) return this.#outcome(args)

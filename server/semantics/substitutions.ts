@@ -61,6 +61,7 @@ export function noteLoading(source: string, kind: Loading['kind'], name: string)
 
 interface Machines {
   readonly protocol: Protocol
+  readonly unwatchedSources: readonly Assumption[]
   readonly nodes: readonly { readonly role: string; readonly stepper: { readonly substitutions: Substitutions } }[]
   readonly coverage: { readonly propertySubstitutions: ReadonlyMap<Substitutions, string> }
 }
@@ -72,7 +73,7 @@ interface Machines {
  * @param steps only so many of the first local steps count, besides those of traces
  */
 export function substitutionsOf(
-  { protocol, nodes, coverage }: Machines,
+  { protocol, nodes, coverage, unwatchedSources }: Machines,
   steps = Number.POSITIVE_INFINITY,
 ): Assumption[] {
   const sources = loadingScope.sources?.() ?? [...loadingAssumptions.keys()]
@@ -81,7 +82,7 @@ export function substitutionsOf(
     .flatMap(([substitutions, role]) => substitutions.usedIn(steps).map((used): Assumption => ({ ...used, role })))
     .filter((each) => matters(each, protocol))
     .concat(sources.flatMap((source) => loadingAssumptions.get(source) ?? []))
-    .concat(missingBrowser(protocol))
+    .concat(missingBrowser(protocol), unwatchedSources)
     .sort((one, other) => Number(one.kind > other.kind) - Number(one.kind < other.kind))
 }
 

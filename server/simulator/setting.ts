@@ -12,7 +12,7 @@ import {
   type TimedFault,
 } from '../../protocols/model/index.js'
 import { declaredNames, propertiesOf, withImpliedProperty } from '../properties/index.js'
-import { anyTime, computedRange, firstRange } from '../semantics/index.js'
+import { anyTime, computedRange, firstRange, withCodeOf } from '../semantics/index.js'
 import { isObject } from '../wire/text/values.js'
 import { type Sampler, samplerOf } from './chance/sampling.js'
 import { Deadlines, limitOf } from './judging/deadlines.js'
@@ -111,8 +111,13 @@ export class Setting {
     this.unbounded = new Set(open.flatMap(([name, { demand }]) => (demand === 'once' ? [] : [name])))
     const delays: Record<string, Distribution> = { ...protocol.delays, ...options.delays }
     this.#delays = Object.values(delays).map((distribution) => ({ distribution, sampler: samplerOf(distribution) }))
+    const code = [options.workload, options.timeline, options.network, options.nodes, options.chaos, conditions]
     const made = () =>
-      new StepCache(simulated(this.protocol, delays as Protocol['delays']), conditions, options.network?.bytes)
+      new StepCache(
+        withCodeOf(simulated(this.protocol, delays as Protocol['delays']), code),
+        conditions,
+        options.network?.bytes,
+      )
     this.#tables = earlier ? earlier.#tables : { memory: made() }
   }
 

@@ -53,5 +53,20 @@ export function madeBy<A extends object>(creator: string, action: A, message?: u
   return action
 }
 
+/** Arguments of the call that created a library action, by name. */
+type Given = Readonly<Record<string, unknown>>
+
+const given = new WeakMap<object, Given>()
+
+/** Records all that the functions in an action have from the author, so that no check has to read their closures. */
+export function closingOver<A extends object>(values: Given, action: A): A {
+  const { to, event, collect } = action as Record<string, object | undefined>
+  for (const code of [to, event, collect]) if (code) given.set(code, values)
+  return action
+}
+
+/** What {@link closingOver} has recorded for a function. */
+export const givenTo = (code: object): Given | undefined => given.get(code)
+
 /** The call that created a library action; `undefined` for any other action. */
 export const originOf = (action: object): Origin | undefined => (action as { [origin]?: Origin })[origin]

@@ -3,7 +3,7 @@
  * and responses, and the type of sequential specifications.
  */
 import { type AnyEventObject, type EventObject, emit, type MachineContext } from 'xstate'
-import { type Args, type Expression, evaluated, type KitAction, madeBy, type Params } from './action.js'
+import { type Args, closingOver, type Expression, evaluated, type KitAction, madeBy, type Params } from './action.js'
 
 /** Outcome of an operation: the new state of the object, and the result that the client gets. */
 export interface Outcome<State = unknown, Result = unknown> {
@@ -91,7 +91,7 @@ function observing<C extends MachineContext, X extends EventObject, P extends Pa
     ...(process !== undefined && { process: evaluated<unknown>(process, args) }),
     ...(Boolean(evaluated<unknown>(failed, args)) && { failed: true }),
   }))
-  return madeBy(type, action) as unknown as KitAction<C, X, P, E>
+  return madeBy(type, closingOver({ value, process, failed }, action)) as unknown as KitAction<C, X, P, E>
 }
 
 /**

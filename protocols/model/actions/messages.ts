@@ -13,7 +13,16 @@ import {
 } from 'xstate'
 import { about } from '../errorSubject.js'
 import { bug, refusal } from '../refusal.js'
-import { type Args, type Expression, evaluated, type KitAction, madeBy, type Needs, type Params } from './action.js'
+import {
+  type Args,
+  closingOver,
+  type Expression,
+  evaluated,
+  type KitAction,
+  madeBy,
+  type Needs,
+  type Params,
+} from './action.js'
 
 /** Name of a node: its role and a number from 1, such as `server2`. */
 export type NodeId = string
@@ -110,7 +119,7 @@ export function send<
       ...unstamped(args, receiver(args, params)),
     }),
   )
-  return madeBy('send', action, message) as unknown as KitAction<C, X, P, E>
+  return madeBy('send', closingOver({ to, message }, action), message) as unknown as KitAction<C, X, P, E>
 }
 
 interface Sender {
@@ -156,7 +165,7 @@ export function reply<
   const hasCondition = options !== undefined && typeof options !== 'number'
   if (hasCondition || (typeof message === 'function' && message.length > 1)) {
     const action = enqueuedReply(message as never, hasCondition ? options?.when : () => true)
-    return madeBy('reply', action, message) as Reply<C, X, P, E>
+    return madeBy('reply', closingOver({ message, options }, action), message) as Reply<C, X, P, E>
   }
   const sender = ({ event }: { event: { type: string; from?: NodeId } }): NodeId => {
     if (event.from === undefined) {
@@ -176,7 +185,11 @@ export function reply<
     const { $call } = args.event as { $call?: number }
     return $call === undefined ? sent : { ...sent, $answers: $call }
   }
-  return madeBy('reply', send<C, X, P, E>(sender as Expression<C, X, E, NodeId>, answer as never), message)
+  return madeBy(
+    'reply',
+    closingOver({ message }, send<C, X, P, E>(sender as Expression<C, X, E, NodeId>, answer as never)),
+    message,
+  )
 }
 
 /** A reply that has a condition, or reads the action's parameters. */
@@ -241,7 +254,7 @@ export function broadcast(
       args.enqueue(send(to, typeof message === 'function' ? (args: Args) => message({ ...args, to }) : message))
     }
   })
-  return madeBy('broadcast', action, message) as unknown as KitAction<
+  return madeBy('broadcast', closingOver({ message, options }, action), message) as unknown as KitAction<
     MachineContext,
     EventObject,
     undefined,

@@ -2,7 +2,7 @@
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
-import { itemsIn } from '../values/orders.js'
+import { itemsIn } from '../values/items.js'
 
 export interface Chooser {
   /** Returns one of the options. @param probability see `drawnIndex` */

@@ -1,6 +1,7 @@
 /** Keeps a handler, or the methods of a service, from reaching real clients and from changing anything outside its node. */
 import { executionAsyncId } from 'node:async_hooks'
 import type { UserCode } from '../../../protocols/model/roles/asyncRuntime.js'
+import { Closures } from '../../code/closures.js'
 import { OutsideState } from '../outside/outsideState.js'
 import { ClientSearch, realClientError } from '../outside/realClients.js'
 import { pointingTo } from '../outside/uses.js'
@@ -33,8 +34,8 @@ export class WatchedCode {
     }
   }
 
-  #refuseClients(ignore: readonly string[]): void {
-    const found = new ClientSearch({ ignore }).find(this.code.functions)
+  #refuseClients(ignore: readonly string[], closures?: Closures): void {
+    const found = new ClientSearch({ ignore }, closures).find(this.code.functions)
     if (found) throw realClientError(found, inHandler)
   }
 
@@ -43,8 +44,8 @@ export class WatchedCode {
     if (!origin) return
     if (areOwn) this.state.undo()
     const { variable, user } = origin
-    // `ignore` is no advice for something that sends its contents on.
-    this.#refuseClients([variable])
+    // `ignore` is no advice for something that sends its contents on. The variables are read again, as they are now.
+    this.#refuseClients([variable], new Closures())
     throw pointingTo(
       origin,
       new ImpureError(

@@ -1,10 +1,11 @@
 import type { AnyStateMachine } from 'xstate'
+import { engineName } from '../../code/standIns.js'
 import { missingActors } from '../actors/kinds.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
 import { EffectRules } from '../effects/effectRules.js'
 import { withNumbers } from '../timers/randomDelays.js'
 import { FirstMade, outlineOf } from '../values/instances/firstMade.js'
-import { engineName, isActor } from '../values/instances/opaque.js'
+import { isActor } from '../values/instances/opaque.js'
 import { watched } from './machineError.js'
 import { adaptToVersion } from './olderXState.js'
 

@@ -2,9 +2,10 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { inspect, types } from 'node:util'
 import { type AnyFunction, isFunction } from '../../code/functions.js'
+import { ownKeysOf } from '../../code/objects.js'
+import { engineName, originalOf } from '../../code/standIns.js'
 import { isBytes } from '../values/instances/classes.js'
-import { engineName } from '../values/instances/opaque.js'
-import { entriesIn, itemsIn } from '../values/orders.js'
+import { itemsHeldBy, refill } from '../values/items.js'
 import { makerOf } from './uses.js'
 
 const maxComparedBytes = 20_000
@@ -27,7 +28,7 @@ export const isWalked = (value: object): boolean =>
 
 const keysOf = (object: object): PropertyKey[] =>
   isFunction(object)
-    ? Reflect.ownKeys(object).filter((key) => Object.prototype.propertyIsEnumerable.call(object, key))
+    ? ownKeysOf(object).filter((key) => Object.prototype.propertyIsEnumerable.call(object, key))
     : Reflect.ownKeys(object)
 
 /** A shallow snapshot of an object's keys, values and items. Getters are not called. */
@@ -35,20 +36,26 @@ export function contentsOf(object: object): unknown[] {
   if (isBytes(object)) return [object.byteLength > maxComparedBytes ? '' : String(new Uint8Array(object))]
   const parts: unknown[] = []
   for (const key of keysOf(object)) parts.push(key, Object.getOwnPropertyDescriptor(object, key)?.value)
-  if (types.isMap(object)) return parts.concat([...entriesIn(object)].flat())
-  if (types.isSet(object)) return parts.concat([...itemsIn(object)])
+  if (types.isMap(object) || types.isSet(object)) return parts.concat(itemsHeldBy(object))
   if (types.isWeakMap(object) || types.isWeakSet(object)) parts.push(inspect(object, { showHidden: true, depth: 1 }))
   if (types.isDate(object)) parts.push(object.getTime())
   return parts
 }
 
+/** Patches come and go with other checks, and are no change. */
 export const areSame = (one: readonly unknown[], other: readonly unknown[]): boolean =>
-  one.length === other.length && one.every((part, i) => Object.is(part, other[i]))
+  one.length === other.length &&
+  one.every((part, i) => Object.is(part, other[i]) || Object.is(originalOf(part), originalOf(other[i])))
 
-export const accessorsOf = (object: object): unknown[] =>
-  Array.isArray(object) || isBytes(object)
-    ? []
-    : Object.values(Object.getOwnPropertyDescriptors(object)).flatMap(({ get, set }) => [get ?? [], set ?? []].flat())
+export function accessorsOf(object: object): unknown[] {
+  const accessors: unknown[] = []
+  for (const key of Array.isArray(object) || isBytes(object) ? [] : ownKeysOf(object)) {
+    const { get, set } = Object.getOwnPropertyDescriptor(object, key)!
+    if (get) accessors.push(get)
+    if (set) accessors.push(set)
+  }
+  return accessors
+}
 
 /** The class that a prototype belongs to. */
 export function classWith(prototype: object): AnyFunction | undefined {
@@ -83,13 +90,6 @@ export function restorerOf(object: object, contents: readonly unknown[]): (() =>
       const now = Object.getOwnPropertyDescriptor(object, key)
       if (!now || !Object.is(now.value, value)) Reflect.set(object, key, value)
     }
-    const items = contents.slice(firstItem)
-    if (types.isSet(object)) {
-      Set.prototype.clear.call(object)
-      for (const item of items) Set.prototype.add.call(object, item)
-    } else if (types.isMap(object)) {
-      Map.prototype.clear.call(object)
-      for (let at = 0; at < items.length; at += 2) Map.prototype.set.call(object, items[at], items[at + 1])
-    }
+    refill(object, contents.slice(firstItem))
   }
 }

@@ -5,6 +5,7 @@ import { type Machines, type Protocol, ProtocolError, type Role } from '../../..
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { type AnyFunction, isFunction, nodesIn } from '../../code/functions.js'
 import { isBuiltIn, isCollection, itemsOf, propertyOf } from '../../code/objects.js'
+import { sinceLastCheck } from '../../code/perCheck.js'
 import { isTrapped } from '../../code/readOnly.js'
 import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
 import { walk } from '../../code/walk.js'
@@ -12,6 +13,7 @@ import type { Assumption } from '../../wire/assumptions.js'
 import { getOrMake } from '../../wire/collections.js'
 import { decidersOf, startersOf } from '../effects/sharedState.js'
 import { withStackOf } from '../machine/machineError.js'
+import { withPatches } from '../patches.js'
 import { uniquesIn } from '../values/instances/opaque.js'
 import { type Changed, OutsideState } from './outsideState.js'
 import { ClientSearch, realClientError } from './realClients.js'
@@ -101,8 +103,8 @@ class MachineClients {
 }
 
 /** Searching is slow, so the models of one check share it. By machine, and then by the role's option `effects`. */
-let searched = new WeakMap<AnyStateMachine, Map<object | undefined, MachineClients>>()
-let searchedProperties = new WeakSet<object>()
+const searched = sinceLastCheck(() => new WeakMap<AnyStateMachine, Map<object | undefined, MachineClients>>())
+const searchedProperties = sinceLastCheck(() => new WeakSet<object>())
 
 /**
  * @param data by name: the input, the first context, or an event
@@ -114,7 +116,7 @@ export function refuseClients(machine: AnyStateMachine, role: Pick<Role, 'effect
   const held = traits && !traits.store && new ClientSearch().find(uniquesIn(data), { variable: Object.keys(data)[0] })
   if (held) throw realClientError(held, 'Model that system with service() or a ready-made store.')
   if (traits) return
-  const ofMachine = getOrMake(searched, machine, () => new Map<object | undefined, MachineClients>())
+  const ofMachine = getOrMake(searched(), machine, () => new Map<object | undefined, MachineClients>())
   const clients = getOrMake(ofMachine, role.effects, () => new MachineClients(machine, role))
   for (const [name, value] of Object.entries(data)) clients.refuseIn(value, name)
 }
@@ -122,9 +124,9 @@ export function refuseClients(machine: AnyStateMachine, role: Pick<Role, 'effect
 /** @throws ProtocolError if a property can reach a real client */
 export function refuseClientsOfProperties({ properties }: Protocol): void {
   for (const [name, property] of Object.entries(properties)) {
-    const functions = Object.values(property).filter((part) => isFunction(part) && !searchedProperties.has(part))
+    const functions = Object.values(property).filter((part) => isFunction(part) && !searchedProperties().has(part))
     const found = new ClientSearch().find(functions)
-    for (const each of found ? [] : functions) searchedProperties.add(each)
+    for (const each of found ? [] : functions) searchedProperties().add(each)
     if (!found) continue
     const cause = realClientError(found, 'A property may read only the state.')
     const error = new ProtocolError(`The property "${name}": ${cause.message}`, { cause })
@@ -136,30 +138,33 @@ export function refuseClientsOfProperties({ properties }: Protocol): void {
 const changed: Changed = new WeakMap()
 
 /**
- * Begins a check, before which the user may have changed any variable. Running a step twice does not reveal a change
- * that leaves its result as it was, such as filling a cache. So this watches all that the steps can reach.
+ * Running a step twice does not reveal a change that leaves its result as it was, such as filling a cache. So this
+ * watches all that the steps can reach. Both looks have the patches in place, whatever other checks do meanwhile.
  *
  * @returns a function that names what has changed, or could not be watched
  */
 export function watchMachines(protocol: Protocol): () => Assumption[] {
-  searched = new WeakMap()
-  searchedProperties = new WeakSet()
-  const watched = Object.entries((protocol as Protocol<Machines>).nodes).flatMap(([role, options]) => {
-    const { machine, input } = options
-    if (asyncTraitsOf(machine)) return []
-    const state = new OutsideState({
-      packageDepth: Number.POSITIVE_INFINITY,
-      max: { functions: 150, parts: 100_000 },
-      changed,
-    })
-    state.add([...runBy(machine, options), ...startersOf(machine, true), input])
-    for (const [variable, value] of Object.entries(machine.config.context ?? {}))
-      state.add([...uniquesIn(value)], { variable })
-    return { role, state }
-  })
+  const roles = Object.entries((protocol as Protocol<Machines>).nodes).filter(
+    ([, role]) => !asyncTraitsOf(role.machine),
+  )
+  const watched = withPatches(() => roles.map(([role, options]) => ({ role, state: stateOutside(options) })))
   return () =>
     watched.flatMap(({ role, state }): Assumption[] => {
-      const names = [...new Set([...state.changes().map(({ variable }) => variable), ...state.unwatched])].sort()
+      const changes = withPatches(() => state.changes())
+      const names = [...new Set([...changes.map(({ variable }) => variable), ...state.unwatched])].sort()
       return names.length > 0 ? [{ kind: 'unwatchedState', role, names }] : []
     })
+}
+
+function stateOutside(role: Role): OutsideState {
+  const { machine, input } = role
+  const state = new OutsideState({
+    packageDepth: Number.POSITIVE_INFINITY,
+    max: { functions: 150, parts: 100_000 },
+    changed,
+  })
+  state.add([...runBy(machine, role), ...startersOf(machine, true), input])
+  for (const [variable, value] of Object.entries(machine.config.context ?? {}))
+    state.add([...uniquesIn(value)], { variable })
+  return state
 }

@@ -5,9 +5,10 @@
 
 import { Stream } from 'node:stream'
 import { types } from 'node:util'
+import { type Closures, closuresOfCheck } from '../../code/closures.js'
 import { type AnyFunction, isFunction, isNative, mayContain, nodesIn } from '../../code/functions.js'
 import { privateFieldsOf } from '../../code/inspector.js'
-import { wrapperNames } from '../../code/standIns.js'
+import { originalOf, wrapperNames } from '../../code/standIns.js'
 import { assignedBy, nameOf } from '../../code/syntax.js'
 import { type Follow, walk } from '../../code/walk.js'
 import { getOrMake } from '../../wire/collections.js'
@@ -102,16 +103,17 @@ export class OutsideState {
   }
 
   #walk(roots: readonly unknown[], origin: Origin | undefined): void {
+    const closures = closuresOfCheck()
     const arrows = new Map<AnyFunction, Origin>()
     walk<Way>(roots, (value, follow, way = { origin, closures: 0 }) => {
-      const selected = this.rules.select ? this.rules.select(value) : value
+      const selected = originalOf(this.rules.select ? this.rules.select(value) : value)
       if (selected !== value) return follow(selected, way)
       if (this.reached.has(value) || wrapperNames.has(value)) return
       this.reached.add(value)
       if (this.rules.depth === 'surface') return void this.#watchContents(value, way.origin)
       if (this.#left.parts-- <= 0) return this.#leaveOut(way)
       if (isFunction(value) && this.rules.depth !== 'properties') {
-        this.#visitClosure(value, follow, way)
+        this.#visitClosure(value, closures, follow, way)
         if (capturesThis(value)) arrows.set(value, way.origin ?? { variable: 'this', user: value })
       }
       this.#visitObject(value, follow, way)
@@ -156,12 +158,12 @@ export class OutsideState {
       this.#readings.push({ owner: object, variable: '', origin: way.origin, first, read, isSlow: true })
   }
 
-  #visitClosure(user: AnyFunction, follow: Follow<Way>, way: Way): void {
+  #visitClosure(user: AnyFunction, closures: Closures, follow: Follow<Way>, way: Way): void {
     if (this.#left.functions-- <= 0) return void this.#leaveOut(way)
     const { ignore = [], packageDepth = 0 } = this.rules
     // Only a notebook can tell what Node's own `import()` will give.
     if (importsIn(user) && makerOf(user).kind === 'user') this.unwatched.add('import()')
-    const uses = usesOf(user)
+    const uses = usesOf(user, closures)
     if (uses.length === 0) return
     const { kind, name } = makerOf(user)
     const entersPackage = way.closures < packageDepth
@@ -172,8 +174,10 @@ export class OutsideState {
       if (ignore.includes(variable)) continue
       const own = { variable, user }
       const origin = kind === 'engine' ? way.origin : (kind !== 'user' && way.origin) || own
-      if (origin && read) this.#readings.push({ owner: user, variable, origin, first: values, read, isSlow })
-      for (const value of values) follow(value, { origin, closures: way.closures + 1 })
+      // A step may have assigned the variable since the check read the closure.
+      const first = isSlow && read ? read() : values
+      if (origin && read) this.#readings.push({ owner: user, variable, origin, first, read, isSlow })
+      for (const value of first) follow(value, { origin, closures: way.closures + 1 })
     }
   }
 }

@@ -6,15 +6,9 @@
  * something that has state, and can open one of these. Code without state can only try at once, which the guard blocks.
  */
 import { types } from 'node:util'
+import { closuresOfCheck } from '../../code/closures.js'
 import { type AnyFunction, isFunction, isNative, nodesIn, referencesOf, sourceOf } from '../../code/functions.js'
-import {
-  closureOf,
-  privateFieldsOf,
-  privateMethodsOf,
-  proxyPartsOf,
-  scopeWith,
-  variablesOf,
-} from '../../code/inspector.js'
+import { internalsOf, privateFieldsOf, privateMethodsOf, variablesOf } from '../../code/inspector.js'
 import { hasBuiltinMethods, isObject, isPlainObject, neverRuns } from '../../code/objects.js'
 import { isStandIn } from '../../code/standIns.js'
 import { type AnyNode, memberOf, memoize, targetsOf } from '../../code/syntax.js'
@@ -79,7 +73,10 @@ export class ClientSearch {
   readonly #arrows: AnyFunction[] = []
   #found: RealClient | undefined
 
-  constructor(readonly rules: ClientRules = {}) {}
+  constructor(
+    readonly rules: ClientRules = {},
+    readonly closures = closuresOfCheck(),
+  ) {}
 
   /** @param origin names the roots, unless they are the functions that a check runs */
   find(roots: Iterable<unknown>, origin?: Origin): RealClient | undefined {
@@ -123,7 +120,7 @@ export class ClientSearch {
   #visit(value: object, way: Way): void {
     const held = { ...way, holder: way.holder ?? way.origin }
     if (types.isProxy(value)) {
-      for (const part of proxyPartsOf(value)) this.#follow(part, held)
+      for (const part of internalsOf(value)) this.#follow(part, held)
       return
     }
     if (!isWalked(value) || neverRuns(value) || types.isPromise(value)) return
@@ -145,7 +142,7 @@ export class ClientSearch {
     if (!way.isInPackage) this.functions.push(user)
     if (capturesThis(user)) this.#arrows.push(user)
     if (!isNative(user) && referencesOf(user).length === 0) return true
-    const uses = usesOf(user)
+    const uses = usesOf(user, this.closures)
     const { kind, name } = makerOf(user)
     if (kind === 'user') this.#followUses(user, uses, way)
     else if (kind !== 'host' || isNative(user)) this.#followForeignUses(user, uses, way)
@@ -169,7 +166,7 @@ export class ClientSearch {
       const isGlobalObject = use.variable === 'globalThis' || use.variable === 'global'
       const values = isGlobalObject ? globalsNamedBy(user, uses) : use.values.map((each) => partUsed(each, use, user))
       for (const value of values) this.#follow(value, { origin, holder, isIgnored })
-      if (written.has(use.node)) this.#followReaders(use, user, { origin, holder: way.holder ?? origin, isIgnored })
+      if (written.has(use.node)) this.#followReaders(use, { origin, holder: way.holder ?? origin, isIgnored })
     }
   }
 
@@ -188,10 +185,8 @@ export class ClientSearch {
   }
 
   /** A variable that the code writes may be the queue of a socket beside it, or of a function that sends it. */
-  #followReaders({ variable, scope }: Use, user: AnyFunction, way: Way): void {
-    // The scope of a use may lack the variables that its function does not name.
-    const whole = scope && Object.hasOwn(scope, variable) ? scopeWith(variable, closureOf(user).scopes) : scope
-    for (const [, value] of variablesOf(whole ?? {})) {
+  #followReaders({ variable, scope }: Use, way: Way): void {
+    for (const [, value] of variablesOf(scope ?? {})) {
       if (!isObject(value) || types.isProxy(value)) continue
       const isReader = isFunction(value) && referencesOf(value).some(({ name }) => name === variable)
       if (isReader || channelKindOf(value) === 'a socket') this.#follow(value, way)

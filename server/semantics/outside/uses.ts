@@ -2,12 +2,15 @@
 
 import { isBuiltin } from 'node:module'
 import { types } from 'node:util'
+import { givenTo } from '../../../protocols/model/actions/action.js'
 import { heedingRefusals } from '../../../protocols/model/refusal.js'
-import { closureFor, isOfLargeLibrary } from '../../code/constantClosures.js'
+import { type Closures, closuresOfCheck } from '../../code/closures.js'
+import { builtinName } from '../../code/effects/builtins.js'
 import {
   type AnyFunction,
   isFunction,
   isNative,
+  mayContain,
   nodesIn,
   type Reference,
   referencesOf,
@@ -24,8 +27,8 @@ import {
   urlOf,
   type Variables,
 } from '../../code/inspector.js'
-import { exportOf, isModule } from '../../code/objects.js'
-import { positionIn, stackAt } from '../../code/scripts.js'
+import { exportOf, isModule, isOfXState } from '../../code/objects.js'
+import { isOfEngine, positionIn, stackAt } from '../../code/scripts.js'
 import { isModelledStorage } from '../../code/standIns.js'
 import {
   type AnyNode,
@@ -37,6 +40,7 @@ import {
   stringOf,
   targetsOf,
 } from '../../code/syntax.js'
+import { getOrMake } from '../../wire/collections.js'
 import { unlessThrown } from '../../wire/errors.js'
 
 /** Who has written a function. XState counts as a part of the engine. */
@@ -50,29 +54,44 @@ const makers = new WeakMap<AnyFunction, Maker>()
 
 /** @param closure saves a call of the inspector */
 export function makerOf(value: AnyFunction, closure?: Closure): Maker {
-  if (!makers.has(value))
-    makers.set(value, isNative(value) ? native : makerIn(closure ?? closureFor(value, referencesOf(value))))
-  return makers.get(value) as Maker
+  return getOrMake(makers, value, (): Maker => {
+    if (isNative(value)) return { kind: 'host', name: '' }
+    if (givenTo(value) || isOfXState(value)) return engine
+    return makerIn(closure ?? closuresOfCheck().of(value))
+  })
 }
 
-const native: Maker = { kind: 'host', name: '' }
+/** Is it the code of the user, or of a package? */
+export const isOfAuthor = (value: AnyFunction): boolean => ['user', 'package'].includes(makerOf(value).kind)
+
+const engine: Maker = { kind: 'engine', name: '' }
 
 function makerIn({ scopes, script = '' }: Closure): Maker {
+  if (scopes.some(isOurBundle)) return engine
   const url = urlOf(script)
   if (url.startsWith('node:') || isOfYarn(script)) return { kind: 'host', name: url }
   const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(url)?.[1]
-  if (scopes.some(isOurBundle) || isOfEngine(url) || name === 'xstate' || name === 'protocol-notebook')
-    return { kind: 'engine', name: url }
+  if (isOfEngine(url) || name === 'xstate' || name === 'protocol-notebook') return engine
   return name ? { kind: 'package', name } : { kind: 'user', name: url }
 }
 
-let folderOfEngine: string | undefined
+/** The scopes between a function and the top level of its file. */
+export const innerScopes = ({ scopes }: Closure): readonly Variables[] => scopes.slice(0, scopes.findIndex(isOurBundle))
 
-/** Unless the engine is bundled, only their folder marks its functions, such as those that stand in for built-ins. */
-function isOfEngine(url: string): boolean {
-  folderOfEngine ??=
-    /^(.*)server\/semantics\/outside\/uses\.js$/.exec(urlOf(closureOf(isOfEngine).script ?? ''))?.[1] ?? ''
-  return folderOfEngine !== '' && ['server/', 'protocols/'].some((each) => url.startsWith(folderOfEngine + each))
+/** Might a member use the object on which it is called? */
+export function needsItsOwner(member: unknown, owner: object): boolean {
+  if (!isFunction(member)) return false
+  if (isNative(member)) return types.isProxy(member) || Boolean(builtinName(member)?.includes('.prototype.'))
+  if (!/\b(this|super)\b/.test(sourceOf(member))) return false
+  // The members of a library that is one function, such as `_`, are made to be called without it.
+  const isLibrary = isFunction(owner) && !sourceOf(owner).startsWith('class') && makerOf(member).kind === 'package'
+  return !isLibrary || mayContain(member, (node) => node.type === 'ThisExpression' && !isPassedOn(node, member))
+}
+
+/** As in `wrapped.apply(this, args)`. */
+function isPassedOn(node: AnyNode, user: AnyFunction): boolean {
+  const parent = parentsIn(user).get(node)
+  return parent?.type === 'CallExpression' && /^(apply|call)$/.test(nameOf(parent.callee))
 }
 
 /** The variable of the user's code that leads to a value, and the function that uses it. */
@@ -108,27 +127,31 @@ export interface Use {
   readonly isSlow?: boolean
 }
 
-const ofLibraries = new WeakMap<AnyFunction, Use[]>()
-
 /** @returns nothing for a function of the host, and no top-level variable of the engine */
-export function usesOf(user: AnyFunction): Use[] {
+export function usesOf(user: AnyFunction, closures: Closures): Use[] {
+  const given = givenTo(user)
+  if (given) return Object.entries(given).map(([name, value]) => heldAs(name, [value]))
   if (isNative(user)) return boundBy(user)
-  // Many functions only read their arguments, which saves a slow call of the inspector.
-  if (makers.get(user)?.kind === 'host' || referencesOf(user).length === 0) return []
-  const known = ofLibraries.get(user)
-  if (known) return known.map((use) => (use.read ? { ...use, values: use.read() } : use))
-  const closure = closureFor(user, referencesOf(user))
+  // Many functions only read their arguments, which saves a call of the inspector.
+  if (makers.get(user)?.kind === 'host' || isOfXState(user) || referencesOf(user).length === 0) return []
+  const closure = closures.of(user)
   const { kind } = makerOf(user, closure)
   if (kind === 'host') return []
-  const uses = referencesOf(user).map((reference) => useOf(user, reference, closure.scopes))
-  if (kind === 'package' && isOfLargeLibrary(closure)) ofLibraries.set(user, uses)
-  return kind === 'engine' ? uses.filter(({ scope, isOfFile }) => scope && !isOfFile && !isOurBundle(scope)) : uses
+  const references = referencesOf(user).filter(({ name }) => kind !== 'engine' || scopeWith(name, innerScopes(closure)))
+  return references.map((reference) => useOf(user, reference, closure.scopes))
 }
+
+const heldAs = (variable: string, values: unknown[]): Use => ({
+  variable,
+  values,
+  node: undefined,
+  scope: {},
+  isOfFile: false,
+})
 
 const boundBy = memoize((user: AnyFunction): Use[] => {
   const { bound } = closureOf(user)
-  if (!bound) return []
-  return [{ variable: 'this', values: [bound[0], bound[1], ...bound[2]], node: undefined, scope: {}, isOfFile: false }]
+  return bound ? [heldAs('this', [bound[0], bound[1], ...bound[2]])] : []
 })
 
 function useOf(user: AnyFunction, { name, member, node }: Reference, scopes: readonly Variables[]): Use {
@@ -153,7 +176,7 @@ function useOf(user: AnyFunction, { name, member, node }: Reference, scopes: rea
   }
   // Of a library that is one function, such as `_`, only the member is used.
   const part: unknown = isFunction(held) && !types.isProxy(held) && Object.getOwnPropertyDescriptor(held, member)?.value
-  if (isFunction(part) && !/\bthis\b/.test(sourceOf(part)) && makerOf(part).kind === 'package')
+  if (isFunction(part) && makerOf(part).kind === 'package' && !needsItsOwner(part, held as object))
     return { ...use, values: [part], node: parent }
   const assigned = assignedIn(user)
   const isAssigned = node ? assigned.has(node) : !syntaxOf(user) || [...assigned].some((each) => nameOf(each) === name)

@@ -2,7 +2,8 @@
 
 import { instanceOf, isOpaque, opaqueName } from '../../wire/text/instances.js'
 import { imul, mix, textHashes } from '../interning/hash.js'
-import { entriesIn, itemsIn, keysIn } from './orders.js'
+import { entriesIn, itemsIn } from './items.js'
+import { keysIn } from './orders.js'
 
 /** A value in canonical form. */
 export interface Canonical {

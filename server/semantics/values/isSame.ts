@@ -1,7 +1,8 @@
 import { isPlainObject } from '../../code/objects.js'
 import { isOpaque } from '../../wire/text/instances.js'
 import type { LastingObjects } from './identity/lasting.js'
-import { entriesIn, itemsIn, keysIn } from './orders.js'
+import { entriesIn, itemsIn } from './items.js'
+import { keysIn } from './orders.js'
 
 /**
  * Does a value equal a canonical one? Only `true` is conclusive: some equal values are not recognised.

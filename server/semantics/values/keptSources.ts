@@ -4,101 +4,26 @@
  * set only if the protocol leads to such a function.
  */
 
-import nodeCrypto from 'node:crypto'
-import os from 'node:os'
 import { types } from 'node:util'
-import { clockOfNode, isProtocol, type Protocol } from '../../../protocols/model/index.js'
+import { clockOfNode, type Protocol } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { creators, exportedName } from '../../code/effects/builtins.js'
-import { type AnyFunction, isFunction, isNative, nodesIn, referencesOf } from '../../code/functions.js'
-import { privateFieldsOf, watchCalls } from '../../code/inspector.js'
-import { isMachine, isObject, itemsOf, propertyOf, xstateMembers } from '../../code/objects.js'
-import { operandsOf } from '../../code/syntax.js'
-import { capturedBy, walk } from '../../code/walk.js'
-import { knownGlobals } from '../../wire/globals.js'
-import { makerOf } from '../outside/uses.js'
+import { isFunction } from '../../code/functions.js'
+import { isDebuggerAttached, watchCalls } from '../../code/inspector.js'
+import { isObject } from '../../code/objects.js'
+import { sinceLastCheck } from '../../code/perCheck.js'
+import type { Assumption } from '../../wire/assumptions.js'
+import { getOrMake } from '../../wire/collections.js'
+import { visitReached } from '../outside/reached.js'
 import { addPatches, arePatchesKept, isPatched, type Patch } from '../patches.js'
 import { realSources } from './hostSources.js'
-import { hidesState } from './instances/classes.js'
 import { guard, hostSources, ImpureError } from './purity.js'
-
-const maxValues = 20_000
-const maxFunctions = 500
-
-/** Reading a closure is slow, and a function that is kept stays kept. */
-const closures = new WeakMap<AnyFunction, readonly unknown[]>()
-
-function closedOver(value: AnyFunction): readonly unknown[] {
-  if (!closures.has(value)) closures.set(value, readClosure(value))
-  return closures.get(value)!
-}
-
-/** False if each outside variable of a function is a global, an action creator, or only an operand. */
-function mayPassOnSource(value: AnyFunction): boolean {
-  const outside = referencesOf(value).filter(({ name }) => !knownGlobals.has(name) && !creators.has(name))
-  if (outside.length === 0) return false
-  const operators = nodesIn(value).filter(({ type }) => /^(Binary|Unary|Update)Expression$/.test(type))
-  const operands = new Set<unknown>(operators.flatMap(operandsOf))
-  return outside.some(({ node }) => !operands.has(node))
-}
-
-function readClosure(value: AnyFunction): unknown[] {
-  const references = referencesOf(value)
-  if (!isNative(value) && !mayPassOnSource(value)) return []
-  const parts = capturedBy(value).flatMap(([name, part]) => {
-    const members = references.flatMap((each) => (each.name === name ? each.member : []))
-    // Of a library that is one function, such as `_`, only the members that the code names.
-    const isLibrary = isFunction(part) && !types.isProxy(part) && members.length > 0 && !members.includes('')
-    return isLibrary ? members.map((member) => propertyOf(part, member)?.value) : [part]
-  })
-  return parts.filter(isObject)
-}
-
-/** These are looked up when they are called, and lead to much of Node.js. */
-const hosts = new Set<unknown>([globalThis, process, performance, crypto, Math, console, nodeCrypto, os])
-
-/** Node.js keeps all sources for itself. */
-const isOfNode = (value: AnyFunction): boolean =>
-  referencesOf(value).some(({ name }) => !knownGlobals.has(name)) && makerOf(value).kind === 'host'
-
-const isOpaque = (value: object): boolean =>
-  types.isProxy(value) ||
-  hosts.has(value) ||
-  ArrayBuffer.isView(value) ||
-  (isFunction(value) && (exportedName(value) !== undefined || isOfNode(value) || isOfTemporal(value.prototype)))
 
 const tagOf = (value: unknown): unknown =>
   isObject(value) && !types.isProxy(value) && Object.getOwnPropertyDescriptor(value, Symbol.toStringTag)?.value
 
-const isOfTemporal = (prototype: unknown): boolean => /^Temporal\./.test(String(tagOf(prototype)))
-
-/** Is it the prototype of one of JavaScript's own classes? That of a date leads to `Date`, which no code has kept. */
-function isOfLanguage(prototype: object | null): boolean {
-  const maker: unknown = prototype && Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value
-  return (
-    prototype === null ||
-    isOfTemporal(prototype) ||
-    (isFunction(maker) && knownGlobals.has(maker.name) && isNative(maker))
-  )
-}
-
-function partsOf(value: object): unknown[] {
-  // A search calls neither of these two.
-  if (isProtocol(value)) return Object.values({ ...value, with: undefined, picture: undefined })
-  if (isMachine(value)) {
-    const { handler, store } = asyncTraitsOf(value) ?? {}
-    return store ? [] : handler ? [handler] : [value.config, value.implementations]
-  }
-  const prototype = Object.getPrototypeOf(value)
-  const keys = Reflect.ownKeys(value).filter((key) => !isFunction(value) || !xstateMembers.has(key))
-  return [
-    ...keys.flatMap((key) => Object.values(Object.getOwnPropertyDescriptor(value, key)!)),
-    ...(types.isSet(value) || types.isMap(value) ? itemsOf(value) : []),
-    ...(isFunction(value) ? closedOver(value) : []),
-    ...(isOfLanguage(prototype) ? [] : [prototype, ...(hidesState(prototype) ? privateFieldsOf(value).flat() : [])]),
-  ]
-}
+/** The classes of a polyfill are large, and only its `Now` reads the clock. */
+const isOfTemporal = (value: object): boolean =>
+  /^Temporal\./.test(String(tagOf(isFunction(value) && !types.isProxy(value) ? value.prototype : value)))
 
 /** These end the process, and call nothing that a guard could stop. A breakpoint would be too late. */
 const fatal = new Map<unknown, string>(['abort', 'execve'].map((key) => [Reflect.get(process, key), key]))
@@ -108,22 +33,25 @@ function refuseFatal(key: string): never {
   throw refusal(new ImpureError(`${message} Write \`process.${key}()\` where it is needed.`))
 }
 
-/** The real sources that a protocol leads to, and the clocks of imported polyfills. Deep in a package, it may miss one. */
-function sourcesKeptBy(protocol: Protocol): object[] {
-  const found: object[] = []
-  let functions = 0
-  walk(
-    [protocol],
-    (value, follow) => {
-      if (fatal.has(value) && !arePatchesKept()) refuseFatal(fatal.get(value)!)
-      if (realSources.has(value) || tagOf(value) === 'Temporal.Now') found.push(value)
-      else if (!(isFunction(value) && functions++ >= maxFunctions) && !isOpaque(value))
-        for (const part of partsOf(value)) follow(part)
-    },
-    maxValues,
-  )
-  return found
+interface Kept {
+  /** The real sources that a protocol leads to, and the clocks of imported polyfills. */
+  readonly sources: readonly object[]
+  /** Names of what may hold more. */
+  readonly unread: string[]
 }
+
+const keptInCheck = sinceLastCheck(() => new WeakMap<Protocol, Kept>())
+
+const keptBy = (protocol: Protocol): Kept =>
+  getOrMake(keptInCheck(), protocol, () => {
+    const sources: object[] = []
+    const unread = visitReached([protocol], ({ value }) => {
+      if (fatal.has(value) && !arePatchesKept()) refuseFatal(fatal.get(value)!)
+      if (realSources.has(value) || tagOf(value) === 'Temporal.Now') sources.push(value)
+      return realSources.has(value) || isOfTemporal(value) ? 'skip' : undefined
+    })
+    return { sources, unread }
+  })
 
 function refuseCall(source: unknown): void {
   if (!(clockOfNode in globalThis)) return
@@ -163,15 +91,22 @@ const breakpoints: Patch = {
 }
 addPatches([breakpoints])
 
-const keptBy = new WeakMap<Protocol, readonly object[]>()
-
-/** Until the patches are removed, no step uses a source that the protocol has kept without being noticed. */
-export function watchKeptSources(protocol: Protocol): void {
-  const kept = keptBy.get(protocol) ?? sourcesKeptBy(protocol)
-  keptBy.set(protocol, kept)
-  for (const source of kept) {
-    if (realSources.has(source)) wanted.add(source)
-    else hostSources.serveTemporal(source)
+/**
+ * Until the patches are removed, no step uses a source that the protocol has kept without being noticed.
+ * @returns the exceptions
+ */
+export function watchKeptSources(protocol: Protocol): Assumption[] {
+  const { sources, unread } = keptBy(protocol)
+  const unwatched: string[] = []
+  for (const source of sources) {
+    if (!realSources.has(source)) hostSources.serveTemporal(source)
+    else if (isDebuggerAttached()) unwatched.push(realSources.get(source)!)
+    else wanted.add(source)
   }
   if (isPatched()) breakpoints.install()
+  const assumed = [
+    { kind: 'unreadCode', names: unread.toSorted() },
+    { kind: 'keptSources', names: unwatched.sort() },
+  ] satisfies Assumption[]
+  return assumed.filter(({ names }) => names.length > 0)
 }

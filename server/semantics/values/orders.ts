@@ -17,6 +17,7 @@ import { areTrapsUsed, untrapped } from '../../code/readOnly.js'
 import { callersOf, expressionAt } from '../../code/scripts.js'
 import { mayBypassTraps } from '../../code/traps.js'
 import { addPatches, arePatchesKept, isPatched, withPatches, wrapping } from '../patches.js'
+import { entriesIn, itemsIn } from './items.js'
 import { arranged, Choices } from './reruns/choices.js'
 import { RerunCosts } from './reruns/costs.js'
 import { CallbackTrust } from './reruns/hiddenEffects.js'
@@ -273,18 +274,10 @@ type Collection = Set<unknown> | Map<unknown, unknown>
 const natives = {
   Set,
   Map,
-  items: Set.prototype.values,
-  entries: Map.prototype.entries,
   clone: structuredClone,
   keys: Object.keys,
   stringify: JSON.stringify,
 }
-
-/** Items of a Set in their stored order. This does not count as seeing the order. */
-export const itemsIn = (set: Set<unknown>): Iterable<unknown> => natives.items.call(set)
-
-/** Like {@link itemsIn}, for the entries of a Map. */
-export const entriesIn = (map: Map<unknown, unknown>): Iterable<[unknown, unknown]> => natives.entries.call(map)
 
 const contentsOf = (collection: Collection): Iterable<unknown> =>
   collection instanceof natives.Map ? entriesIn(collection) : itemsIn(collection)

@@ -9,6 +9,7 @@ import { clockOfNode } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
 import { addonPrefix } from '../../../protocols/model/validation/effectsValidation.js'
 import { guardOfEngine } from '../../../protocols/model/validation/machineNames.js'
+import { originals } from '../../code/standIns.js'
 import { type Cure, withCure } from '../../wire/cures.js'
 import type { IdFormat } from '../../wire/idFormat.js'
 import { nodeChooser } from '../choices/nodeChooser.js'
@@ -136,19 +137,20 @@ export function patchProcess(): void {
 
 const dateNow = (): number => now()
 
-const dateOfNode = (real: DateConstructor): DateConstructor =>
-  new Proxy(real, {
-    apply: () => String(new real(now())),
-    construct: (target, args, newTarget) => Reflect.construct(target, args.length ? args : [now()], newTarget),
-    get: (target, key, receiver) => (key === 'now' ? dateNow : Reflect.get(target, key, receiver)),
-  })
+const realDate = Date
+const dateOfNode = new Proxy(realDate, {
+  apply: () => String(new realDate(now())),
+  construct: (target, args, newTarget) => Reflect.construct(target, args.length ? args : [now()], newTarget),
+  get: (target, key, receiver) => (key === 'now' ? dateNow : Reflect.get(target, key, receiver)),
+})
+originals.set(dateOfNode, realDate)
 
 type Replacement = { owner: object; key: string | symbol; value: unknown }
 
 /** Replacements for everything impure that this host has. */
 const replacements: Replacement[] = [
   { owner: Math, key: 'random', value: mathRandom },
-  { owner: globalThis, key: 'Date', value: dateOfNode(Date) },
+  { owner: globalThis, key: 'Date', value: dateOfNode },
   { owner: globalThis.performance, key: 'now', value: () => now('performance.now()') },
   { owner: globalThis.crypto ?? {}, key: 'randomUUID', value: randomUUID },
   { owner: globalThis.crypto ?? {}, key: 'getRandomValues', value: getRandomValues },

@@ -31,8 +31,9 @@ import type { LastingObjects } from './identity/lasting.js'
 import { compared, refuseWrite, trapped } from './inPlace/traps.js'
 import { fieldsOf, isAlwaysValue, withFields } from './instances/classes.js'
 import { isActor, isConstant, meet, renewName } from './instances/opaque.js'
+import { entriesIn, itemsIn } from './items.js'
 import { frozenList, itemsOf } from './longLists.js'
-import { entriesIn, type ForgottenOrders, itemsIn, keysIn, OrderMatters } from './orders.js'
+import { type ForgottenOrders, keysIn, OrderMatters } from './orders.js'
 
 /** A value that is not plain. `path` says where in the value: `.log[2].when`. */
 export class NotPlainError extends Error {

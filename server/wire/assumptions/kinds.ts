@@ -116,6 +116,8 @@ export type Assumption =
   // How it searched.
   | { kind: 'sampledReruns'; after: number }
   | { kind: 'pureCallbacks' }
+  | { kind: 'unreadCode'; names: string[] }
+  | { kind: 'keptSources'; names: string[] }
   | { kind: 'partialErrorSearch'; states: number }
   | { kind: 'roundedTimes' }
   | { kind: 'probedTick'; tick: number }

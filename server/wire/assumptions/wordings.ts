@@ -394,6 +394,18 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
       `machines keep no state outside their context (tested in the first ${number(after)} steps, and in a sample of the others)`,
     brief: () => 'no hidden state',
   },
+  unreadCode: {
+    isFound: true,
+    text: ({ names }) =>
+      `no step gets the real time or a real random number through ${quoted(names)} (not all of that code was read)`,
+    brief: () => 'no hidden clock',
+  },
+  keptSources: {
+    isFound: true,
+    text: ({ names }) =>
+      `no step calls ${quoted(names)} through a variable that has kept it (not watched while a debugger is attached)`,
+    brief: () => 'no hidden clock',
+  },
   pureCallbacks: {
     isFound: true,
     text: () =>

@@ -1,13 +1,15 @@
 /** What a check can only assume about code that it does not see at work is named in its report. */
 import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { close, open } from 'node:inspector'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { compileFunction } from 'node:vm'
 import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/index.js'
-import { test } from '../../effort.js'
+import { longTest, test } from '../../effort.js'
 
 const collecting = (allowed: { has(key: string): boolean }) =>
   protocol({
@@ -34,6 +36,40 @@ test('a method in a callback over a set is assumed to be pure only if its source
   assert.equal(await isAssumed({ has: (key) => /a/.test(key) }), true)
 })
 
+const storing = (read: () => unknown) =>
+  protocol({ name: 'Storing', nodes: { p: { machine: createMachine({ entry: assign({ value: () => read() }) }) } } })
+
+const namesAssumed = async (read: () => unknown, kind: string) =>
+  (await check(storing(read))).assumed!.flatMap((each) => (each.kind === kind && 'names' in each ? each.names : []))
+
+longTest(
+  'a kept clock is found anywhere in the own code, and a package that is too large to read is named',
+  async () => {
+    const chain =
+      'let read = first; for (let i = 0; i < 600; i++) { const next = read; read = () => next() } return read'
+    const behind = (first: unknown, filename: string) => compileFunction(chain, ['first'], { filename })(first)
+    const { now } = Date
+    const clocks = new WeakMap([[behind, now]])
+    const proxy = new Proxy({ now }, {})
+    class Service {
+      readonly now = now
+      readonly read = () => this.now()
+    }
+    for (const read of [behind(now, '/app/own.js'), () => clocks.get(behind)!(), () => proxy.now(), new Service().read])
+      await assert.rejects(check(storing(read)), /Date\.now was kept/)
+    assert.deepEqual(await namesAssumed(behind(Number, '/app/node_modules/deep/index.js'), 'unreadCode'), ['deep'])
+  },
+)
+
+longTest('under a debugger, the kept clocks are named', async (context) => {
+  const { now } = Date
+  const read = () => typeof now
+  assert.deepEqual(await namesAssumed(read, 'keptSources'), [])
+  open(0, '127.0.0.1')
+  context.after(close)
+  assert.deepEqual(await namesAssumed(read, 'keptSources'), ['Date.now'])
+})
+
 test('a test for the browser is named if the program that declares the protocol leads to it', async (context) => {
   const folder = mkdtempSync(join(tmpdir(), 'browser-'))
   context.after(() => rmSync(folder, { recursive: true }))
@@ -42,6 +78,10 @@ test('a test for the browser is named if the program that declares the protocol 
   const cases: [names: string[], imported: string, files: Record<string, string>][] = [
     [[], './plain.mjs', { 'plain.mjs': `export const limits = { ${one}: 3 }, size = limits.${one}` }],
     [[one], './env.mjs', { 'env.mjs': `export const isBrowser = typeof ${one} !== 'undefined'` }],
+    [[one], './sum.mjs', { 'sum.mjs': `export const page = ${root}['win' + 'dow']` }],
+    [[other], './list.mjs', { 'list.mjs': `export const has = ['${other}'].some((key) => key in ${root})` }],
+    [[other], './get.mjs', { 'get.mjs': `export const page = Reflect.get(${root}, '${other}')` }],
+    [[], './own.mjs', { 'own.mjs': `const key = Symbol()\nexport const own = ${root}[key] ?? ${root}['own']` }],
     [
       [other],
       './page.mjs',

@@ -3,7 +3,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { compileFunction } from 'node:vm'
 import { createMachine, fromCallback, fromPromise, fromTransition } from 'xstate'
+import { broadcast, reply, respond, send } from '../../../protocols/model/index.js'
+import { Closures } from '../../../server/code/closures.js'
 import { digestOf } from '../../../server/code/digest.js'
+import { scopeWith } from '../../../server/code/inspector.js'
 import { capturedBy } from '../../../server/code/walk.js'
 import { constantsOf, constantsOfFunction } from '../../../server/semantics/values/identity/constants.js'
 
@@ -52,21 +55,34 @@ test('the arguments of a bound function are constants, but their list is none', 
   assert.ok(constantsOfFunction(Object.is.bind(undefined)).isEmpty)
 })
 
-test('a closure that is read again and again shows each change of its variables', () => {
-  const list = [1]
-  let limit = 1
-  const [ofConstant, ofVariable, ofLate] = [() => list, () => limit, () => late]
-  for (let read = 0; read < 110; read++) for (const each of [ofConstant, ofVariable]) capturedBy(each)
-  assert.deepEqual(capturedBy(ofLate), [['late', undefined]])
-  const late = 'set'
-  limit++
-  list.push(2)
-  assert.deepEqual(
-    [ofConstant, ofVariable, ofLate].flatMap((each) => capturedBy(each)),
-    [
-      ['list', [1, 2]],
-      ['limit', 2],
-      ['late', 'set'],
-    ],
+test('each check sees the present variables of a library, and those of the right copy', () => {
+  const many = Array.from({ length: 100 }, (_, at) => `v${at}`)
+  const load = compileFunction(
+    `let ${many}; function all() { return [${many}] } function get() { return n }
+    return { all, get, set: (to) => (n = to), own: ((n) => () => n)('own') }`,
+    ['n'],
   )
+  const [one, other] = [load(1), load(2)]
+  const seen = () => {
+    const closures = new Closures()
+    return [one.all, one.get, one.own, other.get].map((each) => scopeWith('n', closures.of(each).scopes)?.n)
+  }
+  assert.deepEqual(seen(), [1, 1, 'own', 2])
+  one.set(3)
+  assert.deepEqual(seen(), [3, 3, 'own', 2])
+})
+
+test("the library's actions lead to all of their arguments", () => {
+  const [a, b, c] = [1, 2, 3].map(() => (() => ({})) as never)
+  const actions: [action: object, given: unknown[]][] = [
+    [send(a, b), [a, b]],
+    [reply(a), [a]],
+    [reply(a, { when: b }), [a, b]],
+    [broadcast(a, { to: b }), [a, b]],
+    [respond(a, { process: b, failed: c }), [a, b, c]],
+  ]
+  for (const [action, given] of actions) {
+    const { reached } = constantsOf(createMachine({ entry: action as never }))
+    assert.ok(given.every((each) => reached.includes(each as never)))
+  }
 })

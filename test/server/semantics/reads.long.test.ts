@@ -137,7 +137,8 @@ test('a predicate that asks for proxies is refused, but not one that uses anothe
       nodes: { lamp: { machine, count: 2 } },
       properties: ({ always }) => ({ fine: always(({ lamp }) => lamp.every(isFine)) }),
     })
-  for (const isFine of [(node: object) => types.isProxy(node), (node: object) => isWrapped(node)])
+  const computed = (node: object) => types[`is${'Proxy'}`](node)
+  for (const isFine of [(node: object) => types.isProxy(node), (node: object) => isWrapped(node), computed])
     for (const reductions of [undefined, { symmetry: true }, { partialOrder: true }])
       await assert.rejects(check(asking(isFine), { reductions }), /"fine" failed: it uses util.types.isProxy/)
   assert.equal((await check(asking((node) => !types.isSet(node) && inspect(node) !== ''))).verdict, 'holds')

@@ -6,8 +6,9 @@ import { isTrapped } from '../../../code/readOnly.js'
 import { type Fields, isOpaque } from '../../../wire/text/instances.js'
 import { compared, isCompared, trapped } from '../inPlace/traps.js'
 import { fieldsOf, withFields } from '../instances/classes.js'
+import { entriesIn, itemsIn } from '../items.js'
 import { itemsOf } from '../longLists.js'
-import { entriesIn, itemsIn, keysIn } from '../orders.js'
+import { keysIn } from '../orders.js'
 
 /** Does the value have parts? An opaque constant has none. */
 export const isObject = (value: unknown): value is object =>

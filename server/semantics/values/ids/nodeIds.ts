@@ -8,12 +8,12 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { isPlainObject } from '../../../code/objects.js'
+import { engineName } from '../../../code/standIns.js'
 import type { IdFormat } from '../../../wire/idFormat.js'
 import { type Names, textsIn } from '../../actors/names.js'
 import { isContainer } from '../../actors/refs.js'
 import type { Substitutions } from '../../substitutions.js'
 import { partsOf, withParts } from '../identity/parts.js'
-import { engineName } from '../instances/opaque.js'
 import { keysIn } from '../orders.js'
 import { backInTime, generateId, isTimeBased } from './formats.js'
 import type { IdMode } from './modes.js'

@@ -1,29 +1,25 @@
 /** Decides whether the values that some code gets must trap writes, or need only be frozen. */
 
-import { isProtocol, type Machines, type Protocol } from '../../../../protocols/model/index.js'
+import { types } from 'node:util'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
-import { mayHideWrites } from '../../../code/silentWrites.js'
-import { inspect } from '../../../code/standIns.js'
+import { builtinName, exportedName, isHarmlessInNode, isOfAssertions } from '../../../code/effects/builtins.js'
+import { type AnyFunction, isFunction, isNative, mayContain } from '../../../code/functions.js'
+import { isMachine, isOfXState } from '../../../code/objects.js'
+import { isCheckRunning, perCheck } from '../../../code/perCheck.js'
+import { untrapped } from '../../../code/readOnly.js'
+import { heedsFreezing, mayWriteSilently } from '../../../code/silentWrites.js'
+import { originalOf } from '../../../code/standIns.js'
 import { memoize } from '../../../code/syntax.js'
-import { currentHold } from '../../patches.js'
+import { getOrMake } from '../../../wire/collections.js'
+import { type Reached, visitReached } from '../../outside/reached.js'
+import { isOfAuthor, type Maker, makerOf } from '../../outside/uses.js'
 import { CanonicalValues } from '../values.js'
 
-/** What is known of the code, for one check only: between two checks, the user may change what a function captures. */
-let known = { hold: -1, harmless: new WeakSet<object>(), others: new WeakSet<object>() }
+const knownInCheck = perCheck(() => new Map<unknown, boolean>())
 
-/** @param code machines, specifications, or anything else that leads to the functions */
-export function needsTraps(...code: readonly unknown[]): boolean {
-  const hold = currentHold()
-  if (hold === undefined || hold !== known.hold)
-    known = { hold: hold ?? -1, harmless: new WeakSet(), others: new WeakSet() }
-  const { harmless, others } = known
-  return code.some((part) => {
-    if (others.has(part as object)) return true
-    if (!inspect(() => mayHideWrites([part], harmless))) return false
-    others.add(part as object)
-    return true
-  })
-}
+/** @param code a protocol, a machine, a specification, or anything else that leads to functions */
+export const needsTraps = (...code: readonly unknown[]): boolean =>
+  code.some((part) => getOrMake(knownInCheck(), part, () => mayHideWrites([part])))
 
 /** A table for the values that only this code gets. */
 export const valuesFor = (...code: readonly unknown[]): CanonicalValues =>
@@ -33,20 +29,48 @@ const specNeedsTraps = memoize((spec: object) => needsTraps(spec))
 
 /** A specification may judge thousands of small histories, so outside of a check it is read only once. */
 export const valuesForSpec = (spec: object): CanonicalValues =>
-  currentHold() === undefined ? new CanonicalValues(undefined, specNeedsTraps(spec)) : valuesFor(spec)
+  isCheckRunning() ? valuesFor(spec) : new CanonicalValues(undefined, specNeedsTraps(spec))
 
-/** The parts of a protocol whose functions may get its values, or put a function into them. */
-export function codeOf(protocol: Protocol): unknown[] {
-  const { nodes, properties, with: _, picture: __, ...options } = protocol as Protocol<Machines>
-  // Handlers and services work on copies.
-  const roles = Object.values(nodes).flatMap(({ machine, ...role }) => [
-    asyncTraitsOf(machine) ? machine.config.context : machine,
-    role,
-  ])
-  // A derived protocol may refer to the one that it is made from.
-  const others = Reflect.ownKeys(options).flatMap((key) => {
-    const option: unknown = Reflect.get(options, key)
-    return isProtocol(option) ? codeOf(option) : [option]
+function mayHideWrites(roots: readonly unknown[]): boolean {
+  let isFound = false
+  const unread = visitReached(roots, (reached) => {
+    const { value } = reached
+    const isAsync = !types.isProxy(value) && isMachine(value) && asyncTraitsOf(value)
+    isFound = isAsync ? mayMakeWriter(value) || mayHideWrites([value.config.context]) : !isHarmless(reached)
+    return isFound ? 'stop' : isAsync ? 'skip' : undefined
   })
-  return [...roles, ...Object.values(properties), ...others]
+  return isFound || unread.length > 0
 }
+
+/** Handlers and services work on copies. But what they make may have methods, which other code calls with its values. */
+function mayMakeWriter(machine: object): boolean {
+  const classes: AnyFunction[] = []
+  const unread = visitReached([machine], ({ value }) => {
+    if (isFunction(value) && !isNative(value) && hasMethods(value) && isOfAuthor(value)) classes.push(value)
+  })
+  return unread.length > 0 || mayHideWrites(classes)
+}
+
+/** Is it a class with methods, or does it declare a class? */
+const hasMethods = (value: AnyFunction): boolean =>
+  Reflect.ownKeys(Object(value.prototype)).length > 1 ||
+  mayContain(value, (node) => node.type === 'MethodDefinition' && node.kind !== 'constructor')
+
+function isHarmless({ value, hostClass, closure, maker, globals = [] }: Reached): boolean {
+  const name = builtinName(value) ?? builtinName(originalOf(value))
+  if (name) return heedsFreezing(name)
+  if (types.isProxy(untrapped(value))) return false
+  if (!isFunction(value)) return !hostClass || isHarmlessClass(hostClass)
+  if (exportedName(value) || isOfXState(value) || maker?.kind === 'engine') return true
+  if (isNative(value)) return closure?.bound !== undefined
+  if (maker?.kind === 'host') return isOfPlatform(maker)
+  if (!globals.every(({ name, member }) => heedsFreezing(member ? `${name}.${member}` : name))) return false
+  return !mayWriteSilently(value, closure) || makerOf(value).kind === 'engine'
+}
+
+/** Test runners have their own realm, with another `Object` and `Array`. */
+const isHarmlessClass = (made: AnyFunction): boolean =>
+  isNative(made) || builtinName(made) ? made.name === 'Object' || heedsFreezing(made.name) : isOfPlatform(makerOf(made))
+
+/** Is it a part of Node.js that only asserts, computes or prints? */
+const isOfPlatform = ({ name }: Maker): boolean => isOfAssertions(name) || isHarmlessInNode(name)

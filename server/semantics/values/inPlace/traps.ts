@@ -7,7 +7,7 @@
 import { types } from 'node:util'
 import { isTrapped, noteTrapped } from '../../../code/readOnly.js'
 import { classNameOf } from '../../../wire/text/instances.js'
-import { entriesIn, itemsIn } from '../orders.js'
+import { itemsHeldBy, itemsIn, refill } from '../items.js'
 
 let write: TypeError | undefined
 
@@ -96,19 +96,13 @@ function compareLent(): void {
 const viewOf = (bytes: object): Uint8Array => (types.isArrayBuffer(bytes) ? new Uint8Array(bytes) : (bytes as never))
 
 function contentsOf(object: object): unknown[] {
-  if (types.isSet(object)) return [...itemsIn(object)]
-  if (types.isMap(object)) return [...entriesIn(object)].flat()
+  if (types.isSet(object) || types.isMap(object)) return itemsHeldBy(object)
   return types.isDate(object) ? [object.getTime()] : Array.from(viewOf(object))
 }
 
 /** The object's own methods refuse, so this takes those of its class. */
 function restore(object: object, contents: readonly unknown[]): void {
-  if (types.isSet(object)) {
-    Set.prototype.clear.call(object)
-    for (const item of contents) Set.prototype.add.call(object, item)
-  } else if (types.isMap(object)) {
-    Map.prototype.clear.call(object)
-    for (let at = 0; at < contents.length; at += 2) Map.prototype.set.call(object, contents[at], contents[at + 1])
-  } else if (types.isDate(object)) Date.prototype.setTime.call(object, contents[0] as number)
+  if (types.isSet(object) || types.isMap(object)) refill(object, contents)
+  else if (types.isDate(object)) Date.prototype.setTime.call(object, contents[0] as number)
   else viewOf(object).set(contents as number[])
 }

@@ -4,12 +4,10 @@
  * that a step creates must be plain data, or every state would be distinct.
  */
 import { isPlainObject } from '../../../code/objects.js'
+import { engineName } from '../../../code/standIns.js'
 import { classNameOf, instanceOf, isOpaque, noteOpaque } from '../../../wire/text/instances.js'
 import { partsOf } from '../identity/parts.js'
 import { fieldsOf, isAlwaysValue } from './classes.js'
-
-/** Property key under which engine-provided objects, such as `self`, carry their display name. */
-export const engineName = Symbol('name')
 
 type Unique = object | symbol
 

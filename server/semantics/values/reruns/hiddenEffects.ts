@@ -3,10 +3,11 @@
  * author's own method, and so may a getter or a conversion. This file looks for such code in the whole protocol.
  */
 import { types } from 'node:util'
-import { exportedName } from '../../../code/effects/builtins.js'
-import { type AnyFunction, isFunction, isNative, nodesIn, syntaxOf } from '../../../code/functions.js'
-import { closureOf, isOurBundle, urlOf } from '../../../code/inspector.js'
-import { isOfEngine } from '../../../code/scripts.js'
+import { builtinName, exportedName } from '../../../code/effects/builtins.js'
+import { type AnyFunction, isFunction, isNative, nodesIn, referencesOf, syntaxOf } from '../../../code/functions.js'
+import { closureOf, scopeWith } from '../../../code/inspector.js'
+import { ownKeysOf } from '../../../code/objects.js'
+import { originals } from '../../../code/standIns.js'
 import {
   type AnyNode,
   assignedBy,
@@ -18,9 +19,9 @@ import {
   stringOf,
   variablesIn,
 } from '../../../code/syntax.js'
-import { capturedBy, type Follow } from '../../../code/walk.js'
+import { type Reached, visitReached } from '../../outside/reached.js'
+import { isOfAuthor } from '../../outside/uses.js'
 import { isPureFunction, queries } from './callbacks.js'
-import { builtins, maxFunctions, maxValues, partsOf, walkWithWeakMaps } from './hiddenListing.js'
 import { ordered, type Use } from './uses.js'
 
 /** `possible`: the code cannot be read well enough to tell. */
@@ -52,41 +53,28 @@ const recognised = ['Array', 'Math']
 
 function hiddenEffectsIn(protocol: object): Effects {
   const all = new Set<Effects>()
-  let functions = 0
-  const visit = (value: object, follow: Follow<boolean>, isKeptByUs = false): void => {
-    if (builtins.has(value) || value === globalThis || (isFunction(value) && exportedName(value))) return
-    if (types.isProxy(value) || (isFunction(value) && functions++ > maxFunctions)) {
-      if (!isKeptByUs || functions > maxFunctions) all.add('possible')
-      return
-    }
-    const owner = isFunction(value) ? ownerOf(value) : undefined
-    if (owner === 'node') return
-    const captured = isFunction(value) ? capturedBy(value) : []
-    if (owner === 'author') {
-      for (const node of nodesIn(value as AnyFunction)) all.add(effectsOfSyntax(node))
-      if (captured.some(([name, part]) => recognised.includes(name) && part !== Reflect.get(globalThis, name)))
-        all.add('found')
-    }
-    for (const member of trustedMembersOf(value)) all.add(effectsOfMember(member))
-    for (const part of partsOf(value, captured)) follow(part, owner ? owner === 'engine' : isKeptByUs)
-  }
-  try {
-    if (walkWithWeakMaps(protocol, visit).length === maxValues) all.add('possible')
-  } catch {
-    all.add('possible')
-  }
-  return all.has('found') ? 'found' : all.has('possible') ? 'possible' : 'none'
+  const unread = visitReached([protocol], (reached) => {
+    for (const effects of effectsOf(reached)) all.add(effects)
+    return all.has('found') ? 'stop' : undefined
+  })
+  return all.has('found') ? 'found' : all.has('possible') || unread.length > 0 ? 'possible' : 'none'
 }
 
-function ownerOf(value: AnyFunction): 'node' | 'engine' | 'author' {
-  const { scopes, script, bound } = closureOf(value)
-  const url = script === undefined ? '' : urlOf(script)
-  if (url.startsWith('node:') || (isNative(value) && !bound)) return 'node'
-  return scopes.some(isOurBundle) || isOfEngine(url) || url.includes('/node_modules/xstate/') ? 'engine' : 'author'
+function effectsOf({ value, closure, maker, variables = [] }: Reached): Effects[] {
+  if (builtinName(value) || originals.has(value) || exportedName(value) || maker?.kind === 'host') return []
+  if (types.isProxy(value)) return ['possible']
+  const named = variables.flatMap(([name, part]) => (trusted.has(name) && isFunction(part) ? part : []))
+  const ofMembers = [...trustedMembersOf(value), ...named].map(effectsOfMember)
+  if (!isFunction(value)) return ofMembers
+  const isShadowed = (name: string) =>
+    referencesOf(value).some((each) => each.name === name) &&
+    (scopeWith(name, closure?.scopes ?? []) ?? Object(globalThis))[name] !== Reflect.get(globalThis, name)
+  const own: Effects[] = recognised.some(isShadowed) ? ['found'] : nodesIn(value).map(effectsOfSyntax)
+  return own.some((each) => each !== 'none') && isOfAuthor(value) ? [...own, ...ofMembers] : ofMembers
 }
 
 const trustedMembersOf = (owner: object): AnyFunction[] =>
-  Reflect.ownKeys(owner)
+  ownKeysOf(owner)
     .map((key) => {
       const { get, value } = Object.getOwnPropertyDescriptor(owner, key)!
       return get ?? (trusted.has(key) && value)
@@ -95,7 +83,9 @@ const trustedMembersOf = (owner: object): AnyFunction[] =>
 
 function effectsOfMember(member: AnyFunction): Effects {
   if (types.isProxy(member)) return 'possible'
-  return ownerOf(member) === 'author' ? effectsOfDefinition(syntaxOf(member)) : 'none'
+  return isOfAuthor(member) || (isNative(member) && closureOf(member).bound)
+    ? effectsOfDefinition(syntaxOf(member))
+    : 'none'
 }
 
 /** Objects that a step makes do not exist yet, so their members are found in the source. */

@@ -3,17 +3,10 @@
  * `Object.entries` or `JSON.stringify` list the keys of the copy. This file looks for code that has another way.
  */
 import { types } from 'node:util'
-import { isProtocol } from '../../../../protocols/model/index.js'
-import { exportedName } from '../../../code/effects/builtins.js'
+import { builtinName, exportedName } from '../../../code/effects/builtins.js'
 import { isFunction, syntaxOf } from '../../../code/functions.js'
-import { privateFieldsOf } from '../../../code/inspector.js'
-import { isMachine, xstateMembers } from '../../../code/objects.js'
-import { isOfEngine, positionIn } from '../../../code/scripts.js'
 import { type AnyNode, memberOf, operandsOf } from '../../../code/syntax.js'
-import { capturedBy, type Follow, walk } from '../../../code/walk.js'
-
-export const maxValues = 20_000
-export const maxFunctions = 500
+import { mayReach } from '../../outside/reached.js'
 
 const errors = ['Error', 'TypeError', 'RangeError']
 const constructors = [
@@ -37,68 +30,24 @@ const harmless = new Set([
 ])
 const harmlessCalls =
   /^(Object\.(keys|values|entries|fromEntries|assign|hasOwn|is|freeze|defineProperty|getPrototypeOf)|JSON\.(parse|stringify))$/
-export const builtins = new Set<unknown>([
-  ...[...constructors, 'Object', 'Function'].map((name) => Reflect.get(globalThis, name).prototype),
+const builtins = new Set<unknown>([
   ...constructors.map((name) => Reflect.get(globalThis, name)),
   ...Object.getOwnPropertyNames(Math).map((name) => Reflect.get(Math, name)),
-  Object.getPrototypeOf(async () => {}),
 ])
+const harmlessClasses = new Set([...constructors, 'Object', 'Function', 'AsyncFunction'])
 
 /**
  * Might any function reachable from the protocol iterate over an object's keys in a way that the checker cannot
  * intercept? Only `false` is conclusive.
  */
-export function mayListUnnoticed(protocol: object): boolean {
-  let functions = 0
-  let isFound = false
-  const visit = (value: object, follow: Follow): void => {
-    if (builtins.has(value) || (isFunction(value) && exportedName(value))) return
-    isFound ||= types.isProxy(value) || (isFunction(value) && (functions++ > maxFunctions || mayList(syntaxOf(value))))
-    if (!isFound) for (const part of partsOf(value)) follow(part)
-  }
-  return walkWithWeakMaps(protocol, visit).length === maxValues || isFound
-}
-
-/** Also follows what a WeakMap holds for the values that are reached. Code has no other keys to ask it with. */
-export function walkWithWeakMaps<Note>(
-  root: object,
-  visit: (value: object, follow: Follow<Note>, note: Note | undefined) => void,
-): object[] {
-  const keys: object[] = []
-  const maps: [map: object, note: Note | undefined][] = []
-  const visitWithEntries: typeof visit = (value, follow, note) => {
-    keys.push(value)
-    for (const [map, ofMap] of maps) follow(WeakMap.prototype.get.call(map, value), ofMap)
-    if (types.isWeakMap(value) && !keys.some((each) => isCacheOf(each, value))) {
-      maps.push([value, note])
-      for (const key of keys) follow(WeakMap.prototype.get.call(value, key), note)
-    }
-    visit(value, follow, note)
-  }
-  return walk([root], visitWithEntries, maxValues)
-}
-
-/** Unless the engine is bundled, its functions lead to its caches, and these to all that earlier checks have met. */
-const isCacheOf = (user: object, map: object): boolean =>
-  isFunction(user) && capturedBy(user).flat().includes(map) && isOfEngine(positionIn(user).url)
-
-export function partsOf(value: object, captured = isFunction(value) ? capturedBy(value) : []): unknown[] {
-  // A search calls neither of these two.
-  if (isProtocol(value)) return Object.values({ ...value, with: undefined, picture: undefined })
-  if (isMachine(value)) return [value.config, value.implementations]
-  const isOfXState = typeof value === 'function' && ('check' in value || ('resolve' in value && 'type' in value))
-  const prototype = Object.getPrototypeOf(value)
-  const members = Reflect.ownKeys(value).flatMap((key) =>
-    isOfXState && xstateMembers.has(key) ? [] : Object.values(Object.getOwnPropertyDescriptor(value, key)!),
-  )
-  return [
-    prototype,
-    ...members,
-    ...(types.isSet(value) || types.isMap(value) ? value : []),
-    ...captured.flat(),
-    ...(builtins.has(prototype) ? [] : privateFieldsOf(value).flat()),
-  ]
-}
+export const mayListUnnoticed = (protocol: object): boolean =>
+  mayReach([protocol], ({ value, hostClass, maker }) => {
+    if (builtins.has(value) || exportedName(value)) return false
+    if (types.isProxy(value) || maker?.kind === 'host') return true
+    // The walk does not enter these.
+    if (value === globalThis || builtinName(value) || (hostClass && !harmlessClasses.has(hostClass.name))) return true
+    return isFunction(value) && mayList(syntaxOf(value))
+  })
 
 function mayList(node: AnyNode | undefined): boolean {
   if (!node) return true

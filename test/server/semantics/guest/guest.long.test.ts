@@ -174,6 +174,18 @@ test('nor does one that lies too deep to be found', async () => {
   assert.equal((await check(model(adding, (seen) => seen.size < 2 || first(seen) === 'a'))).verdict, 'violated')
 })
 
+test('the patches of an overlapping check are no change of outside state', async () => {
+  const reading = () => check(model(() => Object.keys(os).length))
+  const { holdingPatches, withPatches } = await import('../../../../server/semantics/index.js')
+  let overlapped: ReturnType<typeof reading> | undefined
+  await holdingPatches(async () => {
+    withPatches(() => {})
+    overlapped = reading()
+  })
+  for (const { assumed } of [await overlapped!, await reading()])
+    assert.ok(!assumed!.some(({ kind }) => kind === 'unwatchedState'))
+})
+
 test('a kill that was kept between two checks sends no signal', async () => {
   const { kill, pid } = process
   await assert.rejects(check(model(() => kill(pid, 0))), /Ending a process/)

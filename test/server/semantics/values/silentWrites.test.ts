@@ -2,9 +2,19 @@
 import assert from 'node:assert/strict'
 import { runInThisContext } from 'node:vm'
 import { type AnyStateMachine, assign, createActor, createMachine, enqueueActions, sendTo } from 'xstate'
-import { check, checkHistory, explore, type Protocol, protocol, send, simulate } from '../../../../server/api.js'
+import {
+  check,
+  checkHistory,
+  explore,
+  fromAsync,
+  type Protocol,
+  protocol,
+  send,
+  service,
+  simulate,
+} from '../../../../server/api.js'
 import { RunningNode } from '../../../../server/semantics/locals/runningNode.js'
-import { codeOf, needsTraps } from '../../../../server/semantics/values/inPlace/needsTraps.js'
+import { needsTraps } from '../../../../server/semantics/values/inPlace/needsTraps.js'
 import { longTest, test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { copiers, type Form, newForm, writers } from '../../../twin/writers.js'
@@ -140,6 +150,37 @@ test('properties, bounds, monitors and specifications may not write', async () =
   }
 })
 
+test('the functions in the options of a simulation or a hunt may not write', async () => {
+  const still = protocolOf(onGo({}), () => true)
+  const write = ({ p }: Any) => after(bump(p[0].context.form), true)
+  await assert.rejects(simulate(still, { duration: 10, available: write }), inPlace)
+  await assert.rejects(check(still, { order: 'hunt', states: 10, milestones: { write } }), inPlace)
+})
+
+test('a writer is found in a WeakMap, behind the `this` of an arrow, and in the class of a result', async () => {
+  const kept = new WeakMap([[go, bump]])
+  class Editor {
+    readonly write = bump
+    readonly edit = (form: Form) => this.write(form)
+  }
+  for (const write of [(form: Form) => kept.get(go)!(form), new Editor().edit]) await assertAsXState(writing(write), '')
+
+  const Counter = runInThisContext(`(function () {
+    function Counter() { this.n = 0 }
+    Counter.prototype.next = function () { return ++this.n }
+    return Counter
+  })()`)
+  const db = service({}, { read: () => 0 })
+  const returning = (make: () => unknown) =>
+    protocol({
+      name: 'result',
+      nodes: { db: { machine: db }, api: { machine: fromAsync({ db }, async () => make(), { atStart: true }) } },
+      properties: ({ always }) => ({ safe: always(({ api }: Any) => api[0].context.result?.next() !== 2) }),
+    })
+  await assert.rejects(check(returning(() => new Counter())), inPlace)
+  assert.equal(needsTraps(returning(() => undefined)), false)
+})
+
 test('a check sees that a function has come to capture other code', async () => {
   let write: (form: Form) => unknown = () => {}
   const edited = protocolOf(
@@ -152,7 +193,7 @@ test('a check sees that a function has come to capture other code', async () => 
 })
 
 longTest('values are only frozen for code that is known to be strict and to catch nothing', () => {
-  assert.equal(needsTraps(...codeOf(twoPhaseCommit(2) as Any)), false)
+  assert.equal(needsTraps(twoPhaseCommit(2)), false)
   assert.equal(
     needsTraps((form: Form) => form.inner.n++),
     false,
