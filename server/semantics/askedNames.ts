@@ -22,6 +22,7 @@ export class Question {
     readonly kind: UnknownName['kind'],
     readonly name: string,
     readonly isKnown: boolean,
+    readonly role: string | undefined,
   ) {}
 
   note(): void {
@@ -53,6 +54,13 @@ export class AskedNames {
       .filter((each) => !isExcused(each))
   }
 
+  /** The states for which a property has asked. */
+  statesAskedBy(property: string): Question[] {
+    return [...this.#questions.values()].filter(
+      ({ kind, isKnown, askers }) => kind === 'unknownState' && isKnown && askers.has(property),
+    )
+  }
+
   state(role: string | undefined, value: StateValue): Question {
     const name = typeof value === 'string' ? value : JSON.stringify(value)
     return this.#question(role, 'unknownState', name, (root) => hasState(root, value))
@@ -71,7 +79,7 @@ export class AskedNames {
     return getOrMake(
       this.#questions,
       `${kind} ${name} ${role}`,
-      () => new Question(kind, name, this.#roots.get(role)!.some(has)),
+      () => new Question(kind, name, this.#roots.get(role)!.some(has), role),
     )
   }
 }

@@ -245,7 +245,7 @@ function awaitedBy(machines: readonly AnyStateMachine[]): string[] {
 }
 
 /** Does the state, or a state around it, have the tag `violation`? */
-const isViolation = (node: AnyStateNode): boolean =>
+export const isViolation = (node: AnyStateNode): boolean =>
   node.tags.includes('violation') || (node.parent !== undefined && isViolation(node.parent))
 
 /** A state node and all its descendants. */

@@ -1,8 +1,10 @@
 /** The report of `frontier(...)`: the smallest fault budgets that break each property. Plain JSON. */
+
 import type { Assumption } from './assumptions.js'
 import type { StateOutline } from './outline.js'
 import type { LimitReport, PropertyKind, Verdict } from './report.js'
 import type { Trace } from './trace/trace.js'
+import type { Untested } from './untested.js'
 
 /** Fault budgets: how often each fault, input or timer may happen in a run. A missing key is not varied. */
 export interface Budgets {
@@ -44,6 +46,8 @@ export interface FrontierProperty {
   readonly verdict: Verdict
   /** One or two sentences for a reader. */
   readonly text: string
+  /** Reasons why a `holds` says less than it seems to. `undefined` if none is known. */
+  readonly untested?: readonly Untested[]
   /** Smallest budgets that break the property (for a `reachable`: that reach it), each with its run. */
   readonly minimal: readonly Breaking[]
   /**

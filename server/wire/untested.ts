@@ -41,6 +41,14 @@ export type Untested =
   | { readonly kind: 'idleConnections' }
   /** The witness, or the way to a goal, may exist only because drifting timers are rounded to whole ticks. */
   | { readonly kind: 'roundedTimes' }
+  /** The property asks for a state that is always left in the step in which it is entered. */
+  | { readonly kind: 'transientState'; readonly name: string }
+  /** The predicate of `eventually` is true in every initial state. */
+  | { readonly kind: 'trueAtStart' }
+  /** A monitor waits for an observation that no node makes. */
+  | { readonly kind: 'unseenObservation'; readonly name: string }
+  /** In a `fifo` network, a message that is kept holds up those behind it. */
+  | { readonly kind: 'blockedLinks' }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -88,6 +96,10 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   lostMessage: { isPartial: true, note: ({ name }) => l10n.t('“{0}” never reaches a machine that takes it', name) },
   idleConnections: { isPartial: true, note: () => l10n.t('no message uses a connection') },
   roundedTimes: { isPartial: true, note: () => l10n.t('with rounded times') },
+  transientState: { note: ({ name }) => l10n.t('“{0}” is always left at once', name) },
+  trueAtStart: { note: () => l10n.t('true from the start') },
+  unseenObservation: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is never observed', name) },
+  blockedLinks: { isPartial: true, note: () => l10n.t('a kept message blocks its link') },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   unenteredStates: {

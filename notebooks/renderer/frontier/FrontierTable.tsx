@@ -77,8 +77,8 @@ export function FrontierTable({ report, ...shown }: Props) {
 export const keyOf = (property: string, budgets: string): string => `${property}\n${budgets}`
 
 function Name({ name, property, rows }: { name: string; property: FrontierProperty; rows: number }) {
-  const { kind, verdict, asExpected, unknown, expected } = property
-  const tone = unknown.length > 0 ? 'open' : toneOf({ verdict, asExpected: asExpected || !expected })
+  const { kind, asExpected, unknown, expected } = property
+  const tone = unknown.length > 0 ? 'open' : toneOf({ ...property, asExpected: asExpected || !expected })
   return (
     <th scope="rowgroup" rowSpan={rows} class={`pn-${tone}`}>
       <span class="pn-verdict">

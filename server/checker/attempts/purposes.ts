@@ -35,8 +35,8 @@ const inTicks: readonly Rule[] = [
   liftBound, // `within` leaves liveness unknown: search with a network that is a set.
   verifyReductions, // `reductions: 'verify'`: search with each reduction, and compare.
   chooseReductions, // The states are many: pause, and try reductions.
-  shareWithHunt, // The states multiply: take turns with a hunt, which finds deep bugs sooner.
   tryMessageSets, // The network grows, is large or is bounded: take turns with a search of message sets.
+  shareWithHunt, // The states multiply: take turns with a hunt, which finds deep bugs sooner.
   lookBeyondBound, // A property holds, but the bound has cut states: probe for a violation a little beyond it.
   noteMessageBound, // No search: say which verdicts still depend on a bound on messages.
 ]

@@ -1,10 +1,12 @@
 /** The *box* of a frontier: all combinations of budgets (*points*), from no fault to the largest (the *corner*). */
+
 import { type Budget, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { actionTraits } from '../../wire/actionKinds.js'
 import { type Budgets, budgetEntries, budgetText } from '../../wire/frontier.js'
 import { number } from '../../wire/text/amounts.js'
 import { actionName } from '../../wire/trace/actions.js'
 import type { Trace, TraceAction } from '../../wire/trace/trace.js'
+import type { Scope } from '../../wire/untested.js'
 
 /** One budget for each kind of fault, input or timer, in the order of the box's `#kinds`. */
 export type Point = readonly number[]
@@ -216,6 +218,8 @@ export class Known {
   readonly hits: Hit[] = []
   /** The fault budgets with which a complete search found no run that decides the property. */
   readonly misses: Point[] = []
+  /** How far the verdict of each miss goes. */
+  readonly scopes = new Map<Point, Scope>()
 
   /** @param fixed budgets that must be equal before a miss at one point counts at a smaller point */
   constructor(readonly fixed: readonly boolean[]) {}

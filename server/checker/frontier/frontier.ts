@@ -135,6 +135,7 @@ class Exploration {
       }),
     })
     this.#checks++
+    for (const { warning } of report.beyondBound ?? []) this.#warnings.add(warning)
     this.#distinct += report.statistics.distinct
     this.#isBounded ||= boundsChildren(report)
     this.#assumed.push(...foundAssumptions(report))
@@ -145,11 +146,15 @@ class Exploration {
   }
 
   #learn(point: Point, { properties }: CheckReport): void {
-    for (const [name, { kind, verdict, text, trace }] of Object.entries<PropertyReport>(properties)) {
+    for (const [name, { kind, verdict, text, trace, bounds, untested }] of Object.entries<PropertyReport>(properties)) {
       const known = this.#known.get(name) ?? this.#addImplied(name)
       // The run is possible with the budgets that it used up, which can be less than the budgets of the point.
       if (trace) known.hits.push({ point: this.#box.usedBy(trace), text, trace })
-      else if (verdict === (traitsOf(kind).isGoal ? 'violated' : 'holds')) known.misses.push(point)
+      else if (verdict === (traitsOf(kind).isGoal ? 'violated' : 'holds')) {
+        known.misses.push(point)
+        // A frontier varies the budgets of timers itself.
+        known.scopes.set(point, { bounds: bounds?.filter((bound) => bound.kind !== 'timer'), untested })
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import {
 import { traitsOf } from '../../wire/propertyKinds.js'
 import type { LimitReport, Verdict } from '../../wire/report.js'
 import { plural } from '../../wire/text/amounts.js'
+import { type Scope, scopeNotes } from '../../wire/untested.js'
 import { assumptionsOf } from '../assumptions.js'
 import { type Box, isBelow, type Known, type Point } from './box.js'
 import type { FrontierOptions } from './options.js'
@@ -99,10 +100,15 @@ function judged(
   const isGoal = traitsOf(kind).isGoal === true
   const verdict: Verdict =
     least.length > 0 ? (isGoal ? 'holds' : 'violated') : unknown.length > 0 ? 'unknown' : isGoal ? 'violated' : 'holds'
+  // Smaller budgets test less anyway.
+  const scope: Scope = (least.length === 0 && !isGoal && known.scopes.get(known.greatestMisses[0])) || {}
+  const notes = scopeNotes(scope)
+  const text = sentence(isGoal, box, minimal, safe, unknown.length)
   return {
     kind,
     verdict,
-    text: sentence(isGoal, box, minimal, safe, unknown.length),
+    text: notes.length > 0 ? `${text} But: ${notes.join('; ')}.` : text,
+    ...(scope.untested && { untested: scope.untested }),
     minimal,
     safe,
     unknown: unknown.map((point) => box.budgets(point)),

@@ -18,8 +18,11 @@ export function slipsIn(property: KnownProperty): Untested[] {
   ]
 }
 
-const canFail = ({ root }: AnyStateMachine): boolean =>
-  stateNodes(root).some(({ tags }) => Object.values(monitorTags).some((tag) => tags.includes(tag)))
+function canFail({ root }: AnyStateMachine): boolean {
+  const tags = stateNodes(root).flatMap((node) => node.tags)
+  const isMisspelt = tags.some((tag) => /^violat/i.test(tag))
+  return tags.includes(monitorTags.violation) || (tags.includes(monitorTags.pending) && !isMisspelt)
+}
 
 type Demand = (...args: never[]) => unknown
 

@@ -1,11 +1,13 @@
 /** What the tables of a search show to be untested. They hold at least all that has happened, so nothing is made up. */
+import type { AnyStateMachine } from 'xstate'
 import { eventsOf, withDescendants } from '../../../protocols/model/validation/machineNames.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
-import { type Model, treeOf } from '../../semantics/index.js'
+import { type Model, pure, treeOf } from '../../semantics/index.js'
 import { functionsOf, type IdleCondition } from '../../traces/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
+import { gapsOf } from '../exercised.js'
 import { contextKeysIn } from './syntax.js'
 
 /** @returns a function that says it for a property that holds */
@@ -17,9 +19,11 @@ export function untestedIn(
 ): (name: string, property: KnownProperty) => Untested[] {
   const { model } = search
   const faults = [...new Set(impossible.map(({ fault }) => fault))]
-  const ofFaults: Untested[] = faults.map((fault) => ({ kind: 'impossibleFault', fault }))
-  if (!faults.includes('partition') && stopsNoMessage(model)) ofFaults.push({ kind: 'idlePartition' })
-  if (!faults.includes('breaks') && breaksNoMessage(model)) ofFaults.push({ kind: 'idleConnections' })
+  const ofNetwork: Untested[] = faults.map((fault) => ({ kind: 'impossibleFault', fault }))
+  if (!faults.includes('partition') && stopsNoMessage(model)) ofNetwork.push({ kind: 'idlePartition' })
+  if (!faults.includes('breaks') && breaksNoMessage(model)) ofNetwork.push({ kind: 'idleConnections' })
+  const { order, unhandled } = model.protocol.network
+  if (order === 'fifo' && unhandled === 'keep') ofNetwork.push({ kind: 'blockedLinks' })
   // A name that is no property's is that of `within`, `initially` or the condition of an input.
   const concerns = (by: string, name: string) => by === name || !Object.hasOwn(model.protocol.properties, by)
   let traffic: Untested[] | undefined
@@ -29,11 +33,13 @@ export function untestedIn(
     ...idle.flatMap((each) => (each.property === property ? ({ kind: 'condition', text: each.text } as const) : [])),
     ...unobserved(declared, model),
     ...(declared.decidedBy === 'deadlock' ? neverStuck(declared, search, options) : []),
-    ...(search.reductions?.proofs ? [] : idleInputs(model)),
+    ...idleInputs(search),
     ...(errors ??= options.only ? hiddenErrors(search) : []),
     ...unknownKeys(declared, model),
+    ...transientStates(property, model),
+    ...(declared.kind === 'eventually' ? trueAtStart(property, declared.predicate, search) : []),
     ...(traffic ??= [...loneRoles(model), ...lostMessages(model)]),
-    ...ofFaults,
+    ...ofNetwork,
   ]
 }
 
@@ -53,9 +59,13 @@ function unobserved(property: KnownProperty, { coverage: { emitted, operations }
     return unanswered.map((name) => ({ kind: 'unansweredOperation', name }))
   }
   if (property.decidedBy !== 'observations') return []
-  const awaited: readonly string[] = property.kind === 'monitor' ? property.machine.events : ['*']
-  const isSeen = awaited.some((type) => (type.endsWith('*') ? emitted.size > 0 : emitted.has(type)))
-  return isSeen ? [] : [{ kind: 'noObservation' }]
+  const awaited: readonly string[] = (property.kind === 'monitor' && eventsOf(property.machine as AnyStateMachine)) || [
+    '*',
+  ]
+  const isSeen = awaited.some((type) => (type === '*' ? emitted.size > 0 : emitted.has(type)))
+  if (!isSeen) return [{ kind: 'noObservation' }]
+  const unseen = awaited.filter((type) => type !== '*' && !emitted.has(type))
+  return unseen.map((name) => ({ kind: 'unseenObservation', name }))
 }
 
 function neverStuck({ kind }: KnownProperty, search: Search, { checkpoint }: CheckOptions): Untested[] {
@@ -70,10 +80,12 @@ function neverStuck({ kind }: KnownProperty, search: Search, { checkpoint }: Che
 }
 
 /** An input of several payloads or nodes counts as one. */
-function idleInputs({ inputs, coverage, protocol }: Model): Untested[] {
+function idleInputs({ model: { inputs, coverage, protocol }, reductions }: Search): Untested[] {
+  // A proof ignores conditions.
+  const isAllowed = (input: number) => reductions?.proofs || coverage.allowedInputs.has(input)
   const isHandled = (role: string, type: string) => eventsOf(protocol.nodes[role].machine)?.includes(type) ?? true
   const possible = inputs.filter(
-    ({ when, event, role }, input) => (!when || coverage.allowedInputs.has(input)) && isHandled(role, event.type),
+    ({ when, event, role }, input) => (!when || isAllowed(input)) && isHandled(role, event.type),
   )
   const idle = inputs.filter(
     ({ role, event }) => !possible.some((each) => each.role === role && each.event.type === event.type),
@@ -135,4 +147,25 @@ function unknownKeys(property: KnownProperty, { localStates }: Model): Untested[
   return [...keys].flatMap((name) =>
     localStates.all.some(({ context }) => name in context) ? [] : { kind: 'unknownKey', name },
   )
+}
+
+function transientStates(property: string, model: Model): Untested[] {
+  const { askedNames, localStates } = model
+  const asked = askedNames.statesAskedBy(property)
+  const isSeen = (name: string) => localStates.all.some(({ chart }) => chart?.matches(name))
+  const unseen = asked.filter(({ role, name }) => role !== undefined && !name.startsWith('{') && !isSeen(name))
+  const unentered = unseen.length > 0 ? gapsOf(model).states : []
+  return unseen.flatMap(({ role, name }) =>
+    unentered.includes(`${role}: ${name}`) ? [] : { kind: 'transientState', name },
+  )
+}
+
+function trueAtStart(name: string, predicate: (state: never) => boolean, search: Search): Untested[] {
+  const { states, successors, judge } = search
+  const test = judge.predicate(name, predicate)
+  for (let state = 0; state < states.size && search.isInitial(state); state++) {
+    search.load(state)
+    if (!pure(() => test.at(states.configuration(state), successors.configuration, successors.network))) return []
+  }
+  return [{ kind: 'trueAtStart' }]
 }

@@ -41,7 +41,7 @@ function warningOf(untested: Untested, property: string): string | undefined {
     case 'noOperation':
       return `${property} judges the results of operations, and no run has one. Record each operation with \`invoke\` and \`respond\`, and check that a client gets its answer.`
     case 'noViolation':
-      return `The monitor of ${property} has no state with the tag \`violation\` or \`pending\`, so nothing can violate it. Add \`tags: 'violation'\` to its bad state.`
+      return `The monitor of ${property} has no state with the tag \`violation\`. Add \`tags: 'violation'\` to its bad state.`
     case 'noQuiescence':
       return `${property} is about states in which nothing can happen, and a timer or an input is always possible. To say what must come about, use \`stabilizes\`.`
     case 'timelock':
@@ -50,6 +50,10 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `In some runs the protocol never comes to rest, and ${property} stays false for ever. It judges only states in which nothing can happen. To see such a run, use \`alwaysPossible\`.`
     case 'ignoredResult':
       return `In ${property}, ${untested.method === 'forEach' ? '`forEach` ignores what its callback returns' : `the callback of \`${untested.method}\` returns a list, which counts as true even if it is empty`}. Use \`every\` or \`some\` there.`
+    case 'transientState':
+      return `A property sees a node only between steps, and \`${untested.name}\` is always left in the step in which it is entered. Ask for the next state, or give this one a delay.`
+    case 'trueAtStart':
+      return `${property} is true in the initial state, so it demands nothing later. Use \`leadsTo\` or \`stabilizes\`.`
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
     case 'idleHandler':
@@ -63,6 +67,8 @@ function warningOf(untested: Untested, property: string): string | undefined {
     case 'unansweredOperation':
     case 'restlessTimer':
     case 'idleInput':
+    case 'unseenObservation':
+    case 'blockedLinks':
     case 'lostMessage':
     case 'idleConnections':
     case 'unknownKey':

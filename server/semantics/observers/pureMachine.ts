@@ -1,5 +1,6 @@
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { isViolation } from '../coverage.js'
 import { refuseInvoke } from '../machine/invoked.js'
 import { type LocalStep, LocalStepper } from '../machine/localStep.js'
 import { MachineError, NondeterminismError, origin } from '../machine/machineError.js'
@@ -90,11 +91,21 @@ export class PureMachine {
     return after
   }
 
+  /** A monitor is judged between its steps, so a violation that it leaves at once would go unnoticed. */
+  #refusePassing({ transitions, snapshot }: LocalStep): void {
+    const passed = transitions.flatMap(({ source, target = [] }) => [source, ...target]).find(isViolation)
+    if (passed && !snapshot.hasTag('violation'))
+      throw new ProtocolError(
+        `${this.name} leaves "${passed.path.join('.')}", which is tagged violation, in the step in which it enters it. Let it stay there.`,
+      )
+  }
+
   #twice(where: string, run: () => LocalStep): Moved {
     const occasion = `${this.name} ${where}`
     const move = (): Moved => {
       const step = run()
       this.#refuseEffects(step)
+      this.#refusePassing(step)
       this.values.hidden.check()
       return { ...this.place(step.snapshot), transitions: step.transitions }
     }

@@ -70,8 +70,11 @@ function isNeverTrue(search: Search, property: string, condition: Condition, fro
 
 function conditionsOf(property: KnownProperty): { readonly text: string; readonly condition: Condition }[] {
   if (property.kind === 'converges') {
-    const condition: Condition = (state) => property.values(state).some((value) => value !== undefined)
-    return [{ text: 'a value is not undefined', condition }]
+    const condition: Condition = (state) => {
+      const values = property.values(state)
+      return values.length > 1 && values.some((value) => value !== undefined)
+    }
+    return [{ text: 'there are two values, not all undefined', condition }]
   }
   const condition = antecedentOf(property)
   if (condition) return [{ text: textOf(condition), condition }]

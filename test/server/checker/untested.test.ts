@@ -12,7 +12,7 @@ import {
   send,
   synchronous,
 } from '../../../protocols/model/index.js'
-import { check } from '../../../server/checker/index.js'
+import { check, frontier } from '../../../server/checker/index.js'
 import { briefReportText } from '../../../server/text/briefReport.js'
 import { plain } from '../../../server/text/style.js'
 import type { AnyView } from '../../reference/view.js'
@@ -349,4 +349,43 @@ test('a message without a link or a taker, and a connection without a message, a
   assert.match(await withShop('pay', { links: [{ from: 'buyer', to: 'shop' }] }), /“pay” never reaches/)
   const connections = { between: [['buyer', 'buyer']], breaks: { max: 1 } }
   assert.match(await withShop('pay', { order: 'fifo', connections }), /· no message uses a connection$/)
+})
+
+test('a state that no property can see, and a goal that is true from the start, get no tick', async () => {
+  const hasty = createMachine({
+    initial: 'idle',
+    states: { idle: { on: { pay: 'paying' } }, paying: { always: 'paid' }, paid: {}, lost: {} },
+  })
+  const nodes = { buyer: { machine: hasty } }
+  assert.equal(
+    await lineOf(({ buyer }) => !buyer[0].matches('paying'), { nodes }),
+    `${vacuous}“paying” is always left at once`,
+  )
+  assert.match(await lineOf(({ buyer }) => !buyer[0].matches('lost'), { nodes }), /^✓ .* states$/)
+  const properties = ({ eventually }: Kinds) => ({ safe: eventually(({ buyer }) => !buyer[0].matches('paying')) })
+  assert.deepEqual(await linesOf({ properties }), [`${vacuous}true from the start`])
+})
+
+test('a monitor must stay in a violation, and says what it has waited for in vain', async () => {
+  const nodes = { buyer: { machine: createMachine({ on: { pay: { actions: emit({ type: 'paid' }) } } }) } }
+  const watching = (on: object, bad: object) => {
+    const watcher = createMachine({
+      initial: 'fine',
+      states: { fine: { on }, bad: { tags: 'violation', ...bad } },
+    } as never)
+    return linesOf({ nodes, properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
+  }
+  await assert.rejects(watching({ paid: 'bad' }, { always: 'fine' }), /leaves "bad", which is tagged violation/)
+  assert.match((await watching({ paid: {}, payed: 'bad' }, {}))[0], /^✓ .* · “payed” is never observed$/)
+})
+
+test('a frontier says what its largest check has not tested', async () => {
+  const shop = protocol({
+    name: 'Shop',
+    nodes: { buyer: { machine } },
+    inputs: { buyer: pay },
+    properties: ({ always }) => ({ safe: always(({ buyer }) => !buyer[0].hasTag('late')) }),
+  })
+  const { safe } = (await frontier(shop, { upTo: { crash: 1 } })).properties
+  assert.equal(safe.text, 'Holds with up to 1 crash. But: the machine has no tag “late”.')
 })

@@ -16,7 +16,7 @@ import { portion, Turns } from '../turns.js'
  * Numbers of states. `first`: the search first pauses. `hopeless`: a hunt gets turns while the search is on its way to
  * so many within `levels` more levels. `shortest`: up to here the search goes on for a shortest run to the hunt's bug.
  */
-const sizes = { first: 100_000, hopeless: 20_000_000, shortest: 5_000_000 }
+const sizes = { first: 250_000, hopeless: 20_000_000, shortest: 5_000_000 }
 const levels = 8
 /** The hunt gets `min`, plus `share` times the work of the search. Its unit of work takes about ten times as long. */
 const budget = { min: 200_000, share: 0.005 }
@@ -130,9 +130,9 @@ class SharedHunt implements FollowUp {
   }
 }
 
-/** The properties that a finite run can decide. */
+/** The properties that a finite run can violate. A witness is read as an example, so it is left to shorter runs. */
 const huntableIn = (protocol: Protocol): string[] =>
-  propertiesOf(protocol).flatMap(([name, { decidedBy }]) => (decidedBy === 'path' ? [] : name))
+  propertiesOf(protocol).flatMap(([name, { decidedBy, isGoal }]) => (decidedBy === 'path' || isGoal ? [] : name))
 
 /** The number of states after some more levels, if they go on growing as the last one did. */
 function sizeAfter({ states: { size }, levelEnds }: Search, more: number): number {
