@@ -146,7 +146,7 @@ const bare = new WeakMap<object, object>()
 export const isWatchedForOrder = (object: object): boolean => bare.has(object)
 
 /** Keys of an object in their stored order. This does not count as seeing the order. */
-export const keysIn = (object: object): string[] => natives.keys(bare.get(object) ?? object)
+export const keysIn = (object: object): string[] => natives.keys(untrapped(bare.get(object) ?? object))
 
 /** Number of times that an order was read, or passed on to a copy. */
 let reads = 0

@@ -112,11 +112,14 @@ export class InPlace {
   /** Records the context after a step that has run on copies. @param outside the other values of the node */
   note(context: object, outside: object): void {
     this.#sharing.note(context, outside, (object) => {
-      if (!this.#runs.has(object)) this.#runs.set(object, currentRun())
-      return this.#runs.get(object) !== currentRun() || this.constants.has(object)
+      const run = this.#runs.get(object)
+      if (run === undefined) this.#runs.set(object, currentRun())
+      return (run !== undefined && run !== currentRun()) || this.constants.has(object)
     })
   }
 }
+
+const holdsObjects = (value: object): boolean => partsOf(value).some(isObject)
 
 const pairOf = (one: string, other: string): string => JSON.stringify([one, other].sort())
 
@@ -141,21 +144,27 @@ class Sharing {
    */
   copies<C extends object, E extends object>(context: C, event: E, outside: object): { context: C; event: E } {
     const places = new Places()
-    const all = places.of(context)
+    // Without aliases, each place gets a copy of its own.
+    const all = this.#hasAliases || holdsObjects(event) ? places.of(context) : []
+    const unseen = this.#unseen(all)
+    const frozen = unseen.length > 0 ? new Set([...this.#frozen, ...unseen]) : this.#frozen
     const likenesses = new Map(all.map(({ object, likeness }) => [object, likeness]))
-    const frozen = new Set([...this.#frozen, ...this.#unseen(all)])
     const made = new Map<unknown, Map<string, object>>()
     const ofContext = copyOf(context, (part, place, make) => {
-      if (frozen.has(place)) return part
+      if (frozen.size > 0 && frozen.has(place)) return part
+      if (!this.#hasAliases) return make()
       const equal = made.get(likenesses.get(part)) ?? new Map<string, object>()
       made.set(likenesses.get(part), equal)
       const [, copy = make()] = [...equal].find(([other]) => this.#areOne.get(pairOf(place, other))) ?? []
       equal.set(place, copy)
       return copy
     })
+    if (!holdsObjects(event)) return { context: ofContext as C, event: copyOf(event, (part) => part) as E }
     // The event of a timer may hold an object that the node holds elsewhere, too.
     const held = [...all.filter(({ place }) => isWithin(place, frozen)), ...places.of(outside), ...places.of(event)]
-    const repeated = new Set(groupsOf(held, 'likeness').flatMap((equal) => (equal.length > 1 ? equal[0].likeness : [])))
+    const repeated = new Set<unknown>(
+      groupsOf(held, 'likeness').flatMap((equal) => (equal.length > 1 ? equal[0].likeness : [])),
+    )
     const ofEvent = copyOf(event, (part, _, make) => (repeated.has(places.likenessOf(part)) ? part : make()))
     return { context: ofContext as C, event: ofEvent as E }
   }
@@ -179,10 +188,15 @@ class Sharing {
   note(context: object, outside: object, isConstant: (object: object) => boolean): void {
     const places = new Places()
     const all = places.of(context)
-    for (const equal of groupsOf(all, 'likeness')) if (equal.length > 1) this.#noteEqual(equal)
+    if (places.hasEqual) for (const equal of groupsOf(all, 'likeness')) if (equal.length > 1) this.#noteEqual(equal)
     const fixed = all.filter(
-      ({ object, place }) => this.#frozen.has(place) || isReadOnly(object) || isBytes(object) || isConstant(object),
+      ({ object, place }) =>
+        (this.#frozen.size > 0 && this.#frozen.has(place)) ||
+        isReadOnly(object) ||
+        isBytes(object) ||
+        isConstant(object),
     )
+    if (fixed.length === 0 && !holdsObjects(outside)) return
     const held = new Set(
       [...fixed, ...places.of([outside, fixed.map(({ object }) => object)])].map(({ object }) => object),
     )

@@ -1,33 +1,40 @@
-/** Lists the objects inside a context, each with its path and an id that equal objects share. */
+/** Lists the objects inside a context, each with its path and its likeness. */
 import { isPlainObject } from '../../../code/objects.js'
-import { groupBy, numberIn } from '../../../wire/collections.js'
+import { untrapped } from '../../../code/readOnly.js'
+import { groupBy } from '../../../wire/collections.js'
 import { changeableWith, hasItems, isObject, partsOf } from '../identity/parts.js'
 import { changeable, fieldsOf, isBytes } from '../instances/classes.js'
 import { isActor, isCollection } from '../instances/opaque.js'
 import { keysIn } from '../orders.js'
+import { type Likeness, Likenesses } from './likenesses.js'
+import { lend } from './traps.js'
 
 export interface Placed {
   readonly object: object
   /** Path to the object, with all items of a collection collapsed into `[]`: `.jobs[].tags`. */
   readonly place: string
-  /** An id shared by objects that are equal up to the order of their keys and items. */
-  readonly likeness: number
+  readonly likeness: Likeness
 }
 
 /** Is this an object whose contents belong to the state? Constants and actors are not. */
 const isData = (value: unknown): value is object =>
   isObject(value) && !isActor(value) && (isCollection(value) || isPlainObject(value) || fieldsOf(value) !== undefined)
 
-/** The parts of an object, each paired with its path segment. */
-function entriesOf(object: object): (readonly [string, unknown])[] {
-  if (hasItems(object)) return partsOf(object).map((item) => ['[]', item])
-  const fields = fieldsOf(object) ?? object
-  return keysIn(fields).map((key) => [`.${key}`, fields[key as never]])
+/** What to read in place of such an object; `undefined` for other values. Traps are slow, but mark an instance. */
+function readable(value: unknown): object | undefined {
+  if (!isObject(value)) return undefined
+  const bare = untrapped(value)
+  if (Object.getPrototypeOf(bare) === Object.prototype || Array.isArray(bare)) return isActor(bare) ? undefined : bare
+  return isData(value) ? value : undefined
 }
 
 export class Places {
-  readonly #byText = new Map<string, number>()
-  readonly #leaves = new Map<unknown, number>()
+  readonly #likenesses = new Likenesses()
+
+  /** Have two of the objects so far been equal? */
+  get hasEqual(): boolean {
+    return this.#likenesses.isAnyShared
+  }
 
   /** All objects nested in a value. An object that occurs at several paths is listed once for each. */
   of(value: object): Placed[] {
@@ -37,20 +44,25 @@ export class Places {
     return all
   }
 
-  likenessOf(value: object): number {
+  likenessOf(value: object): unknown {
     return this.#visit(value, '', [], [])
   }
 
-  #visit(value: unknown, place: string, all: Placed[], above: unknown[]): number {
+  /** @returns the likeness of an object, or any other value itself */
+  #visit(value: unknown, place: string, all: Placed[], above: unknown[]): unknown {
+    const bare = readable(value)
     // Cyclic values are rejected later, when they are interned.
-    if (!isData(value) || above.includes(value)) return -1 - numberIn(this.#leaves, value)
+    if (!bare || above.includes(value)) return value
     above.push(value)
-    const parts = entriesOf(value).map(([step, part]) => `${step} ${this.#visit(part, place + step, all, above)}`)
+    const fields = hasItems(bare) ? undefined : (fieldsOf(bare) ?? bare)
+    const keys = fields && keysIn(fields)
+    const parts: unknown[] = keys ? keys.map((key) => fields[key as never]) : [...partsOf(bare)]
+    for (let at = 0; at < parts.length; at++)
+      if (typeof parts[at] === 'object')
+        parts[at] = this.#visit(parts[at], keys ? `${place}.${keys[at]}` : `${place}[]`, all, above)
     above.pop()
-    const inOrder = value instanceof Map ? parts.flatMap((part, i) => (i % 2 ? [] : part + parts[i + 1])) : parts
-    const text = JSON.stringify([value.constructor?.name, Array.isArray(value) ? inOrder : inOrder.sort()])
-    const likeness = numberIn(this.#byText, text)
-    all.push({ object: value, place, likeness })
+    const likeness = this.#likenesses.of(bare, keys, parts)
+    all.push({ object: value as object, place, likeness })
     return likeness
   }
 }
@@ -66,17 +78,29 @@ export function groupsOf(all: readonly Placed[], key: 'object' | 'likeness'): Pl
 type Policy = (part: object, place: string, make: () => object) => object
 
 /** Iteration over a copy is not tracked, so copying counts as observing the order of the original. */
-export function copyOf(object: object, policy: Policy, place = ''): object {
-  const copy = (part: unknown, step: string): unknown =>
-    isData(part) && !isBytes(part) ? policy(part, place + step, () => copyOf(part, policy, place + step)) : part
+export const copyOf = (object: object, policy: Policy): object => copyAt('', readable(object) ?? object, policy)
+
+function copyAt(place: string, object: object, policy: Policy): object {
+  const copy = (part: unknown, step: string): unknown => {
+    const bare = readable(lend(part))
+    if (!bare || isBytes(bare)) return part
+    const inner = place + step
+    return policy(part as object, inner, () => copyAt(inner, bare, policy))
+  }
   if (hasItems(object)) {
     const items = object instanceof Map ? [...object].flat() : (object as Iterable<unknown>)
     const copies = Array.from(items, (item) => copy(item, '[]'))
     return changeableWith(object, copies)
   }
   const isPlain = isPlainObject(object)
-  const entries = Object.entries(isPlain ? object : (fieldsOf(object) as object))
-  const fields = Object.fromEntries(entries.map(([key, part]) => [key, copy(part, `.${key}`)]))
+  const source = isPlain ? object : (fieldsOf(object) as object)
+  const fields: Record<string, unknown> = {}
+  for (const key of Object.keys(source)) {
+    const part: unknown = source[key as never]
+    const value = typeof part === 'object' ? copy(part, `.${key}`) : part
+    if (key !== '__proto__') fields[key] = value
+    else Object.defineProperty(fields, key, { value, configurable: true, enumerable: true, writable: true })
+  }
   return isPlain ? fields : changeable(object, fields)
 }
 

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { type AnyStateMachine, assign, createActor, createMachine, raise, sendTo } from 'xstate'
 import { choose, protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
+import { Places } from '../../../../server/semantics/values/inPlace/places.js'
 import { valueText } from '../../../../server/wire/text/values.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: the contexts of these machines differ.
@@ -109,6 +110,22 @@ const followed: Readonly<Record<string, () => AnyStateMachine>> = {
 for (const [name, make] of Object.entries(followed)) {
   test(`a machine may change ${name}`, async () => assert.deepEqual(await checked(make()), real(make)))
 }
+
+test('objects are alike up to the order of keys, and of the items of Sets and Maps', () => {
+  const areAlike = (one: object, other: object) => {
+    const places = new Places()
+    return places.likenessOf(one) === places.likenessOf(other)
+  }
+  const mapOf = (object: object) => new Map(Object.entries(object))
+  assert.ok(areAlike({ a: [Number.NaN], b: new Set([{}, {}, 1]) }, { b: new Set([1, {}, {}]), a: [Number.NaN] }))
+  assert.ok(areAlike(mapOf({ a: {}, b: 2 }), mapOf({ b: 2, a: {} })))
+  // The fractions have one hash.
+  assert.ok(!areAlike([0.1, 0.2], [0.2, 0.1]))
+  assert.ok(!areAlike({ a: 0.1, b: 0.2 }, { b: 0.1, a: 0.2 }))
+  assert.ok(!areAlike(mapOf({ a: 0.1, b: 0.2 }), mapOf({ b: 0.1, a: 0.2 })))
+  assert.ok(!areAlike(new Set([[0.1], [0.1], [0.2]]), new Set([[0.1], [0.2], [0.2]])))
+  assert.ok(!areAlike({ a: 1 }, mapOf({ a: 1 })))
+})
 
 test('each node has its own copy of a constant first context, which stays as it is', async () => {
   const first = { a: [] }
