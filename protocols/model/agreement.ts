@@ -1,15 +1,30 @@
+import { refusal } from './refusal.js'
 import { finished } from './results.js'
 import { isTemporalValue } from './temporal.js'
 
 /**
  * True if all values are structurally equal.
  *
- * @throws TypeError if `values` is not a list, or holds a promise
+ * @throws TypeError if `values` is not a list, or holds a promise, a function or an object with private fields
  */
 export function agree(values: readonly unknown[]): boolean {
   if (!Array.isArray(finished(values)))
     throw new TypeError('The function must return a list of values, one for each replica.')
+  if (values.some((value) => typeof value === 'function'))
+    throw refusal(new TypeError('a value is a function. Call it, and return what it gives.'))
   return values.every((value) => isSame(values[0], finished(value)))
+}
+
+const privacy = new WeakMap<object, boolean>()
+
+function hasPrivateFields(prototype: object | null): boolean {
+  if (prototype === null || prototype === Object.prototype || prototype === Array.prototype) return false
+  if (!privacy.has(prototype))
+    privacy.set(
+      prototype,
+      /\bthis\.#/.test(String(prototype.constructor)) || hasPrivateFields(Object.getPrototypeOf(prototype)),
+    )
+  return privacy.get(prototype) as boolean
 }
 
 function isSame(one: unknown, other: unknown): boolean {
@@ -27,6 +42,10 @@ function isSame(one: unknown, other: unknown): boolean {
   if ((hasText || isTemporalValue(one)) && String(one) !== String(other)) return false
   if (one instanceof ArrayBuffer && other instanceof ArrayBuffer)
     return isSame(new Uint8Array(one), new Uint8Array(other))
+  if (!hasText && !isTemporalValue(one) && hasPrivateFields(Object.getPrototypeOf(one)))
+    throw refusal(
+      new TypeError(`a ${one.constructor.name} has private fields, which cannot be compared. Return its data.`),
+    )
   const [keys, others] = [Object.keys(one), Object.keys(other)]
   return (
     Object.getPrototypeOf(one) === Object.getPrototypeOf(other) &&

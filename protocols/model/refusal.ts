@@ -10,10 +10,12 @@ interface Noted {
   /** Since the innermost call of {@link heedingRefusals} began. */
   first: Error | undefined
   count: number
+  /** The number of calls of {@link heedingRefusals} that have not ended. */
+  depth: number
 }
 
 /** Global, because a store and the check may come from two copies of the library. */
-const noted = ((globalThis as Record<symbol, Noted>)[mark] ??= { first: undefined, count: 0 })
+const noted = ((globalThis as Record<symbol, Noted>)[mark] ??= { first: undefined, count: 0, depth: 0 })
 
 /** Marks an error that is about to be thrown. No `catch` in the user's code can keep it from ending the check. */
 export function refusal<E extends Error>(error: E): E {
@@ -25,10 +27,18 @@ export function refusal<E extends Error>(error: E): E {
 /** Lets a fast path notice a refusal without the cost of {@link heedingRefusals}. */
 export const countRefusals = (): number => noted.count
 
+/** Has the running code had a refusal? If it asks again, it has caught that, and may retry for ever. */
+export const isRefused = (): boolean => noted.depth > 0 && noted.first !== undefined
+
+/** Stands for any member and any result. Code that awaits it never goes on, which ends a loop of retries. */
+export const stalling = (): never =>
+  new Proxy(() => {}, { get: (_, key) => (typeof key === 'symbol' ? undefined : stalling()), apply: stalling }) as never
+
 /** Runs the user's code. @throws the first refusal that arises in it, whatever that code has done about it */
 export function heedingRefusals<T>(work: () => T): T {
   const outer = noted.first
   noted.first = undefined
+  noted.depth++
   try {
     const result = work()
     if (noted.first) throw noted.first
@@ -37,6 +47,7 @@ export function heedingRefusals<T>(work: () => T): T {
     throw noted.first ?? error
   } finally {
     noted.first = outer
+    noted.depth--
   }
 }
 

@@ -17,15 +17,7 @@ import {
   secondsOf,
   unprepared,
 } from '../search/index.js'
-import {
-  columnFaults,
-  columnUsesOf,
-  pure,
-  reachOf,
-  reachWarnings,
-  refuseColumns,
-  requireReach,
-} from '../semantics/index.js'
+import { columnFaults, columnUsesOf, pure, reachOf, refuseColumns, requireReach } from '../semantics/index.js'
 import { isMinimal, machinesOf, neverTrueConditions, placeIn, traceOf } from '../traces/index.js'
 import { assuming, assumptionText } from '../wire/assumptions.js'
 import type { Growing } from '../wire/estimate.js'
@@ -131,7 +123,6 @@ export function reportOf(
   const assumed = { ...protocol, within: unprepared(protocol).within }
   const warnings = [
     ...columns.flatMap(({ message, stack, needsAllRows }) => (needsAllRows ? [] : message + placeIn(stack))),
-    ...(complete ? reachWarnings(model.nodes) : []),
     ...actorWarnings(model, complete ? vacuity.unsentMessages : []),
     ...timerWarnings(model),
     ...orderWarnings(model),

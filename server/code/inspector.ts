@@ -88,8 +88,11 @@ export const internalsOf = (object: object): unknown[] =>
   )
 
 /** All objects of this realm that have a prototype. It takes a full garbage collection. */
-export const allObjects = (): object[] =>
-  withRemote(Object.prototype, (session, prototypeObjectId, fetch) => {
+export const allObjects = (): object[] => objectsInheriting(Object.prototype)
+
+/** Like {@link allObjects}, for those that have this prototype in their chain. */
+export const objectsInheriting = (prototype: object): object[] =>
+  withRemote(prototype, (session, prototypeObjectId, fetch) => {
     const { objects } = post<Runtime.QueryObjectsReturnType>(session, 'Runtime.queryObjects', { prototypeObjectId })
     return fetch(objects) as object[]
   })

@@ -82,8 +82,9 @@ export {
   stepsFrom,
 } from './follow.js'
 export { columnFaults, columnUsesOf, keyOfUse, type PlacedUse, refuseColumns } from './handlers/columns.js'
+export { membersReadBy } from './handlers/memberReads.js'
 export { inTask } from './handlers/microtasks.js'
-export { furthest, type Reach, reachOf, reachWarnings, requireReach } from './handlers/reach.js'
+export { alwaysThrowing, furthest, type Reach, reachOf, requireReach } from './handlers/reach.js'
 export { stacksOf } from './handlers/runtime.js'
 export { areEqual, grown, imul, mix, mixPair, textHashes } from './interning/hash.js'
 export { NumberSet } from './interning/numberSet.js'

@@ -13,7 +13,7 @@ import { slot } from './environment/surroundings.js'
 import type { LocalState } from './locals/localStateTable.js'
 import { isRefusal, origin } from './machine/machineError.js'
 import type { Model } from './model.js'
-import { clockReads, showClock } from './timers/nodeClock.js'
+import { clockReads, lackingClocks, showClock } from './timers/nodeClock.js'
 
 /** A node as properties see it, with the facts that only the engines read. */
 export type InnerNodeView = NodeView<AnyStateMachine> & {
@@ -216,7 +216,7 @@ export class Views {
   /** Time on the clock of a node. @throws Error if the model has no clocks */
   protected clockOf(local: number): number {
     const time = this.model.localStates.timeOf(local)
-    if (typeof time === 'string') throw refusal(new Error(time))
+    if (typeof time === 'string') throw refusal(lackingClocks(new Error(time)))
     return time
   }
 

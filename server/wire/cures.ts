@@ -1,4 +1,5 @@
 /** What a refusal asks for, as data, so that the trial of a starter notebook does not depend on its wording. */
+import { withCauses } from './errors.js'
 
 export type Cure =
   /** The role needs this option. */
@@ -24,11 +25,7 @@ export function withCure<E extends Error>(error: E, cure: Cure | undefined): E {
 }
 
 /** The cure of an error, or of what caused it. */
-export function cureOf(error: unknown): Cure | undefined {
-  const seen = new Set<Error>()
-  for (let each = error; each instanceof Error && !seen.has(each); each = each.cause) {
-    if (cures.has(each)) return cures.get(each)
-    seen.add(each)
-  }
-  return undefined
-}
+export const cureOf = (error: unknown): Cure | undefined =>
+  withCauses(error)
+    .map((each) => cures.get(each))
+    .find(Boolean)

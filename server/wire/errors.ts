@@ -10,3 +10,10 @@ export function unlessThrown<T>(work: () => T): T | undefined {
     return undefined
   }
 }
+
+/** An error, and what has caused it. */
+export function withCauses(error: unknown): Error[] {
+  const chain = new Set<Error>()
+  for (let each = error; each instanceof Error && !chain.has(each); each = each.cause) chain.add(each)
+  return [...chain]
+}

@@ -53,6 +53,20 @@ export type Untested =
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
   | { readonly kind: 'idleHandler'; readonly roles: readonly string[] }
+  /** No run of a handler returns. */
+  | { readonly kind: 'throwingHandler'; readonly role: string }
+  /** The property reads a service whose state never changes. */
+  | { readonly kind: 'unchangedService'; readonly role: string }
+  /** A handler gets one time, or one random number, whenever it asks. */
+  | { readonly kind: 'fixedDate' | 'fixedRandom'; readonly role: string }
+  /** A node restarts, and a counter in a module keeps its value. */
+  | { readonly kind: 'lastingCounter'; readonly name: string }
+  /** A service stores one object in two places, which later calls see as two objects. */
+  | { readonly kind: 'separatedObjects'; readonly role: string }
+  /** A method returns a changed copy of its state, which is only a result. */
+  | { readonly kind: 'returnedState'; readonly name: string }
+  /** A service gives a handler an instance of this class itself, and no copy. */
+  | { readonly kind: 'sharedInstances'; readonly name: string }
   /** Most states of a machine were never entered: `states`, out `of` so many. */
   | {
       readonly kind: 'unenteredStates'
@@ -102,6 +116,17 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   blockedLinks: { isPartial: true, note: () => l10n.t('a kept message blocks its link') },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
+  throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },
+  unchangedService: { isPartial: true, note: ({ role }) => l10n.t('{0} never changes', role) },
+  fixedDate: { isPartial: true, note: ({ role }) => l10n.t('time stands still in {0}', role) },
+  fixedRandom: { isPartial: true, note: ({ role }) => l10n.t('all random numbers of {0} are equal', role) },
+  lastingCounter: { isPartial: true, note: ({ name }) => l10n.t('no crash resets “{0}”', name) },
+  separatedObjects: {
+    isPartial: true,
+    note: ({ role }) => l10n.t('an object that {0} stores twice becomes two', role),
+  },
+  returnedState: { isPartial: true, note: ({ name }) => l10n.t('the state that “{0}” returns is not kept', name) },
+  sharedInstances: { isPartial: true, note: ({ name }) => l10n.t('a call does not copy “{0}”', name) },
   unenteredStates: {
     isPartial: true,
     note: ({ roles }) => l10n.t('most states of {0} never entered', roles.join(', ')),

@@ -71,6 +71,11 @@ const defaultFailureMs = 1000
 
 const timerId = (run: number, at: number): string => `await ${run}.${at}`
 
+/** The code of a call whose answer has not come. A retry often takes only such errors as a real network gives. */
+export const unansweredCode = 'ETIMEDOUT'
+
+const unansweredError = (message: string): Error => Object.assign(new Error(message), { code: unansweredCode })
+
 const assumeOrder = (service: string): void => asyncRuntime().assume({ kind: 'orderedCalls', names: [service] })
 
 export class HandlerStep {
@@ -146,7 +151,7 @@ export class HandlerStep {
     const run = this.#context.runs.find(({ id }) => id === $run) as HandlerRun
     const entry = run.history[at]
     const reason = type === 'callTimeout' ? 'timed out' : 'failed'
-    const error = 'method' in entry && new Error(`${entry.service}.${entry.method} ${reason}`)
+    const error = 'method' in entry && unansweredError(`${entry.service}.${entry.method} ${reason}`)
     if (error) this.#abandon(entry.service, entry.args)
     this.#settle(run, at, error ? { error } : { value: undefined })
   }

@@ -92,6 +92,10 @@ export function service<State extends object, Methods extends ServiceMethods<Sta
       const done = runMethod(traits.store ? noUserCode : code, methods, state as State, request, traits.store as never)
       if (!done) return 'none'
       const before = state
+      if (!traits.store) {
+        const [name, result] = [request.type, Object(done.end).value]
+        asyncRuntime().inspectState({ name, method: methods[name], initial, before, after: done.state, result })
+      }
       state = done.state
       for (const action of done.timerActions) enqueue(action as never)
       // A ready-made store wakes its calls with timers of its own.
@@ -147,6 +151,16 @@ const recover = enqueueActions(({ self, enqueue }) => {
   for (const from of asyncRuntime().connected()) enqueue.raise({ type: 'disconnected', from } as EventObject)
 })
 
+function refuseMember(key: string): never {
+  const advice = `Use its first parameter: state.${key}. \`this\` has only caller, waitUntil, setTimer and clearTimer.`
+  throw refusal(new Error(`a method uses this.${key}, but \`this\` is not the state. ${advice}`))
+}
+
+const onlyMembers: ProxyHandler<StoreCall> = {
+  get: (self, key) => (typeof key === 'string' && !(key in self) ? refuseMember(key) : Reflect.get(self, key)),
+  set: (_, key) => refuseMember(String(key)),
+}
+
 /** Runs a method on a copy of the state. @returns no `end` if it has to wait, and nothing if it is undone */
 function runMethod<State extends object>(
   code: UserCode,
@@ -174,7 +188,7 @@ function runMethod<State extends object>(
     timerActions.push(raise({ type: method, ...(args.length > 0 && { args: copy(args) }) }, { id, delay }))
   }
   const self: StoreCall = { caller: from, ...(store && { $call }), waitUntil, setTimer, clearTimer }
-  const end = attempt(code, () => methods[type].call(self, state, ...copy(args)))
+  const end = attempt(code, () => methods[type].call(store ? self : new Proxy(self, onlyMembers), state, ...copy(args)))
   if (isUndone) return undefined
   if ('value' in end && end.value instanceof Promise) {
     const advice = 'A method is one atomic step: remove `async`, or move the code into the option `client`.'

@@ -1,4 +1,5 @@
 /** Makes a store refuse what it does not model. Otherwise the call would do nothing, or throw into a `catch`. */
+import { isRefused, stalling } from '../../model/refusal.js'
 import { type Shape, shown } from '../../model/validation/shape.js'
 import { refuse } from './store.js'
 
@@ -42,6 +43,7 @@ export function strict<Members extends object>(
   for (const [name, signature] of Object.entries(signatures as Record<string, Signature>)) {
     const method = checked[name]
     checked[name] = (...given) => {
+      if (isRefused()) return stalling()
       const args = withoutIndex(given)
       validateArguments(name, signature, args)
       return method(...args.slice(0, Object.keys(signature).length))
@@ -49,9 +51,10 @@ export function strict<Members extends object>(
   }
   return new Proxy(checked as Members, {
     get(target, key) {
-      if (typeof key === 'string' && !(key in target) && !probedKeys.includes(key))
-        refuse(`${owner} has no "${key}". It has only ${Object.keys(target).join(', ')}.`)
-      return Reflect.get(target, key)
+      if (typeof key !== 'string' || key in target || probedKeys.includes(key)) return Reflect.get(target, key)
+      return isRefused()
+        ? stalling()
+        : refuse(`${owner} has no "${key}". It has only ${Object.keys(target).join(', ')}.`)
     },
   })
 }

@@ -76,6 +76,17 @@ export interface ColumnUse {
   readonly compared?: readonly string[]
 }
 
+/** A call of a method of the user's service, after it has run. */
+export interface MethodCall {
+  readonly name: string
+  readonly method: (...args: never) => unknown
+  /** The state as the service was declared with it. */
+  readonly initial: object
+  readonly before: object
+  readonly after: object
+  readonly result: unknown
+}
+
 export interface AsyncRuntime {
   /** Tells the engines that steps may run async functions from now on. */
   enable(): void
@@ -83,6 +94,8 @@ export interface AsyncRuntime {
   advance(handler: Handler, recording: Recording, node: string): Advanced
   /** Runs a method of a service. Only a mistake in the code, such as a `TypeError`, is thrown. */
   attempt(code: UserCode, method: () => unknown): Settlement
+  /** Refuses or notes what a method expects of its state, and a copy cannot give. */
+  inspectState(call: MethodCall): void
   /** The nodes to which the running node has a connection. */
   connected(): readonly string[]
   /** Makes an error point to a function that is no longer on the stack. */

@@ -8,6 +8,7 @@ import { functionsOf, type IdleCondition } from '../../traces/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 import { gapsOf } from '../exercised.js'
+import { untestedByServices } from './standIns.js'
 import { contextKeysIn } from './syntax.js'
 
 /** @returns a function that says it for a property that holds */
@@ -24,6 +25,7 @@ export function untestedIn(
   if (!faults.includes('breaks') && breaksNoMessage(model)) ofNetwork.push({ kind: 'idleConnections' })
   const { order, unhandled } = model.protocol.network
   if (order === 'fifo' && unhandled === 'keep') ofNetwork.push({ kind: 'blockedLinks' })
+  const ofServices = untestedByServices(model)
   // A name that is no property's is that of `within`, `initially` or the condition of an input.
   const concerns = (by: string, name: string) => by === name || !Object.hasOwn(model.protocol.properties, by)
   let traffic: Untested[] | undefined
@@ -40,6 +42,7 @@ export function untestedIn(
     ...(declared.kind === 'eventually' ? trueAtStart(property, declared.predicate, search) : []),
     ...(traffic ??= [...loneRoles(model), ...lostMessages(model)]),
     ...ofNetwork,
+    ...ofServices(declared),
   ]
 }
 

@@ -5,11 +5,13 @@ import type { CheckReport } from '../../wire/report.js'
 import { listed, outOf } from '../../wire/text/amounts.js'
 import type { Untested } from '../../wire/untested.js'
 import { idleMachines, slipsIn } from './declared.js'
+import { untestedByAssumptions } from './standIns.js'
 
 /** Its warnings come last, because others may name their cause. */
 export function withUntested(protocol: Protocol, report: CheckReport): CheckReport {
   const isProof = report.verdict === 'holds' && report.statistics.complete
   const idle = isProof ? idleMachines(protocol, new Set(report.vacuity.states)) : []
+  const ofStandIns = untestedByAssumptions(protocol, report.assumed ?? [])
   const properties = { ...report.properties }
   const warnings: string[] = []
   for (const [name, property] of propertiesOf(protocol)) {
@@ -17,7 +19,7 @@ export function withUntested(protocol: Protocol, report: CheckReport): CheckRepo
     if (known?.verdict !== 'holds') continue
     const own = [...(known.untested ?? []), ...slipsIn(property)]
     warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
-    const untested = [...own, ...idle]
+    const untested = [...own, ...idle, ...ofStandIns]
     if (untested.length > 0 && !known.trace) properties[name] = { ...known, untested }
   }
   warnings.push(...idle.flatMap((each) => warningOf(each, '') ?? []))
@@ -57,7 +59,7 @@ function warningOf(untested: Untested, property: string): string | undefined {
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
     case 'idleHandler':
-      return `The handler of ${listed(untested.roles)} never waited for a call. If nothing starts it, give it \`{ atStart: true }\`, or declare \`inputs\`.`
+      return `The handler of ${listed(untested.roles)} never waited for a call. If nothing starts it, give it \`{ atStart: true }\`, or declare \`inputs\`. If it starts, it returns before its first call, perhaps from a \`catch\`.`
     case 'unenteredStates': {
       const named = listed(untested.states.slice(0, maxNamedStates).map((path) => `\`${path}\``))
       return `${listed(untested.roles)} never entered ${outOf(untested.states.length, untested.of, 'state')}, such as ${named}, so the verdict says nothing about them. Is an input, a fault or an outcome of an actor missing?`
@@ -76,6 +78,14 @@ function warningOf(untested: Untested, property: string): string | undefined {
     case 'loneRole':
     case 'hiddenError':
     case 'impossibleFault':
+    case 'fixedDate':
+    case 'fixedRandom':
+    case 'lastingCounter':
+    case 'separatedObjects':
+    case 'returnedState':
+    case 'sharedInstances':
+    case 'throwingHandler':
+    case 'unchangedService':
       return undefined
   }
 }

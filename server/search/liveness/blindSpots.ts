@@ -20,6 +20,7 @@ export function* blindSpotsOf(search: Search, names: readonly string[]): Generat
     const isGoal =
       property.kind === 'quiescent' &&
       search.hasJudgedStuck &&
+      (yield* mayNeverRest(search)) &&
       testOf(search, search.judge.predicate(name, property.predicate))
     // The predicate may rely on quiescence, and throw in other states.
     const isRestless =
@@ -27,6 +28,15 @@ export function* blindSpotsOf(search: Search, names: readonly string[]): Generat
     found.set(name, isRestless ? [...ofAll, { kind: 'restless' }] : ofAll)
   }
   return found
+}
+
+/** If every run can come to rest, the predicate of `quiescent` need not be called in any other state. */
+function* mayNeverRest(search: Search): Generator<void, boolean> {
+  const isStuck = (state: number) => {
+    search.load(state)
+    return search.successors.isStuck()
+  }
+  return (yield* findTrap(search, isStuck, undefined)) !== undefined
 }
 
 /** Steps that take no time can keep time from passing, for all nodes. Then a check never gets to what is due later. */

@@ -1,6 +1,8 @@
 /** Runs a step once for each sequence of its choices. Later choices may depend on earlier ones. */
+
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { type Cure, withCure } from '../../wire/cures.js'
+import { withCauses } from '../../wire/errors.js'
 import { number } from '../../wire/text/amounts.js'
 import { ImpureError } from '../values/purity.js'
 import { type Choice, otherChoices, type Picker, Tape } from './tape.js'
@@ -24,9 +26,16 @@ const cures: Record<string, Cure | undefined> = {
   [tooManyChoices]: { kind: 'distinctDraws' },
 }
 
+const overflows = new WeakSet<Error>()
+
+/** Gives the refusal for an exceeded limit its data. */
+function marked<E extends Error>(error: E, reason: string): E {
+  if (cures[reason]) overflows.add(error)
+  return withCure(error, cures[reason])
+}
+
 /** Has a check ended because a step has more outcomes than it can try? */
-export const hasTooManyOutcomes = (error: unknown): boolean =>
-  error instanceof ProtocolError && [tooManyOutcomes, tooManyChoices].some((text) => error.message.includes(text))
+export const hasTooManyOutcomes = (error: unknown): boolean => withCauses(error).some((each) => overflows.has(each))
 
 export interface Played<T> {
   readonly result: T
@@ -47,7 +56,7 @@ export function* everyOutcome<T>(work: () => T): Generator<Played<T>, void> {
     known += length - 1
     if (known > maxOutcomes) refusal = tooManyOutcomes
     else if (length > 1 && place >= maxChoices && realChoices(begun) >= maxChoices) refusal = tooManyChoices
-    if (refusal) throw new ImpureError(refusal, cures[refusal])
+    if (refusal) throw marked(new ImpureError(refusal), refusal)
     return 0
   }
   for (;;) {
@@ -57,7 +66,7 @@ export function* everyOutcome<T>(work: () => T): Generator<Played<T>, void> {
     // Fewer choices than recorded mean that the machine cached a result, so its other options would never be tried.
     if (tape.used < choices.length) refusal ??= otherChoices
     // Throw here too, in case the machine caught the error about an exceeded limit.
-    if (refusal) throw withCure(new ProtocolError(`A machine is refused: ${refusal}`), cures[refusal])
+    if (refusal) throw marked(new ProtocolError(`A machine is refused: ${refusal}`), refusal)
     yield { result, choices }
     const last = choices.findLastIndex(({ options, index }) => index < options.length - 1)
     if (last < 0) return

@@ -22,11 +22,15 @@ const [writing, connecting, starting] = ['Writing a file', 'Using the network', 
 
 const { nextTick } = process
 
+const maxRetries = 100
+
 export class WorldGuard {
   /** Whose code is running; `undefined` in a callback, where it depends on who scheduled it. */
   #running: 'machine' | 'engine' | undefined
   /** First blocked attempt in the current guarded call. */
   #refused: Error | undefined
+  /** The blocked attempts after that one. */
+  #retries = 0
   #hasPatches = false
   #swallowsRejections = true
   readonly #scheduled = new Scheduled((type, resource) => this.#made(type, resource))
@@ -56,6 +60,7 @@ export class WorldGuard {
       return result
     } finally {
       this.#refused = undefined
+      this.#retries = 0
     }
   }
 
@@ -117,7 +122,10 @@ export class WorldGuard {
   #patches(): Patch[] {
     const guard = (owner: object, keys: readonly string[], what: string, isHarmless?: Method): Patch[] => {
       const apply = (target: Method, self: unknown, args: unknown[]): unknown => {
-        if (!isHarmless?.apply(self, args)) this.#check(what)
+        if (isHarmless?.apply(self, args)) return Reflect.apply(target, self, args)
+        // A loop that retries until it succeeds would never end. A promise suits the callers that wait, too.
+        if (this.#running === 'machine' && this.#refused && ++this.#retries > maxRetries) return new Promise(() => {})
+        this.#check(what)
         return Reflect.apply(target, self, args)
       }
       return wrapping<Method>(owner, keys, (real) => new Proxy(real, { apply }))

@@ -1,11 +1,12 @@
 /** Judges the columns that the statements of a `rowStore` name, by all the rows that its tables ever have. */
 import type { Protocol } from '../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import type { ColumnUse, ValueType } from '../../../protocols/model/roles/asyncRuntime.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import { getOrMake, groupBy } from '../../wire/collections.js'
 import { errorAt } from '../machine/machineError.js'
 import type { Substitutions } from '../substitutions.js'
-import { readsMember } from './memberReads.js'
+import { membersReadBy } from './memberReads.js'
 
 /** Data that may pass between threads. `stack` is that of the first statement with this use, or empty. */
 export type PlacedUse = ColumnUse & { readonly stack: string }
@@ -132,9 +133,13 @@ class TableUses {
   #isOwnColumn(column: string, other: string, isOtherGiven: boolean): boolean {
     const isRequired = this.#of(column, 'row').length === this.#all('initial', 'row').length
     if (isRequired && isOtherGiven) return true
-    return (
-      plain(column) !== plain(other) && (this.#of(column, 'compares').length > 0 || readsMember(this.protocol, column))
-    )
+    return plain(column) !== plain(other) && (this.#of(column, 'compares').length > 0 || this.#isRead(column))
+  }
+
+  #isRead(column: string): boolean {
+    const { nodes, properties } = this.protocol
+    const handlers = Object.values(nodes).map(({ machine }) => asyncTraitsOf(machine)?.handler?.run)
+    return membersReadBy([...handlers, properties]).has(column)
   }
 
   #typesOf(column: string, ...kinds: ColumnUse['use'][]): ValueType[] {

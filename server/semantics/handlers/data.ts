@@ -1,10 +1,13 @@
 /** Values that pass between the model, where they are frozen and shared, and code that may change them. */
 import { isDeepStrictEqual } from 'node:util'
 import { isTemporalValue } from '../../../protocols/model/temporal.js'
+import { classNameOf, isOpaque } from '../../wire/text/instances.js'
 import { isRefusal } from '../machine/machineError.js'
-import { isObject, partsOf } from '../values/identity/parts.js'
+import { hasItems, isObject, partsOf } from '../values/identity/parts.js'
 import { copyOf } from '../values/inPlace/places.js'
 import { changeable, fieldsOf, isBytes, mayHoldTemporal } from '../values/instances/classes.js'
+import { isOnlyData } from '../values/instances/opaque.js'
+import { lossOf } from '../values/losses.js'
 import { ImpureError } from '../values/purity.js'
 
 /** A deep copy in which no object occurs twice, as if the value had crossed a network. */
@@ -13,6 +16,8 @@ export function copy<T>(value: T): T {
   const path: object[] = []
   const copyPart = (part: object, _place: string, make: () => object): object => {
     if (path.includes(part)) throw new ImpureError('a value contains itself. Refer to the outer object by an id.')
+    const loss = hasItems(part) && lossOf(part)
+    if (loss) throw new ImpureError(`a value that passes between a handler and a service ${loss}.`)
     path.push(part)
     const made = make()
     path.pop()
@@ -41,6 +46,13 @@ export function equalsStored(value: unknown, stored: unknown): boolean {
 /** A copy with the fields of each value of Temporal in its place. */
 const spelt = (value: unknown): unknown =>
   copyOf([value], (part, _place, make) => (isTemporalValue(part) ? { ...fieldsOf(part) } : make()))
+
+/** The classes of those instances in a value that are data, but existed before the check. `copy` leaves them as they are. */
+export function constantsIn(value: unknown): string[] {
+  if (typeof value !== 'object' || value === null) return []
+  if (isOpaque(value)) return isOnlyData(value) ? [classNameOf(value)] : []
+  return [...new Set(partsOf(value).flatMap(constantsIn))]
+}
 
 export const holdsFunction = (value: unknown): boolean =>
   typeof value === 'function' || partsOf(value).some(holdsFunction)

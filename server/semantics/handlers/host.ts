@@ -5,7 +5,7 @@ import { inspect } from 'node:util'
 import { promiseHooks } from 'node:v8'
 import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
-import { heedingRefusals } from '../../../protocols/model/refusal.js'
+import { heedingRefusals, isRefused } from '../../../protocols/model/refusal.js'
 import { swap, withPatches } from '../patches.js'
 import { BlockedEffect, guard, ImpureError } from '../values/purity.js'
 import { type NodeTimer, Sleep } from './sleep.js'
@@ -99,12 +99,15 @@ const catchingRejections: Replacement[2] =
   }
 
 const refusedHrtime: Replacement[2] = (_, { guest }) => {
-  const refuse = (): never => {
-    const error = new ImpureError('process.hrtime() is not allowed in a handler that is checked: use Date.now().')
-    guest.abort(error)
-    throw error
-  }
-  return Object.assign(refuse, { bigint: refuse })
+  const refuse =
+    <T>(zero: T) =>
+    (): T => {
+      if (isRefused()) return zero
+      const error = new ImpureError('process.hrtime() is not allowed in a handler that is checked: use Date.now().')
+      guest.abort(error)
+      throw error
+    }
+  return Object.assign(refuse([0, 0]), { bigint: refuse(0n) })
 }
 
 const replacements: readonly Replacement[] = [

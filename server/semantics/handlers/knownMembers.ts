@@ -3,6 +3,7 @@
  * and the handler might catch the `TypeError` of calling it, or leave the call out.
  */
 import { types } from 'node:util'
+import { isRefused, stalling } from '../../../protocols/model/refusal.js'
 import { isFunction } from '../../code/functions.js'
 import { isObject, isPlainObject, itemsOf } from '../../code/objects.js'
 import { ImpureError } from '../values/purity.js'
@@ -36,10 +37,12 @@ export function viewOf<T extends object>(original: T, path: string): T {
     get(_, key) {
       const part: unknown = Reflect.get(original, key)
       if (typeof key === 'symbol' || key === 'constructor' || key === 'prototype') return part
-      if (part === undefined && !(key in original) && !probes.test(key) && !isFunction(original))
+      if (part === undefined && !(key in original) && !probes.test(key) && !isFunction(original)) {
+        if (isRefused()) return stalling()
         throw new ImpureError(
           `the service has no "${path}.${key}". Add it to the methods of the service, or to its option \`client\`.`,
         )
+      }
       // A Proxy must return a frozen member as it is.
       if (!isObject(part) || Object.getOwnPropertyDescriptor(original, key)?.writable === false) return part
       if (!parts.has(part)) parts.set(part, withKnownMembers(part, `${path}.${key}`))

@@ -1,52 +1,63 @@
-/** Notices handlers whose runs all throw before their first call. A verdict about them would say nothing. */
+/** Notices handlers whose runs all throw before their first call, or later. A verdict about them would say nothing. */
 import type { Advanced } from '../../../protocols/model/roles/asyncRuntime.js'
+import { groupBy } from '../../wire/collections.js'
 import { errorMessage } from '../../wire/errors.js'
 import { errorAt } from '../machine/machineError.js'
 import type { Substitutions } from '../substitutions.js'
 
-/** What a run has thrown before its first call, as data that may pass between threads. */
-export interface EarlyThrow {
-  readonly role: string
+/** What a run has thrown before its first call. */
+interface EarlyThrow {
   readonly message: string
   readonly stack: string
 }
 
-/** How far some runs have got: `true` if one has called a service or returned, `undefined` if none has ended. */
-export type Reach = true | EarlyThrow | undefined
+/**
+ * How far the runs of each role have got, as data that may pass between threads: `true` if one has called a service or
+ * returned. A role is missing if none has ended.
+ */
+export type Reach = Readonly<Record<string, true | EarlyThrow>>
 
 type Nodes = readonly { readonly role: string; readonly stepper: { readonly substitutions: Substitutions } }[]
 
 /** By the records of a node, which last as long as its model. */
-const reaches = new WeakMap<Substitutions, true | Omit<EarlyThrow, 'role'>>()
+const reaches = new WeakMap<Substitutions, true | EarlyThrow>()
+
+/** Has a run of the node returned? It is missing if none has ended. */
+const returns = new WeakMap<Substitutions, boolean>()
+
+/** The roles whose runs end only with errors, though perhaps after some calls. */
+export const alwaysThrowing = (nodes: Nodes): string[] =>
+  [...groupBy(nodes, ({ role }) => role)].flatMap(([role, ofRole]) => {
+    const ends = ofRole.map(({ stepper }) => returns.get(stepper.substitutions))
+    return ends.includes(false) && !ends.includes(true) ? role : []
+  })
 
 /** @param thrown the error with which the run has ended, before it was copied */
 export function noteReach(node: Substitutions, { history, end }: Advanced, thrown: unknown): void {
+  if (end && !returns.get(node)) returns.set(node, 'value' in end)
   if ((end && 'value' in end) || history.some((entry) => 'method' in entry)) reaches.set(node, true)
   else if (end && !reaches.has(node))
     reaches.set(node, { message: errorMessage(thrown), stack: thrown instanceof Error ? (thrown.stack ?? '') : '' })
 }
 
-export const furthest = (one: Reach, other: Reach): Reach => (other === true ? other : (one ?? other))
+export function furthest(one: Reach, other: Reach): Reach {
+  const further = Object.entries(other).filter(([role, reach]) => reach === true || !Object.hasOwn(one, role))
+  return { ...one, ...Object.fromEntries(further) }
+}
 
 export const reachOf = (nodes: Nodes): Reach =>
   nodes
     .map(({ role, stepper }): Reach => {
       const reach = reaches.get(stepper.substitutions)
-      return typeof reach === 'object' ? { role, ...reach } : reach
+      return reach ? { [role]: reach } : {}
     })
-    .reduce(furthest, undefined)
+    .reduce(furthest, {})
 
-const textOf = ({ role, message }: EarlyThrow): string =>
-  `Every run of ${role} throws before its first call of a service, so nothing after that is tested: ${message}`
-
-/** @throws ProtocolError with the error of the runs, if each of them has thrown before its first call */
+/** @throws ProtocolError with the error of a role's runs, if each of them has thrown before its first call */
 export function requireReach(reach: Reach): void {
-  if (typeof reach === 'object') throw errorAt(textOf(reach), reach.stack, reach.message)
+  for (const [role, thrown] of Object.entries(reach)) {
+    if (thrown === true) continue
+    const text = `Every run of ${role} throws before its first call of a service, so nothing after that is tested`
+    throw errorAt(`${text}: ${thrown.message}`, thrown.stack, thrown.message)
+  }
 }
-
-/** A warning for each role whose runs all throw early, while those of another role get further. */
-export const reachWarnings = (nodes: Nodes): string[] =>
-  [...new Set(nodes.map(({ role }) => role))].flatMap((role) => {
-    const reach = reachOf(nodes.filter((node) => node.role === role))
-    return typeof reach === 'object' ? textOf(reach) : []
-  })

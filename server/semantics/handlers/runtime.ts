@@ -20,11 +20,12 @@ import { ImpureError } from '../values/purity.js'
 import type { Sources } from '../values/sources.js'
 import { ClientState } from './clientState.js'
 import { noteColumns } from './columns.js'
-import { copy, equalsStored, isMistake } from './data.js'
+import { constantsIn, copy, equalsStored, isMistake } from './data.js'
 import { isReplaying } from './host.js'
 import { requireTasks } from './microtasks.js'
 import { noteReach } from './reach.js'
 import { describe, Replay, Stalled } from './replay.js'
+import { atOnce, inspectState } from './serviceState.js'
 import { WatchedCode } from './watchedCode.js'
 
 /** `undefined` under XState's own `createActor`. */
@@ -68,7 +69,10 @@ function advance(handler: Handler, recording: Recording, node: string): Advanced
     const awaits = advanced.history.filter((entry) => 'method' in entry || 'sleepMs' in entry)
     if (awaits.length > handler.maxAwaits) throw endlessLoop(handler, { ...recording, ...advanced }, node)
     const sources = sourcesOfNode()
-    if (sources) noteReach(sources.substitutions, advanced, replay?.thrown)
+    const names = constantsIn(Object(recording.history.at(-1)).value)
+    if (names.length > 0) sources?.substitutions.note({ kind: 'sharedInstances', names })
+    // A handler without services may stand for a system that always fails.
+    if (sources && Object.keys(handler.services).length > 0) noteReach(sources.substitutions, advanced, replay?.thrown)
     return advanced
   } catch (error) {
     const last = recording.history.at(-1)
@@ -96,7 +100,7 @@ function endlessLoop(handler: Handler, recording: Recording, node: string): Erro
 
 function attempt(code: UserCode, method: () => unknown): Settlement {
   try {
-    return { value: copy(watchOutsideState(code, () => heedingRefusals(method))) }
+    return { value: copy(watchOutsideState(code, () => heedingRefusals(() => atOnce(code, method)))) }
   } catch (error) {
     if (isMistake(error)) throw error
     return { error: copy(error) }
@@ -109,6 +113,7 @@ const runtime: AsyncRuntime = {
   enable: requireTasks,
   advance,
   attempt,
+  inspectState: (call) => inspectState(sourcesOfNode()?.substitutions, call),
   blame: (error, culprit) => Object.assign(error, { stack: error + stackAt(positionIn(culprit)) }),
   copy,
   unordered: (set) => [...itemsIn(set)] as never,

@@ -6,6 +6,8 @@ import { OutsideState } from '../outside/outsideState.js'
 import { ClientSearch, realClientError } from '../outside/realClients.js'
 import { pointingTo } from '../outside/uses.js'
 import { ImpureError } from '../values/purity.js'
+import { nativeImportsOf } from './nativeImports.js'
+import { findSender } from './senders.js'
 
 const inHandler =
   'Model that system with service() or a ready-made store, and pass its client to this code. If the code imports ' +
@@ -35,7 +37,12 @@ export class WatchedCode {
   }
 
   #refuseClients(ignore: readonly string[], closures?: Closures): void {
-    const found = new ClientSearch({ ignore }, closures).find(this.code.functions)
+    const search = new ClientSearch({ ignore }, closures)
+    let found = search.find(this.code.functions)
+    // The list grows while the imported modules are searched.
+    for (const user of search.functions)
+      for (const { exports, origin } of found ? [] : nativeImportsOf(user)) found ??= search.find(exports, origin)
+    found ??= findSender(search.functions, this.code.ignore)
     if (found) throw realClientError(found, inHandler)
   }
 

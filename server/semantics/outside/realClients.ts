@@ -81,6 +81,16 @@ export class ClientSearch {
   /** @param origin names the roots, unless they are the functions that a check runs */
   find(roots: Iterable<unknown>, origin?: Origin): RealClient | undefined {
     for (const root of roots) this.#follow(root, { origin })
+    return this.#search()
+  }
+
+  /** Can a function that reads an ignored variable send its contents? */
+  findSending(reader: AnyFunction, origin: Origin): RealClient | undefined {
+    this.#follow(reader, { origin, holder: origin, isIgnored: true })
+    return this.#search()
+  }
+
+  #search(): RealClient | undefined {
     let others = 0
     while (!this.#found) {
       const value = this.#first.pop() ?? (others++ < maxOtherFunctions ? this.#later.shift() : undefined)

@@ -1,5 +1,7 @@
 /** The clock that the running machine reads and adjusts. Only one machine runs at a time. */
+
 import { refusal } from '../../../protocols/model/refusal.js'
+import { withCauses } from '../../wire/errors.js'
 import type { Sources } from '../values/sources.js'
 
 /** The current time, or a message that explains why the machine has no clock; `undefined` while no machine runs. */
@@ -43,9 +45,8 @@ export function nodeClock(by = 0): number {
   uses++
   if (by !== 0) turns++
   if (typeof shown !== 'number') {
-    throw refusal(
-      new Error(shown ?? 'readClock() is for machines. A property reads the clock of a node: `server[0].clock`.'),
-    )
+    if (shown !== undefined) throw refusal(lackingClocks(new Error(shown)))
+    throw refusal(new Error('readClock() is for machines. A property reads the clock of a node: `server[0].clock`.'))
   }
   turned += Math.round(1000 * by)
   return Math.floor(shown + turned / 1000)
@@ -55,5 +56,13 @@ export const withoutClocks =
   'a clock needs a timing that says how far clocks may be apart: `timing: synchronous({ delta: 10, skew: 20 })`, or `skew: 0` ' +
   'if all clocks agree.'
 
+const clockless = new WeakSet<Error>()
+
+/** Marks the refusal of a clock in a model without clocks. */
+export function lackingClocks(error: Error): Error {
+  clockless.add(error)
+  return error
+}
+
 /** Has a machine or a property failed because it uses a clock in a model without clocks? */
-export const needsClocks = (error: unknown): boolean => error instanceof Error && error.message.includes(withoutClocks)
+export const needsClocks = (error: unknown): boolean => withCauses(error).some((each) => clockless.has(each))

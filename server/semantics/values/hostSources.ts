@@ -2,6 +2,7 @@
  * The host's sources of time and chance, apart from the globals that `pure()` replaces. In checked code, each asks those
  * globals or is refused. So it follows `now`, the node's clock and `random`, and a handler's replay records it.
  */
+import nodeBuffer from 'node:buffer'
 import nodeCrypto from 'node:crypto'
 import os from 'node:os'
 import { clockOfNode } from '../../../protocols/model/index.js'
@@ -121,6 +122,7 @@ export class HostSources {
           return 0
         }),
       ),
+      ...this.#filePatches(),
       stamp(Event.prototype, 'Event', 'timeStamp'),
       stamp(PerformanceEntry.prototype, 'PerformanceEntry', 'startTime'),
       stamp(PerformanceEntry.prototype, 'PerformanceEntry', 'duration'),
@@ -130,6 +132,26 @@ export class HostSources {
   #time(what: string): number {
     this.refusals.needTime(`The current time (${what})`)
     return Date.now()
+  }
+
+  /** Without that option, a file takes `lastModified` from the real clock. Few read it, so only that is refused. */
+  #filePatches(): Patch[] {
+    const undated = new WeakSet<object>()
+    const noting = (real: typeof File): typeof File =>
+      new Proxy(real, {
+        construct(target, args, newTarget) {
+          const file: object = Reflect.construct(target, args, newTarget)
+          if (isInStep() && args[2]?.lastModified === undefined) undated.add(file)
+          return file
+        },
+      })
+    const read = inSteps((_, real, file) =>
+      undated.has(file as object) ? this.#time('File.lastModified') : real.call(file),
+    )
+    return [
+      ...[globalThis, nodeBuffer].flatMap((owner) => wrapping(owner, ['File'], noting)),
+      wrappingGetter(nodeBuffer.File.prototype, 'lastModified', read),
+    ]
   }
 
   /** Without a date, a formatter formats the present. */

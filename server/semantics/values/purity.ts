@@ -18,7 +18,7 @@ import { skipSuspects } from '../effects/suspects.js'
 import { WorldGuard } from '../effects/worldGuard.js'
 import { mixPair } from '../interning/hash.js'
 import { addPatches, keepPatches, swap, wrapping } from '../patches.js'
-import { currentSources, hasClock, nodeClock, withoutClocks } from '../timers/nodeClock.js'
+import { currentSources, hasClock, lackingClocks, nodeClock, withoutClocks } from '../timers/nodeClock.js'
 import { HostSources } from './hostSources.js'
 import { separating } from './identity/clones.js'
 import { currentRun } from './identity/lasting.js'
@@ -35,10 +35,12 @@ export class ImpureError extends Error {
   }
 }
 
+const notAllowed = (what: string, instead: string, cure = skipSuspects(`uses ${what}`)): Error =>
+  new ImpureError(`${what} is not allowed in a machine that is checked: ${instead}`, cure)
+
 const refuse = (what: string, instead: string, cure?: Cure) =>
   function impure(): never {
-    const message = `${what} is not allowed in a machine that is checked: ${instead}`
-    throw refusal(new ImpureError(message, cure ?? skipSuspects(`uses ${what}`)))
+    throw notAllowed(what, instead, cure)
   }
 
 const time = 'use `after` or a delayed raise; `readClock()` reads the clock of the node.'
@@ -49,7 +51,7 @@ function needTime(what: string): void {
   const sources = currentSources()
   if (sources?.options.now !== undefined || hasClock()) return
   const instead = `if it only stores times, write \`now: 0\` beside it. If it compares them, ${withoutClocks}`
-  refuse(what, sources ? instead : time, sources && { kind: 'now' })()
+  throw sources ? lackingClocks(notAllowed(what, instead, { kind: 'now' })) : notAllowed(what, time)
 }
 
 /** The role's `now` option if it has one, otherwise the time on the node's clock. */

@@ -33,6 +33,7 @@ import { fieldsOf, isAlwaysValue, withFields } from './instances/classes.js'
 import { isActor, isConstant, meet, renewName } from './instances/opaque.js'
 import { entriesIn, itemsIn } from './items.js'
 import { frozenList, itemsOf } from './longLists.js'
+import { lossOf } from './losses.js'
 import { type ForgottenOrders, keysIn, OrderMatters } from './orders.js'
 
 /** A value that is not plain. `path` says where in the value: `.log[2].when`. */
@@ -222,6 +223,8 @@ export class CanonicalValues {
     const { length } = value
     const before = length > longArray ? this.#extended(value) : undefined
     const first = before ? itemsOf(before.value as unknown[]) : []
+    // Listing the keys of a log would cost more than all the rest.
+    if (!before) this.#refuseLoss(value)
     if (before && first.length === length) return before
     const hash = before ? new Hash(before.a, before.b, before.levels - 1) : new Hash(kinds.array)
     const added: unknown[] = []
@@ -310,6 +313,7 @@ export class CanonicalValues {
   }
 
   #map(value: Map<unknown, unknown>, depth: number): Canonical {
+    this.#refuseLoss(value)
     const entries: [Canonical, Canonical][] = []
     for (const [k, v] of entriesIn(value)) {
       this.#places[depth] = '<key>'
@@ -333,6 +337,7 @@ export class CanonicalValues {
   }
 
   #set(value: Set<unknown>, depth: number): Canonical {
+    this.#refuseLoss(value)
     this.#places[depth] = '<item>'
     const parts = Array.from(itemsIn(value), (item) => this.#visit(item))
     if (this.forgotten?.areCollectionsMoving) sort(parts, byKey)
@@ -358,6 +363,12 @@ export class CanonicalValues {
   #isSameMoved(): boolean {
     if (this.forgotten) throw new OrderMatters('collections')
     return false
+  }
+
+  #refuseLoss(collection: object): void {
+    const loss = lossOf(collection)
+    if (!loss) return
+    throw new NotPlain(loss)
   }
 
   /** Refuses equal objects in one Set, or as keys of one Map. Interning would merge them, while JavaScript does not. */

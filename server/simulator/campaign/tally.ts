@@ -50,7 +50,7 @@ export class Tally {
   readonly warnings = new Set<string>()
   /** By their JSON. */
   readonly standIns = new Map<string, Assumption>()
-  reach: Reach
+  reach: Reach = {}
   readonly columns = new Map<string, PlacedUse>()
   /** The first violations of each property, in the order of the runs. */
   readonly violations: Shrinking[] = []
@@ -66,7 +66,7 @@ export class Tally {
     this.merged = new Merged(goals)
   }
 
-  add({ plan, summary, measured, histograms, warnings = [], standIns = [], reach, columns = [] }: Result): void {
+  add({ plan, summary, measured, histograms, warnings = [], standIns = [], reach = {}, columns = [] }: Result): void {
     for (const use of columns) getOrMake(this.columns, keyOfUse(use), () => use)
     this.reach = furthest(this.reach, reach)
     for (const each of standIns) this.standIns.set(JSON.stringify(each), each)

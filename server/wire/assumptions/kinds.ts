@@ -106,6 +106,9 @@ export type Assumption =
   | { kind: 'emptyPolls'; role: string; max: number }
   | { kind: 'optionalColumns'; role: string; names: string[] }
   | { kind: 'mixedColumns'; role: string; names: string[] }
+  | { kind: 'separatedObjects'; role: string; names: string[] }
+  | { kind: 'returnedState'; role: string; names: string[] }
+  | { kind: 'sharedInstances'; role: string; names: string[] }
   | { kind: 'outsideActors'; role: string; names: string[] }
   | { kind: 'absentActors'; role: string; names: string[] }
   | { kind: 'separateClones'; role: string }

@@ -147,6 +147,24 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
       `a call of ${role} rejects only if its method throws or a connection breaks (it has no \`failures\` or \`timeoutMs\`)`,
     brief: () => 'no failed calls',
   },
+  separatedObjects: {
+    isFound: true,
+    text: ({ role, names }) =>
+      `an object that ${role} stores twice in ${quoted(names)} is two objects in the next call (store it once, and refer to it by an id)`,
+    brief: () => false,
+  },
+  returnedState: {
+    isFound: true,
+    text: ({ role, names }) =>
+      `what ${quoted(names)} of ${role} returns is only a result, and not its new state (change the state in place)`,
+    brief: () => false,
+  },
+  sharedInstances: {
+    isFound: true,
+    text: ({ role, names }) =>
+      `${role} does not compare by identity the instances of ${quoted(names)} that a service gives it (a network would copy them)`,
+    brief: () => false,
+  },
   unwatchedState: {
     isFound: true,
     text: ({ role, names }) => `no state that is kept in ${quoted(names)} affects ${role}`,

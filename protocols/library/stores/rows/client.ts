@@ -1,5 +1,6 @@
 /** The client of a row store. It runs in the handler. */
 import { call, flag, object, oneOf, text, that, whole } from '../../../model/validation/shape.js'
+import { unansweredCode } from '../../async/handlerStep.js'
 import type { Stubs } from '../../async/service.js'
 import { refuse } from '../store.js'
 import { optional, strict } from '../strict.js'
@@ -150,7 +151,7 @@ function connect(server: Server, id: string, begins: Begins) {
     const { code } = Object(error)
     phase = isDatabaseError(error) && code !== '08006' ? 'aborted' : 'lost'
     // The server knows of its own errors and of a broken connection, but not of a timeout.
-    if (!code) server.rollback(session).catch(() => {})
+    if (!code || code === unansweredCode) server.rollback(session).catch(() => {})
   }
 
   const execute: Execute = (kind, ...args) =>

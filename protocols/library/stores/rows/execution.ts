@@ -126,7 +126,8 @@ export class Execution {
     return this.#write(undefined, row)
   }
 
-  #write(old: Row | undefined, row: Row | undefined): Obstacle {
+  #write(old: Row | undefined, given: Row | undefined): Obstacle {
+    const row = given && this.schema.stored(given)
     const { table, returned } = this.statement
     const { writes } = this.transaction
     // Whether an old entry is free, or a new one taken, is open until this transaction ends.

@@ -16,7 +16,7 @@ import { copyState, type State } from './state.js'
 export interface RowStoreOptions<Rows> {
   /** The unique keys of each table besides `id`. A key is a column, or a list of columns. Default: none. */
   readonly unique?: { readonly [Table in keyof Rows]?: readonly (keyof Rows[Table] | readonly (keyof Rows[Table])[])[] }
-  /** All columns of a table, with their types. Any other column is refused. Default: its rows show them. */
+  /** All columns of a table, with their types. One that a row lacks is `null`, and any other is refused. Default: its rows show them. */
   readonly columns?: { readonly [Table in keyof Rows]?: { readonly [Column in keyof Rows[Table]]?: ColumnType } }
 }
 
@@ -47,14 +47,14 @@ function makeStore(
 ): AnyStateMachine {
   const initial: State = { tables: {}, sequences: {}, durableNumbers: {}, transactions: new Set(), commits: [] }
   const schemas: Record<string, Schema> = {}
-  const store = JSON.stringify(Object.entries(tables).map(([table, [row = {}]]) => [table, Object.keys(row)]))
+  const store = Object.keys(tables).sort().join()
   for (const [table, rows] of Object.entries(tables)) {
     const indexes = distinct(['id', ...(options.unique?.[table] ?? [])].map((key) => [key].flat()))
     schemas[table] = new Schema({ name: table, store, indexes, declared: options.columns?.[table], initialRows: rows })
     schemas[table].validate(fail)
     const entries = rows.flatMap((row) => entriesOf(table, indexes, row))
     if (distinct(entries).length < entries.length) fail(`two rows of "${table}" have the same id or unique key.`)
-    initial.tables[table] = [...rows].sort(compareRows)
+    initial.tables[table] = rows.map((row) => schemas[table].stored(row)).sort(compareRows)
     initial.sequences[table] = Math.max(0, ...rows.map(({ id }) => (typeof id === 'number' ? id : 0)))
   }
   const machine = service(initial, methodsWith(schemas, weakened), {

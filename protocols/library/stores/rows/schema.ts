@@ -18,7 +18,7 @@ export type Indexes = readonly (readonly string[])[]
 
 export interface Table {
   readonly name: string
-  /** Tells the table from one of the same name in another store. */
+  /** The names of all tables. They tell stores apart, but not a store from its variant with other rows. */
   readonly store: string
   readonly indexes: Indexes
   readonly declared: Readonly<Record<string, ColumnType | undefined>> | undefined
@@ -110,6 +110,15 @@ export class Schema {
       return [column, Object.fromEntries(comparisons)]
     })
     return { ...query, where: Object.fromEntries(tests) }
+  }
+
+  /** The row as a driver returns it: a declared column that it lacks is `null`, and JSON has no dates or sets. */
+  stored<Row extends Columns>(row: Row): Row {
+    const declared = Object.entries(this.table.declared ?? {}).map(([column, type]) => {
+      const value = row[column] ?? null
+      return [column, type === 'json' ? JSON.parse(JSON.stringify(value)) : value]
+    })
+    return declared.length > 0 ? { ...row, ...Object.fromEntries(declared) } : row
   }
 
   noteRow(row: Columns): void {

@@ -2,6 +2,7 @@
  * Finds out whether an error comes from a made-up value, by checking without that value. A value goes only if it is
  * clearly at fault. In doubt it stays, and the violation names it.
  */
+import { win32 } from 'node:path'
 import type { Trace } from '../../../wire/trace/trace.js'
 import { type Draft, type Source, valuesIn, withValues } from '../draft.js'
 import { pool } from '../scalars.js'
@@ -157,7 +158,8 @@ export async function nameDoubtful({ draft, report }: Tried, trials: Trials): Pr
   if (!failure || failure !== failureOf(report)) return undefined
   const error = errorOf(failure).message
   // The notebook must not depend on where the project is.
-  const headline = failure.text.replace(/\([^()]*[\\/](?=[^\\/]+:\d+\))/, '(')
+  const { text, thrownAtText: place = '' } = failure
+  const headline = text.replace(place, () => win32.basename(place))
   const naming = (part: string, { name }: Source): Draft => ({
     ...draft,
     doubtful: { error, sentences: [headline, `This run rests on the made-up \`${part}\` of \`${name}\`.`] },

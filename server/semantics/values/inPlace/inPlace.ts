@@ -13,6 +13,7 @@ import { currentRun } from '../identity/lasting.js'
 import { isObject, partsOf } from '../identity/parts.js'
 import { isBytes } from '../instances/classes.js'
 import { isActor, isOnlyData, uniquesIn } from '../instances/opaque.js'
+import { entanglementsOf, getterText } from '../losses.js'
 import { isChangeInPlace } from './frozen.js'
 import { copyOf, faithfulCopyOf, groupsOf, type Placed, Places } from './places.js'
 
@@ -96,6 +97,7 @@ export class InPlace {
   /** The initial context for one start, copied if necessary: nodes are separate processes and share no objects. */
   ownedContext(fresh: object): object {
     if (!this.isOn && !this.#isUntried) return fresh
+    if (this.isOn) refuseGetters(fresh)
     const held = objectsIn([...uniquesIn(fresh)].filter((unique) => !isActor(unique) && !isOnlyData(unique)))
     for (const object of held) this.#runs.set(object, -1)
     const copy = faithfulCopyOf(fresh, (part) => held.has(part) || (this.isOn && this.constants.has(part)))
@@ -111,6 +113,7 @@ export class InPlace {
 
   /** Records the context after a step that has run on copies. @param outside the other values of the node */
   note(context: object, outside: object): void {
+    refuseGetters(context)
     this.#sharing.note(context, outside, (object) => {
       const run = this.#runs.get(object)
       if (run === undefined) this.#runs.set(object, currentRun())
@@ -120,6 +123,11 @@ export class InPlace {
 }
 
 const holdsObjects = (value: object): boolean => partsOf(value).some(isObject)
+
+function refuseGetters(context: object): void {
+  const { getter } = entanglementsOf(context)
+  if (getter) throw new ProtocolError(getterText(`context${getter}`))
+}
 
 const pairOf = (one: string, other: string): string => JSON.stringify([one, other].sort())
 

@@ -6,6 +6,7 @@ import { createRequire } from 'node:module'
 import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { MessageChannel } from 'node:worker_threads'
 import { Redis } from 'ioredis'
 import { type AnyStateMachine, assign, createMachine, enqueueActions, fromPromise } from 'xstate'
@@ -74,6 +75,44 @@ test('what a refused handler has queued is taken back, and a client that sends b
       /"analytics", which can make a request/,
     )
   assert.deepEqual(analytics.events, [])
+})
+
+longTest('an ignored list is refused if a timer, a loop or the end of the process sends it', async () => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'senders-'))
+  const load = (name: string, code: string) => {
+    fs.writeFileSync(path.join(folder, name), code)
+    return import(pathToFileURL(path.join(folder, name)).href)
+  }
+  const send = "fetch('data:,', { method: 'POST', body: drain().join() })"
+  const starts = [
+    `setInterval(() => ${send}, 1e6).unref()`,
+    `process.once('beforeExit', () => ${send})`,
+    `export const kept = []; (async () => { while (await new Promise((go) => kept.push(go))) await ${send} })()`,
+    'setInterval(() => console.log(drain()), 1e6).unref()',
+  ]
+  for (const [at, start] of starts.entries()) {
+    const queue = 'let events = []; export const track = () => void events.push(1), drain = () => events.splice(0)'
+    const { track, drain } = await load(`queue${at}.mjs`, queue)
+    const sender = await load(`sender${at}.mjs`, `import { drain } from './queue${at}.mjs'; ${start}`)
+    const checked = handling(track, ['events'])
+    if (start.includes(send)) await assert.rejects(checked, /"events", which is read by code that runs by itself/)
+    else assert.equal((await checked).verdict, 'holds')
+    assert.equal(drain().length > 0, !start.includes(send), Object.keys(sender).join())
+  }
+
+  await load('client.mjs', "import net from 'node:net'; export const client = { socket: new net.Socket(), queue: [] }")
+  await load('fees.mjs', 'export const fee = 1')
+  fs.writeFileSync(path.join(folder, 'late.mjs'), "process.emitWarning('It was loaded.')")
+  const lazy = await load(
+    'lazy.mjs',
+    `export const send = async () => (await import('./client.mjs')).client.queue.push('DEL')
+    export const fee = async () => process.argv.length === 0 && import('./fees.mjs')
+    export const late = () => import('./late.mjs')`,
+  )
+  await assert.rejects(handling(lazy.send), /client\.mjs", which holds a socket/)
+  await assert.rejects(handling(lazy.late), /Import "\.\/late\.mjs" before the check/)
+  assert.equal((await handling(lazy.fee)).verdict, 'holds')
+  fs.rmSync(folder, { recursive: true })
 })
 
 test('a guard, an assigner or a property may not use a real client, but a machine may hold one', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { assign, createMachine } from 'xstate'
 import { check, choose, doubt, fromAsync, protocol, rowStore, service, simulate } from '../../../../server/api.js'
 import { longTest, test } from '../../../effort.js'
-import { counting, increment, sleep } from './models.js'
+import { counting, db, increment, sleep } from './models.js'
 
 /** Ways in which a handler may lose an error. */
 const swallowers: ((work: () => Promise<unknown>) => Promise<unknown>)[] = [
@@ -139,12 +139,12 @@ test('if every run throws before its first call, a check and a simulation fail w
   await assert.rejects(simulate(model, { runs: 3 }), failure)
 })
 
-longTest('one run that gets further is enough, but a role that never does has a warning', async () => {
+longTest('one run that gets further is enough, but each role needs one', async () => {
   await assert.rejects(doubt(untested()), /REGION is not set/)
   const sometimes = counting((db) => (choose(true, false) ? increment(db) : unconfigured()))
   assert.equal((await check(sometimes, { complete: true })).warnings, undefined)
-  const machine = fromAsync({}, unconfigured, { atStart: true })
-  const { verdict, warnings } = await check(counting(increment).with({ nodes: { other: { machine } } } as never))
-  assert.equal(verdict, 'holds')
-  assert.match(String(warnings), /^Every run of other throws.*REGION is not set$/)
+  const beside = (machine: unknown) => counting(increment).with({ nodes: { other: { machine } } } as never)
+  await assert.rejects(check(beside(fromAsync({ db }, unconfigured, { atStart: true }))), /Every run of other throws/)
+  // Without services, it stands for a system that always fails.
+  assert.equal((await check(beside(fromAsync({}, unconfigured, { atStart: true })))).verdict, 'holds')
 })

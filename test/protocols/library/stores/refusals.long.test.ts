@@ -108,6 +108,11 @@ test('a row store converts operands, and takes optional columns', async () => {
   const known = await outcomeOf(declared, claim)
   assert.ok(known.result === 2 && !known.kinds.includes('optionalColumns'))
   await gives(declared, [[async (db) => (await db.items.update({ owner: { not: 'a' } }, { note: 'x' })).length, 0]])
+  await gives(declared, [
+    [async ({ items }) => (await items.get(1)).owner, null],
+    [async ({ items }) => (await items.insert({})).owner, null],
+    [async ({ items }) => (await items.update({}, { note: [new Date(0)] }))[0].note[0], '1970-01-01T00:00:00.000Z'],
+  ])
   await refuses(declared, [
     [(db) => db.items.insert({ colour: 'red' }), /items has no column "colour"/],
     [(db) => db.items.insert({ owner: 1 }), /items.owner has the type string/],

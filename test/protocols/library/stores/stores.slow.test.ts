@@ -133,7 +133,7 @@ longTest('a crash, a broken connection, a failed call and a timeout each roll ba
       ({ store }, _, node): Promise<unknown> => (node === 'api1' ? locked : single)(store),
       { atStart: true, ...options },
     )
-    assert.ok((await endsOf(model.with({ nodes: { api: { machine } } }))).includes('1 error'))
+    assert.ok((await endsOf(model.with({ nodes: { api: { machine } } }))).includes('1 ETIMEDOUT'))
   }
 })
 

@@ -1,0 +1,61 @@
+/**
+ * Finds code that runs by itself, and may send what a check leaves in an ignored variable: the callback of a timer, a
+ * listener for the end of the process, or an endless `async` loop. Nothing leads from the variable to that code.
+ */
+import timers from 'node:timers'
+import { closuresOfCheck } from '../../code/closures.js'
+import { type AnyFunction, isFunction, sourceOf } from '../../code/functions.js'
+import { objectsInheriting } from '../../code/inspector.js'
+import { isData } from '../../code/objects.js'
+import { OutsideState } from '../outside/outsideState.js'
+import { ClientSearch, type RealClient } from '../outside/realClients.js'
+import { makerOf, type Use, usesOf } from '../outside/uses.js'
+import { unguarded } from '../values/purity.js'
+import type { NodeTimer } from './sleep.js'
+
+const { setTimeout, clearTimeout } = timers
+
+/** A timer may lead into a whole application. */
+const max = { functions: 50, parts: 2000 }
+
+function timerCallbacks(): unknown[] {
+  const sample = unguarded(() => setTimeout(() => {}))
+  clearTimeout(sample)
+  const all = objectsInheriting(Object.getPrototypeOf(sample)) as NodeTimer[]
+  return all.flatMap(({ _destroyed, _onTimeout, _timerArgs = [] }) => (_destroyed ? [] : [_onTimeout, ..._timerArgs]))
+}
+
+const asyncFunctions: object = Object.getPrototypeOf(async () => {})
+
+const loops = (): AnyFunction[] =>
+  objectsInheriting(asyncFunctions)
+    .filter(isFunction)
+    .filter((each) => /\bwhile\s*\(|\bfor\s*(await\b|\(\s*;)/.test(sourceOf(each)) && makerOf(each).kind === 'user')
+
+const exitListeners = (): unknown[] =>
+  ['beforeExit', 'SIGINT', 'SIGTERM'].flatMap((name) => process.listeners(name as never))
+
+/** A list or a table is a possible queue. An object with methods, such as a logger, is judged by its own code. */
+const isQueue = ({ values: [value] }: Use): boolean => isData(value) && !Object.values(Object(value)).some(isFunction)
+
+const usesIn = (user: AnyFunction): Use[] => usesOf(user, closuresOfCheck())
+
+const isSame = (one: Use, other: Use): boolean =>
+  one.variable === other.variable && Object.is(one.values[0], other.values[0])
+
+/** @param functions all that the check runs */
+export function findSender(functions: readonly AnyFunction[], ignore: readonly string[]): RealClient | undefined {
+  const queues = (ignore.length > 0 ? functions : []).flatMap((user) =>
+    usesIn(user).flatMap((use) => (ignore.includes(use.variable) && isQueue(use) ? { ...use, user } : [])),
+  )
+  if (queues.length === 0) return undefined
+  for (const runner of [...timerCallbacks(), ...exitListeners(), ...loops()].filter(isFunction)) {
+    if (functions.includes(runner)) continue
+    const { reached } = new OutsideState({ max }).add([runner])
+    const uses = [...reached].filter(isFunction).flatMap(usesIn)
+    const queue = queues.find((each) => reached.has(each.values[0] as object) || uses.some((use) => isSame(use, each)))
+    const found = queue && new ClientSearch().findSending(runner, queue)
+    if (found) return { ...found, does: `is read by code that runs by itself and ${found.does}` }
+  }
+  return undefined
+}

@@ -1,0 +1,58 @@
+/** What a state or a message cannot keep of a collection or a plain object. It is refused, and not silently dropped. */
+import { isPlainObject } from '../../code/objects.js'
+import { classNameOf } from '../../wire/text/instances.js'
+import { hasItems, isObject, partsOf } from './identity/parts.js'
+import { isActor } from './instances/opaque.js'
+import { keysIn } from './orders.js'
+
+/** Says what an array, a Set or a Map has besides its items, as the rest of a sentence about it. */
+export function lossOf(collection: object): string | undefined {
+  // The prototypes of another realm count, too.
+  const prototype = Object.getPrototypeOf(collection)
+  if (prototype && !isPlainObject(prototype)) {
+    const name = classNameOf(collection)
+    return `is a ${name}, and would lose this class; keep a plain array, Set or Map, and move the methods into functions`
+  }
+  // Indices come first among the keys.
+  const key = keysIn(collection).at(-1)
+  if (key === undefined || (Array.isArray(collection) && key === String(Number(key) >>> 0))) return undefined
+  return `has the property "${key}" beside its items, and would lose it; use an object for both, or copy only the items`
+}
+
+/** Calls `visit` for each object in a value, with its path. It looks inside an object only the first time. */
+function visitObjects(root: object, visit: (object: object, path: string, earlier?: string) => void): void {
+  const paths = new Map<object, string>()
+  const enter = (value: unknown, path: string): void => {
+    if (!isObject(value) || isActor(value)) return
+    const earlier = paths.get(value)
+    visit(value, path, earlier)
+    if (earlier !== undefined) return
+    paths.set(value, path)
+    if (hasItems(value)) for (const item of partsOf(value)) enter(item, `${path}[]`)
+    else for (const key of keysIn(value)) enter(Object.getOwnPropertyDescriptor(value, key)?.value, `${path}.${key}`)
+  }
+  enter(root, '')
+}
+
+/** The parts of a value that behave otherwise in a copy, once that is changed in place. */
+export interface Entanglements {
+  /** The path of a getter of a plain object, which a copy turns into a constant. */
+  getter?: string
+  /** The paths of the objects that are also at another place. */
+  readonly aliases: string[]
+}
+
+export function entanglementsOf(value: object): Entanglements {
+  const found: Entanglements = { aliases: [] }
+  visitObjects(value, (object, path, earlier) => {
+    if (earlier !== undefined) found.aliases.push(earlier, path)
+    else if (isPlainObject(object)) {
+      const key = keysIn(object).find((each) => Object.getOwnPropertyDescriptor(object, each)?.get)
+      if (key !== undefined) found.getter ??= `${path}.${key}`
+    }
+  })
+  return found
+}
+
+export const getterText = (path: string): string =>
+  `${path} is a getter, which would keep its first value when the data changes in place. Compute it with a function.`

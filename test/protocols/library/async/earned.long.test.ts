@@ -1,0 +1,165 @@
+/** Slips in handlers and services that would hide a bug. Each is refused, or named in the line of the verdict. */
+import assert from 'node:assert/strict'
+import { File } from 'node:buffer'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { test } from 'node:test'
+import { assign, createMachine } from 'xstate'
+import { check, fromAsync, protocol, rowStore, service } from '../../../../server/api.js'
+import { counting, type Db, increment, sleep } from './models.js'
+
+// biome-ignore lint/suspicious/noExplicitAny: most slips get past the compiler in this way.
+type Any = any
+
+/** A handler uses a service, whose `n` must stay below 2. */
+const serving = (db: Any, run: (db: Any) => Promise<unknown> = (db) => db.go(), role = {}, options = {}) =>
+  protocol({
+    name: 'Serving',
+    nodes: {
+      db: { machine: db },
+      api: { machine: fromAsync({ db }, ({ db }) => run(db), { atStart: true, ...options }), ...role },
+    },
+    properties: ({ always }) => ({ few: always(({ db }: Any) => db[0].context.n < 2) }),
+  })
+
+async function untestedOf(model: ReturnType<typeof serving>): Promise<string[]> {
+  const { verdict, untested = [] } = (await check(model)).properties.few
+  assert.equal(verdict, 'holds')
+  return untested.map(({ kind }) => kind)
+}
+
+const counter = service({ n: 0 }, { go: (state, _key?: unknown) => ++state.n, read: ({ n }) => n })
+
+class Newest extends Map<string, number> {}
+
+test('a value that a state or a call cannot keep is refused', async () => {
+  const cases: [object, (state: Any) => unknown, RegExp][] = [
+    [{}, () => Object.assign([], { count: 1 }), /has the property "count"/],
+    [{}, () => ({ keys: new Newest() }), /is a Newest, and would lose this class/],
+    [{ keys: new Newest() }, () => {}, /keys is a Newest/],
+    [{ list: [] }, (state) => void (state.list.a = 1), /list has the property "a"/],
+    [{ keys: new Map() }, (state) => void (state.keys.a = 1), /keys has the property "a"/],
+    [cartOf([]), () => {}, /state\.total is a getter/],
+    [{ cart: {} }, (state) => void (state.cart = cartOf([])), /state\.cart\.total is a getter/],
+  ]
+  for (const [state, go, message] of cases)
+    await assert.rejects(check(serving(service(Object.assign(state, { n: 0 }), { go }))), message, String(message))
+})
+
+const cartOf = (items: number[]) => ({
+  items,
+  get total() {
+    return this.items.length
+  },
+})
+
+test('a getter in a context is refused only if the machine changes that in place', async () => {
+  const adding = (actions: Any) =>
+    protocol({
+      name: 'Adding',
+      nodes: { node: { machine: createMachine({ context: () => ({ cart: cartOf([]) }), on: { go: { actions } } }) } },
+      inputs: { node: [{ event: { type: 'go' }, max: 2 }] },
+      properties: ({ always }) => ({ few: always(({ node }) => node[0].context.cart.total < 2) }),
+    })
+  await assert.rejects(check(adding(({ context }: Any) => context.cart.items.push(1))), /cart\.total is a getter/)
+  const copying = assign(({ context }) => ({ cart: cartOf([...context.cart.items, 1]) }))
+  assert.equal((await check(adding(copying))).verdict, 'violated')
+})
+
+test('a method that changes something other than its state, or changes it later, is refused', async () => {
+  async function later(state: Any) {
+    await Promise.resolve()
+    state.n++
+  }
+  const cases: [(this: Any, state: Any) => unknown, RegExp][] = [
+    [(state) => void later(state), /makes a promise or a tick/],
+    [(state) => process.nextTick(() => state.n++), /makes a promise or a tick/],
+    [later, /returns a promise/],
+    [
+      function () {
+        this.n = 2
+      },
+      /`this` is not the state/,
+    ],
+  ]
+  for (const [go, message] of cases) await assert.rejects(check(serving(service({ n: 0 }, { go }))), message)
+})
+
+test('the line of a verdict names what a stand-in or a slip has left untested', async () => {
+  class Id {
+    constructor(readonly hex: string) {}
+  }
+  const storeTwice = (state: Any) => state.n++ + state.all.push((state.last = {}))
+  const failing = (db: Any) => db.go().then(() => JSON.parse('{'))
+  const catching = () => sleep(1).then(() => 500)
+  const cases: [ReturnType<typeof serving>, string[]][] = [
+    [serving(counter), []],
+    [serving(counter, (db) => db.read()), ['unchangedService']],
+    [serving(counter, catching), ['unchangedService']],
+    [serving(counter, failing), ['throwingHandler']],
+    [serving(service({ n: 0 }, { go: (state) => ({ ...state, n: 2 }) })), ['unchangedService', 'returnedState']],
+    [serving(service({ n: 0, all: [], last: {} }, { go: storeTwice })), ['separatedObjects']],
+    [serving(service({ n: 0, id: new Id('a') }, { go: (state) => ++state.n && state.id })), ['sharedInstances']],
+    [serving(counter, (db) => db.go(Date.now()), { now: 0 }), ['fixedDate']],
+    [serving(counter, (db) => db.go(Math.random()), { random: [0.5] }), ['fixedRandom']],
+    [serving(counter, (db) => db.go(Math.random()), { random: 'distinct' }), []],
+  ]
+  for (const [model, kinds] of cases) assert.deepEqual(await untestedOf(model), kinds)
+})
+
+test('a retry of transient errors is tried', async () => {
+  const retrying = (db: Any) => db.go().catch((error: Any) => error.code === 'ETIMEDOUT' && db.go())
+  for (const options of [{ failures: { max: 1 } }, { timeoutMs: 100 }])
+    assert.equal((await check(serving(counter, retrying, {}, options))).verdict, 'violated')
+})
+
+test('a loop that retries after a refusal ends', async () => {
+  const retrying = (work: (db: Any) => unknown) => async (db: Any) => {
+    for (;;) {
+      try {
+        return await work(db)
+      } catch {}
+    }
+  }
+  const rows = rowStore({ items: [{ id: 1 }] })
+  const lock = path.join(os.tmpdir(), `lock-${process.pid}`)
+  const cases: [Any, (db: Any) => unknown, RegExp][] = [
+    [counter, (db) => db.users.find(), /has no "db\.users"/],
+    [rows, (db) => db.item.get(1), /has no "item"/],
+    [rows, (db) => db.items.delete({ id: undefined }), /with undefined/],
+    [rows, (db) => db.items.get(Number.NaN), /gets NaN/],
+    [counter, () => fs.mkdirSync(lock), /Writing a file/],
+    [counter, () => fs.promises.mkdir(lock), /Writing a file/],
+    [counter, () => process.hrtime.bigint(), /hrtime/],
+  ]
+  for (const [db, work, message] of cases)
+    await assert.rejects(check(serving(db, retrying(work)).with({ properties: () => ({}) }), { only: [] }), message)
+  assert.ok(!fs.existsSync(lock))
+})
+
+test('a file has the time of the model', async () => {
+  const writing = (make: () => { lastModified: number }) => (db: Db) => db.write(make().lastModified)
+  for (const make of [() => new File([], 'a'), () => new globalThis.File([], 'a')]) {
+    await assert.rejects(check(counting(writing(make))), /File\.lastModified/)
+    const dated = counting(writing(make)).with({ nodes: { worker: { now: 1 } } })
+    assert.equal((await check(dated)).verdict, 'holds')
+  }
+  assert.equal((await check(counting(writing(() => new File([], 'a', { lastModified: 1 }))))).verdict, 'holds')
+  assert.equal((await check(counting((db) => db.write(new File([], 'a').name.length)))).verdict, 'holds')
+  assert.ok(new File([], 'a').lastModified > 1)
+})
+
+test('`converges` refuses values that it cannot compare', async () => {
+  class Cart {
+    readonly #items: number
+    constructor(items: number) {
+      this.#items = items
+    }
+    size = () => this.#items
+  }
+  const viewing = (view: (n: number) => unknown) =>
+    counting(increment).with({ properties: ({ converges }) => ({ same: converges(() => [1, 2].map(view)) }) })
+  await assert.rejects(check(viewing((n) => new Cart(n))), /Cart has private fields/)
+  await assert.rejects(check(viewing((n) => n.toFixed)), /is a function/)
+})
