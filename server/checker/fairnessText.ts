@@ -1,5 +1,5 @@
 import type { Fairness, FairnessLevel, Protocol } from '../../protocols/model/index.js'
-import { propertiesOf } from '../properties/index.js'
+import { otherNames, propertiesOf } from '../properties/index.js'
 import { defaultFairness, type FairKind } from '../search/index.js'
 import { type Assumption, assumptionText } from '../wire/assumptions.js'
 import { listed } from '../wire/text/amounts.js'
@@ -59,9 +59,10 @@ function kindsByLevel(
     const declared = fairness[kind] ?? usual
     if (typeof declared === 'string') byLevel[inEffect(kind, declared)].push(kind)
     else {
-      const named = Object.entries(declared)
-      for (const [name, level] of named) byLevel[inEffect(kind, level ?? usual)].push(`${kind} of ${name}`)
-      byLevel[usual].push(named.length ? `other ${kind}` : kind)
+      const { [otherNames]: others = usual, ...levels } = declared
+      const named = Object.entries(levels)
+      for (const [name, level] of named) byLevel[inEffect(kind, level ?? others)].push(`${kind} of ${name}`)
+      byLevel[inEffect(kind, others)].push(named.length ? `other ${kind}` : kind)
     }
   }
   // Duplicates need never be delivered: a trace may show them in flight for ever.

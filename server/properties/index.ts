@@ -11,7 +11,16 @@ export {
 export { codeOf, Judge } from './judge.js'
 export { judgedHistory, type TraceObservation } from './judgedHistory.js'
 export { type Finding, JudgedStates, type ReplayableStates } from './judgedStates.js'
-export { brokenText, fairnessFor, type KnownProperty, propertiesOf, propertyOf, verdict, whyViolated } from './known.js'
+export {
+  brokenText,
+  fairnessFor,
+  type KnownProperty,
+  otherNames,
+  propertiesOf,
+  propertyOf,
+  verdict,
+  whyViolated,
+} from './known.js'
 export { noValue, StatePredicate, StateValue } from './predicates.js'
 export { raisedBy, sentBy } from './raised.js'
 export { RefinementJudge } from './refinements.js'

@@ -29,11 +29,20 @@ export function propertyOf({ properties }: Protocol, name: string): KnownPropert
   return property && known(property)
 }
 
-/** The fairness assumptions for a property: the protocol's, overridden by its own. */
-export const fairnessFor = ({ fairness }: Protocol, property: KnownProperty): Fairness => ({
-  ...fairness,
-  ...('options' in property && property.options?.fairness),
-})
+/** In levels by name: the key of the level of all other names. */
+export const otherNames = '*'
+
+/** The fairness assumptions for a property: the protocol's, overridden by its own, name by name. */
+export function fairnessFor({ fairness }: Protocol, property: KnownProperty): Fairness {
+  const own: Fairness = ('options' in property && property.options?.fairness) || {}
+  const merged = { ...fairness, ...own }
+  for (const kind of ['deliveries', 'timers', 'inputs'] as const) {
+    const [general, named] = [fairness[kind], own[kind]]
+    if (general && typeof named === 'object')
+      merged[kind] = { ...(typeof general === 'object' ? general : { [otherNames]: general }), ...named }
+  }
+  return merged
+}
 
 const known = (property: Property<never>): KnownProperty =>
   ({ ...property, ...traitsOf(property.kind) }) as unknown as KnownProperty

@@ -49,6 +49,12 @@ export type Untested =
   | { readonly kind: 'unseenObservation'; readonly name: string }
   /** In a `fifo` network, a message that is kept holds up those behind it. */
   | { readonly kind: 'blockedLinks' }
+  /** The property asks for a state that no node ever enters. */
+  | { readonly kind: 'unenteredState'; readonly name: string }
+  /** An invariant reads only keys of contexts that never change. `name` is one of them. */
+  | { readonly kind: 'unchangedKey'; readonly name: string }
+  /** The nodes of a role send when they start, and no crash comes before that. `midStep` would allow one. */
+  | { readonly kind: 'certainStart'; readonly role: string }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -103,7 +109,7 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   restlessTimer: { isPartial: true, note: ({ name }) => l10n.t('not judged while the timer “{0}” repeats', name) },
   timelock: { note: () => l10n.t('time stops in some runs') },
   hiddenError: { isPartial: true, note: ({ role }) => l10n.t('{0} stops with an error in some runs', role) },
-  loneRole: { isPartial: true, note: ({ role }) => l10n.t('{0} exchanges no message', role) },
+  loneRole: { isPartial: true, note: ({ role }) => l10n.t('no message to or from {0}', role) },
   restless: { note: () => l10n.t('some runs never come to rest') },
   ignoredResult: { note: ({ method }) => l10n.t('the callback of “{0}” has no effect', method) },
   unknownKey: { isPartial: true, note: ({ name }) => l10n.t('no context has “{0}”', name) },
@@ -114,6 +120,9 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   trueAtStart: { note: () => l10n.t('true from the start') },
   unseenObservation: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is never observed', name) },
   blockedLinks: { isPartial: true, note: () => l10n.t('a kept message blocks its link') },
+  unenteredState: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is never entered', name) },
+  unchangedKey: { isPartial: true, note: ({ name }) => l10n.t('“{0}” never changes', name) },
+  certainStart: { isPartial: true, note: ({ role }) => l10n.t('no {0} fails before its first messages', role) },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },

@@ -7,14 +7,16 @@ import type { Assumption } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 
 /** Those assumptions that may have removed the very behaviour that a property is about. */
-export function untestedByAssumptions({ nodes }: Protocol, assumed: readonly Assumption[]): Untested[] {
+export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: readonly Assumption[]): Untested[] {
   const isHandler = (role: string) => Boolean(asyncTraitsOf(nodes[role]?.machine)?.handler)
   const mayRestart = assumed.some((each) => 'restart' in each && each.restart)
   return assumed.flatMap((each): Untested | Untested[] => {
     switch (each.kind) {
       // An idempotency key is often made of these, and a retry then seems to keep its key.
       case 'fixedDate':
-        return isHandler(each.role) ? { kind: 'fixedDate', role: each.role } : []
+        return isHandler(each.role) || ('skew' in timing && timing.skew !== undefined)
+          ? { kind: 'fixedDate', role: each.role }
+          : []
       case 'random':
         return isHandler(each.role) && each.values.length === 1 ? { kind: 'fixedRandom', role: each.role } : []
       case 'idCounters':

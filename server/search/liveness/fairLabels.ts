@@ -1,5 +1,6 @@
 import type { EventObject } from 'xstate'
 import type { Fairness, FairnessLevel } from '../../../protocols/model/index.js'
+import { otherNames } from '../../properties/index.js'
 import { ActionKind, isAboutMessage, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
 import { actionNames, actionTraits } from '../../wire/actionKinds.js'
 import { type Labels, Level } from './fairGraph.js'
@@ -138,7 +139,11 @@ export class FairLabels implements Labels {
   #level(kind: FairKind, name?: string): FairnessLevel {
     const declared = this.fairness[kind]
     if (typeof declared !== 'object') return declared ?? defaultFairness[kind]
-    return (name !== undefined && Object.hasOwn(declared, name) ? declared[name] : undefined) ?? defaultFairness[kind]
+    return (
+      (name !== undefined && Object.hasOwn(declared, name) ? declared[name] : undefined) ??
+      declared[otherNames] ??
+      defaultFairness[kind]
+    )
   }
 
   /** A list with the label called `name`, which is created on first use; empty if `level` is `none`. */

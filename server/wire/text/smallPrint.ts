@@ -14,7 +14,10 @@ export function warningsOf(report: CheckReport): string[] {
   const { warnings = [], vacuity, verdict } = report
   return [
     ...warnings,
-    ...vacuity.antecedents.map((condition) => l10n.t('A condition was never true: {0}.', condition)),
+    // A search that has ended at a violation has not seen all states.
+    ...(report.statistics.complete ? vacuity.antecedents : []).map((condition) =>
+      l10n.t('A condition was never true: {0}.', condition),
+    ),
     ...assumptionWarnings(report),
     // A search that found a violation, or was cut, leaves much unexercised anyway.
     ...(verdict === 'holds' ? unexercised(report) : []),

@@ -40,7 +40,17 @@ const isVisited = ({ visiting = () => true, value = () => '' }: Forbidden, state
 /** Fairness under which a property is judged. */
 export const fairnessFor = (protocol: Protocol, name: string): Fairness => {
   const property = protocol.properties[name] as unknown as Property<AnyView>
-  return { ...protocol.fairness, ...('options' in property ? property.options?.fairness : {}) }
+  const own = Object.entries(('options' in property && property.options?.fairness) || {})
+  const overridden = own.map(([kind, levels]) => {
+    const general = protocol.fairness[kind as keyof Fairness]
+    return [
+      kind,
+      typeof levels === 'object'
+        ? { ...(typeof general === 'object' ? general : { '*': general }), ...levels }
+        : levels,
+    ]
+  })
+  return { ...protocol.fairness, ...Object.fromEntries(overridden) }
 }
 
 /**

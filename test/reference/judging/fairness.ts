@@ -106,4 +106,4 @@ function ofTimer(fairness: Fairness, node: string, timer: Timer): Owed[] {
 const withDue = (owed: Owed, isDue: boolean): Owed[] => (isDue ? [owed, [`due ${owed[0]}`, 'weak']] : [owed])
 
 const levelOf = (levels: Fairness['inputs'], name: string, otherwise: FairnessLevel): FairnessLevel =>
-  (typeof levels === 'object' ? levels[name] : levels) ?? otherwise
+  (typeof levels === 'object' ? (levels[name] ?? levels['*']) : levels) ?? otherwise

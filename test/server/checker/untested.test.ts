@@ -128,7 +128,7 @@ test('nested states, those of children and those of other roles are known by the
   const isOut = (node: AnyView[string][0]) => node.matches('open.full') || node.matches({ open: 'full' })
   const right = ({ buyer, till }: AnyView) =>
     ![...buyer, ...till].some(isOut) && !jobOf(till).matches('stuck') && !jobOf(till).hasTag('bad')
-  assert.match(await lineOf(right, { nodes }), /^✓ “safe” holds · Shop · 3 states$/)
+  assert.match(await lineOf(right, { nodes }), /^✓ “safe” holds · Shop · 3 states · “open.full” is never entered$/)
   assert.match(await lineOf(({ till }) => !till[0].matches('paid'), { nodes }), /^\? .* no state “paid”$/)
   assert.match(await lineOf(({ till }) => !till[0].matches('full'), { nodes }), /^\? .* no state “full”$/)
   assert.match(await lineOf(({ till }) => !jobOf(till).matches('hung'), { nodes }), /^\? .* no state “hung”$/)
@@ -317,7 +317,7 @@ test('a role that takes no part, and a fast clock that `skew` ties to the others
   })
   const nodes = { buyer: { machine: talking, count: 2 }, buyers: { machine: talking } }
   const isUp = ({ buyer }: AnyView) => buyer[0].up
-  assert.match(await lineOf(isUp, { nodes }), /^✓ .* · buyers exchanges no message$/)
+  assert.match(await lineOf(isUp, { nodes }), /^✓ .* · no message to or from buyers$/)
   const faults = { clockSkew: { drift: 0.5, nodes: ['buyer1'] } }
   const withSkew = (skew: number) =>
     lineOf(isUp, { nodes: { buyer: nodes.buyer }, faults, timing: synchronous({ delta: 10, skew }) })
@@ -361,7 +361,7 @@ test('a state that no property can see, and a goal that is true from the start, 
     await lineOf(({ buyer }) => !buyer[0].matches('paying'), { nodes }),
     `${vacuous}“paying” is always left at once`,
   )
-  assert.match(await lineOf(({ buyer }) => !buyer[0].matches('lost'), { nodes }), /^✓ .* states$/)
+  assert.match(await lineOf(({ buyer }) => !buyer[0].matches('lost'), { nodes }), /^✓ .* · “lost” is never entered$/)
   const properties = ({ eventually }: Kinds) => ({ safe: eventually(({ buyer }) => !buyer[0].matches('paying')) })
   assert.deepEqual(await linesOf({ properties }), [`${vacuous}true from the start`])
 })
@@ -388,4 +388,45 @@ test('a frontier says what its largest check has not tested', async () => {
   })
   const { safe } = (await frontier(shop, { upTo: { crash: 1 } })).properties
   assert.equal(safe.text, 'Holds with up to 1 crash. But: the machine has no tag “late”.')
+})
+
+test('an invariant over a key that never changes says so', async () => {
+  const counting = (step: number) => ({
+    buyer: {
+      machine: createMachine({
+        context: { paid: 0 },
+        on: { pay: { actions: assign({ paid: ({ context }) => context.paid + step }) } },
+      }),
+    },
+  })
+  const isOnce = ({ buyer }: AnyView) => buyer[0].context.paid <= 1
+  assert.match(await lineOf(isOnce, { nodes: counting(0) }), /^✓ .* · “paid” never changes$/)
+  assert.match(await lineOf(isOnce, { nodes: counting(1) }), /^✓ .* states$/)
+})
+
+const greeter = createMachine({ entry: send('buyer1', { type: 'pay' }) as never })
+const isPaid = ({ buyer }: AnyView) => buyer[0].matches('paid')
+
+test('liveness that rests on the messages of a start says that no crash comes before them', async () => {
+  const [line] = await linesOf({
+    nodes: { buyer: { machine }, shop: { machine: greeter } },
+    faults: { crash: { max: 1, nodes: ['shop'], restart: false } },
+    properties: ({ eventually }: Kinds) => ({ safe: eventually(isPaid) }),
+  })
+  assert.match(line, /^✓ .* · no shop fails before its first messages$/)
+})
+
+test('the fairness that a property gives one message type leaves the others as the protocol has them', async () => {
+  const { properties } = await check(
+    protocol({
+      name: 'Shop',
+      nodes: { buyer: { machine }, shop: { machine: createMachine({ ...greeter.config, on: { thanks: {} } }) } },
+      fairness: { deliveries: 'none' },
+      properties: ({ eventually }) => ({
+        other: eventually(isPaid as never, { fairness: { deliveries: { thanks: 'strong' } } }),
+        own: eventually(isPaid as never, { fairness: { deliveries: { pay: 'weak' } } }),
+      }),
+    }),
+  )
+  assert.deepEqual([properties.other.verdict, properties.own.verdict], ['violated', 'holds'])
 })

@@ -32,7 +32,7 @@ export function typeErrorsOf(program: NotebookProgram): TypeProblem[] {
         message: ts.flattenDiagnosticMessageText(messageText, '\n'),
       })),
   )
-  const errors = [...inCells, ...inFiles].filter(({ code }) => code >= firstSemantic)
+  const errors = [...inCells, ...inFiles].filter(({ code }) => code >= firstSemantic || code === repeatedKey)
   const isUndeclared = ({ code, text, start, length }: (typeof errors)[number]) =>
     missingDeclarations.has(code) || (unknownNames.has(code) && text.slice(start, start + length) in globalThis)
   // Everything from a module without declarations is `any`.
@@ -47,6 +47,9 @@ export function typeErrorsOf(program: NotebookProgram): TypeProblem[] {
 
 /** First code of a semantic error. Smaller codes are syntax errors. */
 const firstSemantic = 2000
+
+/** JavaScript runs `{ faults: a, faults: b }`, and drops the first. */
+const repeatedKey = 1117
 
 /** Codes of diagnostics about a module, or a name of Node.js, without declarations. */
 const missingDeclarations = new Set([2307, 2580, 2591, 2688, 2792, 2875, 2882, 7016])

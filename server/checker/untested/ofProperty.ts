@@ -1,0 +1,128 @@
+/** What one property asks for, and never meets in a search. */
+import type { AnyStateMachine } from 'xstate'
+import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
+import type { KnownProperty } from '../../properties/index.js'
+import type { CheckOptions, Search } from '../../search/index.js'
+import { type Model, mayHit, membersReadBy, pure, treeOf } from '../../semantics/index.js'
+import { functionsOf } from '../../traces/index.js'
+import { getOrMake } from '../../wire/collections.js'
+import type { Untested } from '../../wire/untested.js'
+import { gapsOf } from '../exercised.js'
+import { contextKeysIn } from './syntax.js'
+
+export function untestedOf(name: string, property: KnownProperty, search: Search, options: CheckOptions): Untested[] {
+  const { model } = search
+  // A name that is no property's is that of `within`, `initially` or the condition of an input.
+  const asked = model.askedNames.unknown.filter(
+    ({ by }) => by === name || !Object.hasOwn(model.protocol.properties, by),
+  )
+  const isAboutEnds = property.decidedBy === 'deadlock' || property.demand !== undefined
+  return [
+    ...asked.map(({ by: _, ...unknown }) => unknown),
+    ...unobserved(property, model),
+    ...(property.decidedBy === 'deadlock' ? neverStuck(property, search, options) : []),
+    ...unknownKeys(property, model),
+    ...(property.kind === 'always' ? unchangedKeys(property, model) : []),
+    ...unseenStates(name, model),
+    ...(property.kind === 'eventually' ? trueAtStart(name, property.predicate, search) : []),
+    ...(isAboutEnds ? certainStarts(search) : []),
+  ]
+}
+
+function unobserved(property: KnownProperty, { coverage: { emitted, operations } }: Model): Untested[] {
+  if (property.ofOperations) {
+    const unanswered = [...operations.keys()].filter((name) => !operations.get(name)).sort()
+    if (unanswered.length === operations.size) return [{ kind: 'noOperation' }]
+    return unanswered.map((name) => ({ kind: 'unansweredOperation', name }))
+  }
+  if (property.decidedBy !== 'observations') return []
+  const awaited: readonly string[] = (property.kind === 'monitor' && eventsOf(property.machine as AnyStateMachine)) || [
+    '*',
+  ]
+  const isSeen = awaited.some((type) => (type === '*' ? emitted.size > 0 : emitted.has(type)))
+  if (!isSeen) return [{ kind: 'noObservation' }]
+  const unseen = awaited.filter((type) => type !== '*' && !emitted.has(type))
+  return unseen.map((name) => ({ kind: 'unseenObservation', name }))
+}
+
+function neverStuck({ kind }: KnownProperty, search: Search, { checkpoint }: CheckOptions): Untested[] {
+  // An earlier check, or another machine, may have judged the stuck states.
+  const hasSeenAll = checkpoint === undefined && !search.distributedResult
+  if (kind === 'quiescent') return hasSeenAll && !search.hasJudgedStuck ? [{ kind: 'noQuiescence' }] : []
+  const { localStates, timerBudgets } = search.model
+  const names = new Set<string>()
+  for (const { local, timer, step } of localStates.firings())
+    if (step.next === local && !timerBudgets.slots.has(timer.name)) names.add(timer.name)
+  return [...names].sort().map((name) => ({ kind: 'restlessTimer', name }))
+}
+
+function unknownKeys(property: KnownProperty, { localStates }: Model): Untested[] {
+  // The context of a child is not among those of the nodes.
+  if (localStates.all.some(({ chart }) => treeOf(chart))) return []
+  const keys = new Set(functionsOf(property).flatMap(([, own]) => contextKeysIn(own)))
+  return [...keys].flatMap((name) =>
+    localStates.all.some(({ context }) => name in context) ? [] : { kind: 'unknownKey', name },
+  )
+}
+
+function unseenStates(property: string, model: Model): Untested[] {
+  const { askedNames, localStates } = model
+  const asked = askedNames.statesAskedBy(property)
+  const isSeen = (name: string) => localStates.all.some(({ chart }) => chart?.matches(name))
+  const unseen = asked.filter(({ role, name }) => role !== undefined && !name.startsWith('{') && !isSeen(name))
+  const unentered = unseen.length > 0 ? gapsOf(model).states : []
+  return unseen.map(({ role, name }) => ({
+    kind: unentered.includes(`${role}: ${name}`) ? 'unenteredState' : 'transientState',
+    name,
+  }))
+}
+
+function trueAtStart(name: string, predicate: (state: never) => boolean, search: Search): Untested[] {
+  const { states, successors, judge } = search
+  const test = judge.predicate(name, predicate)
+  for (let state = 0; state < states.size && search.isInitial(state); state++) {
+    search.load(state)
+    if (!pure(() => test.at(states.configuration(state), successors.configuration, successors.network))) return []
+  }
+  return [{ kind: 'trueAtStart' }]
+}
+
+/** The members of a node's view, or of the state, that may change although no context does. */
+const changing = ['matches', 'hasTag', 'value', 'status', 'error', 'can', 'children', 'clock', 'messages']
+
+function unchangedKeys(property: KnownProperty, { localStates, nodes }: Model): Untested[] {
+  const own = functionsOf(property).flatMap(([, each]) => contextKeysIn(each))
+  if (own.length === 0) return []
+  const first = new Map<number, Record<string, unknown>>()
+  const changed = new Set<string>()
+  for (const { node, context, up } of localStates.all) {
+    if (!up || nodes[node].byzantine) continue
+    const known = getOrMake(first, node, () => context as Record<string, unknown>)
+    // Equal values of a model are one object.
+    for (const [key, value] of Object.entries(context)) if (!Object.is(value, known[key])) changed.add(key)
+    if (own.some((key) => changed.has(key))) return []
+  }
+  const members = membersReadBy([property])
+  if ([...changing, ...changed].some((name) => members.has(name))) return []
+  return own.flatMap((name) =>
+    [...first.values()].some((context) => name in context) ? { kind: 'unchangedKey', name } : [],
+  )
+}
+
+/** What the nodes send when they start is in flight in the initial state, so no crash comes before it. */
+function certainStarts({ model, successors }: Search): Untested[] {
+  const {
+    faults: { crash },
+    network,
+    membership,
+  } = model.protocol
+  const mayVanish = (crash?.max && crash.restart === false && !crash.midStep) || membership?.leave?.max
+  if (!mayVanish || network.loss === 'unbounded') return []
+  const senders = pure(() => successors.initialise()).flatMap(({ sent }, node) =>
+    sent.length > 0 ? model.nodes[node] : [],
+  )
+  const roles = senders.flatMap((node) =>
+    node.mayCrash || (membership?.leave && mayHit(membership.leave.nodes, node)) ? node.role : [],
+  )
+  return [...new Set(roles)].map((role) => ({ kind: 'certainStart', role }))
+}

@@ -1,0 +1,98 @@
+/** Faults, inputs and messages that had no effect in a search, whatever property is judged. */
+import { eventsOf, withDescendants } from '../../../protocols/model/validation/machineNames.js'
+import { isImplied, type KnownProperty, propertiesOf } from '../../properties/index.js'
+import type { CheckOptions, Search } from '../../search/index.js'
+import type { Model } from '../../semantics/index.js'
+import type { ImpossibleFault } from '../../wire/assumptions.js'
+import type { Untested } from '../../wire/untested.js'
+
+export function untestedAround(
+  search: Search,
+  options: CheckOptions,
+  impossible: readonly ImpossibleFault[],
+): Untested[] {
+  const { model } = search
+  const { order, unhandled } = model.protocol.network
+  const faults = [...new Set(impossible.map(({ fault }) => fault))]
+  const found = [
+    ...idleInputs(search),
+    ...(options.only ? hiddenErrors(search) : []),
+    ...loneRoles(model),
+    ...lostMessages(model),
+  ]
+  for (const fault of faults) found.push({ kind: 'impossibleFault', fault })
+  if (!faults.includes('partition') && stopsNoMessage(model)) found.push({ kind: 'idlePartition' })
+  if (!faults.includes('breaks') && breaksNoMessage(model)) found.push({ kind: 'idleConnections' })
+  if (order === 'fifo' && unhandled === 'keep') found.push({ kind: 'blockedLinks' })
+  return found
+}
+
+const stopsNoMessage = ({ partitions, envelopes, connections }: Model): boolean =>
+  partitions.length > 0 &&
+  !connections &&
+  !partitions.some((partition) => envelopes.all.some(({ from, to }) => partition.blocks(from, to)))
+
+const breaksNoMessage = ({ connections, envelopes, protocol }: Model): boolean =>
+  Boolean(protocol.network.connections?.breaks) &&
+  !envelopes.all.some(({ isNotice }, envelope) => !isNotice && connections?.carries(envelope))
+
+/** An input of several payloads or nodes counts as one. */
+function idleInputs({ model: { inputs, coverage, protocol }, reductions }: Search): Untested[] {
+  // A proof ignores conditions.
+  const isAllowed = (input: number) => reductions?.proofs || coverage.allowedInputs.has(input)
+  const isHandled = (role: string, type: string) => eventsOf(protocol.nodes[role].machine)?.includes(type) ?? true
+  const possible = inputs.filter(
+    ({ when, event, role }, input) => (!when || isAllowed(input)) && isHandled(role, event.type),
+  )
+  const idle = inputs.filter(
+    ({ role, event }) => !possible.some((each) => each.role === role && each.event.type === event.type),
+  )
+  return [...new Set(idle.map(({ event }) => event.type))].map((name) => ({ kind: 'idleInput', name }))
+}
+
+/** The tables also have steps that no run takes, so only a stored state shows that a node fails. */
+function hiddenErrors(search: Search): Untested[] {
+  const { model, states, findings } = search
+  const isJudged = ([name, property]: readonly [string, KnownProperty]) =>
+    property.kind === 'noUnhandledError' && (!isImplied(property) || findings.some((each) => each.property === name))
+  if (!model.coverage.hasErrors || !search.store.isIndexed || propertiesOf(model.protocol).some(isJudged)) return []
+  const roles = new Set<string>()
+  const locals = new Int32Array(model.width)
+  for (let state = 0; state < states.size; state++) {
+    search.configurations.read(states.configuration(state), locals)
+    for (const [node, { role }] of model.nodes.entries())
+      if (model.localStates.all[locals[node]].chart?.status === 'error') roles.add(role)
+  }
+  return [...roles].sort().map((role) => ({ kind: 'hiddenError', role }))
+}
+
+/** As when `with` has added a role, because its name was misspelt. */
+function loneRoles({ nodes, envelopes }: Model): Untested[] {
+  const talking = new Set(envelopes.all.flatMap(({ from, to }) => [nodes[from].role, nodes[to].role]))
+  const lone = new Set(nodes.flatMap(({ role }) => (talking.has(role) ? [] : role)))
+  return talking.size > 0 ? [...lone].map((role) => ({ kind: 'loneRole', role })) : []
+}
+
+function lostMessages({ nodes, envelopes, protocol }: Model): Untested[] {
+  const known = new Map(
+    Object.entries(protocol.nodes).map(([role, { machine }]) => {
+      // A child may listen to the messages of its node.
+      return [role, withDescendants(machine).length > 1 ? undefined : eventsOf(machine)]
+    }),
+  )
+  const isTaken = new Map<string, boolean>()
+  for (const {
+    from,
+    to,
+    event: { type },
+    order,
+    isNotice,
+  } of envelopes.all) {
+    if (order || isNotice || isTaken.get(type)) continue
+    isTaken.set(
+      type,
+      nodes[to].byzantine || (envelopes.arrives(from, to) && (known.get(nodes[to].role)?.includes(type) ?? true)),
+    )
+  }
+  return [...isTaken.keys()].sort().flatMap((name) => (isTaken.get(name) ? [] : { kind: 'lostMessage', name }))
+}
