@@ -55,6 +55,12 @@ export type Untested =
   | { readonly kind: 'unchangedKey'; readonly name: string }
   /** The nodes of a role send when they start, and no crash comes before that. `midStep` would allow one. */
   | { readonly kind: 'certainStart'; readonly role: string }
+  /** A node is absent for ever, or all nodes of a role that the property reads are Byzantine. */
+  | { readonly kind: 'idleNode'; readonly name: string }
+  /** A node that joins again would get new storage, but none ever leaves. */
+  | { readonly kind: 'noNewStorage' }
+  /** A machine waits for an event that only an actor could send, whose body is not run. */
+  | { readonly kind: 'silentActor'; readonly name: string }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -123,6 +129,9 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   unenteredState: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is never entered', name) },
   unchangedKey: { isPartial: true, note: ({ name }) => l10n.t('“{0}” never changes', name) },
   certainStart: { isPartial: true, note: ({ role }) => l10n.t('no {0} fails before its first messages', role) },
+  idleNode: { isPartial: true, note: ({ name }) => l10n.t('{0} never runs its machine', name) },
+  noNewStorage: { isPartial: true, note: () => l10n.t('no node gets new storage') },
+  silentActor: { isPartial: true, note: ({ name }) => l10n.t('“{0}” never sends anything', name) },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },

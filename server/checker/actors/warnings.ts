@@ -71,17 +71,27 @@ function unusedText(role: string, name: string, names: readonly string[]): strin
   return `\`actors\` of ${role} has options for "${name}", but no actor of this name was found, so they have no effect. ${hint}`
 }
 
-function silenceText(
-  role: string,
+/** The actors of a machine that never send in a check, and the events that it waits for in vain. */
+export function silenceIn(
   { root }: AnyStateMachine,
   logics: readonly Logic[],
   unsent: readonly string[],
-): string[] {
+): { silent: readonly Logic[]; awaited: readonly string[] } {
   const silent = logics.filter(
     ({ kind, options }) => (kind === 'callback' || kind === 'event observable') && !options?.sends && !options?.listens,
   )
   const awaited = unsent.filter((type) => stateNodes(root).some(({ transitions }) => transitions.has(type)))
-  if (silent.length === 0 || awaited.length === 0) return []
+  return { silent: awaited.length > 0 ? silent : [], awaited }
+}
+
+function silenceText(
+  role: string,
+  machine: AnyStateMachine,
+  logics: readonly Logic[],
+  unsent: readonly string[],
+): string[] {
+  const { silent, awaited } = silenceIn(machine, logics, unsent)
+  if (silent.length === 0) return []
   const names = listed([...new Set(silent.map(({ name }) => `"${name}"`))])
   const option = `actors: { ${keyText(silent[0].name)}: { sends: [{ type: '${awaited[0]}' }] } }`
   return [

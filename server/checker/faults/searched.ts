@@ -38,7 +38,10 @@ export function reasonsFrom(search: Search): Reasons {
     losesMessages: crash?.losesMessages && (neverCrashes || nothingSent || noneToLose()),
     midStep: crash?.midStep && never(crash.nodes, ({ isSending }) => isSending) && 'no node that may crash ever sends',
     storage: noCrash,
-    torn: noCrash,
+    torn:
+      noCrash ||
+      (!nodes.some((node) => node.storage?.hasTorn) &&
+        `no step leaves two changed keys unsynced${crash?.midStep ? '' : ', and only `midStep` crashes a node before its `sync()`'}`),
     byzantine: unspent(slot.byzantine),
     clockSkew:
       clockSkew &&

@@ -24,6 +24,7 @@ export function untestedOf(name: string, property: KnownProperty, search: Search
     ...unknownKeys(property, model),
     ...(property.kind === 'always' ? unchangedKeys(property, model) : []),
     ...unseenStates(name, model),
+    ...byzantineRoles(property, model),
     ...(property.kind === 'eventually' ? trueAtStart(name, property.predicate, search) : []),
     ...(isAboutEnds ? certainStarts(search) : []),
   ]
@@ -125,4 +126,13 @@ function certainStarts({ model, successors }: Search): Untested[] {
     node.mayCrash || (membership?.leave && mayHit(membership.leave.nodes, node)) ? node.role : [],
   )
   return [...new Set(roles)].map((role) => ({ kind: 'certainStart', role }))
+}
+
+/** A Byzantine node stays in its initial state. */
+function byzantineRoles(property: KnownProperty, { nodes, protocol }: Model): Untested[] {
+  const roles = Object.keys(protocol.nodes).filter((role) =>
+    nodes.every((node) => node.role !== role || node.byzantine),
+  )
+  const members = roles.length > 0 ? membersReadBy([property]) : undefined
+  return roles.flatMap((name) => (members?.has(name) ? { kind: 'idleNode', name } : []))
 }

@@ -5,6 +5,9 @@ import type { CheckOptions, Search } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
+import { knownActors } from '../actors/knownActors.js'
+import { silenceIn } from '../actors/warnings.js'
+import { gapsOf } from '../exercised.js'
 
 export function untestedAround(
   search: Search,
@@ -19,6 +22,8 @@ export function untestedAround(
     ...(options.only ? hiddenErrors(search) : []),
     ...loneRoles(model),
     ...lostMessages(model),
+    ...idleMembership(model),
+    ...silentActors(model),
   ]
   for (const fault of faults) found.push({ kind: 'impossibleFault', fault })
   if (!faults.includes('partition') && stopsNoMessage(model)) found.push({ kind: 'idlePartition' })
@@ -96,3 +101,20 @@ function lostMessages({ nodes, envelopes, protocol }: Model): Untested[] {
   }
   return [...isTaken.keys()].sort().flatMap((name) => (isTaken.get(name) ? [] : { kind: 'lostMessage', name }))
 }
+
+function idleMembership({ protocol: { membership }, nodes, localStates, envelopes }: Model): Untested[] {
+  if (!membership) return []
+  const present = new Set(localStates.all.flatMap(({ node, isAbsent }) => (isAbsent ? [] : node)))
+  const mayLeave = membership.leave?.max || envelopes.all.some(({ order }) => order === 'retire')
+  return [
+    ...nodes.flatMap(({ id }, node) => (present.has(node) ? [] : ({ kind: 'idleNode', name: id } as const))),
+    ...(membership.storage === 'new' && !mayLeave ? [{ kind: 'noNewStorage' } as const] : []),
+  ]
+}
+
+const silentActors = (model: Model): Untested[] =>
+  knownActors(model.protocol, model.nodes).flatMap(({ role, logics }) => {
+    if (logics.length === 0) return []
+    const { silent } = silenceIn(model.protocol.nodes[role].machine, logics, gapsOf(model).unsentMessages)
+    return silent.map(({ name }) => ({ kind: 'silentActor', name }))
+  })

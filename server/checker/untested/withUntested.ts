@@ -69,6 +69,9 @@ function warningOf(untested: Untested, property: string): string | undefined {
     case 'unansweredOperation':
     case 'restlessTimer':
     case 'idleInput':
+    case 'idleNode':
+    case 'noNewStorage':
+    case 'silentActor':
     case 'unenteredState':
     case 'unchangedKey':
     case 'certainStart':

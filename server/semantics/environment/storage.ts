@@ -12,6 +12,9 @@ export interface SavePoint {
 }
 
 export class Storage {
+  /** Has a step written several keys that a crash could tear apart? */
+  hasTorn = false
+
   constructor(
     readonly values: CanonicalValues,
     readonly durable: readonly string[],
@@ -44,6 +47,7 @@ export class Storage {
     if (!this.torn) return [this.of(context)]
     const part = (of: object, key: string) => this.values.of((of as Record<string, unknown>)[key]).name
     const changed = this.durable.filter((key) => part(old, key) !== part(context, key))
+    this.hasTorn ||= changed.length > 1
     return Array.from({ length: 2 ** changed.length }, (_, written) =>
       this.#pick(context, old, (key) => changed.includes(key) && ((written >> changed.indexOf(key)) & 1) === 0),
     )

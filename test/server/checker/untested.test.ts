@@ -1,7 +1,7 @@
 /** A `holds` that has tested little says so in its own line. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assign, createMachine, emit } from 'xstate'
+import { assign, createMachine, emit, fromCallback } from 'xstate'
 import { fromAsync, keyValueStore, register } from '../../../protocols/library/index.js'
 import {
   broadcast,
@@ -10,6 +10,7 @@ import {
   type PropertyKinds,
   protocol,
   send,
+  sync,
   synchronous,
 } from '../../../protocols/model/index.js'
 import { check, frontier } from '../../../server/checker/index.js'
@@ -429,4 +430,34 @@ test('the fairness that a property gives one message type leaves the others as t
     }),
   )
   assert.deepEqual([properties.other.verdict, properties.own.verdict], ['violated', 'holds'])
+})
+
+test('nodes and actors that do nothing are named', async () => {
+  const isUp = ({ buyer }: AnyView) => buyer[0].up
+  const nodes = { buyer: { machine, count: 2 } }
+  assert.match(await lineOf(isUp, { nodes, membership: { absent: ['buyer2'] } }), /· buyer2 never runs its machine$/)
+  assert.match(await lineOf(isUp, { membership: { storage: 'new' } }), /· no node gets new storage$/)
+  const faults = { byzantine: { nodes: ['shop'], messages: [{ type: 'pay' }] } }
+  const liar = await lineOf(({ shop }) => shop[0].up, { nodes: { buyer: { machine }, shop: { machine } }, faults })
+  assert.match(liar, /· shop never runs its machine/)
+  const retrying = createMachine(
+    { invoke: { src: 'ticker' }, on: { pay: {}, retry: {} } },
+    { actors: { ticker: fromCallback(() => {}) } },
+  )
+  assert.match(await lineOf(isUp, { nodes: { buyer: { machine: retrying } } }), /· “ticker” never sends anything$/)
+})
+
+test('a write that its own step syncs tears only with `midStep`', async () => {
+  const actions = [assign({ paid: 1, shipped: 1 }), sync()] as never
+  const buyer = {
+    machine: createMachine({ context: { paid: 0, shipped: 0 }, on: { pay: { actions } } }),
+    durable: ['paid', 'shipped'],
+  }
+  const withCrash = (midStep: boolean) =>
+    lineOf(({ buyer: [{ context }] }) => context.paid <= 1, {
+      nodes: { buyer },
+      faults: { crash: { max: 1, midStep }, storage: { sync: 'explicit', torn: true } },
+    })
+  assert.match(await withCrash(false), /· the fault “torn” never happens$/)
+  assert.doesNotMatch(await withCrash(true), /torn/)
 })
