@@ -67,8 +67,6 @@ export type Untested =
   | { readonly kind: 'idleHandler'; readonly roles: readonly string[] }
   /** No run of a handler returns. */
   | { readonly kind: 'throwingHandler'; readonly role: string }
-  /** The property reads a service whose state never changes. */
-  | { readonly kind: 'unchangedService'; readonly role: string }
   /** A handler gets one time, or one random number, whenever it asks. */
   | { readonly kind: 'fixedDate' | 'fixedRandom'; readonly role: string }
   /** A node restarts, and a counter in a module keeps its value. */
@@ -79,6 +77,24 @@ export type Untested =
   | { readonly kind: 'returnedState'; readonly name: string }
   /** A service gives a handler an instance of this class itself, and no copy. */
   | { readonly kind: 'sharedInstances'; readonly name: string }
+  /** `repeatMs` has waited, because two earlier rounds had left calls or sleeps open. */
+  | { readonly kind: 'overlappingRounds'; readonly role: string }
+  /** Messages may be lost, but no call of a handler can reject. */
+  | { readonly kind: 'endlessCall'; readonly role: string }
+  /** With a timing, a failed call rejects only after `timeoutMs`, or one second. */
+  | { readonly kind: 'slowFailures'; readonly role: string }
+  /** A service has the method `disconnected`, but the network has no connections. */
+  | { readonly kind: 'unconnectedService'; readonly role: string }
+  /** The role of a handler or a service has several inputs, which only a machine can read. */
+  | { readonly kind: 'ignoredInput'; readonly role: string }
+  /** A handler was made with a service whose `client` is not that of the node. */
+  | { readonly kind: 'otherClient'; readonly name: string }
+  /** A method reads the clock and waits, but no timer wakes it. */
+  | { readonly kind: 'timedWaits'; readonly name: string }
+  /** A handler or a method names a global that does not exist, and may catch that error. */
+  | { readonly kind: 'missingGlobals'; readonly name: string }
+  /** An array has had a hole, which `every` and `forEach` would skip. */
+  | { readonly kind: 'filledHoles' }
   /** Most states of a machine were never entered: `states`, out `of` so many. */
   | {
       readonly kind: 'unenteredStates'
@@ -135,7 +151,6 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },
-  unchangedService: { isPartial: true, note: ({ role }) => l10n.t('{0} never changes', role) },
   fixedDate: { isPartial: true, note: ({ role }) => l10n.t('time stands still in {0}', role) },
   fixedRandom: { isPartial: true, note: ({ role }) => l10n.t('all random numbers of {0} are equal', role) },
   lastingCounter: { isPartial: true, note: ({ name }) => l10n.t('no crash resets “{0}”', name) },
@@ -145,6 +160,15 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   },
   returnedState: { isPartial: true, note: ({ name }) => l10n.t('the state that “{0}” returns is not kept', name) },
   sharedInstances: { isPartial: true, note: ({ name }) => l10n.t('a call does not copy “{0}”', name) },
+  overlappingRounds: { isPartial: true, note: ({ role }) => l10n.t('at most two rounds of {0} overlap', role) },
+  endlessCall: { isPartial: true, note: ({ role }) => l10n.t('after a loss, a call of {0} waits for ever', role) },
+  slowFailures: { isPartial: true, note: ({ role }) => l10n.t('no call of {0} fails at once', role) },
+  unconnectedService: { isPartial: true, note: ({ role }) => l10n.t('{0} notices no crash without connections', role) },
+  ignoredInput: { isPartial: true, note: ({ role }) => l10n.t('{0} ignores its input', role) },
+  otherClient: { isPartial: true, note: ({ name }) => l10n.t('a handler keeps the client of another “{0}”', name) },
+  timedWaits: { isPartial: true, note: ({ name }) => l10n.t('time does not wake “{0}”', name) },
+  missingGlobals: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is not defined', name) },
+  filledHoles: { isPartial: true, note: () => l10n.t('holes in arrays count as items') },
   unenteredStates: {
     isPartial: true,
     note: ({ roles }) => l10n.t('most states of {0} never entered', roles.join(', ')),

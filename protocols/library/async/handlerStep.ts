@@ -10,7 +10,7 @@ import { answerTo, type CallEvent } from './machine.js'
 export interface HandlerOptions {
   /** Whether a run begins when the node starts or restarts, with the event `start`. Default: only with `repeatMs`. */
   readonly atStart?: boolean
-  /** Runs the function again, with the same event, so many milliseconds after a run has ended. Default: never. */
+  /** Runs the function again, with the same event, so many milliseconds after it has ended. Default: never. */
   readonly repeatMs?: number
   /** A call without an answer rejects after so many milliseconds. It may still take effect. Default: it waits for ever. */
   readonly timeoutMs?: number
@@ -41,6 +41,8 @@ export interface HandlerRun<Event = EventObject> {
   /** Its calls and sleeps, and their results, in order. */
   readonly history: readonly HistoryEntry[]
   readonly open: readonly OpenAwait[]
+  /** Set if its function has ended, and `repeatMs` has begun to count, while calls or sleeps are open. */
+  readonly hasRepeated?: true
 }
 
 /** Context of a machine of {@link fromAsync}. */
@@ -175,11 +177,15 @@ export class HandlerStep {
     for (const { at } of run.open) if (!indices.includes(at)) enqueue(cancel(timerId(run.id, at)))
     const open = indices.map((at) => run.open.find((old) => old.at === at) ?? this.#open(run.id, at, history[at]))
     const runs = this.#context.runs.filter(({ id }) => id !== run.id)
-    if (open.length > 0) runs.push({ ...run, history, open })
+    const { repeatMs: delay } = this.options
+    // A poller does not wait for what its function has left open. Only one such run may linger, or they would pile up.
+    const isLeftOpen = delay !== undefined && end !== undefined && open.length > 0
+    const repeatsEarly = isLeftOpen && !runs.some(({ hasRepeated }) => hasRepeated)
+    if (isLeftOpen && !repeatsEarly) asyncRuntime().assume({ kind: 'overlappingRounds' })
+    if (open.length > 0) runs.push({ ...run, history, open, ...(repeatsEarly && { hasRepeated: true }) })
     this.#update({ runs: runs.sort((a, b) => a.id - b.id) })
     if (end) this.#report(run.event, end)
-    const { repeatMs: delay } = this.options
-    if (open.length > 0 || delay === undefined) return
+    if (delay === undefined || run.hasRepeated || (open.length > 0 && !repeatsEarly)) return
     // A call has only one answer.
     const { $call: _, ...$repeats } = run.event as CallEvent
     enqueue(raise({ type: 'repeat', $repeats } as EventObject, { delay }))

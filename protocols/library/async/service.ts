@@ -10,7 +10,7 @@ import { answerTo, type CallEvent, type PlainMachine } from './machine.js'
 
 /** `this` in a method of a {@link service}. */
 export interface ServiceCall {
-  /** The node that calls; `'outside'` for an input. */
+  /** The node that calls; `'outside'` for an input. In a timer, it is the node whose call has set that. */
   readonly caller: NodeId
   /**
    * Unless the condition is true, undoes what the method has done, and runs it again after each later call. Of the
@@ -161,15 +161,30 @@ const onlyMembers: ProxyHandler<StoreCall> = {
   set: (_, key) => refuseMember(String(key)),
 }
 
+type Method = (...args: never) => unknown
+
+const mentions = (method: Method, member: keyof ServiceCall): boolean => String(method).includes(member)
+
+/** A machine puts its data into the fields of a message, which the method would not get. */
+function refuseFields(request: CallEvent, method: Method): void {
+  const field = Object.keys(request).find((key) => !/^(type|from|args|\$.*)$/.test(key))
+  if (field === undefined) return
+  const advice = `A method gets only the list \`args\`, as in { type: '${request.type}', args: [${field}] }.`
+  const error = new Error(`the call "${request.type}" has the field "${field}", but no arguments. ${advice}`)
+  throw refusal(asyncRuntime().blame(error, method))
+}
+
 /** Runs a method on a copy of the state. @returns no `end` if it has to wait, and nothing if it is undone */
 function runMethod<State extends object>(
   code: UserCode,
   methods: ServiceMethods<State>,
   before: State,
-  { type, args = [], from = 'outside', $call }: CallEvent,
+  request: CallEvent,
   store: StoreTraits<State> | undefined,
 ): { readonly state: State; readonly timerActions: readonly unknown[]; readonly end?: Settlement } | undefined {
-  const { attempt, blame, copy } = asyncRuntime()
+  const { type, args = [], from = 'outside', $call } = request
+  const { assume, attempt, blame, clockReads, copy } = asyncRuntime()
+  if (!request.args && methods[type].length > 1) refuseFields(request, methods[type])
   const state = (store?.copy ?? copy)(before)
   let waits = false
   let isUndone = false
@@ -185,10 +200,15 @@ function runMethod<State extends object>(
     if (!Object.hasOwn(methods, method) || !(delay >= 0))
       throw refusal(new Error('setTimer() takes an id, a delay in milliseconds, and the name of a method.'))
     clearTimer(id)
-    timerActions.push(raise({ type: method, ...(args.length > 0 && { args: copy(args) }) }, { id, delay }))
+    // Unless the method asks for it, the timers of different callers stay equal.
+    const caller = !store && request.from && mentions(methods[method], 'caller') && { from }
+    timerActions.push(raise({ type: method, ...(args.length > 0 && { args: copy(args) }), ...caller }, { id, delay }))
   }
   const self: StoreCall = { caller: from, ...(store && { $call }), waitUntil, setTimer, clearTimer }
+  const reads = clockReads()
   const end = attempt(code, () => methods[type].call(store ? self : new Proxy(self, onlyMembers), state, ...copy(args)))
+  if (waits && clockReads() !== reads && !Object.values(methods).some((each) => mentions(each, 'setTimer')))
+    assume({ kind: 'timedWaits', names: [type] })
   if (isUndone) return undefined
   if ('value' in end && end.value instanceof Promise) {
     const advice = 'A method is one atomic step: remove `async`, or move the code into the option `client`.'

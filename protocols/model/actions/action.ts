@@ -3,7 +3,10 @@
  * handles, `E` of all events of the machine, and `P` of the action's parameters. The compiler takes them from
  * the machine around the action. An action in a constant has none, and gets defaults that fit every machine.
  */
+
 import type { ActionArgs, EventObject, MachineContext, ParameterizedObject } from 'xstate'
+import { refusal } from '../refusal.js'
+import { asyncRuntime } from '../roles/asyncRuntime.js'
 
 /** Parameters of an action, if it has any. */
 export type Params = ParameterizedObject['params'] | undefined
@@ -49,6 +52,11 @@ const origin = Symbol.for('protocol-notebook.origin')
 
 /** Tags an action with the call that created it, and returns the action. */
 export function madeBy<A extends object>(creator: string, action: A, message?: unknown): A {
+  // Only a check has the runtime.
+  if (asyncRuntime()?.isInUserCode()) {
+    const advice = 'A handler reaches another node by calling a service, and a method only by its result.'
+    throw refusal(new Error(`${creator}() makes an action of a machine, which does nothing here. ${advice}`))
+  }
   ;(action as { [origin]?: Origin })[origin] = { creator, message }
   return action
 }

@@ -58,7 +58,8 @@ type Approximation =
   | { kind: 'orderedCalls'; names: string[] }
   | { kind: 'restartedTimeouts' }
   | { kind: 'expiredReceipts' }
-  | { kind: 'extraAborts' }
+  | { kind: 'extraAborts' | 'overlappingRounds' }
+  | { kind: 'timedWaits' | 'sortedRows'; names: string[] }
   | { kind: 'queueDuplicates' | 'emptyPolls'; max: number }
   | { kind: 'optionalColumns' | 'mixedColumns'; names: string[] }
 
@@ -96,6 +97,10 @@ export interface AsyncRuntime {
   attempt(code: UserCode, method: () => unknown): Settlement
   /** Refuses or notes what a method expects of its state, and a copy cannot give. */
   inspectState(call: MethodCall): void
+  /** A number that grows whenever a node's clock is read. */
+  clockReads(): number
+  /** Is the function of a handler running, or a method of the user's service? */
+  isInUserCode(): boolean
   /** The nodes to which the running node has a connection. */
   connected(): readonly string[]
   /** Makes an error point to a function that is no longer on the stack. */

@@ -7,6 +7,7 @@ import {
   type PartitionShape,
   type Protocol,
 } from '../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { connectedPairs, mayHit, Topology } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 
@@ -76,6 +77,9 @@ function reasonsIn(protocol: Protocol): Reasons {
   const noLostWrite =
     (durableKeys.length === 0 && 'no node with this storage may crash') ||
     (durableKeys.every((count) => count === 0) && 'the nodes with this storage that may crash have no durable keys')
+  const onlyServices =
+    !crash?.midStep &&
+    among(storage?.nodes, crashing).every(({ role }) => asyncTraitsOf(protocol.nodes[role].machine)?.service)
   return {
     loss: noLink,
     duplication: noLink,
@@ -83,7 +87,7 @@ function reasonsIn(protocol: Protocol): Reasons {
     crash: nobody(crash?.nodes),
     midStep: crashing.length === 0 && 'no node may crash',
     losesMessages: (crashing.length === 0 && 'no node may crash') || noLink,
-    storage: noLostWrite,
+    storage: noLostWrite || (onlyServices && 'a service syncs after each call'),
     torn:
       (storage?.sync !== 'explicit' && "it needs `sync: 'explicit'`") ||
       noLostWrite ||

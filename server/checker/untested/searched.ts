@@ -21,6 +21,6 @@ export function untestedIn(
     ...idle.flatMap(({ property: by, text }) => (by === name ? ({ kind: 'condition', text } as const) : [])),
     ...untestedOf(name, property, search, options),
     ...(around ??= untestedAround(search, options, impossible)),
-    ...ofServices(property),
+    ...ofServices,
   ]
 }

@@ -1,8 +1,7 @@
 /** What the stand-ins for the world, and the handlers and services of a protocol, leave untested. */
-import type { Protocol } from '../../../protocols/model/index.js'
+import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import type { KnownProperty } from '../../properties/index.js'
-import { alwaysThrowing, type Model, membersReadBy } from '../../semantics/index.js'
+import { alwaysThrowing, type Model } from '../../semantics/index.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 
@@ -10,6 +9,7 @@ import type { Untested } from '../../wire/untested.js'
 export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: readonly Assumption[]): Untested[] {
   const isHandler = (role: string) => Boolean(asyncTraitsOf(nodes[role]?.machine)?.handler)
   const mayRestart = assumed.some((each) => 'restart' in each && each.restart)
+  const mayLose = assumed.some((each) => each.kind === 'messageFault' && each.fault === 'loss')
   return assumed.flatMap((each): Untested | Untested[] => {
     switch (each.kind) {
       // An idempotency key is often made of these, and a retry then seems to keep its key.
@@ -21,8 +21,15 @@ export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: read
         return isHandler(each.role) && each.values.length === 1 ? { kind: 'fixedRandom', role: each.role } : []
       case 'idCounters':
         return mayRestart ? each.names.map((name) => ({ kind: 'lastingCounter', name })) : []
+      case 'reliableCalls':
+        return mayLose ? { kind: 'endlessCall', role: each.role } : []
+      case 'initialInputs':
+        return asyncTraitsOf(nodes[each.role].machine) ? { kind: 'ignoredInput', role: each.role } : []
       case 'separatedObjects':
+      case 'overlappingRounds':
         return { kind: each.kind, role: each.role }
+      case 'timedWaits':
+      case 'missingGlobals':
       case 'returnedState':
       case 'sharedInstances':
         return each.names.map((name) => ({ kind: each.kind, name }))
@@ -32,24 +39,23 @@ export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: read
   })
 }
 
-/** @returns a function that says it for a property that holds */
-export function untestedByServices(model: Model): (property: KnownProperty) => Untested[] {
-  const throwing = alwaysThrowing(model.nodes).map((role): Untested => ({ kind: 'throwingHandler', role }))
-  let unchanged: string[] | undefined
-  return (property) => {
-    unchanged ??= Object.keys(model.protocol.nodes).filter((role) => isUnchangedService(model, role))
-    const members = unchanged.length > 0 ? membersReadBy([property]) : new Set()
-    const read = unchanged.filter((role) => members.has(role))
-    return [...throwing, ...read.map((role): Untested => ({ kind: 'unchangedService', role }))]
-  }
-}
+export const untestedByServices = ({ nodes, protocol, values }: Model): Untested[] => [
+  ...alwaysThrowing(nodes).map((role) => ({ kind: 'throwingHandler', role }) as const),
+  ...Object.keys(protocol.nodes).flatMap((role) => untestedByDeclaration(protocol, role)),
+  ...(values.hasFilledHoles ? [{ kind: 'filledHoles' } as const] : []),
+]
 
-function isUnchangedService({ protocol, nodes, localStates }: Model, role: string): boolean {
-  const { service, durable = [] } = asyncTraitsOf(protocol.nodes[role].machine) ?? {}
-  if (!service || durable.length === 0) return false
-  const contexts = localStates.all.flatMap(
-    ({ node, up, context }) => (nodes[node].role === role && up && context) || [],
-  )
-  // Equal values of a model are one object.
-  return contexts.every((context) => durable.every((key) => Object.is(Object(context)[key], Object(contexts[0])[key])))
+function untestedByDeclaration({ nodes, network, faults, timing }: Protocol, role: string): Untested[] {
+  const { handler, service, store } = asyncTraitsOf(nodes[role].machine) ?? {}
+  const found: Untested[] = []
+  if (!store && service?.methods.includes('disconnected') && faults.crash?.max && !network.connections)
+    found.push({ kind: 'unconnectedService', role })
+  if (handler?.maxFailures && timing.kind !== 'asynchronous') found.push({ kind: 'slowFailures', role })
+  for (const [name, { client }] of Object.entries(handler?.services ?? {})) {
+    const node = nodesOf({ nodes }).find((each) => each.id === name || each.role === name)
+    const traits = node && asyncTraitsOf(nodes[node.role].machine)
+    if (!traits?.store && traits?.service?.client && traits.service.client !== client)
+      found.push({ kind: 'otherClient', name })
+  }
+  return found
 }

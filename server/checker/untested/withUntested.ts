@@ -84,6 +84,15 @@ function warningOf(untested: Untested, property: string): string | undefined {
     case 'loneRole':
     case 'hiddenError':
     case 'impossibleFault':
+    case 'overlappingRounds':
+    case 'endlessCall':
+    case 'slowFailures':
+    case 'unconnectedService':
+    case 'ignoredInput':
+    case 'otherClient':
+    case 'timedWaits':
+    case 'missingGlobals':
+    case 'filledHoles':
     case 'fixedDate':
     case 'fixedRandom':
     case 'lastingCounter':
@@ -91,7 +100,6 @@ function warningOf(untested: Untested, property: string): string | undefined {
     case 'returnedState':
     case 'sharedInstances':
     case 'throwingHandler':
-    case 'unchangedService':
       return undefined
   }
 }

@@ -270,7 +270,7 @@ function nodeLines(draft: Draft): string[] {
         ]
       : []),
     ...(readsTime
-      ? ['      now: 0, // Time stands still. A machine that compares times needs a timing with clocks.']
+      ? ['      now: 1e12, // Time stands still. A machine that compares times needs a timing with clocks.']
       : []),
     ...(isOneDraw(random)
       ? ['      // One step draws many numbers, as in a shuffle. Only one outcome is checked.']

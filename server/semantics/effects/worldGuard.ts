@@ -89,7 +89,12 @@ export class WorldGuard {
     return this.#as('engine', work)
   }
 
-  #as<T>(whose: 'machine' | 'engine', work: () => T): T {
+  /** Runs pending callbacks. Each is guarded if the code of a machine has scheduled it. */
+  bySchedulers<T>(work: () => T): T {
+    return this.#as(undefined, work)
+  }
+
+  #as<T>(whose: 'machine' | 'engine' | undefined, work: () => T): T {
     const before = this.#running
     this.#running = whose
     try {

@@ -117,6 +117,7 @@ const replacements: readonly Replacement[] = [
   recorded(globalThis, clockOfNode, 'readClock'),
   [crypto, 'getRandomValues', recordedBytes],
   [globalThis, 'Date', recordedDate],
+  [Date.prototype, 'constructor', () => Date],
   [globalThis, chooserOfNode, recordedChoice],
   [globalThis, 'console', deferredConsole],
   [globalThis, 'fetch', refusedFetch],

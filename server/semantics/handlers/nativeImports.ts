@@ -10,7 +10,7 @@ import { type AnyNode, stringOf } from '../../code/syntax.js'
 import { unlessThrown } from '../../wire/errors.js'
 import { makerOf, type Origin } from '../outside/uses.js'
 import { ImpureError, unguarded } from '../values/purity.js'
-import { drainMicrotasks } from './microtasks.js'
+import { drainOthers } from './microtasks.js'
 
 /**
  * The exports of the project's files that a function imports. Packages only offer the means to connect, which is blocked.
@@ -46,8 +46,8 @@ function loadedModule(url: string): object | undefined {
       (loaded) => (namespace = loaded),
       () => {},
     )
-    drainMicrotasks()
   })
+  drainOthers()
   return namespace
 }
 

@@ -14,7 +14,7 @@ import {
 import { positionIn, stackAt } from '../../code/scripts.js'
 import { getOrMake } from '../../wire/collections.js'
 import type { OutsideState } from '../outside/outsideState.js'
-import { currentSources, nodeClock } from '../timers/nodeClock.js'
+import { clockReads, currentSources, nodeClock } from '../timers/nodeClock.js'
 import { itemsIn } from '../values/items.js'
 import { ImpureError } from '../values/purity.js'
 import type { Sources } from '../values/sources.js'
@@ -25,7 +25,7 @@ import { isReplaying } from './host.js'
 import { requireTasks } from './microtasks.js'
 import { noteReach } from './reach.js'
 import { describe, Replay, Stalled } from './replay.js'
-import { atOnce, inspectState } from './serviceState.js'
+import { atOnce, inspectState, isInMethod } from './serviceState.js'
 import { WatchedCode } from './watchedCode.js'
 
 /** `undefined` under XState's own `createActor`. */
@@ -45,6 +45,8 @@ function watchOutsideState<T>(code: UserCode, work: (state?: OutsideState) => T)
   } finally {
     const names = [...code.ignore, ...watched.state.unwatched]
     if (names.length > 0) sources.substitutions.note({ kind: 'unwatchedState', names })
+    if (watched.missingGlobals.length > 0)
+      sources.substitutions.note({ kind: 'missingGlobals', names: watched.missingGlobals })
   }
 }
 
@@ -113,6 +115,8 @@ const runtime: AsyncRuntime = {
   enable: requireTasks,
   advance,
   attempt,
+  clockReads,
+  isInUserCode: () => isReplaying() || isInMethod(),
   inspectState: (call) => inspectState(sourcesOfNode()?.substitutions, call),
   blame: (error, culprit) => Object.assign(error, { stack: error + stackAt(positionIn(culprit)) }),
   copy,

@@ -1,12 +1,14 @@
 /** Notices what a method of a service expects of its state in vain, since the state is copied between calls. */
-import { createHook } from 'node:async_hooks'
+
 import { isDeepStrictEqual } from 'node:util'
+import { promiseHooks } from 'node:v8'
 import type { MethodCall, UserCode } from '../../../protocols/model/roles/asyncRuntime.js'
 import { type AnyFunction, sourceOf } from '../../code/functions.js'
 import { isPlainObject } from '../../code/objects.js'
 import { memoize } from '../../code/syntax.js'
 import { withStackOf } from '../machine/machineError.js'
 import { makerOf, pointingTo } from '../outside/uses.js'
+import { swap } from '../patches.js'
 import type { Substitutions } from '../substitutions.js'
 import { isObject } from '../values/identity/parts.js'
 import { entanglementsOf, getterText } from '../values/losses.js'
@@ -14,26 +16,29 @@ import { keysIn } from '../values/orders.js'
 import { ImpureError } from '../values/purity.js'
 import { equalsStored } from './data.js'
 
-/** The first thing that the running method has left for later. Printing does so, too, with callbacks of Node.js. */
-let deferred: Error | undefined
+let isRunning = false
 
-const hook = createHook({
-  init(_id, type, _trigger, resource: { callback?: AnyFunction }) {
-    const isOwnTick = type === 'TickObject' && makerOf(resource.callback as AnyFunction).kind === 'user'
-    if (type === 'PROMISE' || isOwnTick) deferred ??= new Error()
-  },
-})
+export const isInMethod = (): boolean => isRunning
 
 /** Runs a method. @throws ImpureError if it leaves work for later, which would change a discarded copy of the state */
 export function atOnce({ functions }: UserCode, method: () => unknown): unknown {
   if (functions.length === 0) return method()
-  deferred = undefined
-  hook.enable()
+  let deferred: Error | undefined
+  const defer = (): void => void (deferred ??= new Error())
+  const { nextTick } = process
+  // Printing schedules ticks, too.
+  const restoreTicks = swap(process, 'nextTick', (callback: AnyFunction, ...args: unknown[]) =>
+    makerOf(callback).kind === 'user' ? defer() : nextTick(callback, ...args),
+  )
+  const stopNoticing = promiseHooks.onInit(defer)
+  isRunning = true
   let result: unknown
   try {
     result = method()
   } finally {
-    hook.disable()
+    isRunning = false
+    stopNoticing()
+    restoreTicks()
   }
   // The service has a better message for a method that returns the promise.
   if (!deferred || result instanceof Promise) return result

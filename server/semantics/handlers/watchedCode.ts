@@ -2,10 +2,12 @@
 import { executionAsyncId } from 'node:async_hooks'
 import type { UserCode } from '../../../protocols/model/roles/asyncRuntime.js'
 import { Closures } from '../../code/closures.js'
+import type { AnyFunction } from '../../code/functions.js'
 import { OutsideState } from '../outside/outsideState.js'
 import { ClientSearch, realClientError } from '../outside/realClients.js'
 import { pointingTo } from '../outside/uses.js'
 import { ImpureError } from '../values/purity.js'
+import { missingGlobalsOf } from './missingGlobals.js'
 import { nativeImportsOf } from './nativeImports.js'
 import { findSender } from './senders.js'
 
@@ -15,12 +17,14 @@ const inHandler =
 
 export class WatchedCode {
   readonly state: OutsideState
+  /** Using one throws a `ReferenceError`, which the code may catch. */
+  readonly missingGlobals: string[]
   /** The callback of the event loop in which the latest step ran. */
   #task = executionAsyncId()
 
   /** @throws ImpureError if the code can reach a real client */
   constructor(readonly code: UserCode) {
-    this.#refuseClients(code.ignore)
+    this.missingGlobals = missingGlobalsOf(this.#refuseClients(code.ignore))
     this.state = new OutsideState({ ignore: code.ignore }).add(code.functions)
   }
 
@@ -36,7 +40,8 @@ export class WatchedCode {
     }
   }
 
-  #refuseClients(ignore: readonly string[], closures?: Closures): void {
+  /** @returns the functions that the code can reach */
+  #refuseClients(ignore: readonly string[], closures?: Closures): AnyFunction[] {
     const search = new ClientSearch({ ignore }, closures)
     let found = search.find(this.code.functions)
     // The list grows while the imported modules are searched.
@@ -44,6 +49,7 @@ export class WatchedCode {
       for (const { exports, origin } of found ? [] : nativeImportsOf(user)) found ??= search.find(exports, origin)
     found ??= findSender(search.functions, this.code.ignore)
     if (found) throw realClientError(found, inHandler)
+    return search.functions
   }
 
   #refuseChanges(areOwn: boolean): void {

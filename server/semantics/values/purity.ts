@@ -50,7 +50,7 @@ const onlyNodes = 'only the machine of a node may use it, in a check or a simula
 function needTime(what: string): void {
   const sources = currentSources()
   if (sources?.options.now !== undefined || hasClock()) return
-  const instead = `if it only stores times, write \`now: 0\` beside it. If it compares them, ${withoutClocks}`
+  const instead = `if it only stores times, write \`now: 1e12\` beside it. If it compares them, ${withoutClocks}`
   throw sources ? lackingClocks(notAllowed(what, instead, { kind: 'now' })) : notAllowed(what, time)
 }
 
@@ -147,12 +147,27 @@ const dateOfNode = new Proxy(realDate, {
 })
 originals.set(dateOfNode, realDate)
 
+const { nextTick } = process
+
+/** A handler's step runs the pending ticks, and Node.js does not survive an exception from there. */
+function catchingTick(callback: (...args: unknown[]) => void, ...args: unknown[]): void {
+  nextTick(() => {
+    try {
+      callback(...args)
+    } catch (error) {
+      if (!(error instanceof ImpureError)) throw error
+    }
+  })
+}
+
 type Replacement = { owner: object; key: string | symbol; value: unknown }
 
 /** Replacements for everything impure that this host has. */
 const replacements: Replacement[] = [
   { owner: Math, key: 'random', value: mathRandom },
   { owner: globalThis, key: 'Date', value: dateOfNode },
+  { owner: realDate.prototype, key: 'constructor', value: dateOfNode },
+  { owner: process, key: 'nextTick', value: catchingTick },
   { owner: globalThis.performance, key: 'now', value: () => now('performance.now()') },
   { owner: globalThis.crypto ?? {}, key: 'randomUUID', value: randomUUID },
   { owner: globalThis.crypto ?? {}, key: 'getRandomValues', value: getRandomValues },

@@ -69,6 +69,8 @@ export class CanonicalValues {
   readonly hidden = new WatchedConstants()
   /** False once any value has held an instance or an opaque constant. Cached code paths are then not safe to replay. */
   arePlain = true
+  /** True once an array had a hole, which its representative fills with `undefined`. */
+  hasFilledHoles = false
   /** The composite values, by the first of their hashes. */
   readonly #found = new Map<number, Composite>()
   /** Composite values by their representatives. */
@@ -231,6 +233,7 @@ export class CanonicalValues {
     for (let i = first.length; i < length; i++) {
       this.#places[depth] = i
       const part = this.#visit(value[i])
+      if (part === isUndefined && !(i in value)) this.hasFilledHoles = true
       hash.take(part)
       added.push(part.value)
     }

@@ -109,6 +109,10 @@ export type Assumption =
   | { kind: 'separatedObjects'; role: string; names: string[] }
   | { kind: 'returnedState'; role: string; names: string[] }
   | { kind: 'sharedInstances'; role: string; names: string[] }
+  | { kind: 'timedWaits'; role: string; names: string[] }
+  | { kind: 'missingGlobals'; role: string; names: string[] }
+  | { kind: 'sortedRows'; role: string; names: string[] }
+  | { kind: 'overlappingRounds'; role: string }
   | { kind: 'outsideActors'; role: string; names: string[] }
   | { kind: 'absentActors'; role: string; names: string[] }
   | { kind: 'separateClones'; role: string }

@@ -165,6 +165,29 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
       `${role} does not compare by identity the instances of ${quoted(names)} that a service gives it (a network would copy them)`,
     brief: () => false,
   },
+  timedWaits: {
+    isFound: true,
+    text: ({ role, names }) =>
+      `a call of ${quoted(names)} that waits at ${role} is tried again after other calls, and not when time passes (wake it with \`setTimer\`)`,
+    brief: () => false,
+  },
+  missingGlobals: {
+    isFound: true,
+    text: ({ role, names }) =>
+      `no \`catch\` in ${role} hides that ${quoted(names)} is not defined here (declare or import it)`,
+    brief: () => false,
+  },
+  overlappingRounds: {
+    isFound: true,
+    text: ({ role }) =>
+      `while two rounds of ${role} have left calls or sleeps open, \`repeatMs\` waits for the later one`,
+    brief: () => false,
+  },
+  sortedRows: {
+    isFound: true,
+    text: ({ role, names }) => `without \`orderBy\`, a \`limit\` on ${quoted(names)} of ${role} takes the lowest ids`,
+    brief: () => 'rows in the order of their ids',
+  },
   unwatchedState: {
     isFound: true,
     text: ({ role, names }) => `no state that is kept in ${quoted(names)} affects ${role}`,

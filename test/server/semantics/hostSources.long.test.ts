@@ -70,7 +70,7 @@ test('each clock is refused without `now`, and otherwise shows it, as an assumpt
     [() => performance.timeOrigin + performance.now(), now],
   ]
   for (const [read, shown] of clocks) {
-    await assert.rejects(storing(read), /is not allowed in a machine .* write `now: 0`/, String(read))
+    await assert.rejects(storing(read), /is not allowed in a machine .* write `now: 1e12`/, String(read))
     const { verdict, assumed } = await storing(read, { now }, (value) => value === shown)
     assert.equal(verdict, 'violated', String(read))
     assert.ok(assumed!.some(({ kind }) => kind === 'fixedDate'))

@@ -38,8 +38,8 @@ const cyclic = () => {
 /** Forbidden action, machine, expected message, and whether the stack must contain a line of this file. */
 const refused: readonly [name: string, machine: AnyStateMachine, message: RegExp, position: boolean][] = [
   ['randomness', assigning(() => ({ value: Math.random() })), /Math\.random.*choose/s, true],
-  ['the clock', assigning(() => ({ value: Date.now() })), /Date.*now: 0/s, true],
-  ['a new Date', assigning(() => ({ value: new Date().getHours() })), /Date.*now: 0/s, true],
+  ['the clock', assigning(() => ({ value: Date.now() })), /Date.*now: 1e12/s, true],
+  ['a new Date', assigning(() => ({ value: new Date().getHours() })), /Date.*now: 1e12/s, true],
   ['performance.now', assigning(() => ({ value: performance.now() })), /performance\.now/, true],
   ['fetch', assigning(() => ({ value: fetch('http://localhost') })), /fetch.*node/s, true],
   ['setTimeout', assigning(() => ({ value: setTimeout(() => {}, 1) })), /setTimeout.*after/s, true],

@@ -99,6 +99,8 @@ export class Schema {
     for (const row of initialRows) this.#note('initial', Object.entries(row))
     for (const column of indexes.flat()) this.#note('names', [[column, null]])
     if (!this.table.declared) this.#noteGuesses(query, known)
+    if (query.limit && !query.orderBy && rows.length > query.limit)
+      asyncRuntime().assume({ kind: 'sortedRows', names: [this.table.name] })
     if (!query.where) return query
     const tests = Object.entries(query.where).map(([column, test]) => {
       const convert = (operand: unknown) => this.#convert(column, operand, known)

@@ -8,7 +8,7 @@ import { codeOfAll, isWithin, placeIn, plainActionsOf } from '../codeOf.js'
 import { type Functions, isFunction } from '../functions.js'
 import type { Finding, Rule } from '../rule.js'
 
-const clock = 'Use `after`, or give the timing a `skew`, or the node a fixed time: `now: 0`.'
+const clock = 'Use `after`, or give the timing a `skew`, or the node a fixed time: `now: 1e12`.'
 const chance = 'Use `choose` or `toss`, or declare its results on the role: `random: [0, 0.99]`.'
 
 const instead: { readonly [name: string]: string } = {

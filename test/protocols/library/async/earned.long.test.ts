@@ -6,7 +6,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
-import { check, fromAsync, protocol, rowStore, service } from '../../../../server/api.js'
+import { check, fromAsync, oneOf, protocol, rowStore, send, service, synchronous } from '../../../../server/api.js'
 import { counting, type Db, increment, sleep } from './models.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: most slips get past the compiler in this way.
@@ -95,10 +95,10 @@ test('the line of a verdict names what a stand-in or a slip has left untested', 
   const catching = () => sleep(1).then(() => 500)
   const cases: [ReturnType<typeof serving>, string[]][] = [
     [serving(counter), []],
-    [serving(counter, (db) => db.read()), ['unchangedService']],
-    [serving(counter, catching), ['unchangedService']],
+    [serving(counter, (db) => db.read()), ['unchangedKey']],
+    [serving(counter, catching), ['unchangedKey']],
     [serving(counter, failing), ['throwingHandler']],
-    [serving(service({ n: 0 }, { go: (state) => ({ ...state, n: 2 }) })), ['unchangedService', 'returnedState']],
+    [serving(service({ n: 0 }, { go: (state) => ({ ...state, n: 2 }) })), ['unchangedKey', 'returnedState']],
     [serving(service({ n: 0, all: [], last: {} }, { go: storeTwice })), ['separatedObjects']],
     [serving(service({ n: 0, id: new Id('a') }, { go: (state) => ++state.n && state.id })), ['sharedInstances']],
     [serving(counter, (db) => db.go(Date.now()), { now: 0 }), ['fixedDate']],
@@ -106,6 +106,93 @@ test('the line of a verdict names what a stand-in or a slip has left untested', 
     [serving(counter, (db) => db.go(Math.random()), { random: 'distinct' }), []],
   ]
   for (const [model, kinds] of cases) assert.deepEqual(await untestedOf(model), kinds)
+})
+
+test('the line of a verdict names what the declaration keeps a handler from doing', async () => {
+  const shaped = () => service({ n: 0 }, { go: (state) => ++state.n }, { client: ({ go }) => ({ go }) })
+  const locking = service({ n: 0 }, { go: (state) => ++state.n, disconnected() {} })
+  const waiting = service(
+    { n: 0 },
+    {
+      go(state) {
+        this.waitUntil(state.n === 0 || Date.now() < 0)
+        state.n++
+      },
+    },
+  )
+  const twice = (db: Any) => db.go().then(db.go)
+  const logging = (db: Any) => db.go().then(() => new Promise(() => Sentry.capture()).catch(() => {}))
+  const timing = synchronous({ delta: 1, skew: 0 })
+  const crash = { max: 1, nodes: ['db'] }
+  const cases: [ReturnType<typeof serving>, object, string][] = [
+    [serving(counter), { network: { loss: { max: 1 } } }, 'endlessCall'],
+    [
+      serving(counter, undefined, {}, { failures: { max: 1 } }),
+      { timing: synchronous({ delta: 500 }) },
+      'slowFailures',
+    ],
+    [serving(locking), { faults: { crash } }, 'unconnectedService'],
+    [serving(counter), { faults: { crash, storage: { sync: 'explicit' } } }, 'impossibleFault'],
+    [serving(counter), { nodes: { db: { input: () => oneOf({ n: 0 }, { n: 1 }) } } }, 'ignoredInput'],
+    [serving(shaped()), { nodes: { db: { machine: shaped() } } }, 'otherClient'],
+    [serving(waiting, twice), { timing }, 'timedWaits'],
+    [serving(counter, logging), {}, 'missingGlobals'],
+    [serving(service({ n: 0, acks: new Array(2) }, { go: (state) => ++state.n })), {}, 'filledHoles'],
+  ]
+  for (const [model, changes, kind] of cases) assert.ok((await untestedOf(model.with(changes))).includes(kind), kind)
+})
+
+declare const Sentry: { capture(): void }
+
+test('a round of `repeatMs` overlaps the calls that the last one has not awaited', async () => {
+  const once = async (db: Any) => (await db.read()) === 0 && db.go()
+  const repeating = (run: (db: Any) => Promise<unknown>) => serving(counter, run, {}, { repeatMs: 10 })
+  assert.deepEqual(await untestedOf(repeating(once)), [])
+  assert.equal((await check(repeating(async (db) => void once(db)))).verdict, 'violated')
+  assert.ok((await untestedOf(repeating(async (db) => void db.read()))).includes('overlappingRounds'))
+})
+
+test('a timer knows who has set it, a message needs `args`, and `send` is refused', async () => {
+  const leasing = service(
+    { n: 0 },
+    {
+      go() {
+        this.setTimer('lease', 5, 'expire')
+      },
+      expire(state) {
+        if (this.caller === 'api1') state.n = 2
+      },
+    },
+  )
+  assert.equal((await check(serving(leasing))).verdict, 'violated')
+  const keyed = service({ n: 0 }, { go: (_state, key: string) => key })
+  const inputs = { db: [{ event: { type: 'go', key: 'a' }, max: 1 }] }
+  await assert.rejects(check(serving(keyed).with({ inputs } as never)), /the field "key", but no arguments/)
+  const go = async () => void send('db1', { type: 'go' })
+  for (const model of [
+    serving(counter, go),
+    serving(service({ n: 0 }, { go: () => void send('api1', { type: 'a' }) })),
+  ])
+    await assert.rejects(check(model), /send\(\) makes an action/)
+})
+
+test("a machine's tick stays blocked when a handler's step runs it", async () => {
+  const file = path.join(os.tmpdir(), `audit-${process.pid}`)
+  const audit = assign(() => {
+    process.nextTick(() => fs.writeFileSync(file, ''))
+    return {}
+  })
+  const nodes = { auditor: { machine: createMachine({ entry: audit, on: { go: { actions: audit } } }) } }
+  const inputs = { auditor: [{ event: { type: 'go' }, max: 1 }] }
+  for (const _ of [1, 2]) await check(serving(counter).with({ nodes, inputs } as never))
+  await sleep(1)
+  assert.ok(!fs.existsSync(file))
+})
+
+test('in a step, the global classes are the constructors of their instances', async () => {
+  const others = () => [Date, Set, Map].filter((made: Any) => new made(null).constructor !== made).length
+  const counting = service({ n: 0 }, { go: (state, more: number) => (state.n = 2 * (others() + more)) })
+  assert.equal((await check(serving(counting, (db) => db.go(others())))).verdict, 'holds')
 })
 
 test('a retry of transient errors is tried', async () => {

@@ -105,7 +105,7 @@ test('the world is refused at its line, also after an await and under a catch', 
   )
   await assertRefused(
     after(() => Date.now()),
-    /now: 0/,
+    /now: 1e12/,
     /Date\.now/,
   )
   await assertRefused(

@@ -111,7 +111,7 @@ test('distinct random numbers make distinct ids', async () => {
 test('without an option, the refusal has one to paste', async () => {
   await assert.rejects(
     drawn(() => Date.now()),
-    /`now: 0`.*skew: 0/s,
+    /`now: 1e12`.*skew: 0/s,
   )
   await assert.rejects(
     drawn(() => Math.random()),
