@@ -61,6 +61,14 @@ export type Untested =
   | { readonly kind: 'noNewStorage' }
   /** A machine waits for an event that only an actor could send, whose body is not run. */
   | { readonly kind: 'silentActor'; readonly name: string }
+  /** That only the differences of `growing` numbers, or of times, matter was tested on samples. */
+  | { readonly kind: 'probedGrowth' | 'probedDate' }
+  /** Under partial synchrony, the bounds on clocks hold from the start. */
+  | { readonly kind: 'earlyClocks' }
+  /** `skew: 0` leaves no room for the declared `drift`. */
+  | { readonly kind: 'idleDrift' }
+  /** Machines wait for messages, and no node ever sends one. */
+  | { readonly kind: 'noMessage' }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -148,6 +156,11 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   idleNode: { isPartial: true, note: ({ name }) => l10n.t('{0} never runs its machine', name) },
   noNewStorage: { isPartial: true, note: () => l10n.t('no node gets new storage') },
   silentActor: { isPartial: true, note: ({ name }) => l10n.t('“{0}” never sends anything', name) },
+  probedGrowth: { isPartial: true, note: () => l10n.t('larger numbers only probed') },
+  probedDate: { isPartial: true, note: () => l10n.t('other dates only probed') },
+  earlyClocks: { isPartial: true, note: () => l10n.t('clocks are good from the start') },
+  idleDrift: { isPartial: true, note: () => l10n.t('no clock drifts from another') },
+  noMessage: { isPartial: true, note: () => l10n.t('no message is ever sent') },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },

@@ -25,6 +25,14 @@ export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: read
         return mayLose ? { kind: 'endlessCall', role: each.role } : []
       case 'initialInputs':
         return asyncTraitsOf(nodes[each.role].machine) ? { kind: 'ignoredInput', role: each.role } : []
+      case 'probedGrowth':
+      case 'probedDate':
+        return { kind: each.kind }
+      case 'timing':
+        return [
+          ...(each.partial && each.skew !== undefined ? [{ kind: 'earlyClocks' } as const] : []),
+          ...(each.drift > 0 && each.skew === 0 ? [{ kind: 'idleDrift' } as const] : []),
+        ]
       case 'separatedObjects':
       case 'overlappingRounds':
         return { kind: each.kind, role: each.role }

@@ -28,9 +28,15 @@ export function untestedAround(
   for (const fault of faults) found.push({ kind: 'impossibleFault', fault })
   if (!faults.includes('partition') && stopsNoMessage(model)) found.push({ kind: 'idlePartition' })
   if (!faults.includes('breaks') && breaksNoMessage(model)) found.push({ kind: 'idleConnections' })
+  if (model.envelopes.all.length === 0 && gapsOf(model).unsentMessages.length > 0 && maySend(model))
+    found.push({ kind: 'noMessage' })
   if (order === 'fifo' && unhandled === 'keep') found.push({ kind: 'blockedLinks' })
   return found
 }
+
+/** A single machine has no network, unless its context has `peers`. */
+const maySend = ({ nodes, localStates }: Model): boolean =>
+  nodes.length > 1 || localStates.all.some(({ context }) => 'peers' in context)
 
 const stopsNoMessage = ({ partitions, envelopes, connections }: Model): boolean =>
   partitions.length > 0 &&

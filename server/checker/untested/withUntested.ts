@@ -64,42 +64,7 @@ function warningOf(untested: Untested, property: string): string | undefined {
       const named = listed(untested.states.slice(0, maxNamedStates).map((path) => `\`${path}\``))
       return `${listed(untested.roles)} never entered ${outOf(untested.states.length, untested.of, 'state')}, such as ${named}, so the verdict says nothing about them. Is an input, a fault or an outcome of an actor missing?`
     }
-    case 'condition':
-    case 'noObservation':
-    case 'unansweredOperation':
-    case 'restlessTimer':
-    case 'idleInput':
-    case 'idleNode':
-    case 'noNewStorage':
-    case 'silentActor':
-    case 'unenteredState':
-    case 'unchangedKey':
-    case 'certainStart':
-    case 'unseenObservation':
-    case 'blockedLinks':
-    case 'lostMessage':
-    case 'idleConnections':
-    case 'unknownKey':
-    case 'roundedTimes':
-    case 'loneRole':
-    case 'hiddenError':
-    case 'impossibleFault':
-    case 'overlappingRounds':
-    case 'endlessCall':
-    case 'slowFailures':
-    case 'unconnectedService':
-    case 'ignoredInput':
-    case 'otherClient':
-    case 'timedWaits':
-    case 'missingGlobals':
-    case 'filledHoles':
-    case 'fixedDate':
-    case 'fixedRandom':
-    case 'lastingCounter':
-    case 'separatedObjects':
-    case 'returnedState':
-    case 'sharedInstances':
-    case 'throwingHandler':
+    default:
       return undefined
   }
 }

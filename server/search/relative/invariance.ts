@@ -158,7 +158,9 @@ export class Invariance {
   *#tries(of: 'steps' | 'functions', kindOf: () => string, own: readonly number[]): Iterable<Displacement> {
     const ways = this.#others.waysOf(own, 0)
     const isEarly = this.#tried[of] < mostTries[of]
-    const kind = isEarly ? `${ways.ages.length} ${kindOf()}` : ''
+    // A comparison that fails between 15 and 16 shows only in a step that has two different numbers.
+    const spread = this.model.times ? ways.ages.length : new Set(own).size
+    const kind = isEarly ? `${spread} ${kindOf()}` : ''
     const isNew = isEarly && !this.#kinds.has(kind)
     if (isNew) this.#kinds.add(kind)
     const count = (isEarly ? some : few)[of]

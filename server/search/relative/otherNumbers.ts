@@ -116,7 +116,15 @@ const datesIn = (protocol: Protocol, tick: number): Range => ({
   start: clockStart,
 })
 
-const countsIn = (protocol: Protocol): Range => ({ lengths: lengthsIn(protocol, []), most: 1e9, step: 1, start: 0 })
+/** Typed arrays and bitwise operators wrap at these, although the code does not name them. */
+const wordSizes = [7, 8, 15, 16, 31, 32].map((bits) => 2 ** bits)
+
+const countsIn = (protocol: Protocol): Range => ({
+  lengths: lengthsIn(protocol, []).toSpliced(mostLengths.combined, 0, ...wordSizes),
+  most: 2 ** 33,
+  step: 1,
+  start: 0,
+})
 
 function lengthsIn({ nodes, properties, within, inputs }: Protocol, units: readonly number[]): number[] {
   const numbers = numbersIn([nodes, properties, within, inputs])

@@ -8,6 +8,7 @@ import {
   type NodeInput,
   oneOf,
   type PropertyKinds,
+  partiallySynchronous,
   protocol,
   send,
   sync,
@@ -322,8 +323,8 @@ test('a role that takes no part, and a fast clock that `skew` ties to the others
   const faults = { clockSkew: { drift: 0.5, nodes: ['buyer1'] } }
   const withSkew = (skew: number) =>
     lineOf(isUp, { nodes: { buyer: nodes.buyer }, faults, timing: synchronous({ delta: 10, skew }) })
-  assert.match(await withSkew(0), /^✓ .* · the fault “clockSkew” never happens$/)
-  assert.match(await withSkew(10), /^✓ .* states$/)
+  assert.match(await withSkew(0), /^✓ .* · the fault “clockSkew” never happens/)
+  assert.match(await withSkew(10), /^✓ .* states · other dates only probed$/)
 })
 
 test('callbacks without an effect, and keys that no context has, are named', async () => {
@@ -460,4 +461,18 @@ test('a write that its own step syncs tears only with `midStep`', async () => {
     })
   assert.match(await withCrash(false), /· the fault “torn” never happens$/)
   assert.doesNotMatch(await withCrash(true), /torn/)
+})
+
+test('a broadcast without receivers, and what is assumed of clocks, are named', async () => {
+  const isUp = ({ buyer }: AnyView) => buyer[0].up
+  const alone = createMachine({
+    context: { peers: [] },
+    on: { pay: { actions: broadcast({ type: 'paid' }) as never }, paid: {} },
+  })
+  assert.match(await lineOf(isUp, { nodes: { buyer: { machine: alone } } }), /· no message is ever sent$/)
+  const timing = partiallySynchronous({ delta: 10, skew: 0, drift: 0.5 })
+  assert.match(
+    await lineOf(isUp, { timing }),
+    /· clocks are good from the start · no clock drifts from another · other dates only probed/,
+  )
 })

@@ -1,6 +1,6 @@
 /** Numbers that only grow: states that differ only in their size are one. */
 import assert from 'node:assert/strict'
-import { type AnyStateMachine, assign, emit, setup } from 'xstate'
+import { type AnyStateMachine, assign, createMachine, emit, setup } from 'xstate'
 import {
   boot,
   broadcast,
@@ -383,5 +383,28 @@ scaledTest('random protocols have the same verdicts with and without the word', 
       if (verdict === 'violated') assert.equal(whole.trace?.steps.length, length, `seed ${seed}: ${name}`)
       else assert.ok(whole.verdict === 'holds' || (whole.trace?.steps.length ?? 0) > 8, `seed ${seed}: ${name}`)
     }
+  }
+})
+
+test('growing numbers that are compared as hexadecimal texts, or as 16 bits, are refused', async () => {
+  for (const stored of [(token: number) => token.toString(16), (token: number) => Uint16Array.of(token)[0]]) {
+    const machine = createMachine({
+      context: { token: 1, latest: 0 },
+      on: {
+        lend: { actions: assign({ token: ({ context }) => context.token + 1 }) },
+        write: {
+          guard: ({ context }) => stored(context.token) > stored(context.latest),
+          actions: assign({ latest: ({ context }) => context.token }),
+        },
+      },
+    })
+    const inputs = { file: ['lend', 'write'].map((type) => ({ event: { type }, max: 'unbounded' })) }
+    const fenced = protocol({
+      name: 'Tokens',
+      nodes: { file: { machine } },
+      inputs,
+      growing: { keys: ['token', 'latest'], apart: 3 },
+    } as never)
+    await assert.rejects(check(fenced), /`growing` does not fit/)
   }
 })
