@@ -157,8 +157,7 @@ export function stackOfLastThrow(work: () => void): string | undefined {
  * @returns a function that ends the watch
  */
 export function watchCalls(callee: object, condition: string, onCall: () => void): () => void {
-  const session = new Session()
-  session.connect()
+  const session = connected()
   post(session, 'Debugger.enable', {})
   const { breakpointId } = withObjectId(session, callee, (objectId) =>
     post<{ breakpointId: string }>(session, 'Debugger.setBreakpointOnFunctionCall', { objectId, condition }),
@@ -195,7 +194,8 @@ const readSlots = <T>(object: object, read: (slots: Slots, fetch: Fetch) => T): 
 
 /** @param work gets the id by which the session knows the object */
 function withRemote<T>(object: object, work: (session: Session, id: string | undefined, fetch: Fetch) => T): T {
-  return withSession((session) => {
+  return inOneSession(() => {
+    const session = (shared!.session ??= connected())
     const fetch: Fetch = (slot) => {
       if (!slot?.objectId) return slot?.unserializableValue ?? slot?.value
       const functionDeclaration = `function () { ${hookExpression} = this }`
@@ -217,10 +217,29 @@ function withObjectId<T>(session: Session, object: object, work: (objectId: stri
   }
 }
 
-/** The end of a session releases its objects, and turns its debugger off. */
-function withSession<T>(work: (session: Session) => T): T {
+let shared: { session?: Session } | undefined
+
+/** Runs work that may read many objects. They share a session, which halves the time for each. */
+export function inOneSession<T>(work: () => T): T {
+  if (shared) return work()
+  shared = {}
+  try {
+    return work()
+  } finally {
+    shared.session?.disconnect()
+    shared = undefined
+  }
+}
+
+function connected(): Session {
   const session = new Session()
   session.connect()
+  return session
+}
+
+/** The end of a session releases its objects, and turns its debugger off. */
+function withSession<T>(work: (session: Session) => T): T {
+  const session = connected()
   try {
     return work(session)
   } finally {

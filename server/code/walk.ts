@@ -1,7 +1,7 @@
 /** Walks what functions and objects lead to. */
 import { givenTo } from '../../protocols/model/actions/action.js'
 import { type AnyFunction, isNative, referencesOf } from './functions.js'
-import { closureOf, isOfYarn, isOurBundle, type NamedValue, scopeWith, urlOf } from './inspector.js'
+import { closureOf, inOneSession, isOfYarn, isOurBundle, type NamedValue, scopeWith, urlOf } from './inspector.js'
 import { exportOf, isModule, isObject, neverRuns } from './objects.js'
 import { isStandIn } from './standIns.js'
 
@@ -54,6 +54,8 @@ export function walk<Note = never>(
     if (isObject(value) && !reached.has(value) && reached.size < maxValues) reached.set(value, note)
   }
   for (const root of roots) follow(root)
-  for (const [value, note] of reached) if (!neverRuns(value)) visit(value, follow, note)
+  inOneSession(() => {
+    for (const [value, note] of reached) if (!neverRuns(value)) visit(value, follow, note)
+  })
   return [...reached.keys()]
 }
