@@ -95,11 +95,18 @@ export const referencesOf = memoize((value: AnyFunction): readonly Reference[] =
     }
     const inner = declared.concat(declaredIn(node).map(([name]) => name))
     const outside = node.type === 'SwitchStatement' && node.discriminant
-    for (const operand of operandsOf(node)) visit(operand, operand === outside ? declared : inner, memberOf(node))
+    for (const operand of operandsOf(node))
+      if (!isNameIn(node, operand)) visit(operand, operand === outside ? declared : inner, memberOf(node))
   }
   visit(root, ['undefined'])
   return found.some(({ name }) => name === 'eval') ? scanReferences(value) : found
 })
+
+/** Is a child the name of its class, or of its member of a class? */
+const isNameIn = (node: AnyNode, child: AnyNode): boolean =>
+  node.type === 'MethodDefinition' || node.type === 'PropertyDefinition'
+    ? child === node.key && !node.computed
+    : node.type === 'ClassExpression' && child === node.id
 
 /** Matches a name, and a member that follows it. A name after a dot is no variable, unless the dot is of a spread. */
 const reference =

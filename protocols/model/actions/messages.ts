@@ -164,8 +164,9 @@ export function reply<
 ): Reply<C, X, P, E> {
   const hasCondition = options !== undefined && typeof options !== 'number'
   if (hasCondition || (typeof message === 'function' && message.length > 1)) {
-    const action = enqueuedReply(message as never, hasCondition ? options?.when : () => true)
-    return madeBy('reply', closingOver({ message, options }, action), message) as Reply<C, X, P, E>
+    const when = hasCondition ? options?.when : () => true
+    const action = enqueuedReply(message as never, when)
+    return madeBy('reply', closingOver({ message, when }, action), message) as Reply<C, X, P, E>
   }
   const sender = ({ event }: { event: { type: string; from?: NodeId } }): NodeId => {
     if (event.from === undefined) {

@@ -11,7 +11,7 @@ import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { type Closures, closuresOfCheck } from '../../code/closures.js'
 import { builtinName, exportedName } from '../../code/effects/builtins.js'
 import { type AnyFunction, isFunction, isNative, type Reference, referencesOf } from '../../code/functions.js'
-import { type Closure, internalsOf, type NamedValue, privateFieldsOf, scopeWith } from '../../code/inspector.js'
+import { type Closure, internalsOf, privateFieldsOf, scopeWith } from '../../code/inspector.js'
 import {
   exportOf,
   isMachine,
@@ -25,7 +25,7 @@ import {
 import { perCheck } from '../../code/perCheck.js'
 import { untrapped } from '../../code/readOnly.js'
 import { inspect, isStandIn, originals } from '../../code/standIns.js'
-import { memberOf } from '../../code/syntax.js'
+import { type AnyNode, memberOf } from '../../code/syntax.js'
 import { walk } from '../../code/walk.js'
 import { getOrMake } from '../../wire/collections.js'
 import { rowOf } from '../../wire/globals.js'
@@ -47,13 +47,25 @@ export interface Reached {
   /** Of a function that is bound, or names something outside of itself. */
   readonly closure?: Closure
   readonly maker?: Maker
-  /** What a function uses from its closure, by the last name on the way: `round` for `app.prices.round(n)`. */
-  readonly variables?: readonly NamedValue[]
+  readonly variables?: readonly Variable[]
   /** The globals that a function of the user or of a package names. */
   readonly globals?: readonly Reference[]
 }
 
-const reachedInCheck = perCheck(() => ({ closures: closuresOfCheck(), all: new Map<object, Reached>() }))
+/** What a function uses from its closure: of `app.prices.round(n)`, only `round`. */
+interface Variable {
+  readonly name: string
+  readonly value: unknown
+  /** Is it a function that is called here, and not passed on? */
+  readonly isCalled?: boolean
+}
+
+const reachedInCheck = perCheck(() => ({
+  closures: closuresOfCheck(),
+  all: new Map<object, Reached>(),
+  /** The `this` of arrow functions. Each may have taken a search of the heap. */
+  receivers: new Set<object>(),
+}))
 
 /**
  * Visits all that the roots lead to, the nearest first.
@@ -65,7 +77,7 @@ export function visitReached(
   roots: readonly unknown[],
   visit: (reached: Reached) => 'skip' | 'stop' | undefined,
 ): string[] {
-  const { closures, all } = reachedInCheck()
+  const known = reachedInCheck()
   const unread = new Set<string>()
   let functions = 0
   let isStopped = false
@@ -75,7 +87,7 @@ export function visitReached(
       (value, follow, source) => {
         if (isStopped) return
         if (source && functions >= max.functions && isFunction(value)) return void unread.add(source)
-        const reached = getOrMake(all, value, () => read(value, closures, all))
+        const reached = getOrMake(known.all, value, () => read(value, known))
         const { kind, name } = reached.maker ?? {}
         if (kind === 'package' || kind === 'host') functions++
         if (reached.parts.includes(unreadable)) unread.add(isFunction(value) ? value.name || 'this' : 'an object')
@@ -114,7 +126,7 @@ const hosts = new Set<unknown>([globalThis, process, performance, crypto, nodeCr
 const isLeaf = (value: object): boolean =>
   hosts.has(value) || originals.has(value) || Boolean(builtinName(value) ?? exportedName(value))
 
-function read(value: object, closures: Closures, near: ReadonlyMap<object, unknown>): Reached {
+function read(value: object, { closures, all, receivers }: ReturnType<typeof reachedInCheck>): Reached {
   if (isLeaf(value)) return { value, parts: [] }
   try {
     if (untrapped(value) !== value) return { value, parts: [untrapped(value)] }
@@ -123,11 +135,12 @@ function read(value: object, closures: Closures, near: ReadonlyMap<object, unkno
     const given = givenTo(value)
     if (given) return { value, parts: Object.values(given) }
     const code = readCode(value, closures)
-    const receivers = capturesThis(value) ? receiversOf([value], near.keys())[0] : undefined
+    const selves = capturesThis(value) ? receiversOf([value], [...receivers, ...all.keys()])[0] : undefined
+    for (const self of selves ?? []) receivers.add(self)
     // Node.js keeps its own state in the members of some functions, such as `require.cache`.
     const members = code.maker?.kind === 'host' && !isNative(value) ? { parts: [] } : readObject(value)
-    const captured = [...(code.variables ?? []).map(([, part]) => part), ...(code.globals ?? []).flatMap(addedAs)]
-    const self = receivers?.length === 0 ? [unreadable] : (receivers ?? [])
+    const captured = [...(code.variables ?? []).map((each) => each.value), ...(code.globals ?? []).flatMap(addedAs)]
+    const self = selves?.length === 0 ? [unreadable] : (selves ?? [])
     return { ...members, ...code, value, parts: [...captured, ...self, ...members.parts] }
   } catch {
     return { value, parts: [unreadable] }
@@ -174,12 +187,15 @@ function readCode(value: AnyFunction, closures: Closures): Omit<Reached, 'value'
   if (isOfXState(value) || (referencesOf(value).length === 0 && !isNative(value))) return {}
   const closure = closures.of(value)
   if (closure.bound)
-    return { closure, variables: [closure.bound[0], closure.bound[1], ...closure.bound[2]].map((part) => ['', part]) }
+    return {
+      closure,
+      variables: [closure.bound[0], closure.bound[1], ...closure.bound[2]].map((value) => ({ name: '', value })),
+    }
   const maker = makerOf(value, closure)
   // These use their own modules harmlessly. But a function that they have made holds what it was made from.
   const isTrusted = maker.kind === 'engine' || maker.kind === 'host'
   const scopes = isTrusted ? innerScopes(closure) : closure.scopes
-  const variables: NamedValue[] = []
+  const variables: Variable[] = []
   const globals: Reference[] = []
   for (const reference of referencesOf(value)) {
     const scope = scopeWith(reference.name, scopes)
@@ -189,27 +205,33 @@ function readCode(value: AnyFunction, closures: Closures): Omit<Reached, 'value'
   return { closure, maker, variables, globals }
 }
 
-/** Of `app.prices.round(n)`, only `round` is used, unless it is a method that may use all of its object. */
-function partUsed(held: unknown, { name, member, node }: Reference, user: AnyFunction): NamedValue {
-  let used: NamedValue = [name, held]
-  if (!member) return used
+function partUsed(held: unknown, { name, member, node }: Reference, user: AnyFunction): Variable {
   const parents = parentsIn(user)
-  for (
-    let at = node && parents.get(node), key = member;
-    key;
-    at = at && parents.get(at), key = at ? memberOf(at) : ''
-  ) {
-    const [ownerName, owner] = used
-    if (!isObject(owner) || types.isProxy(owner) || isStandIn(owner) || isLeaf(owner)) break
-    if (isModule(ownerName, owner)) used = [key, exportOf(owner, key)]
-    else {
-      const own = Object.getOwnPropertyDescriptor(owner, key)
-      // A namespace with a tag, such as `Temporal.Now`, is recognised as a whole.
-      if (!own || own.get || Object.hasOwn(owner, Symbol.toStringTag) || needsItsOwner(own.value, owner)) break
-      used = [key, own.value]
-    }
+  const above = (at: AnyNode | undefined) => at && parents.get(at)
+  let used = { name, value: held }
+  let at = node
+  for (let key = member; key; ) {
+    const part = memberUsed(used, key)
+    if (!part) break
+    used = part
+    at = above(at)
+    const outer = above(at)
+    key = outer ? memberOf(outer) : ''
   }
-  return used
+  // A compiler writes `(0, module.f)()`.
+  const callee = above(at)?.type === 'SequenceExpression' ? above(at) : at
+  const call = above(callee)
+  return { ...used, isCalled: isFunction(used.value) && call?.type === 'CallExpression' && call.callee === callee }
+}
+
+/** `undefined` if code that names this member may use all of its owner, as a method does. */
+function memberUsed({ name, value: owner }: Variable, key: string): Variable | undefined {
+  if (!isObject(owner) || types.isProxy(owner) || isStandIn(owner) || isLeaf(owner)) return undefined
+  if (isModule(name, owner)) return { name: key, value: exportOf(owner, key) }
+  const own = Object.getOwnPropertyDescriptor(owner, key)
+  // A namespace with a tag, such as `Temporal.Now`, is recognised as a whole.
+  const isWhole = !own || own.get || Object.hasOwn(owner, Symbol.toStringTag) || needsItsOwner(own.value, owner)
+  return isWhole ? undefined : { name: key, value: own.value }
 }
 
 /** What a program has added as a global variable, or as a member of one. */

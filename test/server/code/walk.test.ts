@@ -19,6 +19,7 @@ const captures: Readonly<Record<string, string>> = {
   '() => { switch (a) { case 1: let a } }': 'a',
   '({ [a]: c = b }) => c': 'a b',
   '() => class extends a { c = b }': 'a b',
+  '() => class a { b = 1; [exports]() {} }': 'exports',
   '() => exports?.used': 'exports.used',
   '() => exports[a]': 'exports a',
   '() => eval("b")': 'b',

@@ -1,6 +1,7 @@
 /** Decides whether the values that some code gets must trap writes, or need only be frozen. */
 
 import { types } from 'node:util'
+import type { AnyStateMachine } from 'xstate'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { builtinName, exportedName, isHarmlessInNode, isOfAssertions } from '../../../code/effects/builtins.js'
 import { type AnyFunction, isFunction, isNative, mayContain } from '../../../code/functions.js'
@@ -12,7 +13,7 @@ import { originalOf } from '../../../code/standIns.js'
 import { memoize } from '../../../code/syntax.js'
 import { getOrMake } from '../../../wire/collections.js'
 import { type Reached, visitReached } from '../../outside/reached.js'
-import { isOfAuthor, type Maker, makerOf } from '../../outside/uses.js'
+import { type Maker, makerOf } from '../../outside/uses.js'
 import { CanonicalValues } from '../values.js'
 
 const knownInCheck = perCheck(() => new Map<unknown, boolean>())
@@ -31,30 +32,32 @@ const specNeedsTraps = memoize((spec: object) => needsTraps(spec))
 export const valuesForSpec = (spec: object): CanonicalValues =>
   isCheckRunning() ? valuesFor(spec) : new CanonicalValues(undefined, specNeedsTraps(spec))
 
-function mayHideWrites(roots: readonly unknown[]): boolean {
+/** @param machines the handlers and services that have been judged */
+function mayHideWrites(roots: readonly unknown[], machines = new Set<object>()): boolean {
   let isFound = false
   const unread = visitReached(roots, (reached) => {
     const { value } = reached
+    if (machines.has(value)) return 'skip'
     const isAsync = !types.isProxy(value) && isMachine(value) && asyncTraitsOf(value)
-    isFound = isAsync ? mayMakeWriter(value) || mayHideWrites([value.config.context]) : !isHarmless(reached)
+    isFound = isAsync ? mayStoreWriter(value, machines.add(value)) : !isHarmless(reached)
     return isFound ? 'stop' : isAsync ? 'skip' : undefined
   })
   return isFound || unread.length > 0
 }
 
-/** Handlers and services work on copies. But what they make may have methods, which other code calls with its values. */
-function mayMakeWriter(machine: object): boolean {
-  const classes: AnyFunction[] = []
-  const unread = visitReached([machine], ({ value }) => {
-    if (isFunction(value) && !isNative(value) && hasMethods(value) && isOfAuthor(value)) classes.push(value)
+/**
+ * Handlers and services work on copies, so the code that they only call is harmless. But all else, such as a class, may
+ * get into a state, where other code calls it.
+ */
+function mayStoreWriter(machine: AnyStateMachine, machines: Set<object>): boolean {
+  const stored: unknown[] = [machine.config.context]
+  const unread = visitReached([machine], ({ value, maker, variables = [] }) => {
+    if (maker?.kind === 'engine' || maker?.kind === 'host' || !isFunction(value)) return
+    for (const each of variables) if (!each.isCalled) stored.push(each.value)
+    if (mayContain(value, ({ type }) => type === 'ClassBody')) stored.push(value)
   })
-  return unread.length > 0 || mayHideWrites(classes)
+  return unread.length > 0 || mayHideWrites(stored, machines)
 }
-
-/** Is it a class with methods, or does it declare a class? */
-const hasMethods = (value: AnyFunction): boolean =>
-  Reflect.ownKeys(Object(value.prototype)).length > 1 ||
-  mayContain(value, (node) => node.type === 'MethodDefinition' && node.kind !== 'constructor')
 
 function isHarmless({ value, hostClass, closure, maker, globals = [] }: Reached): boolean {
   const name = builtinName(value) ?? builtinName(originalOf(value))

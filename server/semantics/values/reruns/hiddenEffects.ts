@@ -63,7 +63,7 @@ function hiddenEffectsIn(protocol: object): Effects {
 function effectsOf({ value, closure, maker, variables = [] }: Reached): Effects[] {
   if (builtinName(value) || originals.has(value) || exportedName(value) || maker?.kind === 'host') return []
   if (types.isProxy(value)) return ['possible']
-  const named = variables.flatMap(([name, part]) => (trusted.has(name) && isFunction(part) ? part : []))
+  const named = variables.flatMap((each) => (trusted.has(each.name) && isFunction(each.value) ? each.value : []))
   const ofMembers = [...trustedMembersOf(value), ...named].map(effectsOfMember)
   if (!isFunction(value)) return ofMembers
   const isShadowed = (name: string) =>

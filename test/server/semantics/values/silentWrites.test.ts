@@ -157,7 +157,7 @@ test('the functions in the options of a simulation or a hunt may not write', asy
   await assert.rejects(check(still, { order: 'hunt', states: 10, milestones: { write } }), inPlace)
 })
 
-test('a writer is found in a WeakMap, behind the `this` of an arrow, and in the class of a result', async () => {
+longTest('a writer is found in a WeakMap, behind the `this` of an arrow, and in the class of a result', async () => {
   const kept = new WeakMap([[go, bump]])
   class Editor {
     readonly write = bump
@@ -178,7 +178,8 @@ test('a writer is found in a WeakMap, behind the `this` of an arrow, and in the 
       properties: ({ always }) => ({ safe: always(({ api }: Any) => api[0].context.result?.next() !== 2) }),
     })
   await assert.rejects(check(returning(() => new Counter())), inPlace)
-  assert.equal(needsTraps(returning(() => undefined)), false)
+  assert.equal(needsTraps(returning(() => ({ bump }))), true)
+  assert.equal(needsTraps(returning(() => bump(newForm()))), false)
 })
 
 test('a check sees that a function has come to capture other code', async () => {
