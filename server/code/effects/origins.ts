@@ -16,7 +16,7 @@ export type Origin =
    * A function that is not analysed, because it is known to assert, compute, return random values or have side effects.
    */
   | { readonly kind: 'assertion' | 'computation' | 'chance' | 'host' }
-  | (Closure & { readonly kind: 'package' | 'author'; readonly node: FunctionNode | Class })
+  | (Closure & { readonly kind: 'package' | 'author'; readonly node: FunctionNode | Class; readonly url: string })
 
 export class Origins {
   readonly #closures = new Map<AnyFunction, Closure>()
@@ -52,7 +52,7 @@ export class Origins {
     if (isHarmlessInNode(url) || isOfPrinting(url)) return { kind: 'computation' }
     if (isOfYarn(script)) return { kind: 'host' }
     if (url.startsWith('node:')) return { kind: url.endsWith('crypto/random') ? 'chance' : 'host' }
-    return { kind: url.includes('/node_modules/') ? 'package' : 'author', node, ...closure }
+    return { kind: url.includes('/node_modules/') ? 'package' : 'author', node, url, ...closure }
   }
 
   /** Is the script a cell? In a Node program, the file that defines the action takes the place of the notebook. */

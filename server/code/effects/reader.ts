@@ -14,7 +14,7 @@ import type { Class, FunctionNode } from '../syntax.js'
 import { continuations, creators, isBuiltinMethod, iterators } from './builtins.js'
 import { throughFunction, throughMethod } from './flows.js'
 import { Members } from './members.js'
-import { Origins } from './origins.js'
+import { type Origin, Origins } from './origins.js'
 import {
   actor,
   anyKey,
@@ -43,6 +43,7 @@ import {
   unknown,
   world,
 } from './things.js'
+import { isUtility, startsChain, throughUtility, utilityName } from './utilities.js'
 import { type Meaning, Walker } from './walker.js'
 
 /**
@@ -96,6 +97,8 @@ class Reader implements Meaning {
   readonly #origins = new Origins()
   /** Stack of the calls being analysed, each with its function arguments. */
   readonly #stack: { readonly node: object; readonly callbacks: readonly unknown[] }[] = []
+  /** What each chain of lodash holds. */
+  readonly #chains = new Map<Thing, Things>()
   /** The top-level call in the action through which the analysis got here. */
   #through = ''
   /** Call depth of the analysis, not counting closures that the analysed functions create. */
@@ -251,6 +254,12 @@ class Reader implements Meaning {
     const results: Things[] = []
     for (const thing of call.self) {
       const own = { ...call, self: [thing] }
+      const chained = this.#chains.get(thing)
+      if (chained) {
+        const held = throughUtility(this, String(key), { ...call, args: [chained, ...call.args] })
+        if (key !== 'value') results.push(this.#chain(held))
+        continue
+      }
       if (thing === this.#members.missingEntry && !isBuiltin && !call.from.isOfPackage)
         this.#found.registryCall ??= call.text
       if (thing.kind === 'actor') results.push(this.#onActor(key, call))
@@ -407,6 +416,23 @@ class Reader implements Meaning {
         this.#handOver(argumentsOf(call).filter(isFunction), call.from)
         return nothing
     }
+    if (call.from.isOfPackage || !isUtility(callee, origin.url)) return this.#callSource(callee, origin, call)
+    const name = utilityName(call)
+    const result = this.#callSource(callee, origin, call)
+    if (startsChain(callee, name)) return union(result, this.#chain(call.args[0] ?? nothing))
+    const parts = throughUtility(this, name, call)
+    // The source of `clone` returns its argument, but only if that is no object.
+    if (name.startsWith('clone')) return result.filter(({ kind }) => kind !== 'given')
+    return union(result, parts)
+  }
+
+  #chain(held: Things): Things {
+    const chain = made()
+    this.#chains.set(chain, held)
+    return [chain]
+  }
+
+  #callSource(callee: AnyFunction, origin: Extract<Origin, { node: unknown }>, call: Call): Things {
     const { node, scopes, script } = origin
     const isOfPackage = origin.kind === 'package'
     this.#isParticular ||= this.#depth > 0

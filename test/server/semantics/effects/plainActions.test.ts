@@ -3,11 +3,13 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { EventEmitter } from 'node:events'
 import { appendFileSync, existsSync, promises } from 'node:fs'
+import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import { format, isDeepStrictEqual } from 'node:util'
 import { bisectLeft, group, max } from 'd3-array'
+import { pull } from 'es-toolkit'
 import { assertEvent, assign, createActor, createMachine, enqueueActions, raise, sendTo } from 'xstate'
 import { z } from 'zod'
 import { reply, send } from '../../../../protocols/model/index.js'
@@ -16,6 +18,10 @@ import { type Any, checked, doing, type Plain, skippedBy } from './doing.js'
 declare const window: Any
 declare const localStorage: Any
 declare const document: Any
+
+const require = createRequire(import.meta.url)
+const _ = require('lodash')
+const fp = require('lodash/fp')
 
 const ping = { type: 'ping' }
 const file = join(tmpdir(), `protocol-notebook-never-written-${process.pid}`)
@@ -184,6 +190,41 @@ suite('an action that may touch the world is skipped', () => {
     })
     const report = await checked(doing(act, context))
     assert.deepEqual([report.verdict, skippedBy(report), touched], ['violated', ['anonymous'], []])
+  })
+})
+
+suite('what lodash and its kin do with their arguments counts', () => {
+  const context = { list: [1, 2], rows: [{ n: 1 }] }
+  const changing: Record<string, Plain> = {
+    'after an effect': ({ context }) => void [count++, pull(context.list, [1])],
+    'if the result is used': ({ context }) => touched.push(_.remove(context.list, Boolean)),
+    'behind wrappers': ({ context }) => void [_.merge(context.rows[0], { n: 2 }), count++],
+    'in a chain': ({ context }) => _(context.list).pull(1).value(),
+    'in a callback': ({ context }) => void [count++, _.each(context.rows, (row: Any) => row.n++)],
+    'in a result': ({ context }) => void [count++, _.find(context.rows, 'n').n++],
+  }
+  for (const [name, action] of Object.entries(changing))
+    test(name, () => assert.rejects(checked(doing(action, context)), /may also change the context/))
+
+  test('if they send to children', async () => {
+    const sending: Plain[] = [
+      ({ context }) => void [count++, _.each(context.refs, (ref: Any) => ref.send(ping))],
+      ({ context }) => void [count++, _.invokeMap(context.refs, 'send', ping)],
+    ]
+    const child = createMachine({})
+    for (const actions of sending) {
+      const context = ({ spawn }: Any) => ({ pings: 0, refs: [spawn(child)] })
+      await assert.rejects(checked(createMachine({ context, on: { go: { actions } } } as Any)), /may also send/)
+    }
+  })
+
+  test('but not if they change a copy', async () => {
+    const act: Plain = ({ context: { rows } }) => {
+      touched.push(_.merge(_.cloneDeep(rows), [{ n: 2 }]))
+      touched.push(_.merge([], rows), fp.merge(rows, []), _.reverse(_.sortBy(rows, 'n')))
+      for (const copy of _.map(rows, (row: object) => ({ ...row }))) copy.n++
+    }
+    assert.deepEqual(skippedBy(await checked(doing(act, context))), ['act'])
   })
 })
 
