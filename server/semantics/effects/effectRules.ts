@@ -8,7 +8,7 @@ import { type AnyStateMachine, enqueueActions } from 'xstate'
 import { isSync, type Machines, type Protocol, type Role } from '../../../protocols/model/index.js'
 import { anonymous, type WrittenAction, withActions } from '../../../protocols/model/roles/actionNames.js'
 import type { Reading } from '../../code/effects/reader.js'
-import type { AnyFunction } from '../../code/functions.js'
+import { type AnyFunction, isFunction } from '../../code/functions.js'
 import { isMachine } from '../../code/objects.js'
 import { engineName } from '../../code/standIns.js'
 import { getOrMake } from '../../wire/collections.js'
@@ -191,6 +191,8 @@ export class EffectRules {
     if (reading.fails) throw this.#unclear(name, touches, 'throw an error', '({ context }) => assert(...)')
     const shared = this.#shared(reading, changedClients, info, enqueued)
     if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
+    const judged = this.#judged(reading)
+    if (judged) throw this.#unclear(name, touches, `change ${judged}, which a property reads`, 'assign({ ... })')
     this.#dryRuns.run(action, reading, isEnqueued, info, params)
     this.reasons.set(name, reason)
     return new Skip(skipped(name, params), laterEvents)
@@ -293,6 +295,14 @@ export class EffectRules {
     }
     // For clients, ignore reads by plain actions: one that refers to a client is usually a side effect itself.
     return [...clients].find((key) => this.#readBy('clients', isBuiltin, enqueued).words.has(key))
+  }
+
+  /** Name of an outside variable that the action changes, and that a property would always find as it is at first. */
+  #judged({ written }: Reading): string | undefined {
+    if (written.size === 0 || !this.protocol) return undefined
+    const parts = () => Object.values<object>(this.protocol!.properties).flatMap(Object.values)
+    const { state } = getOrMake(this.#read, 'properties', () => consultedBy(parts().filter(isFunction)))
+    return [...written].map((each) => state.get(each)).find(Boolean)
   }
 
   #readBy(purpose: string, matters: (action: AnyFunction) => boolean, apart: string | undefined): Read {

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine, enqueueActions, sendTo } from 'xstate'
+import { protocol } from '../../../../protocols/model/index.js'
+import { check } from '../../../../server/checker/check.js'
 import { type Any, checked, type Plain, skippedBy } from './doing.js'
 
 let isOpen = false
@@ -57,3 +59,19 @@ const skipped: Record<string, Parameters<typeof machineOf>> = {
 for (const [name, parts] of Object.entries(skipped)) {
   test(`skipped if ${name}`, async () => assert.notDeepEqual(skippedBy(await checked(machineOf(...parts))), []))
 }
+
+test('refused if a property reads it', async () => {
+  const checkedWith = (isRight: () => boolean) =>
+    check(
+      protocol({
+        name: 'Visits',
+        nodes: { p: { machine: machineOf(() => session.visits.push(1), {}) } },
+        properties: ({ always }) => ({ right: always(({ p }) => p[0].up, isRight) }),
+      }),
+    )
+  await assert.rejects(
+    checkedWith(() => session.visits.length === 0),
+    /change session, which a property reads/,
+  )
+  assert.deepEqual(skippedBy(await checkedWith(() => !isOpen)), ['entry'])
+})
