@@ -103,6 +103,12 @@ export type Untested =
   | { readonly kind: 'missingGlobals'; readonly name: string }
   /** An array has had a hole, which `every` and `forEach` would skip. */
   | { readonly kind: 'filledHoles' }
+  /** With one payload of this input, every run of a handler throws before its first call. */
+  | { readonly kind: 'throwingInput'; readonly name: string }
+  /** A column of a `rowStore` reads as `undefined` where PostgreSQL gives `null`, or keeps dates inside JSON. */
+  | { readonly kind: 'undeclaredColumn'; readonly name: string }
+  /** A handler runs only at its start, so its first call never reaches the service `name` after a restart of that. */
+  | { readonly kind: 'earlyStart'; readonly role: string; readonly name: string }
   /** Most states of a machine were never entered: `states`, out `of` so many. */
   | {
       readonly kind: 'unenteredStates'
@@ -182,6 +188,15 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   timedWaits: { isPartial: true, note: ({ name }) => l10n.t('time does not wake “{0}”', name) },
   missingGlobals: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is not defined', name) },
   filledHoles: { isPartial: true, note: () => l10n.t('holes in arrays count as items') },
+  throwingInput: {
+    isPartial: true,
+    note: ({ name }) => l10n.t('an input “{0}” always throws before its first call', name),
+  },
+  undeclaredColumn: { isPartial: true, note: ({ name }) => l10n.t('the column “{0}” is not declared', name) },
+  earlyStart: {
+    isPartial: true,
+    note: ({ role, name }) => l10n.t('{0} never starts after a restart of {1}', role, name),
+  },
   unenteredStates: {
     isPartial: true,
     note: ({ roles }) => l10n.t('most states of {0} never entered', roles.join(', ')),

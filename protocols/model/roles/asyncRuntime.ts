@@ -61,7 +61,7 @@ type Approximation =
   | { kind: 'extraAborts' | 'overlappingRounds' }
   | { kind: 'timedWaits' | 'sortedRows'; names: string[] }
   | { kind: 'queueDuplicates' | 'emptyPolls'; max: number }
-  | { kind: 'optionalColumns' | 'mixedColumns'; names: string[] }
+  | { kind: 'optionalColumns' | 'mixedColumns' | 'richColumns'; names: string[] }
 
 /** A `numeral` is a number as text. */
 export type ValueType = 'null' | 'string' | 'numeral' | 'date as text' | 'number' | 'boolean' | 'date' | 'json'

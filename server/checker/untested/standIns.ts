@@ -1,7 +1,7 @@
 /** What the stand-ins for the world, and the handlers and services of a protocol, leave untested. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { alwaysThrowing, type Model } from '../../semantics/index.js'
+import { alwaysThrowing, type Model, mayHit, throwingInputs } from '../../semantics/index.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 
@@ -36,6 +36,9 @@ export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: read
       case 'separatedObjects':
       case 'overlappingRounds':
         return { kind: each.kind, role: each.role }
+      case 'optionalColumns':
+      case 'richColumns':
+        return each.names.map((name) => ({ kind: 'undeclaredColumn', name }))
       case 'timedWaits':
       case 'missingGlobals':
       case 'returnedState':
@@ -49,18 +52,22 @@ export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: read
 
 export const untestedByServices = ({ nodes, protocol, values }: Model): Untested[] => [
   ...alwaysThrowing(nodes).map((role) => ({ kind: 'throwingHandler', role }) as const),
+  ...throwingInputs(nodes).map((name) => ({ kind: 'throwingInput', name }) as const),
   ...Object.keys(protocol.nodes).flatMap((role) => untestedByDeclaration(protocol, role)),
   ...(values.hasFilledHoles ? [{ kind: 'filledHoles' } as const] : []),
 ]
 
 function untestedByDeclaration({ nodes, network, faults, timing }: Protocol, role: string): Untested[] {
-  const { handler, service, store } = asyncTraitsOf(nodes[role].machine) ?? {}
+  const { handler, service, startsOnce, store } = asyncTraitsOf(nodes[role].machine) ?? {}
   const found: Untested[] = []
   if (!store && service?.methods.includes('disconnected') && faults.crash?.max && !network.connections)
     found.push({ kind: 'unconnectedService', role })
   if (handler?.maxFailures && timing.kind !== 'asynchronous') found.push({ kind: 'slowFailures', role })
   for (const [name, { client }] of Object.entries(handler?.services ?? {})) {
     const node = nodesOf({ nodes }).find((each) => each.id === name || each.role === name)
+    // The first call is in flight in the initial state, so a crash of the service breaks its connection.
+    const restarts = node && faults.crash?.max && faults.crash.restart !== false && mayHit(faults.crash.nodes, node)
+    if (startsOnce && restarts && network.connections) found.push({ kind: 'earlyStart', role, name })
     const traits = node && asyncTraitsOf(nodes[node.role].machine)
     if (!traits?.store && traits?.service?.client && traits.service.client !== client)
       found.push({ kind: 'otherClient', name })

@@ -58,6 +58,8 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `${property} is true in the initial state, so it demands nothing later. Use \`leadsTo\` or \`stabilizes\`.`
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
+    case 'earlyStart':
+      return `With \`atStart\`, the first call of ${untested.role} is sent before any crash, which breaks its connection. To let a run begin after a restart of ${untested.name}, start it with \`inputs\`.`
     case 'idleHandler':
       return `The handler of ${listed(untested.roles)} never waited for a call. If nothing starts it, give it \`{ atStart: true }\`, or declare \`inputs\`. If it starts, it returns before its first call, perhaps from a \`catch\`.`
     case 'unenteredStates': {

@@ -1,7 +1,8 @@
 /** Notices handlers whose runs all throw before their first call, or later. A verdict about them would say nothing. */
 import type { Advanced } from '../../../protocols/model/roles/asyncRuntime.js'
-import { groupBy } from '../../wire/collections.js'
+import { getOrMake, groupBy } from '../../wire/collections.js'
 import { errorMessage } from '../../wire/errors.js'
+import { valueText } from '../../wire/text/values.js'
 import { errorAt } from '../machine/machineError.js'
 import type { Substitutions } from '../substitutions.js'
 
@@ -32,10 +33,31 @@ export const alwaysThrowing = (nodes: Nodes): string[] =>
     return ends.includes(false) && !ends.includes(true) ? role : []
   })
 
+/** Has a run of the node for an input called a service or returned? By the text of the input. */
+const inputReaches = new WeakMap<Substitutions, Map<string, { readonly type: string; readonly isReached: boolean }>>()
+
+/** The types of the inputs whose runs all throw before their first call, while those of others get further. */
+export function throwingInputs(nodes: Nodes): string[] {
+  const all = nodes.flatMap(({ stepper }) => [...(inputReaches.get(stepper.substitutions) ?? [])])
+  const thrown = [...groupBy(all, ([text]) => text).values()].filter((same) =>
+    same.every(([, each]) => !each.isReached),
+  )
+  return [...new Set(thrown.map(([[, { type }]]) => type))].sort()
+}
+
+function noteInput(node: Substitutions, event: { readonly type: string }, isReached: boolean): void {
+  if ('from' in event) return
+  const known = getOrMake(inputReaches, node, () => new Map())
+  const text = valueText(event)
+  if (!known.get(text)?.isReached) known.set(text, { type: event.type, isReached })
+}
+
 /** @param thrown the error with which the run has ended, before it was copied */
-export function noteReach(node: Substitutions, { history, end }: Advanced, thrown: unknown): void {
+export function noteReach(node: Substitutions, event: unknown, { history, end }: Advanced, thrown: unknown): void {
   if (end && !returns.get(node)) returns.set(node, 'value' in end)
-  if ((end && 'value' in end) || history.some((entry) => 'method' in entry)) reaches.set(node, true)
+  const isReached = (end !== undefined && 'value' in end) || history.some((entry) => 'method' in entry)
+  if (end) noteInput(node, event as never, isReached)
+  if (isReached) reaches.set(node, true)
   else if (end && !reaches.has(node))
     reaches.set(node, { message: errorMessage(thrown), stack: thrown instanceof Error ? (thrown.stack ?? '') : '' })
 }

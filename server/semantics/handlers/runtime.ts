@@ -74,7 +74,8 @@ function advance(handler: Handler, recording: Recording, node: string): Advanced
     const names = constantsIn(Object(recording.history.at(-1)).value)
     if (names.length > 0) sources?.substitutions.note({ kind: 'sharedInstances', names })
     // A handler without services may stand for a system that always fails.
-    if (sources && Object.keys(handler.services).length > 0) noteReach(sources.substitutions, advanced, replay?.thrown)
+    if (sources && Object.keys(handler.services).length > 0)
+      noteReach(sources.substitutions, recording.event, advanced, replay?.thrown)
     return advanced
   } catch (error) {
     const last = recording.history.at(-1)

@@ -205,6 +205,12 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
       `${role} keeps values of several types in ${quoted(names)}, as in a JSON column (declare the option \`columns\`)`,
     brief: ({ names }) => `${quoted(names)} assumed to take any type`,
   },
+  richColumns: {
+    isFound: true,
+    text: ({ role, names }) =>
+      `${role} returns the dates and sets inside ${quoted(names)} as they were written, unlike a JSON column (declare the option \`columns\`)`,
+    brief: () => false,
+  },
   queueDuplicates: {
     isFound: true,
     text: ({ role, max }) =>

@@ -39,6 +39,12 @@ function valueTypeOf(value: unknown): ValueType {
   return typeof value === 'bigint' ? 'number' : (typeOf(value) as ValueType)
 }
 
+/** Would it come back from a JSON column as it is? */
+const isJson = (value: unknown): boolean =>
+  typeof value !== 'object' ||
+  value === null ||
+  ((Array.isArray(value) || isComparison(value)) && Object.values(value).every(isJson))
+
 const given = (columns: Columns = {}): [column: string, value: unknown][] =>
   Object.entries(columns).filter(([, value]) => value !== undefined)
 
@@ -144,6 +150,8 @@ export class Schema {
     }
     for (const [column, value] of values) {
       if (isNull(value) || isIncrement(value)) continue
+      if (typeOf(value) === 'json' && !isJson(value))
+        asyncRuntime().assume({ kind: 'richColumns', names: [`${name}.${column}`] })
       if (rows.some((each) => !isNull(each[column]) && typeOf(each[column]) !== typeOf(value)))
         asyncRuntime().assume({ kind: 'mixedColumns', names: [`${name}.${column}`] })
     }

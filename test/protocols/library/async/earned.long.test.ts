@@ -120,6 +120,10 @@ test('the line of a verdict names what the declaration keeps a handler from doin
       },
     },
   )
+  const rows = rowStore({ items: [{ id: 1, lease: null }] })
+  const aboutRows = ({ always }: Any) => ({ few: always(({ db }: Any) => db[0].context.tables.items.length < 2) })
+  const parsing = fromAsync({ db: counter }, async ({ db }, { body }: Any) => db.go(JSON.parse(body)))
+  const inputs = { api: ['1', '{'].map((body) => ({ event: { type: 'post', body }, max: 1 })) }
   const twice = (db: Any) => db.go().then(db.go)
   const logging = (db: Any) => db.go().then(() => new Promise(() => Sentry.capture()).catch(() => {}))
   const timing = synchronous({ delta: 1, skew: 0 })
@@ -135,6 +139,14 @@ test('the line of a verdict names what the declaration keeps a handler from doin
     [serving(counter), { faults: { crash, storage: { sync: 'explicit' } } }, 'impossibleFault'],
     [serving(counter), { nodes: { db: { input: () => oneOf({ n: 0 }, { n: 1 }) } } }, 'ignoredInput'],
     [serving(shaped()), { nodes: { db: { machine: shaped() } } }, 'otherClient'],
+    [serving(rows, (db) => db.items.update({}, { sentAt: 1 })), { properties: aboutRows }, 'undeclaredColumn'],
+    [
+      serving(rows, (db) => db.items.update({}, { lease: [new Date(0)] })),
+      { properties: aboutRows },
+      'undeclaredColumn',
+    ],
+    [serving(counter), { nodes: { api: { machine: parsing } }, inputs }, 'throwingInput'],
+    [serving(counter), { faults: { crash }, network: { order: 'fifo', connections: {} } }, 'earlyStart'],
     [serving(waiting, twice), { timing }, 'timedWaits'],
     [serving(counter, logging), {}, 'missingGlobals'],
     [serving(service({ n: 0, acks: new Array(2) }, { go: (state) => ++state.n })), {}, 'filledHoles'],
