@@ -20,7 +20,6 @@ import {
   neverRuns,
   xstateMembers,
 } from './objects.js'
-import { isOfEngine, positionIn } from './scripts.js'
 import { inspect, isStandIn } from './standIns.js'
 import { capturedBy } from './walk.js'
 
@@ -67,21 +66,6 @@ export function numbersIn(values: readonly unknown[]): number[] {
       for (const [literal] of text.matchAll(literals)) found.add(Number(literal.replaceAll('_', '')))
   })
   return [...found].filter(Number.isFinite)
-}
-
-/** The ways to get a module, or to run code that does, which no closure shows. */
-const loaders = /\b(?:getBuiltinModule|createRequire|require|mainModule|eval|Function)\s*[.(]/
-
-/** May the code of an author lead to `util.inspect` or `util.format`, also by a global variable or a late import? */
-export function leadsToInspect(values: readonly unknown[]): boolean {
-  let isFound = false
-  const write: Write = (kind, text) => {
-    isFound ||= kind === 'known' && /^node:(util|sys)(\.(inspect|format|formatWithOptions))?$/.test(text)
-  }
-  const functions = serialise(values, 'ordinary', write).filter(isFunction)
-  const added = functions.flatMap(addedGlobalsOf)
-  const all = added.length > 0 ? [...functions, ...serialise(added, 'ordinary', write).filter(isFunction)] : functions
-  return isFound || all.some((each) => loaders.test(String(each)) && !isOurs(each) && !isOfEngine(positionIn(each).url))
 }
 
 /** The objects and functions that values hold or close over. */

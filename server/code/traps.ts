@@ -1,13 +1,8 @@
 /** Proxies whose traps also see what `util.inspect` and `util.format` read. These two avoid traps on purpose. */
 import { inspect } from 'node:util'
-import { leadsToInspect } from './digest.js'
-import { memoize } from './syntax.js'
 
 /** Up to Node.js 24 they unwrap only the outermost proxy. Later versions unwrap all. */
-const inspectSkipsAllTraps = inspect(new Proxy(new Proxy({ a: 1 }, { ownKeys: () => [] }), {})).includes('a')
-
-/** Might the code of a protocol read the target of two nested proxies without their traps? */
-export const mayBypassTraps = memoize((protocol: object): boolean => inspectSkipsAllTraps && leadsToInspect([protocol]))
+export const inspectSkipsAllTraps = inspect(new Proxy(new Proxy({ a: 1 }, { ownKeys: () => [] }), {})).includes('a')
 
 export function withTraps<T extends object>(object: T, traps: ProxyHandler<NoInfer<T>>): T {
   const trapped = new Proxy<T>(object, traps)

@@ -15,14 +15,13 @@ import { clockOfNode } from '../../../protocols/model/index.js'
 import type { AnyFunction } from '../../code/functions.js'
 import { areTrapsUsed, untrapped } from '../../code/readOnly.js'
 import { callersOf, expressionAt } from '../../code/scripts.js'
-import { mayBypassTraps } from '../../code/traps.js'
 import { addPatches, arePatchesKept, isPatched, withPatches, wrapping } from '../patches.js'
 import { entriesIn, itemsIn } from './items.js'
 import { arranged, Choices } from './reruns/choices.js'
 import { RerunCosts } from './reruns/costs.js'
 import { CallbackTrust } from './reruns/hiddenEffects.js'
 import { mayListUnnoticed } from './reruns/hiddenListing.js'
-import { mayKeepReader } from './reruns/keptReaders.js'
+import { mayBypassTraps, mayKeepReader } from './reruns/keptReaders.js'
 import { ordered, type Use, useOfIterator, useOfResult } from './reruns/uses.js'
 
 /** The read of an order that makes a search keep orders. */
@@ -72,11 +71,12 @@ export class ForgottenOrders {
   #protocol: object | undefined
   #noticesCopies: boolean | undefined
   #bypassesPatches: boolean | undefined
+  #bypassesTraps: boolean | undefined
 
   /** Names the protocol whose functions get the watched objects. */
   serve(protocol: object): void {
     if (protocol === this.#protocol) return
-    this.#noticesCopies = this.#bypassesPatches = undefined
+    this.#noticesCopies = this.#bypassesPatches = this.#bypassesTraps = undefined
     this.trust = new CallbackTrust(protocol, this.trust?.isAssumed)
     this.#protocol = protocol
   }
@@ -127,7 +127,8 @@ export class ForgottenOrders {
   /** Wraps the object in a Proxy that detects key iteration, if its keys occur in several orders. */
   watched(object: object, keys: readonly string[]): object {
     if (!this.mayMove(keys)) return object
-    if (this.#protocol && mayBypassTraps(this.#protocol)) throw new OrderMatters()
+    this.#bypassesTraps ??= this.#protocol && mayBypassTraps(this.#protocol)
+    if (this.#bypassesTraps) throw new OrderMatters()
     const ownKeys = (): string[] => readKeys(natives.keys(object), this, ownKeys)
     const noting = new Proxy(object, { ownKeys })
     // `util.inspect` bypasses the traps of one Proxy, so wrap twice: the inner Proxy still sees the access.

@@ -2,13 +2,15 @@
  * In a host's process, code may have kept a built-in that reads the order of a collection while it had no patch, as
  * `const clone = structuredClone` does. This file lists what cannot hold one. All else may.
  */
-import { types } from 'node:util'
+import { format, formatWithOptions, inspect, types } from 'node:util'
 import { builtinName, isHarmlessInNode } from '../../../code/effects/builtins.js'
-import { isFunction, isNative, type Reference } from '../../../code/functions.js'
+import { isFunction, isNative, type Reference, sourceOf } from '../../../code/functions.js'
 import { patchesOfBuiltIns } from '../../../code/hiddenParts.js'
-import { originals } from '../../../code/standIns.js'
+import { originalOf, originals } from '../../../code/standIns.js'
+import { inspectSkipsAllTraps } from '../../../code/traps.js'
 import { knownGlobals, rowOf } from '../../../wire/globals.js'
 import { mayReach, type Reached } from '../../outside/reached.js'
+import { isOfAuthor } from '../../outside/uses.js'
 
 /** Native classes whose instances hold nothing but what the walk reads. An iterator is not among them. */
 const readableClass =
@@ -33,6 +35,22 @@ export function mayKeepReader(protocol: object, readers: ReadonlySet<unknown>): 
   const additions = patchesOfBuiltIns().flatMap(([name, value]) => (name.startsWith('Date.') ? [] : [value]))
   return mayReach([protocol, ...additions], (reached) => readers.has(reached.value) || mayHoldMore(reached))
 }
+
+const inspecting = new Set<unknown>([inspect, format, formatWithOptions, globalThis])
+
+/** The ways to get a module, or to run code that does, which no closure shows. */
+const loaders = /\b(?:getBuiltinModule|createRequire|require|mainModule|eval|Function)\s*[.(]/
+
+/** Might the code of a protocol list the keys of a watched object without its traps, as `util.inspect` may? */
+export const mayBypassTraps = (protocol: object): boolean =>
+  inspectSkipsAllTraps &&
+  mayReach(
+    [protocol],
+    ({ value, globals = [] }) =>
+      inspecting.has(originalOf(value)) ||
+      globals.some(({ name, member }) => /^global(This)?$/.test(name) && !member) ||
+      (isFunction(value) && loaders.test(sourceOf(value)) && isOfAuthor(value)),
+  )
 
 /** Might it give code something that is not among its parts? */
 function mayHoldMore({ value, hostClass, closure, maker, globals = [] }: Reached): boolean {
