@@ -54,14 +54,17 @@ export async function checkWith<R extends Machines, P extends string>(
   const { warnings = new Set<string>(), untilViolation } = helpers
   for (const warning of ignoredByCheck(given)) warnings.add(warning)
   let checked: CheckReport
+  let sharedVariables: readonly string[] = []
   try {
     const first = firstAttempt(declared, { ...options, untilViolation })
     const loop = new AttemptLoop({ ...helpers, machines, warnings })
     const run = async () => {
       const outsideState = untilViolation ? undefined : watchMachines(declared)
       const report = await loop.run(first)
-      const unwatched = outsideState?.() ?? []
-      return unwatched.length > 0 ? withAssumptions(report, unwatched) : report
+      if (!outsideState) return report
+      const { assumed, shared } = outsideState()
+      sharedVariables = shared
+      return assumed.length > 0 ? withAssumptions(report, assumed) : report
     }
     checked = await heedingInvariants(() => holdingPatches(run))
   } catch (error) {
@@ -70,7 +73,7 @@ export async function checkWith<R extends Machines, P extends string>(
     helpers.provers?.end()
     await cluster?.close().catch(({ message }) => warnings.add(`The queue could not be cleaned up: ${message}`))
   }
-  if (!untilViolation) checked = withUntested(declared, checked)
+  if (!untilViolation) checked = withUntested(declared, checked, sharedVariables)
   return printable(withWarnings(withBoundTexts(checked), warnings)) as CheckReport<P>
 }
 

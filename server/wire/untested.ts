@@ -79,6 +79,8 @@ export type Untested =
   | { readonly kind: 'fixedDate' | 'fixedRandom'; readonly role: string }
   /** A node restarts, and a counter in a module keeps its value. */
   | { readonly kind: 'lastingCounter'; readonly name: string }
+  /** Steps change and read a variable outside of their machines. */
+  | { readonly kind: 'sharedVariable'; readonly name: string }
   /** A service stores one object in two places, which later calls see as two objects. */
   | { readonly kind: 'separatedObjects'; readonly role: string }
   /** A method returns a changed copy of its state, which is only a result. */
@@ -173,6 +175,7 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   fixedDate: { isPartial: true, note: ({ role }) => l10n.t('time stands still in {0}', role) },
   fixedRandom: { isPartial: true, note: ({ role }) => l10n.t('all random numbers of {0} are equal', role) },
   lastingCounter: { isPartial: true, note: ({ name }) => l10n.t('no crash resets “{0}”', name) },
+  sharedVariable: { isPartial: true, note: ({ name }) => l10n.t('all runs share one “{0}”', name) },
   separatedObjects: {
     isPartial: true,
     note: ({ role }) => l10n.t('an object that {0} stores twice becomes two', role),

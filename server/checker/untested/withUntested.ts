@@ -8,10 +8,11 @@ import { idleMachines, slipsIn } from './declared.js'
 import { untestedByAssumptions } from './standIns.js'
 
 /** Its warnings come last, because others may name their cause. */
-export function withUntested(protocol: Protocol, report: CheckReport): CheckReport {
+export function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: readonly string[]): CheckReport {
   const isProof = report.verdict === 'holds' && report.statistics.complete
   const idle = isProof ? idleMachines(protocol, new Set(report.vacuity.states)) : []
   const ofStandIns = untestedByAssumptions(protocol, report.assumed ?? [])
+  const shared = sharedVariables.map((name): Untested => ({ kind: 'sharedVariable', name }))
   const properties = { ...report.properties }
   const warnings: string[] = []
   for (const [name, property] of propertiesOf(protocol)) {
@@ -19,10 +20,10 @@ export function withUntested(protocol: Protocol, report: CheckReport): CheckRepo
     if (known?.verdict !== 'holds') continue
     const own = [...(known.untested ?? []), ...slipsIn(property)]
     warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
-    const untested = [...own, ...idle, ...ofStandIns]
+    const untested = [...own, ...idle, ...shared, ...ofStandIns]
     if (untested.length > 0 && !known.trace) properties[name] = { ...known, untested }
   }
-  warnings.push(...idle.flatMap((each) => warningOf(each, '') ?? []))
+  warnings.push(...[...idle, ...shared].flatMap((each) => warningOf(each, '') ?? []))
   const all = [...new Set([...(report.warnings ?? []), ...warnings])]
   return { ...report, properties, ...(all.length > 0 && { warnings: all }) }
 }
@@ -56,6 +57,8 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `A property sees a node only between steps, and \`${untested.name}\` is always left in the step in which it is entered. Ask for the next state, or give this one a delay.`
     case 'trueAtStart':
       return `${property} is true in the initial state, so it demands nothing later. Use \`leadsTo\` or \`stabilizes\`.`
+    case 'sharedVariable':
+      return `Steps change and read \`${untested.name}\`, which is no part of a state, so each run sees what the search wrote in other runs. Unless it only caches a pure function, keep it in a context, or in a node of its own.`
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
     case 'earlyStart':

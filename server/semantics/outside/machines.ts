@@ -11,7 +11,7 @@ import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
 import { walk } from '../../code/walk.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import { getOrMake } from '../../wire/collections.js'
-import { decidersOf, startersOf } from '../effects/sharedState.js'
+import { consultedBy, decidersOf, startersOf } from '../effects/sharedState.js'
 import { withStackOf } from '../machine/machineError.js'
 import { withPatches } from '../patches.js'
 import { uniquesIn } from '../values/instances/opaque.js'
@@ -137,24 +137,38 @@ export function refuseClientsOfProperties({ properties }: Protocol): void {
 /** Apart from the changes that are refused, because most of these are harmless caches. */
 const changed: Changed = new WeakMap()
 
+interface Outside {
+  readonly assumed: readonly Assumption[]
+  /** The variables that steps have changed, and that steps read. What one run has written, all others have seen. */
+  readonly shared: readonly string[]
+}
+
 /**
  * Running a step twice does not reveal a change that leaves its result as it was, such as filling a cache. So this
  * watches all that the steps can reach. Both looks have the patches in place, whatever other checks do meanwhile.
  *
  * @returns a function that names what has changed, or could not be watched
  */
-export function watchMachines(protocol: Protocol): () => Assumption[] {
+export function watchMachines(protocol: Protocol): () => Outside {
   const roles = Object.entries((protocol as Protocol<Machines>).nodes).filter(
     ([, role]) => !asyncTraitsOf(role.machine),
   )
   const watched = withPatches(() => roles.map(([role, options]) => ({ role, state: stateOutside(options) })))
-  return () =>
-    watched.flatMap(({ role, state }): Assumption[] => {
+  return () => {
+    const assumed: Assumption[] = []
+    const written = new Set<string>()
+    for (const { role, state } of watched) {
       const changes = withPatches(() => state.changes())
       const names = [...new Set([...changes.map(({ variable }) => variable), ...state.unwatched])].sort()
-      return names.length > 0 ? [{ kind: 'unwatchedState', role, names }] : []
-    })
+      if (names.length > 0) assumed.push({ kind: 'unwatchedState', role, names })
+      if (changes.length > 0) for (const { variable } of withPatches(() => state.changesOfUser())) written.add(variable)
+    }
+    const read = written.size > 0 ? consultedBy(roles.flatMap(([, role]) => codeOf(role))).state : undefined
+    return { assumed, shared: [...written].filter((name) => read?.has(name)).sort() }
+  }
 }
+
+const codeOf = (role: Role): AnyFunction[] => [...runBy(role.machine, role), ...startersOf(role.machine, true)]
 
 function stateOutside(role: Role): OutsideState {
   const { machine, input } = role
@@ -163,7 +177,7 @@ function stateOutside(role: Role): OutsideState {
     max: { functions: 150, parts: 100_000 },
     changed,
   })
-  state.add([...runBy(machine, role), ...startersOf(machine, true), input])
+  state.add([...codeOf(role), input])
   for (const [variable, value] of Object.entries(machine.config.context ?? {}))
     state.add([...uniquesIn(value)], { variable })
   return state

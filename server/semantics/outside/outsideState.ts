@@ -14,7 +14,7 @@ import { type Follow, walk } from '../../code/walk.js'
 import { getOrMake } from '../../wire/collections.js'
 import { constructorsOf, hidesState } from '../values/instances/classes.js'
 import { capturesThis, receiversOf } from './arrows.js'
-import { accessorsOf, areSame, contentsOf, isWalked, prototypesOf, restorerOf } from './contents.js'
+import { accessorsOf, areSame, classWith, contentsOf, isWalked, prototypesOf, restorerOf } from './contents.js'
 import { makerOf, type Origin, usesOf } from './uses.js'
 
 /** How far objects are watched: their own properties, all that properties lead to, or closures as well. */
@@ -48,12 +48,15 @@ interface Reading {
   /** Does `read` ask the inspector? */
   readonly isSlow?: boolean
   readonly restore?: () => void
+  readonly isCache?: boolean | undefined
 }
 
 /** How a walk has reached a value. Without an origin, it is on its way to the user's code, and watches nothing. */
 interface Way {
   readonly origin: Origin | undefined
   readonly closures: number
+  /** Has it led into the workings of a package, where a change is most likely a harmless cache? */
+  readonly isCache?: boolean | undefined
 }
 
 const refused: Changed = new WeakMap()
@@ -87,8 +90,17 @@ export class OutsideState {
    * @param isQuick leaves out what only the inspector can read
    */
   changes(isQuick = false): Origin[] {
+    return this.#changesIn(this.#readings, isQuick)
+  }
+
+  /** Like {@link changes}, but without the caches that packages keep for themselves. */
+  changesOfUser(): Origin[] {
+    return this.#changesIn(this.#readings.filter(({ isCache }) => !isCache))
+  }
+
+  #changesIn(readings: readonly Reading[], isQuick = false): Origin[] {
     const origins: Origin[] = []
-    for (const { owner, variable, origin, first, read, isSlow } of this.#readings) {
+    for (const { owner, variable, origin, first, read, isSlow } of readings) {
       if (!this.#changed.get(owner)?.has(variable) && ((isQuick && isSlow) || areSame(read(), first))) continue
       getOrMake(this.#changed, owner, () => new Set()).add(variable)
       origins.push(origin)
@@ -110,13 +122,13 @@ export class OutsideState {
       if (selected !== value) return follow(selected, way)
       if (this.reached.has(value) || wrapperNames.has(value)) return
       this.reached.add(value)
-      if (this.rules.depth === 'surface') return void this.#watchContents(value, way.origin)
+      if (this.rules.depth === 'surface') return void this.#watchContents(value, way)
       if (this.#left.parts-- <= 0) return this.#leaveOut(way)
       if (isFunction(value) && this.rules.depth !== 'properties') {
         this.#visitClosure(value, closures, follow, way)
         if (capturesThis(value)) arrows.set(value, way.origin ?? { variable: 'this', user: value })
       }
-      this.#visitObject(value, follow, way)
+      this.#visitObject(value, follow, way.isCache || !isToolOfPackage(value) ? way : { ...way, isCache: true })
     })
     const origins = [...arrows.values()]
     for (const [at, receivers] of receiversOf([...arrows.keys()], this.reached).entries()) {
@@ -129,12 +141,13 @@ export class OutsideState {
     if (origin) this.unwatched.add(origin.variable)
   }
 
-  #watchContents(owner: object, origin: Origin | undefined): readonly unknown[] {
+  #watchContents(owner: object, { origin, isCache }: Way): readonly unknown[] {
     const read = () => contentsOf(owner)
     const first = read()
     // The contents of a Proxy may differ from read to read.
     if (types.isProxy(owner) && !areSame(read(), first)) return []
-    if (origin) this.#readings.push({ owner, variable: '', origin, first, read, restore: restorerOf(owner, first) })
+    const restore = origin && restorerOf(owner, first)
+    if (origin) this.#readings.push({ owner, variable: '', origin, first, read, restore, isCache })
     return first
   }
 
@@ -143,7 +156,7 @@ export class OutsideState {
     const isUnread = !isProxy && isUnreadable(object)
     if (isProxy || isUnread) this.#leaveOut(way)
     if (isUnread || !isWalked(object) || (isFunction(object) && isOfHost(object))) return
-    for (const part of this.#watchContents(object, way.origin)) follow(part, way)
+    for (const part of this.#watchContents(object, way)) follow(part, way)
     if (isProxy) return
     for (const part of [...accessorsOf(object), ...prototypesOf(object)]) follow(part, way)
     const prototype = isFunction(object) ? (object.prototype ?? null) : Object.getPrototypeOf(object)
@@ -155,7 +168,15 @@ export class OutsideState {
     const assigns = (code: AnyFunction) =>
       mayContain(code, (node) => assignedBy(node).some((target) => first.includes(nameOf(target))))
     if (way.origin && first.length > 0 && constructorsOf(prototype).some(assigns))
-      this.#readings.push({ owner: object, variable: '', origin: way.origin, first, read, isSlow: true })
+      this.#readings.push({
+        owner: object,
+        variable: '',
+        origin: way.origin,
+        first,
+        read,
+        isSlow: true,
+        isCache: way.isCache,
+      })
   }
 
   #visitClosure(user: AnyFunction, closures: Closures, follow: Follow<Way>, way: Way): void {
@@ -176,10 +197,23 @@ export class OutsideState {
       const origin = kind === 'engine' ? way.origin : (kind !== 'user' && way.origin) || own
       // A step may have assigned the variable since the check read the closure.
       const first = isSlow && read ? read() : values
-      if (origin && read) this.#readings.push({ owner: user, variable, origin, first, read, isSlow })
-      for (const value of first) follow(value, { origin, closures: way.closures + 1 })
+      const isCache = kind !== 'user' && (way.isCache || (kind === 'package' && isOfFile))
+      if (origin && read) this.#readings.push({ owner: user, variable, origin, first, read, isSlow, isCache })
+      for (const value of first)
+        follow(value, {
+          origin,
+          closures: way.closures + 1,
+          isCache: isCache || (kind === 'package' && isFunction(value)),
+        })
     }
   }
+}
+
+/** An instance of a package's class, such as a schema. One with the method `set` stores the user's data. */
+function isToolOfPackage(value: object): boolean {
+  const prototype = isFunction(value) || types.isProxy(value) ? null : Object.getPrototypeOf(value)
+  const made = prototype && !types.isProxy(prototype) && classWith(prototype)
+  return Boolean(made) && makerOf(made).kind === 'package' && !('set' in value)
 }
 
 const importsIn = (user: AnyFunction): boolean => nodesIn(user).some(({ type }) => type === 'ImportExpression')

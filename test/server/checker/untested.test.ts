@@ -1,7 +1,9 @@
 /** A `holds` that has tested little says so in its own line. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { memoize, once } from 'es-toolkit'
 import { assign, createMachine, emit, fromCallback } from 'xstate'
+import { z } from 'zod'
 import { fromAsync, keyValueStore, register } from '../../../protocols/library/index.js'
 import {
   broadcast,
@@ -475,4 +477,24 @@ test('a broadcast without receivers, and what is assumed of clocks, are named', 
     await lineOf(isUp, { timing }),
     /· clocks are good from the start · no clock drifts from another · other dates only probed/,
   )
+})
+
+test('a variable that steps change and read is named, but not a counter or the cache of a package', async () => {
+  const lineWith = (guard: () => unknown) =>
+    lineOf(({ buyer }) => buyer[0].up, {
+      nodes: { buyer: { machine: createMachine({ on: { pay: { guard: () => Boolean(guard()), actions: [] } } }) } },
+    })
+  const disk = new Set<string>()
+  assert.match(await lineWith(() => disk.add('x').has('y')), /· all runs share one “disk”$/)
+  let leader: string | undefined
+  assert.match(await lineWith(() => (leader ??= 'a')), /· all runs share one “leader”$/)
+  for (const mayPay of [memoize(() => true), once(() => true)])
+    assert.match(await lineWith(() => mayPay()), /· all runs share one “mayPay”$/)
+  const metrics = { calls: 0 }
+  const schema = z.object({ sum: z.number() })
+  const harmless = await lineWith(() => {
+    metrics.calls++
+    return schema.safeParse({ sum: 1 }).success
+  })
+  assert.doesNotMatch(harmless, /share/)
 })
