@@ -17,6 +17,7 @@ import { LoadedState } from './loadedState.js'
 import type { Outcomes, Step } from './locals/steps.js'
 import type { Model } from './model.js'
 import { StateFunction } from './stateFunction.js'
+import { isFailure } from './timers/timers.js'
 import { evaluate } from './values/evaluate.js'
 import type { Views } from './view.js'
 
@@ -281,8 +282,9 @@ export class NodeActions extends LoadedState {
       for (let timer = 0; timer < steps.length; timer++) {
         const step = steps[timer]
         if (step === undefined) continue
-        if (isProgress(step, local)) this.progress = true
-        const budget = timerBudgets.slotOf(localStates.all[local].timers[timer])
+        const pending = localStates.all[local].timers[timer]
+        if (isProgress(step, local) && !isFailure(pending)) this.progress = true
+        const budget = timerBudgets.slotOf(pending)
         if (budget !== undefined) {
           if (surroundings.at(now, budget) === 0) continue
           this.configuration[nodes] = surroundings.spend(now, budget)

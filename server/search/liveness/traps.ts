@@ -1,6 +1,15 @@
 /** Judges `alwaysPossible`. A trap is a state from which no steps without faults lead to the goal. */
 import { asyncTraitsOf, maxFailuresOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { ActionKind, actorOf, type CodedAction, findStep, isFault, outcomeIn } from '../../semantics/index.js'
+import {
+  ActionKind,
+  actorOf,
+  type CodedAction,
+  findStep,
+  indexIn,
+  isFailure,
+  isFault,
+  outcomeIn,
+} from '../../semantics/index.js'
 import type { Search } from '../search.js'
 import { pathTo } from '../vectorPairs.js'
 import type { StateTest } from './fairGraph.js'
@@ -83,9 +92,17 @@ class FaultlessGraph extends StateGraph {
       const action = this.actionAt(edge)
       const { kind, a } = action
       const isDuplicate = kind === ActionKind.deliver && model.envelopes.all[a].arrived
-      if (!isDuplicate && !isFault(kind) && !this.#choosesFault(state, action)) found.push(this.targets[edge])
+      if (isDuplicate || isFault(kind) || this.#isFailure(state, action) || this.#choosesFault(state, action)) continue
+      found.push(this.targets[edge])
     }
     return found.includes(-1) ? undefined : found
+  }
+
+  #isFailure(state: number, { kind, a, b }: CodedAction): boolean {
+    const { model, successors } = this.search
+    if (kind !== ActionKind.timer || !model.nodes[a].stepper.logics?.areUsed) return false
+    this.search.load(state)
+    return isFailure(model.localStates.all[successors.configuration[a]].timers[indexIn(b)])
   }
 
   /** A handler's failed call and a queue's duplicate are faults, but no actions of their own: they are outcomes of steps. */

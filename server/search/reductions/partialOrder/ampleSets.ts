@@ -228,12 +228,12 @@ export class AmpleSets {
         inside.push(...changes)
       }
     }
-    if (!this.properties.any && !hasObservers && !this.bound.any && !this.links) {
-      const isProgress = ({ node, action }: NodeAction) =>
-        action.kind !== ActionKind.crash && !set.locals[node].some((at) => this.sets.actions.isIdle(at, action))
+    const isProgress = ({ node, action }: NodeAction) =>
+      action.kind !== ActionKind.crash && !set.locals[node].some((at) => this.sets.actions.isIdle(at, action))
+    if (!this.properties.any && !hasObservers && !this.bound.any && !this.links)
       return set.actions.some(isProgress) ? { set, unseen: [], inside } : undefined
-    }
     for (const each of set.actions) {
+      if (!isProgress(each)) continue
       for (const leader of leadersOf(each)) {
         const { properties } = this
         const unseen = leader.isLoss

@@ -4,6 +4,7 @@
  */
 import {
   ActionKind,
+  isFailure,
   isProgress,
   type Model,
   nowhere,
@@ -90,7 +91,9 @@ export class LocalActions {
   /** Is the action an enabled timer that makes no progress, so that it does not prevent a deadlock? */
   isIdle(local: number, action: LocalAction): boolean {
     const step = action.kind === ActionKind.timer ? this.step(local, action) : undefined
-    return step !== undefined && !isProgress(step, local)
+    if (!step) return false
+    const { timers } = this.model.localStates.all[local]
+    return !isProgress(step, local) || isFailure(timers.find(({ number }) => number === action.of))
   }
 
   /**

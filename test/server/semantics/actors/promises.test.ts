@@ -129,6 +129,31 @@ suite('a promise that calls a node', () => {
     await assert.rejects(check(own), /calls its own node/)
   })
 
+  const patient = machine(
+    {
+      initial: 'charging',
+      states: { charging: { invoke: { id: 'first', src: 'charge', onDone: 'over', onError: 'over' } }, over: {} },
+    },
+    { charge: work },
+  )
+  const rejects = [new Error('reset')]
+  const isOver = ({ shop }) => shop[0].matches('over')
+
+  test('that may fail does not have to, so a lost message leaves it stuck', async () => {
+    const resets = (network, properties) =>
+      calling({ network, properties }, bank, patient).with({
+        nodes: { shop: { actors: { charge: { rejects } } } },
+      } as never)
+    const stuck = ({ quiescent, always }) => ({ ends: quiescent(isOver), up: always(({ bank }) => bank[0].up) })
+    const trapped = ({ alwaysPossible }) => ({ ends: alwaysPossible(isOver) })
+    for (const properties of [stuck, trapped]) {
+      assert.equal(verdicts(await check(resets({ loss: { max: 1 } }, properties))).ends, 'violated')
+      assert.equal(verdicts(await check(resets({}, properties))).ends, 'holds')
+    }
+    const reduced = await check(resets({ loss: { max: 1 } }, stuck), { reductions: { partialOrder: true } })
+    assert.equal(verdicts(reduced).ends, 'violated')
+  })
+
   test('needs a node', () => {
     assert.throws(
       () => calling().with({ nodes: { shop: { actors: { charge: { calls: 'bank' } } } } } as never),
