@@ -26,6 +26,10 @@ export function actorWarnings(
         ),
       ),
       ...silenceText(role, machine, logics, unsent),
+      ...undeclaredTwins(logics).map(
+        ({ name }) =>
+          `"${name}" of ${role} calls no node, unlike the same logic elsewhere. A child's actor needs an entry of its own: \`actors: { ${keyText(name)}: { calls: ... } }\`.`,
+      ),
       ...renamedCallTexts(role, nodes),
     ]
   })
@@ -41,6 +45,8 @@ function unfitText(role: string, name: string, logics: readonly Logic[]): string
     const advice = `Declare it for the actors inside, as in '${name}.NAME', or add \`resolves\` to treat it as a promise.`
     return warning(['hangs', 'takes'], `this actor really runs. ${advice}`)
   }
+  if (logics[0].options?.calls && !logics[0].options.rejects && logics[0].options.takes)
+    return warning(['takes'], 'the network decides how long a call takes. Use the `delta` of the timing.')
   return logics.every(({ kind }) => kind === 'promise')
     ? warning(['sends'], 'a promise sends no events. List its outputs in `resolves`.')
     : []
@@ -70,6 +76,13 @@ function unusedText(role: string, name: string, names: readonly string[]): strin
   const hint = meant ? `Did you mean "${meant}"?` : others
   return `\`actors\` of ${role} has options for "${name}", but no actor of this name was found, so they have no effect. ${hint}`
 }
+
+/** Actors of children without an entry, whose logic calls a node in another place. */
+export const undeclaredTwins = (logics: readonly Logic[]): Logic[] =>
+  logics.filter(
+    ({ name, options, source }) =>
+      !options && name.includes('.') && logics.some((other) => other.source === source && other.options?.calls),
+  )
 
 /** The actors of a machine that never send in a check, and the events that it waits for in vain. */
 export function silenceIn(

@@ -6,7 +6,7 @@ import type { Model } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 import { knownActors } from '../actors/knownActors.js'
-import { silenceIn } from '../actors/warnings.js'
+import { silenceIn, undeclaredTwins } from '../actors/warnings.js'
 import { gapsOf } from '../exercised.js'
 
 export function untestedAround(
@@ -92,17 +92,14 @@ function lostMessages({ nodes, envelopes, protocol }: Model): Untested[] {
     }),
   )
   const isTaken = new Map<string, boolean>()
-  for (const {
-    from,
-    to,
-    event: { type },
-    order,
-    isNotice,
-  } of envelopes.all) {
+  for (const { from, to, event, order, isNotice } of envelopes.all) {
+    const { type } = event
     if (order || isNotice || isTaken.get(type)) continue
+    const isAnswer = '$answers' in event && nodes[to].stepper.logics?.mayCall(nodes[from].id)
     isTaken.set(
       type,
-      nodes[to].byzantine || (envelopes.arrives(from, to) && (known.get(nodes[to].role)?.includes(type) ?? true)),
+      nodes[to].byzantine ||
+        (envelopes.arrives(from, to) && (isAnswer || (known.get(nodes[to].role)?.includes(type) ?? true))),
     )
   }
   return [...isTaken.keys()].sort().flatMap((name) => (isTaken.get(name) ? [] : { kind: 'lostMessage', name }))
@@ -122,5 +119,5 @@ const silentActors = (model: Model): Untested[] =>
   knownActors(model.protocol, model.nodes).flatMap(({ role, logics }) => {
     if (logics.length === 0) return []
     const { silent } = silenceIn(model.protocol.nodes[role].machine, logics, gapsOf(model).unsentMessages)
-    return silent.map(({ name }) => ({ kind: 'silentActor', name }))
+    return [...silent, ...undeclaredTwins(logics)].map(({ name }) => ({ kind: 'silentActor', name }))
   })

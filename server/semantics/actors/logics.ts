@@ -52,6 +52,12 @@ function declaredKind(kind: ActorKind, { resolves, calls, sends }: ActorOptions 
   return settles && !sends ? 'promise' : 'callback'
 }
 
+/** The entry for one id keeps the `calls` of the entry for its `src`, unless it says what else settles the actor. */
+function withCalls(own: ActorOptions | undefined, general: ActorOptions | undefined): ActorOptions | undefined {
+  const isSettled = own?.calls !== undefined || own?.resolves || own?.hangs || own?.sends
+  return isSettled || general?.calls === undefined ? own : { ...own, calls: general.calls }
+}
+
 export class Logics {
   readonly #byKey = new Map<string, Logic>()
   /** The calls whose input has replaced the actor's name as the type of the message. */
@@ -117,7 +123,7 @@ export class Logics {
     // An id is more specific than a src.
     const byId = id !== undefined && (parent ? `${parent.name}.${id}` : id)
     const name = [byId || names[0], ...names].find((name) => Object.hasOwn(this.declared, name)) ?? names[0]
-    const options = this.declared[name]
+    const options = withCalls(this.declared[name], this.declared[names[0]])
     const isStub = [options?.resolves, options?.rejects, options?.calls, options?.sends].some(Boolean)
     const runs = (kind === 'machine' || kind === 'transition') && !isStub
     const key = JSON.stringify([parent?.key, name, kind, runs ? (src ?? outlineOf(source)) : ''])

@@ -154,6 +154,22 @@ suite('a promise that calls a node', () => {
     assert.equal(verdicts(reduced).ends, 'violated')
   })
 
+  test('still calls if its id has an entry, and its answer counts as taken', async () => {
+    const properties = ({ always }) => ({ few: always(({ bank }) => bank[0].context.charges < 2) })
+    const model = calling({ properties }, bank, patient).with({
+      nodes: { shop: { actors: { first: { rejects } } } },
+    } as never)
+    assert.deepEqual(await seen(model, ({ bank }) => String(bank[0].context.charges)), ['0', '1'])
+    assert.equal((await check(model)).properties.few.untested, undefined)
+  })
+
+  test('is missed in a child without an entry', async () => {
+    const parent = machine({ invoke: [{ src: 'charge' }, { src: 'retry' }] }, { charge: work, retry: patient })
+    const properties = ({ always }) => ({ few: always(({ bank }) => bank[0].context.charges < 2) })
+    const { few } = (await check(calling({ properties }, bank, parent))).properties
+    assert.deepEqual(few.untested, [{ kind: 'silentActor', name: 'retry.charge' }])
+  })
+
   test('needs a node', () => {
     assert.throws(
       () => calling().with({ nodes: { shop: { actors: { charge: { calls: 'bank' } } } } } as never),
