@@ -1,7 +1,7 @@
 import { type Machines, type Protocol, ProtocolError, type View } from '../../protocols/model/index.js'
 import { validateOptions } from '../../protocols/model/validation/validation.js'
 import { type CheckOptions, checkFields, prepared, type SearchOptions } from '../search/index.js'
-import { holdingPatches, placed, refuseUnknownOrder, watchMachines } from '../semantics/index.js'
+import { holdingPatches, placed, refuseUnknownOrder, watchLateEvents, watchMachines } from '../semantics/index.js'
 import { printable } from '../text/index.js'
 import { withAssumptions } from '../wire/assumptions.js'
 import { heedingInvariants } from '../wire/invariant.js'
@@ -60,7 +60,9 @@ export async function checkWith<R extends Machines, P extends string>(
     const loop = new AttemptLoop({ ...helpers, machines, warnings })
     const run = async () => {
       const outsideState = untilViolation ? undefined : watchMachines(declared)
+      const refuseLateEvents = watchLateEvents(declared)
       const report = await loop.run(first)
+      await refuseLateEvents()
       if (!outsideState) return report
       const { assumed, shared } = outsideState()
       sharedVariables = shared

@@ -33,6 +33,8 @@ interface Root extends Pick<Host, 'execute' | 'refusalFor'> {
   readonly substitutions: Substitutions
   /** Called when a machine is about to make a child. */
   bookId(): string
+  /** Is the event sent when its step is over? */
+  isLate(event: EventObject): boolean
 }
 
 /** The value of `Role.parent` that turns events sent to the parent into observations. */
@@ -181,6 +183,7 @@ export class NodeSystem {
 
   #relay(source: object | undefined, target: object, given: EventObject): void {
     const { children, root } = this
+    if (root.isLate(given)) return
     const event = children.all.length > 0 ? children.relayed(source, target, given) : given
     if (!event) return
     if (target !== root.self) {

@@ -38,6 +38,10 @@ export class Scheduled {
     return this.#token !== undefined && this.#tokens.has(executionAsyncResource())
   }
 
+  get mayRemain(): boolean {
+    return this.#token !== undefined
+  }
+
   /** Runs synchronous work that may make resources. */
   watch<T>(work: () => T): T {
     if (this.#watchers++ === 0) {

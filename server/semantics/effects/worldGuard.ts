@@ -104,6 +104,16 @@ export class WorldGuard {
     }
   }
 
+  /** Is a callback running that the code of a machine has scheduled? */
+  get isInCallback(): boolean {
+    return this.#running === undefined && this.#scheduled.isRunning
+  }
+
+  /** May such a callback still run? */
+  get hasScheduled(): boolean {
+    return this.#scheduled.mayRemain
+  }
+
   get #isOfMachine(): boolean {
     return this.#running ? this.#running === 'machine' : this.#scheduled.isRunning
   }

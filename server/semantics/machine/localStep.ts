@@ -22,6 +22,7 @@ import { NodeSystem, type Sending } from '../actors/system.js'
 import { treeOf } from '../actors/tree.js'
 import { transitionText } from '../coverage.js'
 import { type EffectRules, rulesOf } from '../effects/effectRules.js'
+import { noteIfLate } from '../effects/lateEvents.js'
 import { itemsIn, withoutItems } from '../effects/storedItems.js'
 import type { SavePoint } from '../environment/storage.js'
 import { Substitutions } from '../substitutions.js'
@@ -146,7 +147,9 @@ export class LocalStepper {
         if (!this.#snapshot) throw new Error("Snapshot can't be read while the actor initializes itself")
         return this.#snapshot
       },
-      send: (event) => this.#receive(event),
+      send: (event) => {
+        if (!this.#isLate(event)) this.#receive(event)
+      },
     })
     const own = logics ?? new Logics({}, undefined, (child) => child)
     this.#self = self
@@ -160,6 +163,7 @@ export class LocalStepper {
       // A placeholder: the child gets its real ids in `Children.adopt`.
       bookId: logics ? () => '' : refuseActor,
       execute: (action: Action, child: Child) => this.#executeIn(child, action),
+      isLate: (event: EventObject) => this.#isLate(event),
       refusalFor: (error: unknown) => this.#refusalFor(error),
     }
     this.#system = new NodeSystem(root, ids, own)
@@ -372,6 +376,10 @@ export class LocalStepper {
     if (this.#mailbox.length > 0) this.#mailbox = []
     this.#synced = undefined
     if (this.#sources?.options.notesSavePoints) this.#savePoints = []
+  }
+
+  #isLate(event: EventObject): boolean {
+    return noteIfLate(event, this.#rules.protocol, this.#rules.role)
   }
 
   #receive(event: EventObject): void {

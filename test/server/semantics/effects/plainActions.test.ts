@@ -277,6 +277,18 @@ suite('an action is refused', () => {
     })
   }
 
+  test('if it is built in, and sends when its step is over', async () => {
+    const later = async (work: () => void) => {
+      await Promise.resolve().then(() => {})
+      work()
+    }
+    const act = enqueueActions(({ self }) => void later(() => self.send(ping)))
+    const child = createMachine({ entry: act })
+    for (const machine of [doing(act as Any), createMachine({ context: { pings: 0 }, invoke: { src: child } })])
+      await assert.rejects(checked(machine), /p sends "ping" after its step is over/)
+    assert.equal((await checked(doing(enqueueActions(() => void later(() => {})) as Any))).verdict, 'holds')
+  })
+
   test('if it changes a variable that a guard reads', async () => {
     let isOpen = false
     const open = () => {
