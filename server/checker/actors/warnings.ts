@@ -15,7 +15,9 @@ export function actorWarnings(
   return knownActors(protocol, nodes).flatMap(({ role, logics }) => {
     const { machine, actors = {} } = protocol.nodes[role]
     const names = [...new Set(logics.map(({ name }) => name))]
-    const unused = Object.keys(actors).filter((name) => !names.includes(name))
+    const unused = Object.keys(actors).filter(
+      (name) => !names.includes(name) && !logics.some(({ callName }) => callName === name),
+    )
     return [
       ...unused.map((name) => unusedText(role, name, names)),
       ...names.flatMap((name) =>

@@ -304,7 +304,7 @@ export class Children {
     if (calls !== undefined) {
       const to = typeof calls === 'function' ? declaredBy(`actors.${logic.name}.calls`, () => calls({ input })) : calls
       child.call = { to, number: this.host.names.takeCallNumber() }
-      const name = logic.name.slice(logic.name.lastIndexOf('.') + 1)
+      const name = logic.callName.slice(logic.callName.lastIndexOf('.') + 1)
       const request = requestOf(name, input, child.call.number)
       const { type } = request
       if (type !== name) this.logics.renamedCalls.set(`${name} ${type} ${to}`, { name, type, to })

@@ -15,6 +15,8 @@ export interface Logic {
   readonly key: string
   /** Name under which `actors` declares it, such as `job.step`. */
   readonly name: string
+  /** Name of the entry that has its `calls`. The last part is the type of its request. */
+  readonly callName: string
   readonly kind: ActorKind
   /** The actor's entry in the protocol's `actors`; `undefined` if it has none. */
   readonly options: ActorOptions | undefined
@@ -138,6 +140,7 @@ export class Logics {
     const logic: Logic = {
       key,
       name,
+      callName: options === this.declared[name] ? name : names[0],
       kind: runs ? kind : declaredKind(kind, options),
       options,
       runs: runs ? this.#runnable(source, name) : undefined,
