@@ -6,7 +6,7 @@
 
 import type { ActionArgs, EventObject, MachineContext, ParameterizedObject } from 'xstate'
 import { refusal } from '../refusal.js'
-import { asyncRuntime } from '../roles/asyncRuntime.js'
+import { runtimeOfEngine } from '../roles/runtimeKey.js'
 
 /** Parameters of an action, if it has any. */
 export type Params = ParameterizedObject['params'] | undefined
@@ -52,8 +52,8 @@ const origin = Symbol.for('protocol-notebook.origin')
 
 /** Tags an action with the call that created it, and returns the action. */
 export function madeBy<A extends object>(creator: string, action: A, message?: unknown): A {
-  // Only a check has the runtime.
-  if (asyncRuntime()?.isInUserCode()) {
+  // Only the engine has the runtime.
+  if (Reflect.get(globalThis, runtimeOfEngine)?.isInUserCode()) {
     const advice = 'A handler reaches another node by calling a service, and a method only by its result.'
     throw refusal(new Error(`${creator}() makes an action of a machine, which does nothing here. ${advice}`))
   }

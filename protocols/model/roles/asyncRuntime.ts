@@ -1,5 +1,6 @@
 /** What `fromAsync` and `service` need from the engine, because it takes Node's own modules. */
 import { clockOfNode } from '../clocks.js'
+import { runtimeOfEngine } from './runtimeKey.js'
 
 /** How a call or a function has ended. */
 export type Settlement = { readonly value: unknown } | { readonly error: unknown }
@@ -120,9 +121,6 @@ export interface AsyncRuntime {
   /** May a handler reuse the number of an answered call? Not with duplicates, or if the model frees numbers itself. */
   keepsAnsweredNumbers(): boolean
 }
-
-/** A program may have two copies of the library. The clock of the running node leads to the copy that checks. */
-export const runtimeOfEngine = Symbol.for('protocol-notebook.asyncRuntime')
 
 export const asyncRuntime = (): AsyncRuntime =>
   // Inside a handler, the clock is a wrapper that records its readings.

@@ -2,15 +2,15 @@
 
 import { clockOfNode } from '../../../protocols/model/index.js'
 import { heedingRefusals } from '../../../protocols/model/refusal.js'
-import {
-  type Advanced,
-  type AsyncRuntime,
-  type Handler,
-  type Recording,
-  runtimeOfEngine,
-  type Settlement,
-  type UserCode,
+import type {
+  Advanced,
+  AsyncRuntime,
+  Handler,
+  Recording,
+  Settlement,
+  UserCode,
 } from '../../../protocols/model/roles/asyncRuntime.js'
+import { runtimeOfEngine } from '../../../protocols/model/roles/runtimeKey.js'
 import { positionIn, stackAt } from '../../code/scripts.js'
 import { getOrMake } from '../../wire/collections.js'
 import type { OutsideState } from '../outside/outsideState.js'

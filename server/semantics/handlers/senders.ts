@@ -7,6 +7,7 @@ import { closuresOfCheck } from '../../code/closures.js'
 import { type AnyFunction, isFunction, sourceOf } from '../../code/functions.js'
 import { objectsInheriting } from '../../code/inspector.js'
 import { isData } from '../../code/objects.js'
+import { perCheck } from '../../code/perCheck.js'
 import { OutsideState } from '../outside/outsideState.js'
 import { ClientSearch, type RealClient } from '../outside/realClients.js'
 import { makerOf, type Use, usesOf } from '../outside/uses.js'
@@ -35,6 +36,13 @@ const loops = (): AnyFunction[] =>
 const exitListeners = (): unknown[] =>
   ['beforeExit', 'SIGINT', 'SIGTERM'].flatMap((name) => process.listeners(name as never))
 
+const searches = [exitListeners, perCheck(timerCallbacks), perCheck(loops)]
+
+/** Lazily, because a search of the heap takes half a second. */
+function* runners(): Generator<AnyFunction> {
+  for (const search of searches) yield* search().filter(isFunction)
+}
+
 /** A list or a table is a possible queue. An object with methods, such as a logger, is judged by its own code. */
 const isQueue = ({ values: [value] }: Use): boolean => isData(value) && !Object.values(Object(value)).some(isFunction)
 
@@ -49,7 +57,7 @@ export function findSender(functions: readonly AnyFunction[], ignore: readonly s
     usesIn(user).flatMap((use) => (ignore.includes(use.variable) && isQueue(use) ? { ...use, user } : [])),
   )
   if (queues.length === 0) return undefined
-  for (const runner of [...timerCallbacks(), ...exitListeners(), ...loops()].filter(isFunction)) {
+  for (const runner of runners()) {
     if (functions.includes(runner)) continue
     const { reached } = new OutsideState({ max }).add([runner])
     const uses = [...reached].filter(isFunction).flatMap(usesIn)

@@ -96,7 +96,7 @@ test('the line of a verdict names what a stand-in or a slip has left untested', 
   const cases: [ReturnType<typeof serving>, string[]][] = [
     [serving(counter), []],
     [serving(counter, (db) => db.read()), ['unchangedKey']],
-    [serving(counter, catching), ['unchangedKey']],
+    [serving(counter, catching), ['unchangedKey', 'noMessage']],
     [serving(counter, failing), ['throwingHandler']],
     [serving(service({ n: 0 }, { go: (state) => ({ ...state, n: 2 }) })), ['unchangedKey', 'returnedState']],
     [serving(service({ n: 0, all: [], last: {} }, { go: storeTwice })), ['separatedObjects']],
