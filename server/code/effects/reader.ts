@@ -227,7 +227,7 @@ class Reader implements Meaning {
   }
 
   /** `emit` of Node's `EventEmitter` does what the listeners do. Those of every event count. */
-  #emit(call: Call): Things {
+  #emit(call: Call): void {
     this.#isParticular = true
     for (const thing of call.self) {
       if (thing.kind !== 'outer' || !(thing.value instanceof EventEmitter) || this.#members.isImported(thing)) {
@@ -239,7 +239,6 @@ class Reader implements Meaning {
         this.call(this.#members.of(listener), { ...call, self: [thing], args: call.args.slice(1), isUsed: false })
       }
     }
-    return nothing
   }
 
   callMethod(key: Key, call: Call): Things {
@@ -391,7 +390,11 @@ class Reader implements Meaning {
   }
 
   #callOuter(callee: AnyFunction, call: Call): Things {
-    if (callee === EventEmitter.prototype.emit && this.#mayChangeOwn(call.from)) return this.#emit(call)
+    if (callee === EventEmitter.prototype.emit && !call.from.isOfPackage) {
+      if (!this.#mayChangeOwn(call.from)) this.#touch(`calls ${call.text}`, call.from)
+      this.#emit(call)
+      return this.#mayChangeOwn(call.from) ? nothing : this.#unread(call)
+    }
     const origin = this.#origins.of(callee, call.self)
     switch (origin.kind) {
       case 'library':

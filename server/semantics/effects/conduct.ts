@@ -59,7 +59,7 @@ class Uses {
   #client: Key | undefined
 
   constructor(
-    readonly given: object,
+    readonly given: Pick<Info, 'context'> & Record<string, unknown>,
     readonly system: unknown,
     readonly readings: Readings,
   ) {}
@@ -147,8 +147,13 @@ class Uses {
 
   #call(method: AnyFunction, owner: object, isForeign: boolean, path: Path): void {
     this.#touch('calls', path)
-    if (path[0] === 'context' && mayChangeState(method, owner))
-      this.conduct.changedClients.add(String(isForeign ? this.#client : path.at(-2)))
+    // Parameters and events may hold a client of the context.
+    const { context } = this.given
+    const keys =
+      path[0] === 'context'
+        ? [String(isForeign ? this.#client : path.at(-2))]
+        : Object.keys(context).filter((key) => Reflect.get(context, key) === owner)
+    if (keys.length > 0 && mayChangeState(method, owner)) for (const key of keys) this.conduct.changedClients.add(key)
   }
 
   #touch(verb: string, path: Path): void {

@@ -9,7 +9,7 @@ import { isSync, type Machines, type Protocol, type Role } from '../../../protoc
 import { anonymous, type WrittenAction, withActions } from '../../../protocols/model/roles/actionNames.js'
 import type { Reading } from '../../code/effects/reader.js'
 import { type AnyFunction, isFunction } from '../../code/functions.js'
-import { isMachine } from '../../code/objects.js'
+import { isMachine, isObject } from '../../code/objects.js'
 import { engineName } from '../../code/standIns.js'
 import { getOrMake } from '../../wire/collections.js'
 import { withCure } from '../../wire/cures.js'
@@ -21,7 +21,7 @@ import { conductOf, type Info } from './conduct.js'
 import { DryRuns } from './dryRun/dryRun.js'
 import { findOutsideVariable, type OutsideVariable } from './outsideVariable.js'
 import { Readings } from './readings.js'
-import { consultedBy, decidersOf, mayReadStorage, type Read, readBy, startersOf } from './sharedState.js'
+import { consultedBy, decidersOf, feedersOf, mayReadStorage, type Read, readBy, startersOf } from './sharedState.js'
 import { type Skipped, skipped } from './skipped.js'
 import { noteAction, noting } from './suspects.js'
 
@@ -293,8 +293,28 @@ export class EffectRules {
       const name = global && words.has(global[1]) ? global[0] : state.get(each)
       if (name !== undefined) return name
     }
-    // For clients, ignore reads by plain actions: one that refers to a client is usually a side effect itself.
-    return [...clients].find((key) => this.#readBy('clients', isBuiltin, enqueued).words.has(key))
+    const keys = [...clients, ...[...written].flatMap((each) => this.#keysHolding(each, info))]
+    // Ignore plain actions that do not send: one that refers to a client is usually a side effect itself.
+    const sends = (action: AnyFunction) => isBuiltin(action) || onlySends(this.#readings.of(action, info))
+    return keys.find((key) => this.#readBy('clients', sends, enqueued).words.has(key)) ?? this.#fed(written)
+  }
+
+  /** The keys of the context that began as this outside object. Plain data is copied, so only its name shows that. */
+  #keysHolding(written: string | object, { context }: Info): string[] {
+    const machine = this.#declared
+    if (typeof written === 'string' || !machine) return []
+    const first: unknown = machine.config.context
+    const name = getOrMake(this.#read, 'start', () => readBy([first].filter(isFunction))).state.get(written)
+    return Object.keys(context).filter(
+      (key) => key === name || [context, first].some((each) => Object(each)[key] === written),
+    )
+  }
+
+  /** Name of a variable that is assigned, and whose value goes into the input of a child. */
+  #fed(written: Reading['written']): string | undefined {
+    if (written.size === 0 || [...written].some(isObject)) return undefined
+    const { state } = getOrMake(this.#read, 'inputs', () => readBy([...this.#machines].flatMap(feedersOf)))
+    return [...written].map((each) => state.get(each)).find(Boolean)
   }
 
   /** Name of an outside variable that the action changes, and that a property would always find as it is at first. */
@@ -332,6 +352,8 @@ function affectsStep({ touches, sends, laterEvents, changesContext, asserts, use
   const acts = [...uses.values()].some(({ how, path }) => how === 'assigns' || path.at(-1) === 'send')
   return touches === undefined && (sends || laterEvents.size > 0 || changesContext || asserts || acts)
 }
+
+const onlySends = ({ touches, sends }: Reading): boolean => touches === undefined && sends
 
 function perform(action: Plain, name: string, info: Info, params: unknown): unknown {
   noteAction(name)

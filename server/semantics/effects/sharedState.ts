@@ -67,6 +67,7 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
     const invoked = states.flatMap(({ config }) => [config.invoke ?? []].flat().map(({ src }) => src))
     for (const logic of [...Object.values(implementations.actors), ...invoked])
       if (isMachine(logic)) machines.add(logic)
+      else if (isObject(logic) && !('start' in logic)) meet(Object(logic).config)
   }
   return functions
 }
@@ -90,6 +91,8 @@ export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrit
       const variable = name.replace(/^(exports|\w+_\d+)\./, '') || value.name
       if (ignored.includes(variable) && isData(part)) continue
       if (name) state.set(variable, variable)
+      // In its own module, `flags.isOn` is `isOn`.
+      if (variable.includes('.')) state.set(variable.slice(variable.indexOf('.') + 1), variable)
       // The target of a bound function is a method of its `this`.
       if (isFunction(part)) follow(part, name ? undefined : [variable, captured[1][1]])
       variables.push([variable, part])
@@ -120,6 +123,20 @@ export function startersOf(machine: AnyStateMachine, restarts: boolean): AnyFunc
     ])
     .filter(isFunction)
 }
+
+/** The functions that compute the inputs of the child machines, which really run. */
+export const feedersOf = (top: AnyStateMachine): AnyFunction[] =>
+  withDescendants(top).flatMap(({ root, implementations: { actions, actors } }) =>
+    stateNodes(root)
+      .flatMap((node) => [
+        ...[node.config.invoke ?? []].flat(),
+        ...[...node.entry, ...node.exit, ...transitionsOf(node).flatMap((each) => each.actions)].map((action) =>
+          Object(typeof action === 'string' ? actions[action] : action),
+        ),
+      ])
+      .flatMap(({ src, input }) => (isMachine(typeof src === 'string' ? actors[src] : src) ? [input] : []))
+      .filter(isFunction),
+  )
 
 /** Like {@link readBy}, but without the variables that the functions only write to, as in `samples.push(level)`. */
 export const consultedBy = (functions: Iterable<AnyFunction>, apart?: string): Read => readBy(functions, apart, true)

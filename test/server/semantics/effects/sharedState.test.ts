@@ -1,7 +1,8 @@
 /** An action is not skipped if steps depend on what it changes outside of the machine. */
 import assert from 'node:assert/strict'
+import { EventEmitter } from 'node:events'
 import { test } from 'node:test'
-import { assign, createMachine, enqueueActions, sendTo } from 'xstate'
+import { assign, createMachine, enqueueActions, fromTransition, sendTo, spawnChild } from 'xstate'
 import { protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { type Any, checked, type Plain, skippedBy } from './doing.js'
@@ -23,6 +24,8 @@ class Cart {
   }
 }
 const cart = new Cart()
+const bus = new EventEmitter().on('open', open)
+const visits: number[] = []
 
 const machineOf = (entry: unknown, go: object, more: object = {}) =>
   createMachine({ context: { pings: 0 }, entry, on: { go, ping: { actions: assign({ pings: 1 }) } }, ...more } as Any, {
@@ -30,6 +33,8 @@ const machineOf = (entry: unknown, go: object, more: object = {}) =>
   })
 const childWith = (on: Any) => ({ invoke: { id: 'child', src: createMachine({ on }) } })
 const tell = { actions: sendTo('child', { type: 'go' }) }
+const shopping = { context: { pings: 0, cart } }
+const hasItems = { guard: ({ context }: Any) => context.cart.size > 0 }
 const pingIfOpen: Plain = ({ self }) => isOpen && self.send({ type: 'ping' })
 
 const refused: Record<string, Parameters<typeof machineOf>> = {
@@ -45,6 +50,20 @@ const refused: Record<string, Parameters<typeof machineOf>> = {
     { guard: () => session.user.isKnown },
   ],
   'it lies behind a getter': [() => cart.add(1), { guard: () => cart.size > 0 }],
+  'a listener changes it': [() => bus.emit('open'), { guard: () => isOpen }],
+  'a reducer reads it': [open, tell, { invoke: { id: 'child', src: fromTransition(() => isOpen, false) } }],
+  'the input of a child reads it': [open, { actions: spawnChild(createMachine({}), { input: () => isOpen }) }],
+  'it is read through the context': [() => cart.add(1), hasItems, shopping],
+  'it is data that the context began with': [
+    () => visits.push(1),
+    { guard: ({ context }: Any) => context.visits.length > 0 },
+    { context: () => ({ pings: 0, visits }) },
+  ],
+  'a plain action reads it through the context': [
+    ({ context }: Any) => context.cart.add(1),
+    { actions: ({ context, self }: Any) => context.cart.size > 0 && self.send({ type: 'ping' }) },
+    shopping,
+  ],
   'it is global': [() => delete process.env.IS_OPEN, { guard: () => 'IS_OPEN' in process.env }],
 }
 for (const [name, parts] of Object.entries(refused)) {
@@ -74,4 +93,10 @@ test('refused if a property reads it', async () => {
     /change session, which a property reads/,
   )
   assert.deepEqual(skippedBy(await checkedWith(() => !isOpen)), ['entry'])
+})
+
+test('refused if it gets a client of the context as a parameter', async () => {
+  const machine = machineOf({ type: 'add', params: ({ context }: Any) => context.cart }, hasItems, shopping)
+  const add: Plain = (_, into) => into.add(1)
+  await assert.rejects(checked(machine.provide({ actions: { add } })), /change cart, which the machine reads/)
 })
