@@ -1,7 +1,8 @@
-/** Tells from its source whether a method of a client, which a check does not run, would change the client. */
-import { type AnyFunction, mayContain } from '../../code/functions.js'
-import type { NamedValue } from '../../code/inspector.js'
-import { type AnyNode, assignedBy, memberOf, nameOf, textOf } from '../../code/syntax.js'
+/** Tells from its source whether a method of a client, which a check does not run, would change the client or send. */
+import { type AnyFunction, mayContain, nodesIn } from '../../code/functions.js'
+import { type NamedValue, privateFieldsOf } from '../../code/inspector.js'
+import { isActorOf, propertyOf } from '../../code/objects.js'
+import { type AnyNode, assignedBy, memberOf, memoize, nameOf, textOf } from '../../code/syntax.js'
 import { capturedBy } from '../../code/walk.js'
 import { constructorsOf } from '../values/instances/classes.js'
 
@@ -35,3 +36,24 @@ export function mayChangeState(method: AnyFunction, owner: object): boolean {
 const mayAssign = (code: AnyFunction, hidden: readonly NamedValue[]): boolean =>
   hidden.length > 0 &&
   mayContain(code, (node) => assignedBy(node).some((target) => hidden.some(([name]) => name === nameOf(target))))
+
+/** The variables and the fields of `this` whose `send` a method calls. */
+const receiversIn = memoize((method: AnyFunction) => {
+  const receivers = nodesIn(method).flatMap((node) =>
+    node.type === 'CallExpression' && node.callee.type === 'MemberExpression' && memberOf(node.callee) === 'send'
+      ? node.callee.object
+      : [],
+  )
+  const names = receivers.map(nameOf)
+  const captured = names.length > 0 ? capturedBy(method).filter(([name]) => names.includes(name)) : []
+  return { values: captured.map(([, value]) => value), fields: receivers.filter(isOfThis).map(nameOf) }
+})
+
+/** Does the method send to an actor of the system, which it or its owner holds? */
+export function sendsToActor(method: AnyFunction, owner: object, system: unknown): boolean {
+  const { values, fields } = receiversIn(method)
+  const held = fields.map((key) =>
+    key.startsWith('#') ? new Map(privateFieldsOf(owner)).get(key) : propertyOf(owner, key)?.value,
+  )
+  return [...values, ...held].some((value) => isActorOf(system, value))
+}

@@ -8,7 +8,7 @@ import { isPlaceholder, storageNames } from '../../code/standIns.js'
 import { mutators } from '../../code/syntax.js'
 import { instanceOf, isOpaque } from '../../wire/text/instances.js'
 import { fieldsOf } from '../values/instances/classes.js'
-import { mayChangeState } from './changingMethods.js'
+import { mayChangeState, sendsToActor } from './changingMethods.js'
 import type { Readings } from './readings.js'
 
 export interface Info {
@@ -147,6 +147,7 @@ class Uses {
 
   #call(method: AnyFunction, owner: object, isForeign: boolean, path: Path): void {
     this.#touch('calls', path)
+    this.conduct.sends ||= sendsToActor(method, owner, this.system)
     // Parameters and events may hold a client of the context.
     const { context } = this.given
     const keys =

@@ -289,6 +289,20 @@ suite('an action is refused', () => {
     assert.equal((await checked(doing(enqueueActions(() => void later(() => {})) as Any))).verdict, 'holds')
   })
 
+  test('if a helper in the context sends to the actor that it holds', async () => {
+    class Retrier {
+      constructor(readonly owner: Any) {}
+      readonly retry = () => this.owner.send(ping)
+    }
+    for (const helperOf of [(self: Any) => new Retrier(self), (self: Any) => ({ retry: () => self.send(ping) })]) {
+      const machine = createMachine({
+        context: ({ self }) => ({ pings: 0, helper: helperOf(self) }),
+        on: { go: { actions: ({ context }) => context.helper.retry() } },
+      })
+      await assert.rejects(checked(machine), /calls context\.helper\.retry.*may also send/)
+    }
+  })
+
   test('if it changes a variable that a guard reads', async () => {
     let isOpen = false
     const open = () => {
