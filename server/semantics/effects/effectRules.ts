@@ -109,7 +109,12 @@ export class EffectRules {
       const meaning = this.#meaningOf(names)
       if (meaning === undefined || (meaning === null && this.isProgram)) return action && this.#guarded(action, names)
       const record = recording(names[0])
-      if (meaning === null) return record
+      if (meaning === null && !(action && this.#isNamesake(action, names))) return record
+      if (meaning === null) {
+        if ('resolve' in action!) return this.#guarded(action, names)
+        const either: Plain = (info, params) => this.#unlessItSends(action!, names, false, info, params)
+        return Object.assign(either, record)
+      }
       const parts = [meaning].flat().map((part: WrittenAction, i) => {
         if (typeof part !== 'function') return () => part
         // Register the function under a name, because XState passes parameters only to named actions.
@@ -147,8 +152,24 @@ export class EffectRules {
     if (this.isProgram || (action && (ruled in action || isSync(action)))) return action?.(info, params)
     // An action that `applyTo` has not wrapped must come from `enqueue`.
     const own = name === '' || name === '(anonymous)' ? action?.name || anonymous : name
-    if (!action || this.#meaningOf([own]) === null) return new Skip(skipped(own, params))
-    return this.#decide(action, [own], true, info, params)
+    if (action && this.#meaningOf([own]) !== null) return this.#decide(action, [own], true, info, params)
+    if (action && own === anonymous) return this.#unlessItSends(action, [own], true, info, params)
+    return new Skip(skipped(own, params))
+  }
+
+  /** Is it an action of a child that `effects` names only because the node has another, plain one of that name? */
+  #isNamesake(action: Plain, names: readonly string[]): boolean {
+    const own = this.#declared?.implementations.actions[names.at(-1)!]
+    const isOther = own !== undefined && own !== action && !('resolve' in own)
+    return isOther && names.length > 1 && this.#meaningOf(names.slice(0, -1)) === undefined
+  }
+
+  /** Skips one of several actions that share a `null`. That is not meant for one which sends and has no side effect. */
+  #unlessItSends(action: Plain, names: readonly string[], isEnqueued: boolean, info: Info, params: unknown): unknown {
+    const reading = this.#readings.of(action, info, isEnqueued)
+    const { touches, sends } = conductOf(reading, info, params, this.#readings, () => true)
+    if (sends && touches === undefined) return this.#decide(action, names, isEnqueued, info, params)
+    return new Skip(skipped(names[0], params))
   }
 
   #meaningOf(names: readonly string[]): WrittenAction | readonly WrittenAction[] | null | undefined {

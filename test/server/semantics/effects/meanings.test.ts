@@ -208,3 +208,28 @@ test('a machine that runs as a program has its effects', () => {
   )
   assert.equal(started, 1)
 })
+
+test('a `null` leaves the namesakes of an action alone that only send', async () => {
+  const ping = { type: 'ping' }
+  const notify = () => void charged.push(1)
+  for (const ofChild of [sendParent(ping), ({ self }: Any) => self._parent.send(ping)]) {
+    const job = createMachine({ entry: 'notify' }, { actions: { notify: ofChild } })
+    const machine = createMachine(
+      {
+        context: { pings: 0 },
+        entry: 'notify',
+        invoke: { src: 'job' },
+        on: { ping: { actions: assign({ pings: 1 }) } },
+      },
+      { actions: { notify }, actors: { job } },
+    )
+    assert.equal((await checked(machine, { effects: { notify: null } })).verdict, 'violated')
+    assert.equal((await checked(machine, { effects: { 'job.notify': null } })).verdict, 'holds')
+  }
+  const act = enqueueActions(({ enqueue, self }) => {
+    enqueue(() => notify())
+    enqueue(() => self.send(ping))
+  })
+  const report = await checked(doing(act as Any), { effects: { anonymous: null } })
+  assert.deepEqual([report.verdict, skippedBy(report), charged], ['violated', ['anonymous'], []])
+})
