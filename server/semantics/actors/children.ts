@@ -155,7 +155,7 @@ export class Children {
   }
 
   /** Recreates live actors from a stored tree. @returns the snapshot of the node's own machine, with these actors */
-  restore(snapshot: AnyMachineSnapshot, { actors, children }: Tree): AnyMachineSnapshot {
+  restore(snapshot: AnyMachineSnapshot, { actors, children, systemIds = [] }: Tree): AnyMachineSnapshot {
     const Actor = this.logics.Actor as NonNullable<Logics['Actor']>
     for (const state of actors) {
       this.#restoring = state
@@ -164,6 +164,8 @@ export class Children {
       new Actor(source, { id: state.ref.id, parent: this.at(state.parent)?.actor ?? this.host.self, snapshot: {} })
     }
     this.#restoring = undefined
+    // A Map keeps the place of a key whose value is replaced.
+    for (const systemId of systemIds) this.registered.set(systemId, this.host.self)
     const byId = (stored: StoredChildren) => Object.fromEntries(this.live(stored))
     for (const { ref, snapshot, chart, phase, systemId } of actors) {
       const { actor, logic } = this.at(ref.$actor) as Child

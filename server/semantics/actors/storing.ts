@@ -1,5 +1,6 @@
 /** Turns the children of a node into plain data at the end of a step. */
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import { rulesOf } from '../effects/effectRules.js'
 import type { Items } from '../effects/storedItems.js'
 import type { SavePoint } from '../environment/storage.js'
 import { chartText } from '../machine/snapshotKey.js'
@@ -31,7 +32,8 @@ export function stored(
   hadTree: boolean,
   items: Items | undefined,
 ): Omit<WithRefs, 'sent'> {
-  const { names } = children.host
+  const { registered } = children
+  const { names, machine } = children.host
   // Store `self` as a ref only if the node has an actor tree. Merely generating names does not count.
   const self = hadTree || children.all.length > 0 ? children.host.self : undefined
   const timers = step.timers.filter(({ timer }) => mayArrive(children, timer, step.snapshot))
@@ -63,6 +65,7 @@ export function stored(
     actors,
     children: childrenOf(step.snapshot, store),
     floors: { ...names.floors },
+    ...(registered.size > 1 && rulesOf(machine).listsActors && { systemIds: [...registered.keys()] }),
     ...(items && { items }),
   }
   const isEmpty = !holdsRefs && !items && actors.length + tree.children.length + Object.keys(tree.floors).length === 0

@@ -71,6 +71,8 @@ export interface Tree {
   readonly children: StoredChildren
   /** For each prefix of generated names: the lowest number that is still available (see names.ts). */
   readonly floors: Floors
+  /** The `systemId`s in the order of their registration. Present only if there are several, and code may list them. */
+  readonly systemIds?: readonly string[]
   /** Absent while the node's browser storage is as at first. */
   readonly items?: Items
 }

@@ -8,7 +8,7 @@ import { type AnyStateMachine, enqueueActions } from 'xstate'
 import { isSync, type Machines, type Protocol, type Role } from '../../../protocols/model/index.js'
 import { anonymous, type WrittenAction, withActions } from '../../../protocols/model/roles/actionNames.js'
 import type { Reading } from '../../code/effects/reader.js'
-import { type AnyFunction, isFunction } from '../../code/functions.js'
+import { type AnyFunction, isFunction, sourceOf } from '../../code/functions.js'
 import { isMachine, isObject } from '../../code/objects.js'
 import { engineName } from '../../code/standIns.js'
 import { getOrMake } from '../../wire/collections.js'
@@ -266,6 +266,12 @@ export class EffectRules {
     const matters = (action: AnyFunction) => 'resolve' in action || affectsStep(this.#readings.of(action, info))
     this.#isStorageRead = mayReadStorage(readBy([...decidersOf(machine, matters), ...startersOf(machine, restarts)]))
     return this.#isStorageRead
+  }
+
+  /** May a step see the order in which actors were registered? */
+  get listsActors(): boolean {
+    const matters = (action: AnyFunction) => 'resolve' in action || /\bsystem\b/.test(sourceOf(action))
+    return unguarded(() => this.#readBy('system', matters, undefined)).words.has('getAll')
   }
 
   /** A variable outside of the role's machines that their guards or assigners change. */

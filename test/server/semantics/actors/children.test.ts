@@ -185,3 +185,13 @@ for (const [name, [actions, message]] of Object.entries(refused)) {
     await assert.rejects(check(model), message)
   })
 }
+
+test('`system.getAll()` lists actors in the order of their registration', async () => {
+  const idle = machine({})
+  const starting = (id: string) => ({ actions: spawnChild(idle, { id, systemId: id }) })
+  const list = assign({ ids: ({ system }) => Object.keys(system.getAll()).slice(1).join('') })
+  const pool = machine({ context: { ids: '' }, on: { a: starting('a'), b: starting('b'), list: { actions: list } } })
+  const inputs = { p: ['a', 'b', 'list'].map((type) => ({ event: { type }, max: 1 })) }
+  const lists = await seen(declared({ nodes: { p: { machine: pool } }, inputs }), ({ p }) => p[0].context.ids)
+  assert.deepEqual(lists, ['', 'a', 'ab', 'b', 'ba'])
+})
