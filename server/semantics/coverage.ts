@@ -140,6 +140,10 @@ export class Coverage {
     }
   }
 
+  hasTaken(transition: AnyTransition): boolean {
+    return this.#taken.has(transition)
+  }
+
   #pass(transitions: readonly AnyTransition[]): void {
     for (const transition of transitions) {
       // Count the source too: a state that an eventless transition leaves at once appears in no snapshot.

@@ -55,7 +55,7 @@ export type Untested =
   | { readonly kind: 'unchangedKey'; readonly name: string }
   /** The nodes of a role send when they start, and no crash comes before that. `midStep` would allow one. */
   | { readonly kind: 'certainStart'; readonly role: string }
-  /** A node is absent for ever, or all nodes of a role that the property reads are Byzantine. */
+  /** A node or a child is absent for ever, or all nodes of a role that the property reads are Byzantine. */
   | { readonly kind: 'idleNode'; readonly name: string }
   /** A node that joins again would get new storage, but none ever leaves. */
   | { readonly kind: 'noNewStorage' }
@@ -69,6 +69,10 @@ export type Untested =
   | { readonly kind: 'idleDrift' }
   /** Machines wait for messages, and no node ever sends one. */
   | { readonly kind: 'noMessage' }
+  /** A promise has no `rejects`, and a guard of its `onError` never accepts the made-up error. */
+  | { readonly kind: 'oneError'; readonly name: string }
+  /** A child changes in place the `context` object that XState shares among all actors of its machine. */
+  | { readonly kind: 'freshContext'; readonly name: string }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -169,6 +173,8 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   earlyClocks: { isPartial: true, note: () => l10n.t('clocks are good from the start') },
   idleDrift: { isPartial: true, note: () => l10n.t('no clock drifts from another') },
   noMessage: { isPartial: true, note: () => l10n.t('no message is ever sent') },
+  oneError: { isPartial: true, note: ({ name }) => l10n.t('“{0}” has only a made-up error', name) },
+  freshContext: { isPartial: true, note: ({ name }) => l10n.t('each “{0}” starts with a fresh context', name) },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },

@@ -3,12 +3,12 @@ import type { AnyStateMachine } from 'xstate'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import type { KnownProperty } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
-import { type Model, mayHit, membersReadBy, pure, treeOf } from '../../semantics/index.js'
+import { childViews, type Model, mayHit, membersReadBy, pure, treeOf } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import type { Untested } from '../../wire/untested.js'
 import { gapsOf } from '../exercised.js'
-import { contextKeysIn } from './syntax.js'
+import { contextKeysIn, membersOf } from './syntax.js'
 
 export function untestedOf(name: string, property: KnownProperty, search: Search, options: CheckOptions): Untested[] {
   const { model } = search
@@ -22,6 +22,7 @@ export function untestedOf(name: string, property: KnownProperty, search: Search
     ...unobserved(property, model),
     ...(property.decidedBy === 'deadlock' ? neverStuck(property, search, options) : []),
     ...unknownKeys(property, model),
+    ...unknownChildren(property, model),
     ...(property.kind === 'always' ? unchangedKeys(property, model) : []),
     ...unseenStates(name, model),
     ...byzantineRoles(property, model),
@@ -58,12 +59,29 @@ function neverStuck({ kind }: KnownProperty, search: Search, { checkpoint }: Che
 }
 
 function unknownKeys(property: KnownProperty, { localStates }: Model): Untested[] {
-  // The context of a child is not among those of the nodes.
-  if (localStates.all.some(({ chart }) => treeOf(chart))) return []
   const keys = new Set(functionsOf(property).flatMap(([, own]) => contextKeysIn(own)))
-  return [...keys].flatMap((name) =>
-    localStates.all.some(({ context }) => name in context) ? [] : { kind: 'unknownKey', name },
-  )
+  const isKnown = (name: string) =>
+    localStates.all.some(
+      ({ context, chart }) =>
+        name in context || treeOf(chart)?.actors.some(({ snapshot }) => name in Object(snapshot.context)),
+    )
+  return [...keys].flatMap((name) => (isKnown(name) ? [] : { kind: 'unknownKey', name }))
+}
+
+/** As when the property names a child by its `src`, although it has an id. */
+function unknownChildren(property: KnownProperty, { localStates }: Model): Untested[] {
+  const ids = new Set(functionsOf(property).flatMap(([, own]) => membersOf('children', own)))
+  const trees = ids.size > 0 ? localStates.all.flatMap(({ chart }) => treeOf(chart) ?? []) : []
+  // A context may have `children`, too.
+  if (trees.length === 0 || localStates.all.some(({ context }) => 'children' in context)) return []
+  const forget = (views: ReturnType<typeof childViews>): void => {
+    for (const [id, view] of Object.entries(views)) {
+      ids.delete(id)
+      if (view) forget(view.children)
+    }
+  }
+  for (const tree of trees) if (ids.size > 0) forget(childViews(tree))
+  return [...ids].map((name) => ({ kind: 'idleNode', name }))
 }
 
 function unseenStates(property: string, model: Model): Untested[] {

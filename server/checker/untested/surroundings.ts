@@ -5,9 +5,7 @@ import type { CheckOptions, Search } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
-import { knownActors } from '../actors/knownActors.js'
-import { silenceIn, undeclaredTwins } from '../actors/warnings.js'
-import { gapsOf } from '../exercised.js'
+import { untestedActors } from './actors.js'
 
 export function untestedAround(
   search: Search,
@@ -23,7 +21,7 @@ export function untestedAround(
     ...loneRoles(model),
     ...lostMessages(model),
     ...idleMembership(model),
-    ...silentActors(model),
+    ...untestedActors(model),
   ]
   for (const fault of faults) found.push({ kind: 'impossibleFault', fault })
   if (!faults.includes('partition') && stopsNoMessage(model)) found.push({ kind: 'idlePartition' })
@@ -114,10 +112,3 @@ function idleMembership({ protocol: { membership }, nodes, localStates, envelope
     ...(membership.storage === 'new' && !mayLeave ? [{ kind: 'noNewStorage' } as const] : []),
   ]
 }
-
-const silentActors = (model: Model): Untested[] =>
-  knownActors(model.protocol, model.nodes).flatMap(({ role, logics }) => {
-    if (logics.length === 0) return []
-    const { silent } = silenceIn(model.protocol.nodes[role].machine, logics, gapsOf(model).unsentMessages)
-    return [...silent, ...undeclaredTwins(logics)].map(({ name }) => ({ kind: 'silentActor', name }))
-  })

@@ -24,11 +24,13 @@ export function slipsInCallbacks(value: AnyFunction): Untested[] {
   })
 }
 
-/** The `b` of each `a.context.b`. */
-export const contextKeysIn = (value: AnyFunction): string[] =>
+/** The `b` of each `a.owner.b`. */
+export const membersOf = (owner: string, value: AnyFunction): string[] =>
   nodesIn(value).flatMap((node) =>
-    node.type === 'MemberExpression' && nameOf(node.object) === 'context' ? memberOf(node) || [] : [],
+    node.type === 'MemberExpression' && nameOf(node.object) === owner ? memberOf(node) || [] : [],
   )
+
+export const contextKeysIn = (value: AnyFunction): string[] => membersOf('context', value)
 
 const isFunction = (node: AnyNode) => node.type === 'ArrowFunctionExpression' || node.type === 'FunctionExpression'
 

@@ -4,6 +4,7 @@ import { propertiesOf } from '../../properties/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import { listed, outOf } from '../../wire/text/amounts.js'
 import type { Untested } from '../../wire/untested.js'
+import { unseenEffects } from './actors.js'
 import { idleMachines, slipsIn } from './declared.js'
 import { untestedByAssumptions } from './standIns.js'
 
@@ -18,7 +19,7 @@ export function withUntested(protocol: Protocol, report: CheckReport, sharedVari
   for (const [name, property] of propertiesOf(protocol)) {
     const known = properties[name]
     if (known?.verdict !== 'holds') continue
-    const own = [...(known.untested ?? []), ...slipsIn(property)]
+    const own = [...(known.untested ?? []), ...slipsIn(property), ...unseenEffects(property, report.assumed ?? [])]
     warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
     const untested = [...own, ...idle, ...shared, ...ofStandIns]
     if (untested.length > 0 && !known.trace) properties[name] = { ...known, untested }
@@ -59,6 +60,10 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `${property} is true in the initial state, so it demands nothing later. Use \`leadsTo\` or \`stabilizes\`.`
     case 'sharedVariable':
       return `Steps change and read \`${untested.name}\`, which is no part of a state, so each run sees what the search wrote in other runs. Unless it only caches a pure function, keep it in a context, or in a node of its own.`
+    case 'oneError':
+      return `The promise \`${untested.name}\` only rejects with a made-up \`Error\`, and a guarded \`onError\` is never taken. List the errors that matter in its \`rejects\`.`
+    case 'freshContext':
+      return `\`${untested.name}\` changes its context in place. In XState, the next actor of that machine starts with the changed object, but in a check it does not. Make \`context\` a function, or use \`assign\`.`
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
     case 'earlyStart':

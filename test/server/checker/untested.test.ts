@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { memoize, once } from 'es-toolkit'
-import { assign, createMachine, emit, fromCallback } from 'xstate'
+import { assign, createMachine, emit, fromCallback, fromPromise } from 'xstate'
 import { z } from 'zod'
 import { fromAsync, keyValueStore, register } from '../../../protocols/library/index.js'
 import {
@@ -497,4 +497,56 @@ test('a variable that steps change and read is named, but not a counter or the c
     return schema.safeParse({ sum: 1 }).success
   })
   assert.doesNotMatch(harmless, /share/)
+})
+
+const isUp = ({ buyer }: AnyView) => buyer[0].up
+const invoking = (invoke: object, more = {}) => ({
+  nodes: { buyer: { machine: createMachine({ invoke: { id: 'job', ...invoke }, on: { pay: {} }, ...more } as never) } },
+})
+
+test('a child or a key of its context that never exists is named', async () => {
+  const parent = invoking({ src: createMachine({ context: { runs: 0 } }) })
+  type View = { buyer: { children: Record<string, { context: Record<string, number> } | undefined> }[] }
+  const lineFor = (predicate: (state: View) => boolean) => lineOf(predicate as never, parent)
+  assert.match(await lineFor(({ buyer }) => !buyer[0].children.task), /· task never runs its machine$/)
+  assert.match(await lineFor(({ buyer }) => !buyer[0].children.job?.context.count), /· no context has “count”$/)
+  assert.doesNotMatch(await lineFor(({ buyer }) => !buyer[0].children.job?.context.runs), /never|no context/)
+})
+
+test('what the model of an actor leaves out is named', async () => {
+  const src = fromPromise(async () => {})
+  const onError = (guard: object) => [{ guard, actions: [] }, { actions: [] }]
+  const isBusy = ({ event }) => event.error.status === 503
+  assert.match(await lineOf(isUp, invoking({ src, onError: onError(isBusy) })), /· “job” has only a made-up error$/)
+  assert.doesNotMatch(await lineOf(isUp, invoking({ src, onError: onError(() => true) })), /made-up/)
+  const transition = (snapshot, event, scope) => {
+    scope.self?._parent.send({ type: 'pay' })
+    return src.transition(snapshot, event, scope)
+  }
+  const wrapped = invoking({ src: { ...src, transition }, onError: {} })
+  assert.match(await lineOf(isUp, wrapped), /· “job” never sends anything$/)
+  const counting = (context: object) =>
+    invoking({ src: createMachine({ context, after: { 1: { actions: ({ context }) => void context.acks++ } } }) })
+  assert.match(await lineOf(isUp, counting({ acks: 0 })), /· each “job” starts with a fresh context$/)
+  assert.doesNotMatch(
+    await lineOf(
+      isUp,
+      counting(() => ({ acks: 0 })),
+    ),
+    /fresh/,
+  )
+})
+
+test("a monitor that misses a child's skipped action says so", async () => {
+  const once = createMachine({
+    initial: 'none',
+    states: {
+      none: { on: { 'effect.charge': 'one' } },
+      one: { on: { 'effect.charge': 'two' } },
+      two: { tags: 'violation' },
+    },
+  })
+  const parent = invoking({ src: createMachine({ entry: 'charge' }) }, { entry: 'charge' })
+  const [line] = await linesOf({ ...parent, properties: ({ monitor }: Kinds) => ({ once: monitor(once) }) })
+  assert.match(line, /· “effect.job.charge” is never observed$/)
 })
