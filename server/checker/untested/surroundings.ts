@@ -5,6 +5,7 @@ import type { CheckOptions, Search } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
+import { gapsOf } from '../exercised.js'
 import { untestedActors } from './actors.js'
 
 export function untestedAround(

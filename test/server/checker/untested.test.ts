@@ -525,7 +525,7 @@ test('what the model of an actor leaves out is named', async () => {
   }
   const wrapped = invoking({ src: { ...src, transition }, onError: {} })
   assert.match(await lineOf(isUp, wrapped), /· “job” never sends anything$/)
-  const counting = (context: object) =>
+  const counting = (context: { acks: number } | (() => { acks: number })) =>
     invoking({ src: createMachine({ context, after: { 1: { actions: ({ context }) => void context.acks++ } } }) })
   assert.match(await lineOf(isUp, counting({ acks: 0 })), /· each “job” starts with a fresh context$/)
   assert.doesNotMatch(

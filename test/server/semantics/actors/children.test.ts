@@ -187,7 +187,6 @@ for (const [name, [actions, message]] of Object.entries(refused)) {
 }
 
 test('`system.getAll()` lists actors in the order of their registration', async () => {
-  const idle = machine({})
   const starting = (id: string) => ({ actions: spawnChild(idle, { id, systemId: id }) })
   const list = assign({ ids: ({ system }) => Object.keys(system.getAll()).slice(1).join('') })
   const pool = machine({ context: { ids: '' }, on: { a: starting('a'), b: starting('b'), list: { actions: list } } })
