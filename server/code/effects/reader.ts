@@ -448,9 +448,12 @@ class Reader implements Meaning {
     const self = isConstructed ? [made([], this.#members.of(callee.prototype))] : call.self
     const base = this.#members.of(Object.getPrototypeOf(callee))
     const before = this.#outcome(call)
+    const writes = this.#found.written.size
     this.#depth++
     const result = this.#enter(node, around, { isOfPackage, script }, { ...call, self, isNew: false }, base)
     this.#depth--
+    for (const owner of isOfPackage || this.#found.written.size === writes ? nothing : call.self)
+      if (owner.kind === 'outer' && isObject(owner.value)) this.#found.writers.add(owner.value)
     if (isOfPackage && !call.from.isOfPackage) {
       // A call that does nothing here (an emitter without listeners, a disabled logger) has an effect in the real app.
       const isIdle = !call.isUsed && this.#outcome(call) === before

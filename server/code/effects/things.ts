@@ -136,6 +136,8 @@ export interface Findings {
   drops: string | undefined
   /** Outside objects that the function mutates, and the names of outside variables that it assigns. */
   readonly written: Set<object | string>
+  /** The user's objects whose methods make such changes. */
+  readonly writers: Set<object>
   /** How it uses parts of its arguments. Whether that is a side effect depends on their values at run time. */
   readonly uses: Map<string, Use>
 }
@@ -144,6 +146,7 @@ export const noFindings = (): Findings => ({
   ...{ touches: undefined, drops: undefined, sends: false, changesContext: false, asserts: false, varies: false },
   laterEvents: new Set(),
   written: new Set(),
+  writers: new Set(),
   uses: new Map(),
 })
 

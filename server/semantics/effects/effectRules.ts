@@ -311,7 +311,12 @@ export class EffectRules {
    *
    * @param enqueued source of the action, if it is made by other code of the machine
    */
-  #shared({ written }: Reading, clients: ReadonlySet<string>, info: Info, enqueued?: string): string | undefined {
+  #shared(
+    { written, writers }: Reading,
+    clients: ReadonlySet<string>,
+    info: Info,
+    enqueued?: string,
+  ): string | undefined {
     const isBuiltin = (action: AnyFunction): boolean => 'resolve' in action
     const matters = (action: AnyFunction) => isBuiltin(action) || affectsStep(this.#readings.of(action, info))
     for (const each of written) {
@@ -320,7 +325,7 @@ export class EffectRules {
       const name = global && words.has(global[1]) ? global[0] : state.get(each)
       if (name !== undefined) return name
     }
-    const keys = [...clients, ...[...written].flatMap((each) => this.#keysHolding(each, info))]
+    const keys = [...clients, ...[...written, ...writers].flatMap((each) => this.#keysHolding(each, info))]
     // Ignore plain actions that do not send: one that refers to a client is usually a side effect itself.
     const sends = (action: AnyFunction) => isBuiltin(action) || onlySends(this.#readings.of(action, info))
     return keys.find((key) => this.#readBy('clients', sends, enqueued).words.has(key)) ?? this.#fed(written)
