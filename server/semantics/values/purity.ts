@@ -147,18 +147,33 @@ const dateOfNode = new Proxy(realDate, {
 })
 originals.set(dateOfNode, realDate)
 
-const { nextTick } = process
+type Callback = (...args: unknown[]) => void
 
 /** A handler's step runs the pending ticks, and Node.js does not survive an exception from there. */
-function catchingTick(callback: (...args: unknown[]) => void, ...args: unknown[]): void {
-  nextTick(() => {
+const catchingRefusals =
+  (callback: Callback): Callback =>
+  (...args) => {
     try {
       callback(...args)
     } catch (error) {
       if (!(error instanceof ImpureError)) throw error
     }
-  })
-}
+  }
+
+const isInStep = (): boolean => clockOfNode in globalThis
+
+const tickPatches = wrapping<Callback>(
+  process,
+  ['nextTick'],
+  (real) =>
+    new Proxy(real, {
+      apply: (_, self, [callback, ...args]) =>
+        real.call(self, isInStep() && typeof callback === 'function' ? catchingRefusals(callback) : callback, ...args),
+    }),
+)
+
+// In a step, a handler's replacement lies on top of the patch, and must not be wrapped in turn.
+addPatches(tickPatches.map((patch) => ({ ...patch, isInPlace: () => isInStep() || patch.isInPlace() })))
 
 type Replacement = { owner: object; key: string | symbol; value: unknown }
 
@@ -167,7 +182,6 @@ const replacements: Replacement[] = [
   { owner: Math, key: 'random', value: mathRandom },
   { owner: globalThis, key: 'Date', value: dateOfNode },
   { owner: realDate.prototype, key: 'constructor', value: dateOfNode },
-  { owner: process, key: 'nextTick', value: catchingTick },
   { owner: globalThis.performance, key: 'now', value: () => now('performance.now()') },
   { owner: globalThis.crypto ?? {}, key: 'randomUUID', value: randomUUID },
   { owner: globalThis.crypto ?? {}, key: 'getRandomValues', value: getRandomValues },
