@@ -2,6 +2,7 @@
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
+import { noteDraw } from '../values/draws.js'
 import { itemsIn } from '../values/items.js'
 
 export interface Chooser {
@@ -31,5 +32,8 @@ export function nodeChooser(options: readonly unknown[] | Set<unknown>, probabil
       ),
     )
   }
-  return current.choose(Array.isArray(options) ? options : [...itemsIn(options as Set<unknown>)], probability)
+  const list = Array.isArray(options) ? options : [...itemsIn(options as Set<unknown>)]
+  const chosen = current.choose(list, probability)
+  noteDraw(list.findIndex((option) => Object.is(option, chosen)))
+  return chosen
 }

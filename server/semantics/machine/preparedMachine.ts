@@ -4,6 +4,7 @@ import { missingActors } from '../actors/kinds.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
 import { EffectRules } from '../effects/effectRules.js'
 import { withNumbers } from '../timers/randomDelays.js'
+import { withDraws } from '../values/draws.js'
 import { FirstMade, outlineOf } from '../values/instances/firstMade.js'
 import { isActor } from '../values/instances/opaque.js'
 import { watched } from './machineError.js'
@@ -72,12 +73,13 @@ function firstContext(declared: object | undefined, inspect: (data: object) => v
   const made = (start: Start): object => {
     const { self, input } = start
     inspect({ input })
-    const fresh = (typeof declared === 'function' ? declared(start) : declared) ?? {}
+    const { result, draws } = withDraws(() => (typeof declared === 'function' ? declared(start) : declared))
+    const fresh = result ?? {}
     inspect({ context: fresh })
     const own = self.owned?.(fresh) ?? fresh
     if (typeof declared !== 'function') return own
     const isChild = (part: unknown) => isActor(part) && part.system === self.system && !(engineName in part)
-    return first.repeatable(own, () => outlineOf({ id: self.id, input }, isChild), isChild)
+    return first.repeatable(own, () => outlineOf({ id: self.id, input, draws }, isChild), isChild)
   }
   return (start) => ({ ...made(start), ...start.self.durable })
 }

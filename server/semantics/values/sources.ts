@@ -7,6 +7,7 @@ import type { Names } from '../actors/names.js'
 import type { Items } from '../effects/storedItems.js'
 import { mixPair } from '../interning/hash.js'
 import type { Substitutions } from '../substitutions.js'
+import { noteDraw } from './draws.js'
 import type { Aliases } from './identity/aliases.js'
 import { idPrefixOf } from './ids/formats.js'
 import type { IdMode } from './ids/modes.js'
@@ -54,15 +55,14 @@ export class Sources {
 
   id(format: IdFormat): string {
     this.substitutions.note({ kind: 'ids' })
-    return this.options.idMode === 'numbered'
-      ? this.names.next(idPrefixOf(this.node, this.nodes))
-      : this.ids.next(format)
+    const isNumbered = this.options.idMode === 'numbered'
+    return noteDraw(isNumbered ? this.names.next(idPrefixOf(this.node, this.nodes)) : this.ids.next(format))
   }
 
   /** For `randomBytes` in a role without `random`. They are an id in hexadecimal, which is their most common use. */
   bytes(count: number): Buffer {
     this.substitutions.note({ kind: 'randomBytes' })
-    return Buffer.from(this.ids.next({ alphabet: '0123456789abcdef', size: 2 * count }), 'hex')
+    return Buffer.from(noteDraw(this.ids.next({ alphabet: '0123456789abcdef', size: 2 * count })), 'hex')
   }
 
   /** For `randomInt` in a role without `random`: a number from 0 to 1 that picks one of `count` results. */
@@ -92,7 +92,7 @@ export class Sources {
     if (random !== 'distinct') return random && (random.length === 1 ? random[0] : choose(random))
     // Registering a prefix makes the node store its counters in its state.
     this.names.prefixes.add(randomKey)
-    const count = this.names.count(randomKey)
+    const count = noteDraw(this.names.count(randomKey))
     const [high, low] = [1, 2].map((half) => mixPair(mixPair(half, this.node), count) >>> 0)
     return (high * 2 ** 21 + (low >>> 11)) / 2 ** 53
   }

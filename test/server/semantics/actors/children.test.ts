@@ -1,7 +1,7 @@
 /** Child machines as parts of a node's state. That their steps are XState's is tested in test/twin. */
 import assert from 'node:assert/strict'
 import { assign, forwardTo, sendParent, sendTo, spawnChild, stopChild } from 'xstate'
-import { send } from '../../../../protocols/model/index.js'
+import { choose, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { longTest, test } from '../../../effort.js'
 import { declared, machine, manager, noting, seen, verdicts } from './machines.js'
@@ -193,4 +193,25 @@ test('`system.getAll()` lists actors in the order of their registration', async 
   const inputs = { p: ['a', 'b', 'list'].map((type) => ({ event: { type }, max: 1 })) }
   const lists = await seen(declared({ nodes: { p: { machine: pool } }, inputs }), ({ p }) => p[0].context.ids)
   assert.deepEqual(lists, ['', 'a', 'ab', 'b', 'ba'])
+})
+
+test('what a `context` function draws and hides is drawn anew at each start', async () => {
+  const keysOf = (draw: () => unknown) => {
+    const attempt = machine({
+      context: () => {
+        const key = draw()
+        return { key: () => key }
+      },
+      entry: sendParent(({ context }) => ({ type: 'charge', key: context.key() })),
+    })
+    const invoke = { id: 'attempt', src: attempt }
+    const shop = machine({
+      context: { log: [] },
+      initial: 'first',
+      states: { first: { invoke, after: { 10: 'second' } }, second: { invoke } },
+      on: { charge: { actions: noting(({ key }) => key) } },
+    })
+    return seen(declared({ nodes: { p: { machine: shop } } }), ({ p }) => String(new Set(p[0].context.log).size))
+  }
+  for (const draw of [() => crypto.randomUUID(), () => choose(1, 2)]) assert.deepEqual(await keysOf(draw), ['1', '2'])
 })
