@@ -73,6 +73,12 @@ export type Untested =
   | { readonly kind: 'oneError'; readonly name: string }
   /** A child changes in place the `context` object that XState shares among all actors of its machine. */
   | { readonly kind: 'freshContext'; readonly name: string }
+  /** A skipped action would send this event later. Only the declared inputs stand for it, with their fields and limits. */
+  | { readonly kind: 'laterEvents'; readonly name: string }
+  /** A module is missing or throws as it loads, so the actions that use it are skipped. */
+  | { readonly kind: 'missingModules'; readonly name: string }
+  /** A delay is too long for `setTimeout`, which then does not wait at all. */
+  | { readonly kind: 'overlongDelay'; readonly name: string }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -175,6 +181,9 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   noMessage: { isPartial: true, note: () => l10n.t('no message is ever sent') },
   oneError: { isPartial: true, note: ({ name }) => l10n.t('“{0}” has only a made-up error', name) },
   freshContext: { isPartial: true, note: ({ name }) => l10n.t('each “{0}” starts with a fresh context', name) },
+  laterEvents: { isPartial: true, note: ({ name }) => l10n.t('a later “{0}” comes only as an input', name) },
+  missingModules: { isPartial: true, note: ({ name }) => l10n.t('“{0}” was not loaded', name) },
+  overlongDelay: { isPartial: true, note: ({ name }) => l10n.t('the delay “{0}” overflows in setTimeout', name) },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },

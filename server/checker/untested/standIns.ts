@@ -39,6 +39,8 @@ export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: read
       case 'optionalColumns':
       case 'richColumns':
         return each.names.map((name) => ({ kind: 'undeclaredColumn', name }))
+      case 'laterEvents':
+      case 'missingModules':
       case 'timedWaits':
       case 'missingGlobals':
       case 'returnedState':

@@ -2,7 +2,7 @@
 import { eventsOf, withDescendants } from '../../../protocols/model/validation/machineNames.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
-import type { Model } from '../../semantics/index.js'
+import { firstRange, type Model } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 import { gapsOf } from '../exercised.js'
@@ -23,6 +23,7 @@ export function untestedAround(
     ...lostMessages(model),
     ...idleMembership(model),
     ...untestedActors(model),
+    ...overlongDelays(model),
   ]
   for (const fault of faults) found.push({ kind: 'impossibleFault', fault })
   if (!faults.includes('partition') && stopsNoMessage(model)) found.push({ kind: 'idlePartition' })
@@ -112,4 +113,15 @@ function idleMembership({ protocol: { membership }, nodes, localStates, envelope
     ...nodes.flatMap(({ id }, node) => (present.has(node) ? [] : ({ kind: 'idleNode', name: id } as const))),
     ...(membership.storage === 'new' && !mayLeave ? [{ kind: 'noNewStorage' } as const] : []),
   ]
+}
+
+/** XState's clock uses `setTimeout`, which fires at once if a delay is longer. */
+const maxTimeoutMs = 2 ** 31 - 1
+
+function overlongDelays({ clock, localStates }: Model): Untested[] {
+  const names = new Set<string>()
+  for (const { timers } of clock ? localStates.all : [])
+    for (const { name, delay, outcome } of timers)
+      if (!outcome && delay > maxTimeoutMs && delay < firstRange) names.add(name)
+  return [...names].sort().map((name) => ({ kind: 'overlongDelay', name }))
 }

@@ -550,3 +550,13 @@ test("a monitor that misses a child's skipped action says so", async () => {
   const [line] = await linesOf({ ...parent, properties: ({ monitor }: Kinds) => ({ once: monitor(once) }) })
   assert.match(line, /· “effect.job.charge” is never observed$/)
 })
+
+test('an event that only an input stands for, and a delay that overflows, are named', async () => {
+  const lineWith = (config: object, more = {}) =>
+    lineOf(isUp, { nodes: { buyer: { machine: createMachine({ on: { pay: {} }, ...config }) } }, ...more })
+  const entry = ({ self }) => void setTimeout(() => self.send({ type: 'pay', isRetry: true }))
+  assert.match(await lineWith({ entry }), /· a later “pay” comes only as an input$/)
+  const waiting = (ms: number) => lineWith({ after: { [ms]: {} } }, { timing: synchronous({ delta: ms }) })
+  assert.match(await waiting(2 ** 31), /· the delay “.*” overflows in setTimeout/)
+  assert.doesNotMatch(await waiting(2 ** 30), /overflows/)
+})
