@@ -20,11 +20,38 @@ export function warningsOf(text: string): Warning[] {
       : 'This code does not run, because it is not marked as a cell. Begin it with ```ts protocol'
     return [{ line: map[0], message: `${wrong}, or begin it with \`\`\`text if it is only an example.` }]
   })
+  skipped.push(...tokens.flatMap(swallowedCell))
   const foreign = text.search(/[\uDC80-\uDCFF]/u)
   if (foreign < 0) return skipped
   const line = text.slice(0, foreign).split(lineEnds).length - 1
   return [{ line, message: 'This line is not UTF-8. Save the file as UTF-8.' }, ...skipped]
 }
+
+/** A cell is text if it follows a line of HTML directly, or a fence that is not closed. A comment hides it on purpose. */
+function swallowedCell({ type, map, markup, content }: Token): Warning[] {
+  const isHtml = type === 'html_block' && !content.trimStart().startsWith('<!--')
+  if (!map || !(isHtml || type === 'fence')) return []
+  const at = content.split('\n').findIndex((line) => {
+    const [, fence, info = ''] = /^(`{3,}|~{3,})(.*)/.exec(line) ?? []
+    return (isHtml || fence === markup) && marksCell({ info })
+  })
+  if (at < 0) return []
+  return isHtml
+    ? [
+        {
+          line: map[0] + at,
+          message: 'This cell does not run, because it is part of the HTML above. Put an empty line before it.',
+        },
+      ]
+    : [
+        {
+          line: map[0] + at + 1,
+          message: 'This cell does not run, because the code block above is not closed. Close that one.',
+        },
+      ]
+}
+
+type Token = ReturnType<typeof parseBlocks>['tokens'][number]
 
 /** Language names that users give to the code of cells. */
 const isCode = /^\s*([cm]?[jt]sx?|typescript|javascript|protocol)\b/i

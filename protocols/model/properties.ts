@@ -402,7 +402,7 @@ export interface PropertyKinds<S, Type extends string = string, Observed = Obser
    * @example
    * refines(lock, {
    *   events: [{ type: 'acquire' }, { type: 'release' }],
-   *   map: ({ client }) => ({ value: client.some((node) => node.matches('inside')) ? 'taken' : 'free' }),
+   *   map: ({ client }) => ({ value: 'open', context: { holders: client.filter((node) => node.matches('inside')).length } }),
    * })
    */
   refines<const V extends StateValue, C extends object, M extends AnyStateMachine>(

@@ -38,6 +38,10 @@ export class Coverage {
   readonly emitted = new Set<string>()
   /** For each type of operation that was invoked: has one got a result? Those without a type count as `''`. */
   readonly operations = new Map<string, boolean>()
+  /** The monitors and refinements whose machines have been in more than one state, by property. */
+  readonly movedObservers = new Set<string>()
+  /** Has a process invoked the operation for whose result it was still waiting? */
+  hasRepeatedOperation = false
   /** The inputs whose `when` has been true, as indices of `Model.inputs`. */
   readonly allowedInputs = new Set<number>()
   /** The bounds on live children that steps have exceeded. */

@@ -79,6 +79,16 @@ export type Untested =
   | { readonly kind: 'missingModules'; readonly name: string }
   /** A delay is too long for `setTimeout`, which then does not wait at all. */
   | { readonly kind: 'overlongDelay'; readonly name: string }
+  /** Several nodes make observations when they start, and no other order of their starts is tried. */
+  | { readonly kind: 'orderedStarts' }
+  /** The machine of a monitor or a refinement stays in its initial state. */
+  | { readonly kind: 'idleObserver' }
+  /** A process invokes an operation again before its result, so the two count as different operations. */
+  | { readonly kind: 'repeatedOperation' }
+  /** A monitor watches a side effect, and no crash comes between it and the writes before it in its step. */
+  | { readonly kind: 'atomicEffects' }
+  /** `fairness.timers` names a timer that is never set. */
+  | { readonly kind: 'unknownTimer'; readonly name: string }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -184,6 +194,11 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   laterEvents: { isPartial: true, note: ({ name }) => l10n.t('a later “{0}” comes only as an input', name) },
   missingModules: { isPartial: true, note: ({ name }) => l10n.t('“{0}” was not loaded', name) },
   overlongDelay: { isPartial: true, note: ({ name }) => l10n.t('the delay “{0}” overflows in setTimeout', name) },
+  orderedStarts: { note: () => l10n.t('the nodes start at once, in one order') },
+  idleObserver: { isPartial: true, note: () => l10n.t('its machine never changes') },
+  repeatedOperation: { isPartial: true, note: () => l10n.t('a retry counts as a new operation') },
+  atomicEffects: { isPartial: true, note: () => l10n.t('no crash between a write and a side effect') },
+  unknownTimer: { isPartial: true, note: ({ name }) => l10n.t('no timer has the name “{0}”', name) },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },

@@ -1,7 +1,7 @@
 /** What one property asks for, and never meets in a search. */
 import type { AnyStateMachine } from 'xstate'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
-import type { KnownProperty } from '../../properties/index.js'
+import { fairnessFor, type KnownProperty, otherNames } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
 import { childViews, type Model, mayHit, membersReadBy, pure, treeOf } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
@@ -20,6 +20,8 @@ export function untestedOf(name: string, property: KnownProperty, search: Search
   return [
     ...asked.map(({ by: _, ...unknown }) => unknown),
     ...unobserved(property, model),
+    ...ofObserver(name, property, search),
+    ...(property.demand ? unknownTimers(property, model) : []),
     ...(property.decidedBy === 'deadlock' ? neverStuck(property, search, options) : []),
     ...unknownKeys(property, model),
     ...unknownChildren(property, model),
@@ -153,4 +155,32 @@ function byzantineRoles(property: KnownProperty, { nodes, protocol }: Model): Un
   )
   const members = roles.length > 0 ? membersReadBy([property]) : undefined
   return roles.flatMap((name) => (members?.has(name) ? { kind: 'idleNode', name } : []))
+}
+
+function ofObserver(name: string, property: KnownProperty, { model, successors }: Search): Untested[] {
+  const { coverage, protocol } = model
+  const hasMachine =
+    property.kind === 'refines' || (property.kind === 'monitor' && unobserved(property, model).length === 0)
+  const found: Untested[] = hasMachine && !coverage.movedObservers.has(name) ? [{ kind: 'idleObserver' }] : []
+  // Observations of different nodes are concurrent for `causally` anyway.
+  if (property.decidedBy !== 'observations' || property.kind === 'causally') return found
+  const awaited = property.kind === 'monitor' ? eventsOf(property.machine as AnyStateMachine) : ['invoke']
+  const starting = pure(() => successors.initialise()).filter(({ observed }) =>
+    observed.some(({ type }) => awaited?.includes(type) ?? true),
+  )
+  if (starting.length > 1) found.push({ kind: 'orderedStarts' })
+  // After a crash, it is a new operation.
+  if (property.ofOperations && coverage.hasRepeatedOperation && !protocol.faults.crash?.max)
+    found.push({ kind: 'repeatedOperation' })
+  if (protocol.faults.crash?.max && awaited?.some((type) => type.startsWith('effect.')))
+    found.push({ kind: 'atomicEffects' })
+  return found
+}
+
+/** A timer with an `id` has that name, and the timer of a child has the child's name in front. */
+function unknownTimers(property: KnownProperty, { protocol, localStates }: Model): Untested[] {
+  const { timers } = fairnessFor(protocol, property)
+  const isSet = (name: string) => localStates.all.some((local) => local.timers.some((timer) => timer.name === name))
+  const names = typeof timers === 'object' ? Object.keys(timers) : []
+  return names.flatMap((name) => (name === otherNames || isSet(name) ? [] : { kind: 'unknownTimer', name }))
 }

@@ -1,10 +1,11 @@
 /** Faults, inputs and messages that had no effect in a search, whatever property is judged. */
-import { eventsOf, withDescendants } from '../../../protocols/model/validation/machineNames.js'
+import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
 import { firstRange, type Model } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
+import { knownActors } from '../actors/knownActors.js'
 import { gapsOf } from '../exercised.js'
 import { untestedActors } from './actors.js'
 
@@ -85,11 +86,12 @@ function loneRoles({ nodes, envelopes }: Model): Untested[] {
 }
 
 function lostMessages({ nodes, envelopes, protocol }: Model): Untested[] {
+  // An actor may listen to the messages of its node, or wait for one as the answer to a call.
   const known = new Map(
-    Object.entries(protocol.nodes).map(([role, { machine }]) => {
-      // A child may listen to the messages of its node.
-      return [role, withDescendants(machine).length > 1 ? undefined : eventsOf(machine)]
-    }),
+    knownActors(protocol, nodes).map(({ role, logics }) => [
+      role,
+      logics.length > 0 ? undefined : eventsOf(protocol.nodes[role].machine),
+    ]),
   )
   const isTaken = new Map<string, boolean>()
   for (const { from, to, event, order, isNotice } of envelopes.all) {

@@ -64,6 +64,8 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `The promise \`${untested.name}\` only rejects with a made-up \`Error\`, and a guarded \`onError\` is never taken. List the errors that matter in its \`rejects\`.`
     case 'freshContext':
       return `\`${untested.name}\` changes its context in place. In XState, the next actor of that machine starts with the changed object, but in a check it does not. Make \`context\` a function, or use \`assign\`.`
+    case 'orderedStarts':
+      return 'Several nodes emit or invoke as they start. All starts are in the initial state, so no other order is tried, and these operations always overlap. Begin with a state that waits, as in `after: { 0: ... }`.'
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
     case 'earlyStart':

@@ -67,7 +67,7 @@ export class Agreements {
   respond(state: number, process: string, given: unknown): number {
     const { sequential } = this
     const { count, writes, waiting, believed } = this.#states[state]
-    const operation = this.waitingOf(state, process)
+    const operation = this.#open(state, process)
     const others = new Map([...waiting].filter(([other]) => other !== process))
     const result = sequential.result(given)
     if (sequential.accessOf(operation) === 'write') {
@@ -102,7 +102,7 @@ export class Agreements {
   /** State after the waiting operation of a process has failed without an effect. Throws like {@link respond}. */
   fail(state: number, process: string): number {
     const { count, writes, waiting, believed } = this.#states[state]
-    const operation = this.waitingOf(state, process)
+    const operation = this.#open(state, process)
     const isWrite = this.sequential.accessOf(operation) === 'write'
     const latest = writes.findLastIndex((write) => write.process === process)
     return this.#intern({
@@ -114,8 +114,12 @@ export class Agreements {
     })
   }
 
-  waitingOf(state: number, process: string): number {
-    const operation = this.#states[state].waiting.get(process)
+  waitingOf(state: number, process: string): number | undefined {
+    return this.#states[state].waiting.get(process)
+  }
+
+  #open(state: number, process: string): number {
+    const operation = this.waitingOf(state, process)
     if (operation !== undefined) return operation
     throw nothingOpen(process)
   }

@@ -1,8 +1,9 @@
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
-import type { MonitorInput, NodeId } from '../../../protocols/model/index.js'
+import { type MonitorInput, type NodeId, ProtocolError } from '../../../protocols/model/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import { type Coverage, stateNodes } from '../coverage.js'
 import { isAskedFor, isSkipped } from '../effects/skipped.js'
+import { membersReadBy } from '../handlers/memberReads.js'
 import { snapshotKey } from '../machine/snapshotKey.js'
 import type { CanonicalValues } from '../values/values.js'
 import type { Observer, ObserverContent } from './observer.js'
@@ -24,6 +25,7 @@ export class Monitor implements Observer {
   readonly initial: number
   readonly mayPend: boolean
   readonly #machine: PureMachine
+  #members: ReadonlySet<string> | undefined
   readonly #states: Placed[] = []
   readonly #numbers = new Map<string, number>()
 
@@ -53,11 +55,21 @@ export class Monitor implements Observer {
       return state
     }
     const from = this.ids[node]
+    if ('from' in observation && observation.from !== from && this.#readsSender(observation.type))
+      throw new ProtocolError(
+        `${from} emits "${observation.type}" with a field \`from\`, but ${this.#machine.name} gets the id of the node there. Give the field another name.`,
+      )
     const event = this.values.of({ ...observation, from }).value as EventObject
     const occasion = `on "${observation.type}" from ${from}`
     const after = this.#machine.step(snapshot, event, occasion)
     this.coverage.observed(observation.type, after.transitions)
     return this.#intern(after)
+  }
+
+  #readsSender(type: string): boolean {
+    const { config, implementations, events } = this.#machine.machine
+    this.#members ??= membersReadBy([config, implementations])
+    return this.#members.has('from') && events.includes(type)
   }
 
   violation(state: number): string | undefined {
@@ -95,6 +107,7 @@ export class Monitor implements Observer {
   #intern({ key, snapshot }: Placed): number {
     return getOrMake(this.#numbers, key, () => {
       this.coverage.visited(snapshot._nodes)
+      if (this.#states.length > 0) this.coverage.movedObservers.add(this.property)
       return this.#states.push({ key, snapshot }) - 1
     })
   }

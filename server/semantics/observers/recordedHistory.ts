@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { EventObject } from 'xstate'
 import {
   type IsolationLevel,
@@ -107,6 +108,9 @@ export class RecordedHistory implements Observer {
     return namingProperty(this.property, () => {
       if (event.type === 'invoke') {
         this.coverage.operation(event.operation, false)
+        const waiting = state === unexplained ? undefined : this.#history.waitingOf(state, event.process)
+        this.coverage.hasRepeatedOperation ||=
+          waiting !== undefined && isDeepStrictEqual(this.#sequential.operationAt(waiting), event.operation)
         return this.#history.invoke(state, event.process, event.operation)
       }
       if (event.type === 'fail') return this.#history.fail(state, event.process)

@@ -7,7 +7,7 @@ import type { PropertyReport } from '../../wire/report.js'
 import type { SimulatedProperty } from '../../wire/simulation/simulation.js'
 import { verdictText } from '../../wire/trace/reason.js'
 import type { Trace } from '../../wire/trace/trace.js'
-import { scopeNotes } from '../../wire/untested.js'
+import { mayBeVacuous, scopeNotes } from '../../wire/untested.js'
 import { type FileCell, placeOf } from '../notebookFile.js'
 import type { ErrorResult, FinishedNotebook, NotebookResult } from '../result.js'
 import type { Claim, ExaminedNotebook, Finding, Severity } from './finding.js'
@@ -26,7 +26,7 @@ export function examined({ result, cells }: FinishedNotebook, parts: string): Ex
       ...result.errors.map((error) => findingOfError(error)),
       ...result.typeErrors.map((error) => findingOfError(error, 'warning')),
     ],
-    notes: [...endlessIn(result, cells), ...doubts.flatMap(({ notes }) => notes)],
+    notes: [...endlessIn(result, cells), ...untestedIn(result, places), ...doubts.flatMap(({ notes }) => notes)],
   }
 }
 
@@ -58,6 +58,30 @@ function numbered(claims: readonly Claim[]): Claim[] {
     return { name: time > 1 ? `${name} (${time})` : name, ...claim }
   })
 }
+
+/** Properties that hold as expected, but may test nothing, or are violated just beyond the bound. */
+const untestedIn = ({ checks }: NotebookResult, places: ReportPlaces): Finding[] =>
+  checks.flatMap(({ line, protocol, properties, beyondBound = [] }) =>
+    Object.entries<PropertyReport>(properties).flatMap(([property, report]): Finding[] => {
+      const beyond = beyondBound.find((trace) => trace.property === property)?.warning
+      const vacuous =
+        mayBeVacuous(report) && `“${property}” holds, but may test nothing: ${scopeNotes(report).join('; ')}.`
+      const text = [vacuous, beyond].filter(Boolean).join(' ')
+      if (!text || !report.asExpected) return []
+      const place = places.of({ line, protocol, property }).property
+      return [
+        {
+          ...place,
+          rule: 'untested',
+          severity: 'warning',
+          title: `“${property}” of “${protocol}”`,
+          text,
+          steps: [],
+          endsWrong: false,
+        },
+      ]
+    }),
+  )
 
 /** Lines where a value grows without end, if this left a verdict open. */
 const endlessIn = ({ file, checks }: NotebookResult, cells: readonly FileCell[]): Finding[] =>

@@ -30,7 +30,7 @@ export function markdownText(examined: Examined, mostBytes = Number.POSITIVE_INF
     text += finding
   }
   const lines = bounded.map((claim) => `- ${escaped(`${claim.name} ${claim.bounded}`)}\n`).join('')
-  const bounds = lines && `\n### Within bounds\n\n${lines}`
+  const bounds = lines && `\n### With limits\n\n${lines}`
   return bytes + Buffer.byteLength(bounds) > mostBytes ? text : text + bounds
 }
 

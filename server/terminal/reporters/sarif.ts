@@ -102,6 +102,7 @@ const descriptions: { readonly [rule: string]: string } = {
   unexpected: 'A property does not have the verdict that the notebook expects.',
   unknown: 'A limit stopped the search before it could decide a property.',
   doubt: 'A check that holds misses a planted mistake, a fault, or a violation beyond its bound.',
+  untested: 'A property holds, but may test nothing, or is violated beyond the bound.',
   endless: 'A value grows without end, so a check cannot visit all states.',
 }
 

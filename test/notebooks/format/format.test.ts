@@ -165,7 +165,11 @@ test('code that wants to run and is no cell is warned of, with its line', () => 
   assert.deepEqual(lines(`# Lamp\n\n\`\`\`ts\n${asks}`), [2])
   assert.deepEqual(lines(`\uFEFF\`\`\`TypeScript\nimport { send } from 'protocol-notebook'\n\`\`\`\n`), [0])
   assert.deepEqual(lines(`- a list\n\n  \`\`\`ts protocol\n  ${asks.replace('\n', '\n  ')}`), [2])
+  assert.deepEqual(lines(`<summary>More</summary>\n\`\`\`ts protocol\n${asks}`), [1])
+  assert.deepEqual(lines(`\`\`\`text\nopen\n\n\`\`\`ts protocol\n${asks}`), [3])
   for (const quiet of [
+    `<!--\n\`\`\`ts protocol\n${asks}-->\n`,
+    `\`\`\`\`md\n\`\`\`ts protocol\n${asks}\`\`\`\`\n`,
     `\`\`\`ts protocol\n${asks}`,
     `\`\`\`text\n${asks}`,
     '```ts\nspell.check(word) // check(it)\n```\n',

@@ -4,6 +4,10 @@ import { test } from 'node:test'
 import { memoize, once } from 'es-toolkit'
 import { assign, createMachine, emit, fromCallback, fromPromise } from 'xstate'
 import { z } from 'zod'
+
+})
+
+import { assign, createMachine, emit, enqueueActions, fromCallback } from 'xstate'
 import { fromAsync, keyValueStore, register } from '../../../protocols/library/index.js'
 import {
   broadcast,
@@ -559,4 +563,42 @@ test('an event that only an input stands for, and a delay that overflows, are na
   const waiting = (ms: number) => lineWith({ after: { [ms]: {} } }, { timing: synchronous({ delta: ms }) })
   assert.match(await waiting(2 ** 31), /· the delay “.*” overflows in setTimeout/)
   assert.doesNotMatch(await waiting(2 ** 30), /overflows/)
+})
+
+test('operations that begin with their nodes get no tick, and one that is retried is named', async () => {
+  const read = emit({ type: 'invoke', operation: { type: 'read' } })
+  const answer = emit({ type: 'respond', result: 0 })
+  const withClient = async (config: object, count: number) => {
+    const nodes = { buyer: { machine: createMachine(config as never), count } }
+    return (await linesOf({ nodes, properties: ({ linearizable }: Kinds) => ({ safe: linearizable(register(0)) }) }))[0]
+  }
+  assert.equal(
+    await withClient({ entry: read, on: { pay: { actions: [read, answer] } } }, 2),
+    `${vacuous}the nodes start at once, in one order · a retry counts as a new operation`,
+  )
+  assert.match(await withClient({ on: { pay: { actions: [read, answer] } } }, 2), /^✓ .* states$/)
+})
+
+test('a monitor that never changes is named, and one that would lose a field is refused', async () => {
+  const watching = (emitted: object, paid: object) => {
+    const watcher = createMachine({
+      initial: 'fine',
+      states: { fine: { on: { paid } }, bad: { tags: 'violation' } },
+    } as never)
+    const buyer = { machine: createMachine({ on: { pay: { actions: emit({ type: 'paid', ...emitted }) } } }) }
+    return linesOf({ nodes: { buyer }, properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
+  }
+  const fromFrozen = { guard: ({ event }: { event: { from: string } }) => event.from === 'frozen', target: 'bad' }
+  assert.match((await watching({}, fromFrozen))[0], /^✓ .* · its machine never changes$/)
+  await assert.rejects(watching({ from: 'frozen' }, fromFrozen), /with a field `from`/)
+})
+
+test('fairness for a timer that is never set is named', async () => {
+  const lease = enqueueActions(({ enqueue }) =>
+    enqueue.raise({ type: 'pay' }, { delay: 'lease' as never, id: `lease ${1}` }),
+  )
+  const buyer = { machine: createMachine({ ...machine.config, entry: lease } as never, { delays: { lease: 10 } }) }
+  const properties = ({ eventually }: Kinds) => ({ safe: eventually(isPaid) })
+  const [line] = await linesOf({ nodes: { buyer }, fairness: { timers: { lease: 'none' } }, properties })
+  assert.match(line, /· no timer has the name “lease”$/)
 })

@@ -31,6 +31,20 @@ function folderOf(context: TestContext): string {
   return folder
 }
 
+test('a property that may test nothing passes, with a warning at its line', (context) => {
+  const folder = folderOf(context)
+  const cell = `${pingPong}
+await check(pingPong.with({ properties: ({ always }) => ({ idle: always(({ pinger }) => !pinger[0].hasTag('late')) }) }))`
+  writeFileSync(join(folder, 'ping.protocol.md'), `\`\`\`ts protocol\n${cell}\n\`\`\`\n`)
+  const command = [cli, 'run', '--types', 'ignore', '--reporter', 'github', 'ping.protocol.md']
+  const { status, stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' })
+  assert.equal(status, 0)
+  assert.match(
+    stdout,
+    new RegExp(`^::warning .*line=${cell.split('\n').length + 1}.* may test nothing: the machine has no tag`, 'm'),
+  )
+})
+
 test('one run writes all reports, and marks the lines that are wrong', async (context) => {
   const folder = folderOf(context)
   const file = 'ping.protocol.md'

@@ -49,7 +49,10 @@ export const roundLess: Rule = (attempt) => ({
       open = evidence.isRounded ? open.filter((name) => !isRefuted(name)) : []
       if (open.every((name) => found.properties[name].verdict === 'unknown')) break
     }
-    const holding = open.filter((name) => report.properties[name].verdict === 'holds')
+    const holding = open.filter((name) => {
+      const { verdict, trace } = report.properties[name]
+      return verdict === 'holds' && (trace?.steps.some(({ action }) => action.type === 'timer') ?? true)
+    })
     return noteUntested(
       report,
       holding.map((name) => [name, [{ kind: 'roundedTimes' }]]),
