@@ -20,10 +20,12 @@ export const kvMap = <Value = unknown>(
   initial,
   apply(state, operation) {
     const { key } = operation
+    if (typeof key === 'object') throw new TypeError('The key of a map must be a string. Join its parts into one.')
     switch (operation.type) {
       case 'get':
         return { state, result: Object.hasOwn(state, key) ? state[key] : undefined }
       case 'put':
+        if (!Object.hasOwn(operation, 'value')) throw new TypeError('This put has no `value`.')
         return { state: { ...state, [key]: operation.value }, result: undefined }
       case 'delete': {
         const { [key]: _, ...rest } = state
@@ -33,6 +35,6 @@ export const kvMap = <Value = unknown>(
         throw unknownOperation('map', operation, ['get', 'put', 'delete'])
     }
   },
-  keyOf: ({ key }) => key,
+  keyOf: ({ key }) => (typeof key === 'number' ? String(key) : key),
   accessOf: ({ type }) => (type === 'get' ? 'read' : 'write'),
 })

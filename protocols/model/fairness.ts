@@ -46,3 +46,17 @@ export interface Fairness<Type extends string = string> {
    */
   readonly rejections?: 'finite' | 'unbounded'
 }
+
+/** In levels by name: the key of the level of all other names. */
+export const otherNames = '*'
+
+/** Fairness with changes. Names that these leave out keep their level. */
+export function overridden(general: Fairness, changes: Fairness): Fairness {
+  const given = Object.entries(changes).filter(([, levels]) => levels !== undefined)
+  const merged = given.map(([kind, levels]) => {
+    const before = general[kind as keyof Fairness]
+    const others = typeof before === 'string' ? { [otherNames]: before } : before
+    return [kind, typeof levels === 'object' ? { ...others, ...levels } : levels]
+  })
+  return { ...general, ...Object.fromEntries(merged) }
+}

@@ -2,7 +2,7 @@
 import type { Capacity } from './capacity.js'
 import type { Definition, Growing, Machines, Role } from './definition.js'
 import type { Budget, Faults, Input, Network } from './environment.js'
-import type { Fairness } from './fairness.js'
+import { type Fairness, otherNames } from './fairness.js'
 import type { Membership } from './membership.js'
 import { figureKinds, type Picture } from './pictures.js'
 import type { Property, View } from './properties.js'
@@ -105,7 +105,8 @@ function made<const R extends Machines, const P extends string>(
     picture: definition.picture && ((state) => definition.picture!(state as never, figureKinds)),
     properties,
     with<const Q extends string = P>(changes: VariantOf<R, P, Q>) {
-      const merged = merge(definition, changes) as Definition<R, Q, number | 'unbounded'>
+      const kept = keptLevels(definition.fairness as Fairness, changes.fairness as Fairness)
+      const merged = merge(merge(definition, changes), kept) as Definition<R, Q, number | 'unbounded'>
       const { picture: _, ...named } = changes
       const isSame = Object.keys(named).length === 0
       const words = describeChanges(named)
@@ -114,6 +115,16 @@ function made<const R extends Machines, const P extends string>(
       return made<R, Q>({ ...merged, name }, changes.name ?? known, made)
     },
   }
+}
+
+/** A variant that names some message types keeps the level that the protocol gives all. */
+function keptLevels(general: Fairness = {}, changes: Fairness = {}): object {
+  const kept = Object.entries(general).flatMap(([kind, level]) =>
+    typeof level === 'string' && typeof changes[kind as keyof Fairness] === 'object'
+      ? [[kind, { [otherNames]: level }]]
+      : [],
+  )
+  return kept.length > 0 ? { fairness: Object.fromEntries(kept) } : {}
 }
 
 /** Programs compute with `faults.crash.max` of a protocol, so it is always a number. */

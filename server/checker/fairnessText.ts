@@ -1,5 +1,6 @@
+import { otherNames } from '../../protocols/model/fairness.js'
 import type { Fairness, FairnessLevel, Protocol } from '../../protocols/model/index.js'
-import { otherNames, propertiesOf } from '../properties/index.js'
+import { propertiesOf } from '../properties/index.js'
 import { defaultFairness, type FairKind } from '../search/index.js'
 import { type Assumption, assumptionText } from '../wire/assumptions.js'
 import { listed } from '../wire/text/amounts.js'

@@ -15,7 +15,6 @@ export {
   brokenText,
   fairnessFor,
   type KnownProperty,
-  otherNames,
   propertiesOf,
   propertyOf,
   verdict,

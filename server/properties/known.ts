@@ -1,5 +1,6 @@
 /** Properties of a protocol, together with the traits of their kinds. */
 
+import { overridden } from '../../protocols/model/fairness.js'
 import type { Fairness, Property, Protocol } from '../../protocols/model/index.js'
 import { oneOf } from '../../protocols/model/validation/shape.js'
 import { Causality, type Observer, type Seen } from '../semantics/index.js'
@@ -29,20 +30,9 @@ export function propertyOf({ properties }: Protocol, name: string): KnownPropert
   return property && known(property)
 }
 
-/** In levels by name: the key of the level of all other names. */
-export const otherNames = '*'
-
-/** The fairness assumptions for a property: the protocol's, overridden by its own, name by name. */
-export function fairnessFor({ fairness }: Protocol, property: KnownProperty): Fairness {
-  const own: Fairness = ('options' in property && property.options?.fairness) || {}
-  const merged = { ...fairness, ...own }
-  for (const kind of ['deliveries', 'timers', 'inputs'] as const) {
-    const [general, named] = [fairness[kind], own[kind]]
-    if (general && typeof named === 'object')
-      merged[kind] = { ...(typeof general === 'object' ? general : { [otherNames]: general }), ...named }
-  }
-  return merged
-}
+/** The fairness assumptions for a property: the protocol's, overridden by its own. */
+export const fairnessFor = ({ fairness }: Protocol, property: KnownProperty): Fairness =>
+  overridden(fairness, ('options' in property && property.options?.fairness) || {})
 
 const known = (property: Property<never>): KnownProperty =>
   ({ ...property, ...traitsOf(property.kind) }) as unknown as KnownProperty

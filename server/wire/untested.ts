@@ -35,7 +35,7 @@ export type Untested =
   | { readonly kind: 'ignoredResult'; readonly method: string }
   /** The property reads a key that no context ever has. */
   | { readonly kind: 'unknownKey'; readonly name: string }
-  /** The messages of a type have no link, or only go to machines that do not know them. */
+  /** The messages of a type are never sent, have no link, or only go to machines that do not know them. */
   | { readonly kind: 'lostMessage'; readonly name: string }
   /** Connections may break, but no message uses one. */
   | { readonly kind: 'idleConnections' }
@@ -89,6 +89,8 @@ export type Untested =
   | { readonly kind: 'atomicEffects' }
   /** `fairness.timers` names a timer that is never set. */
   | { readonly kind: 'unknownTimer'; readonly name: string }
+  /** A `step` property asks for the action `duplicate`, which `duplication: 'unbounded'` does not have. */
+  | { readonly kind: 'noDuplicateStep' }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -199,6 +201,7 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   repeatedOperation: { isPartial: true, note: () => l10n.t('a retry counts as a new operation') },
   atomicEffects: { isPartial: true, note: () => l10n.t('no crash between a write and a side effect') },
   unknownTimer: { isPartial: true, note: ({ name }) => l10n.t('no timer has the name “{0}”', name) },
+  noDuplicateStep: { note: () => l10n.t('every copy is a “deliver”') },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },

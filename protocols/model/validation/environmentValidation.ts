@@ -3,7 +3,7 @@
 import type { Capacity } from '../capacity.js'
 import type { Definition, Machines } from '../definition.js'
 import type { Budget, Faults, Input, Network, NetworkLink, PartitionShape } from '../environment.js'
-import type { Fairness, FairnessLevel } from '../fairness.js'
+import { type Fairness, type FairnessLevel, otherNames } from '../fairness.js'
 import type { Membership } from '../membership.js'
 import { rangesIn } from '../roles/anyNode.js'
 import { withDurableDefaults } from '../roles/asyncRoles.js'
@@ -320,8 +320,12 @@ const level = oneOf<FairnessLevel>('weak', 'strong', 'none')
 
 const levels =
   (names: Names): Shape<NonNullable<Fairness['deliveries']>> =>
-  (value, path, fail) =>
-    typeof value === 'object' ? byName(names, level)(value, path, fail) : level(value, path, fail)
+  (value, path, fail) => {
+    if (typeof value !== 'object') return level(value, path, fail)
+    const { [otherNames]: others, ...named } = value ?? {}
+    if (others !== undefined) level(others, path, fail)
+    byName(names, level)(others === undefined ? value : named, path, fail)
+  }
 
 const fairness = (events: Names, timers: Names): Fields<Fairness> => ({
   deliveries: levels(events),

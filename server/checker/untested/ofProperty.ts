@@ -1,7 +1,9 @@
 /** What one property asks for, and never meets in a search. */
 import type { AnyStateMachine } from 'xstate'
+import { otherNames } from '../../../protocols/model/fairness.js'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
-import { fairnessFor, type KnownProperty, otherNames } from '../../properties/index.js'
+import { sourceOf } from '../../code/functions.js'
+import { fairnessFor, type KnownProperty } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
 import { childViews, type Model, mayHit, membersReadBy, pure, treeOf } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
@@ -21,7 +23,8 @@ export function untestedOf(name: string, property: KnownProperty, search: Search
     ...asked.map(({ by: _, ...unknown }) => unknown),
     ...unobserved(property, model),
     ...ofObserver(name, property, search),
-    ...(property.demand ? unknownTimers(property, model) : []),
+    ...(property.demand ? idleFairness(property, model) : []),
+    ...(asksForDuplicates(property, model) ? [{ kind: 'noDuplicateStep' } as const] : []),
     ...(property.decidedBy === 'deadlock' ? neverStuck(property, search, options) : []),
     ...unknownKeys(property, model),
     ...unknownChildren(property, model),
@@ -137,7 +140,11 @@ function certainStarts({ model, successors }: Search): Untested[] {
     network,
     membership,
   } = model.protocol
-  const mayVanish = (crash?.max && crash.restart === false && !crash.midStep) || membership?.leave?.max
+  const mayVanish =
+    (crash?.max &&
+      !crash.midStep &&
+      (crash.restart === false || (model.protocol.fairness.restarts ?? 'none') === 'none')) ||
+    membership?.leave?.max
   if (!mayVanish || network.loss === 'unbounded') return []
   const senders = pure(() => successors.initialise()).flatMap(({ sent }, node) =>
     sent.length > 0 ? model.nodes[node] : [],
@@ -178,9 +185,19 @@ function ofObserver(name: string, property: KnownProperty, { model, successors }
 }
 
 /** A timer with an `id` has that name, and the timer of a child has the child's name in front. */
-function unknownTimers(property: KnownProperty, { protocol, localStates }: Model): Untested[] {
-  const { timers } = fairnessFor(protocol, property)
+function idleFairness(property: KnownProperty, { protocol, localStates, envelopes }: Model): Untested[] {
+  const { timers, deliveries } = fairnessFor(protocol, property)
+  const namesIn = (levels: unknown) =>
+    (typeof levels === 'object' ? Object.keys(levels!) : []).filter((name) => name !== otherNames)
   const isSet = (name: string) => localStates.all.some((local) => local.timers.some((timer) => timer.name === name))
-  const names = typeof timers === 'object' ? Object.keys(timers) : []
-  return names.flatMap((name) => (name === otherNames || isSet(name) ? [] : { kind: 'unknownTimer', name }))
+  const isSent = (name: string) => envelopes.all.some(({ event }) => event.type === name)
+  return [
+    ...namesIn(timers).flatMap((name): Untested[] => (isSet(name) ? [] : [{ kind: 'unknownTimer', name }])),
+    ...namesIn(deliveries).flatMap((name): Untested[] => (isSent(name) ? [] : [{ kind: 'lostMessage', name }])),
+  ]
+}
+
+function asksForDuplicates(property: KnownProperty, { protocol: { network } }: Model): boolean {
+  const isSet = network.duplication === 'unbounded' && network.order === 'unordered'
+  return isSet && property.kind === 'step' && /['"]duplicate['"]/.test(sourceOf(property.predicate))
 }

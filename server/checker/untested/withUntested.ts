@@ -66,6 +66,8 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `\`${untested.name}\` changes its context in place. In XState, the next actor of that machine starts with the changed object, but in a check it does not. Make \`context\` a function, or use \`assign\`.`
     case 'orderedStarts':
       return 'Several nodes emit or invoke as they start. All starts are in the initial state, so no other order is tried, and these operations always overlap. Begin with a state that waits, as in `after: { 0: ... }`.'
+    case 'noDuplicateStep':
+      return `${property} asks for the action \`duplicate\`. With \`duplication: 'unbounded'\`, every arrival is a \`deliver\`. Give \`duplication\` a \`max\`.`
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
     case 'earlyStart':

@@ -1,6 +1,6 @@
 import type { EventObject } from 'xstate'
+import { otherNames } from '../../../protocols/model/fairness.js'
 import type { Fairness, FairnessLevel } from '../../../protocols/model/index.js'
-import { otherNames } from '../../properties/index.js'
 import { ActionKind, isAboutMessage, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
 import { actionNames, actionTraits } from '../../wire/actionKinds.js'
 import { type Labels, Level } from './fairGraph.js'

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { type Outcome, ProtocolError, type SequentialSpec } from '../../../protocols/model/index.js'
 import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import { finished } from '../../../protocols/model/results.js'
@@ -160,7 +161,22 @@ export class Sequential {
         `The specification "${this.spec.name}" gives different results for the same state and the same operation ${what}. Let apply depend on its arguments only.`,
       )
     }
+    if (this.spec.keyOf) for (const outcome of outcomes) this.#refuseOtherPart(state, operation, outcome.state)
     return outcomes
+  }
+
+  /** Each key is judged by itself, so what an operation does to the entry of another key would be lost. */
+  #refuseOtherPart(state: number, operation: number, next: number): void {
+    const [given, before, after] = [this.#operations.at(operation), this.#states.at(state), this.#states.at(next)].map(
+      Object,
+    )
+    const isChanged = (key: unknown) => typeof key === 'string' && !isDeepStrictEqual(before[key], after[key])
+    const own = this.keyValue(this.keyOf(given))
+    const other = isChanged(own) && Object.values(given).find((key) => key !== own && isChanged(key))
+    if (other)
+      throw new ProtocolError(
+        `The specification "${this.spec.name}" gives ${this.values.of(given).key} the key "${own}", but it also changes "${other}". Set \`keyOf: undefined\`.`,
+      )
   }
 
   #applyOnce(state: number, operation: number): NumberedOutcome[] {

@@ -2,13 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { memoize, once } from 'es-toolkit'
-import { assign, createMachine, emit, fromCallback, fromPromise } from 'xstate'
+import { assign, createMachine, emit, enqueueActions, fromCallback, fromPromise } from 'xstate'
 import { z } from 'zod'
-
-})
-
-import { assign, createMachine, emit, enqueueActions, fromCallback } from 'xstate'
-import { fromAsync, keyValueStore, register } from '../../../protocols/library/index.js'
+import { fromAsync, keyValueStore, kvMap, register } from '../../../protocols/library/index.js'
 import {
   broadcast,
   type NodeInput,
@@ -601,4 +597,39 @@ test('fairness for a timer that is never set is named', async () => {
   const properties = ({ eventually }: Kinds) => ({ safe: eventually(isPaid) })
   const [line] = await linesOf({ nodes: { buyer }, fairness: { timers: { lease: 'none' } }, properties })
   assert.match(line, /· no timer has the name “lease”$/)
+})
+
+test('fairness keeps the level of other names in a variant, and names a type that nobody sends', async () => {
+  const unfair = protocol({
+    name: 'Shop',
+    nodes: { buyer: { machine }, shop: { machine: greeter } },
+    fairness: { deliveries: 'none' },
+    properties: ({ eventually }) => ({ paid: eventually(isPaid as never, { fairness: { deliveries: undefined } }) }),
+  })
+  const verdictWith = async (deliveries: object) =>
+    (await check(unfair.with({ fairness: { deliveries } }))).properties.paid
+  assert.equal((await verdictWith({ heartbeat: 'strong' })).verdict, 'violated')
+  assert.deepEqual((await verdictWith({ pay: 'weak', heartbeat: 'none' })).untested, [
+    { kind: 'lostMessage', name: 'heartbeat' },
+  ])
+})
+
+test('a property about duplicates gets no tick where no step is one', async () => {
+  const properties = ({ step }: Kinds) => ({ safe: step((_before, _after, { type }) => type !== 'duplicate') })
+  const nodes = { buyer: { machine }, shop: { machine: greeter } }
+  assert.deepEqual(await linesOf({ nodes, network: { duplication: 'unbounded' }, properties }), [
+    `${vacuous}every copy is a “deliver”`,
+  ])
+})
+
+test('a map refuses operations that it would judge wrongly', async () => {
+  const doing = (operation: object, spec: object = kvMap({ a: 1 })) => {
+    const actions = [emit({ type: 'invoke', operation }), emit({ type: 'respond' })] as never
+    const nodes = { buyer: { machine: createMachine({ on: { pay: { actions } } }) } }
+    return linesOf({ nodes, properties: ({ linearizable }: Kinds) => ({ safe: linearizable(spec as never) }) })
+  }
+  await assert.rejects(doing({ type: 'put', key: 'a', val: 1 }), /has no `value`/)
+  await assert.rejects(doing({ type: 'put', key: { id: 1 }, value: 1 }), /must be a string/)
+  const apply = (state: { a?: number }) => ({ state: { b: state.a }, result: undefined })
+  await assert.rejects(doing({ type: 'rename', key: 'a', to: 'b' }, { ...kvMap({ a: 1 }), apply }), /also changes "b"/)
 })
