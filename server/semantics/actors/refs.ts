@@ -50,11 +50,26 @@ function replacedParts(container: object, otherFor: (part: unknown) => unknown):
   const parts = partsOf(container)
   const others = parts.map(otherFor)
   if (others.every((each, i) => Object.is(each, parts[i]))) return container
-  // Iteration over the copy is not tracked, so the order of the original must count as observed.
-  if (container instanceof Set || container instanceof Map) Array.from(container as Iterable<unknown>)
-  else if (!Array.isArray(container)) Object.keys(container)
+  if (!hasItems(container) && fieldsOf(container)) return withParts(container, others)
+  const ordered = inSeenOrder(container)
+  const inOrder = ordered === container ? others : partsOf(ordered).map(otherFor)
   // A step may change its own copy.
-  return isReadOnly(container) || fieldsOf(container) ? withParts(container, others) : changeableWith(container, others)
+  return isReadOnly(container) ? withParts(container, inOrder, ordered) : changeableWith(ordered, inOrder)
+}
+
+/**
+ * Iteration over a copy is not tracked. So the order of the original counts as observed, and the copy gets the one that
+ * a rerun of the step is trying.
+ */
+function inSeenOrder(container: object): object {
+  if (Array.isArray(container)) return container
+  const entries: [unknown, unknown][] = []
+  if (container instanceof Set || container instanceof Map) {
+    container.forEach((value: unknown, key: unknown) => void entries.push([key, value]))
+    return container instanceof Set ? new Set(entries.map(([item]) => item)) : new Map(entries)
+  }
+  for (const key of Object.keys(container)) entries.push([key, container[key as never]])
+  return Object.fromEntries(entries)
 }
 
 /**

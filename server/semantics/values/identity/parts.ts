@@ -32,11 +32,14 @@ export function partsOf(value: unknown): readonly unknown[] {
   return parts
 }
 
-/** A new value like the given one, with other {@link partsOf parts}. It traps writes if the given one does. */
-export function withParts(like: object, parts: unknown[]): object {
+/**
+ * A new value like the given one, with other {@link partsOf parts}. It traps writes if the given one does.
+ * @param ordered has the keys of `like`, in the order of the parts
+ */
+export function withParts(like: object, parts: unknown[], ordered = like): object {
   const fields = hasItems(like) ? undefined : fieldsOf(like)
   if (fields) return withFields(like, withParts(fields, parts) as Fields)
-  const made = changeableWith(like, parts)
+  const made = changeableWith(ordered, parts)
   if (isTrapped(like)) return trapped(made)
   if (Array.isArray(made)) return made
   if (!hasItems(made)) return Object.freeze(made)

@@ -215,3 +215,27 @@ test('what a `context` function draws and hides is drawn anew at each start', as
   }
   for (const draw of [() => crypto.randomUUID(), () => choose(1, 2)]) assert.deepEqual(await keysOf(draw), ['1', '2'])
 })
+
+test('an object, a Set and a Map of refs keep the order in which they were filled', async () => {
+  const kinds = [
+    [{}, (all, ref) => ({ ...all, [ref.id]: ref }), (all) => Object.keys(all)],
+    [new Set(), (all, ref) => new Set(all).add(ref), (all) => [...all].map(({ id }) => id)],
+    [new Map(), (all, ref) => new Map(all).set(ref.id, ref), (all) => [...all.keys()]],
+  ] as const
+  const events = [{ type: 'start', id: 'a' }, { type: 'start', id: 'b' }, { type: 'list' }]
+  for (const [tasks, add, list] of kinds) {
+    const start = assign({ tasks: ({ context, event, spawn }) => add(context.tasks, spawn(idle, { id: event.id })) })
+    const master = machine({
+      context: { tasks, ids: '' },
+      on: {
+        start: { actions: start },
+        list: { actions: assign({ ids: ({ context }) => list(context.tasks).join('') }) },
+      },
+    })
+    const model = declared({
+      nodes: { p: { machine: master } },
+      inputs: { p: events.map((event) => ({ event, max: 1 })) },
+    })
+    assert.deepEqual(await seen(model, ({ p }) => p[0].context.ids), ['', 'a', 'ab', 'b', 'ba'])
+  }
+})
