@@ -159,9 +159,9 @@ export class Children {
     const Actor = this.logics.Actor as NonNullable<Logics['Actor']>
     for (const state of actors) {
       this.#restoring = state
-      const { source } = this.logics.at(state.logic)
+      const { source, src } = this.logics.at(state.logic)
       // The constructor calls `adopt`. The real snapshot is set below, once all refs can be resolved.
-      new Actor(source, { id: state.ref.id, parent: this.at(state.parent)?.actor ?? this.host.self, snapshot: {} })
+      new Actor(source, { id: state.ref.id, src, parent: this.at(state.parent)?.actor ?? this.host.self, snapshot: {} })
     }
     this.#restoring = undefined
     // A Map keeps the place of a key whose value is replaced.

@@ -22,6 +22,8 @@ export interface Logic {
   readonly options: ActorOptions | undefined
   /** The logic that is executed (for a machine, its prepared copy); `undefined` if its body never runs. */
   readonly runs: AnyActorLogic | undefined
+  /** Its name in the `actors` of its parent's machine. */
+  readonly src: string | undefined
   /** The user's logic. */
   readonly source: AnyActorLogic
   /** For a machine: its snapshots, by `ChartState.key`. Only their active states and history are used. */
@@ -144,6 +146,7 @@ export class Logics {
       kind: runs ? kind : declaredKind(kind, options),
       options,
       runs: runs ? this.#runnable(source, name) : undefined,
+      src,
       source,
       charts: new Map(),
     }

@@ -239,3 +239,13 @@ test('an object, a Set and a Map of refs keep the order in which they were fille
     assert.deepEqual(await seen(model, ({ p }) => p[0].context.ids), ['', 'a', 'ab', 'b', 'ba'])
   }
 })
+
+test('a ref keeps its `src` in later steps', async () => {
+  const list = assign({ src: ({ self }) => self.getSnapshot().children.job?.src })
+  const parent = machine(
+    { context: { src: '' }, invoke: { id: 'job', src: 'idle' }, on: { go: { actions: list } } },
+    { idle },
+  )
+  const model = declared({ nodes: { p: { machine: parent } }, inputs: given('go') })
+  assert.deepEqual(await seen(model, ({ p }) => p[0].context.src), ['', 'idle'])
+})
