@@ -4,7 +4,7 @@ import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import { mayContain } from '../../code/functions.js'
 import { type AnyNode, assignedBy, memberOf, nameOf } from '../../code/syntax.js'
 import type { KnownProperty } from '../../properties/index.js'
-import { decidersOf, type Logic, type Model, stateNodes } from '../../semantics/index.js'
+import { decidersOf, type Logic, type Model, readBy, stateNodes } from '../../semantics/index.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 import { knownActors } from '../actors/knownActors.js'
@@ -51,11 +51,21 @@ const assignsContext = (node: AnyNode): boolean =>
   assignedBy(node).some((target) => target.type === 'MemberExpression' && nameOf(target.object) === 'context')
 
 /** In XState, all actors of a machine start with the very object that is its `context`. */
-function changesSharedContext({ runs, kind, source }: Logic): boolean {
-  const machine = source as AnyStateMachine
-  if (!runs || kind !== 'machine' || typeof machine.config.context !== 'object') return false
-  return [...decidersOf(machine, () => true)].some((code) => mayContain(code, assignsContext))
-}
+const changesSharedContext = ({ runs, kind, source }: Logic): boolean =>
+  runs !== undefined && kind === 'machine' && changesFirstContext(source as AnyStateMachine)
+
+const changesFirstContext = (machine: AnyStateMachine): boolean =>
+  typeof machine.config.context === 'object' &&
+  [...decidersOf(machine, () => true)].some((code) => mayContain(code, assignsContext))
+
+/** With `context: initial`, XState's `context.n++` changes `initial`, which a step may read to reset the context. */
+export const unchangedFirstContexts = ({ nodes, protocol }: Model): Untested[] =>
+  Object.entries(protocol.nodes).flatMap(([role, { machine }]) => {
+    const isInPlace = nodes.some((node) => node.role === role && node.stepper.inPlace?.isOn)
+    if (!isInPlace || !changesFirstContext(machine)) return []
+    const name = readBy(decidersOf(machine, () => true)).state.get(machine.config.context)
+    return name === undefined ? [] : { kind: 'unchangedKey', name }
+  })
 
 /** A child's skipped action has a path, so a monitor that waits for the bare name does not get it. */
 export function unseenEffects(property: KnownProperty, assumed: readonly Assumption[]): Untested[] {

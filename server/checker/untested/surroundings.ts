@@ -7,7 +7,7 @@ import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 import { knownActors } from '../actors/knownActors.js'
 import { gapsOf } from '../exercised.js'
-import { untestedActors } from './actors.js'
+import { unchangedFirstContexts, untestedActors } from './actors.js'
 
 export function untestedAround(
   search: Search,
@@ -24,6 +24,7 @@ export function untestedAround(
     ...lostMessages(model),
     ...idleMembership(model),
     ...untestedActors(model),
+    ...unchangedFirstContexts(model),
     ...overlongDelays(model),
   ]
   for (const fault of faults) found.push({ kind: 'impossibleFault', fault })

@@ -633,3 +633,13 @@ test('a map refuses operations that it would judge wrongly', async () => {
   const apply = (state: { a?: number }) => ({ state: { b: state.a }, result: undefined })
   await assert.rejects(doing({ type: 'rename', key: 'a', to: 'b' }, { ...kvMap({ a: 1 }), apply }), /also changes "b"/)
 })
+
+test('a first context that XState would change in place, and that a reset reads, is named', async () => {
+  const initial = { acks: 0 }
+  const resetting = createMachine({
+    context: initial,
+    on: { pay: { actions: ({ context }) => void context.acks++ } },
+    after: { 1: { actions: assign(() => ({ ...initial })) } },
+  })
+  assert.match(await lineOf(isUp, { nodes: { buyer: { machine: resetting } } }), /· “initial” never changes$/)
+})
