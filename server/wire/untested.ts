@@ -69,6 +69,8 @@ export type Untested =
   | { readonly kind: 'idleDrift' }
   /** Machines wait for messages, and no node ever sends one. */
   | { readonly kind: 'noMessage' }
+  /** An entry of `actors` applies to nothing. */
+  | { readonly kind: 'unknownActor'; readonly name: string }
   /** A promise has no `rejects`, and a guard of its `onError` never accepts the made-up error. */
   | { readonly kind: 'oneError'; readonly name: string }
   /** A child changes in place the `context` object that XState shares among all actors of its machine. */
@@ -191,6 +193,7 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   earlyClocks: { isPartial: true, note: () => l10n.t('clocks are good from the start') },
   idleDrift: { isPartial: true, note: () => l10n.t('no clock drifts from another') },
   noMessage: { isPartial: true, note: () => l10n.t('no message is ever sent') },
+  unknownActor: { isPartial: true, note: ({ name }) => l10n.t('no actor is named “{0}”', name) },
   oneError: { isPartial: true, note: ({ name }) => l10n.t('“{0}” has only a made-up error', name) },
   freshContext: { isPartial: true, note: ({ name }) => l10n.t('each “{0}” starts with a fresh context', name) },
   laterEvents: { isPartial: true, note: ({ name }) => l10n.t('a later “{0}” comes only as an input', name) },

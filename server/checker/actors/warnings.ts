@@ -15,11 +15,8 @@ export function actorWarnings(
   return knownActors(protocol, nodes).flatMap(({ role, logics }) => {
     const { machine, actors = {} } = protocol.nodes[role]
     const names = [...new Set(logics.map(({ name }) => name))]
-    const unused = Object.keys(actors).filter(
-      (name) => !names.includes(name) && !logics.some(({ callName }) => callName === name),
-    )
     return [
-      ...unused.map((name) => unusedText(role, name, names)),
+      ...unusedEntries(actors, logics).map((name) => unusedText(role, name, names)),
       ...names.flatMap((name) =>
         unfitText(
           role,
@@ -36,6 +33,10 @@ export function actorWarnings(
     ]
   })
 }
+
+/** The names in `actors` that no actor has. */
+export const unusedEntries = (actors: object, logics: readonly Logic[]): string[] =>
+  Object.keys(actors).filter((entry) => !logics.some(({ name, callName }) => name === entry || callName === entry))
 
 /** @param logics all logics that have the name */
 function unfitText(role: string, name: string, logics: readonly Logic[]): string[] {

@@ -8,17 +8,19 @@ import { decidersOf, type Logic, type Model, readBy, stateNodes } from '../../se
 import type { Assumption } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 import { knownActors } from '../actors/knownActors.js'
-import { silenceIn, undeclaredTwins } from '../actors/warnings.js'
+import { silenceIn, undeclaredTwins, unusedEntries } from '../actors/warnings.js'
 import { gapsOf } from '../exercised.js'
 
 export const untestedActors = (model: Model): Untested[] =>
   knownActors(model.protocol, model.nodes).flatMap(({ role, logics }) => {
-    if (logics.length === 0) return []
-    const { machine } = model.protocol.nodes[role]
+    const { machine, actors = {} } = model.protocol.nodes[role]
+    const unknown = unusedEntries(actors, logics).map((name): Untested => ({ kind: 'unknownActor', name }))
+    if (logics.length === 0) return unknown
     const { silent } = silenceIn(machine, logics, gapsOf(model).unsentMessages)
     const { stepper } = model.nodes.find((node) => node.role === role)!
     const named = <Kind>(kind: Kind, some: readonly Logic[]) => some.map(({ name }) => ({ kind, name }))
     return [
+      ...unknown,
       ...named('silentActor' as const, [...silent, ...undeclaredTwins(logics), ...logics.filter(hasSendingWrapper)]),
       ...named('oneError' as const, withUntakenErrors(model, stepper.machine, logics)),
       ...named('freshContext' as const, stepper.inPlace?.isOn ? logics.filter(changesSharedContext) : []),

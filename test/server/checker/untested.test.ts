@@ -519,6 +519,10 @@ test('what the model of an actor leaves out is named', async () => {
   const isBusy = ({ event }) => event.error.status === 503
   assert.match(await lineOf(isUp, invoking({ src, onError: onError(isBusy) })), /· “job” has only a made-up error$/)
   assert.doesNotMatch(await lineOf(isUp, invoking({ src, onError: onError(() => true) })), /made-up/)
+  const renamed = {
+    nodes: { buyer: { ...invoking({ src, onError: {} }).nodes.buyer, actors: { charge: { hangs: true } } } },
+  }
+  assert.match(await lineOf(isUp, renamed), /· no actor is named “charge”$/)
   const transition = (snapshot, event, scope) => {
     scope.self?._parent.send({ type: 'pay' })
     return src.transition(snapshot, event, scope)
