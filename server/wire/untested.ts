@@ -93,6 +93,10 @@ export type Untested =
   | { readonly kind: 'unknownTimer'; readonly name: string }
   /** A `step` property asks for the action `duplicate`, which `duplication: 'unbounded'` does not have. */
   | { readonly kind: 'noDuplicateStep' }
+  /** A state has an array, a Set or a Map with a class or properties of its own, which a check does not keep. */
+  | { readonly kind: 'lostParts'; readonly text: string }
+  /** A function of the property changes a variable outside of it, so one run may excuse another. */
+  | { readonly kind: 'remembers' }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
   /** A handler never waited for a call. */
@@ -205,6 +209,8 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   atomicEffects: { isPartial: true, note: () => l10n.t('no crash between a write and a side effect') },
   unknownTimer: { isPartial: true, note: ({ name }) => l10n.t('no timer has the name “{0}”', name) },
   noDuplicateStep: { note: () => l10n.t('every copy is a “deliver”') },
+  lostParts: { note: () => l10n.t('a collection keeps only its items') },
+  remembers: { note: () => l10n.t('changes a variable that all runs share') },
   idleInput: { isPartial: true, note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   idleHandler: { note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')) },
   throwingHandler: { isPartial: true, note: ({ role }) => l10n.t('{0} throws in every run', role) },

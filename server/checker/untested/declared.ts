@@ -2,6 +2,7 @@
 import type { AnyStateMachine } from 'xstate'
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { writesOutside } from '../../code/effects/reader.js'
 import type { KnownProperty } from '../../properties/index.js'
 import { mayHit, monitorTags, pure, stateNodes, watchObject } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
@@ -11,10 +12,13 @@ import { knownActors } from '../actors/knownActors.js'
 import { slipsInCallbacks } from './syntax.js'
 
 export function slipsIn(property: KnownProperty): Untested[] {
+  const own = functionsOf(property).map(([, each]) => each)
+  const all = 'spec' in property && 'apply' in property.spec ? [property.spec.apply] : own
   return [
+    ...(all.some((each) => writesOutside(each)) ? [{ kind: 'remembers' } as const] : []),
     ...(demandsOf(property).some(isTrueUnread) ? [{ kind: 'constant' } as const] : []),
     ...(property.kind === 'monitor' && !canFail(property.machine) ? [{ kind: 'noViolation' } as const] : []),
-    ...functionsOf(property).flatMap(([, own]) => slipsInCallbacks(own)),
+    ...own.flatMap(slipsInCallbacks),
   ]
 }
 

@@ -1,7 +1,7 @@
 /** What the stand-ins for the world, and the handlers and services of a protocol, leave untested. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { alwaysThrowing, type Model, mayHit, throwingInputs } from '../../semantics/index.js'
+import { alwaysThrowing, lossIn, type Model, mayHit, throwingInputs } from '../../semantics/index.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 
@@ -56,6 +56,9 @@ export const untestedByServices = ({ nodes, protocol, values }: Model): Untested
   ...alwaysThrowing(nodes).map((role) => ({ kind: 'throwingHandler', role }) as const),
   ...throwingInputs(nodes).map((name) => ({ kind: 'throwingInput', name }) as const),
   ...Object.keys(protocol.nodes).flatMap((role) => untestedByDeclaration(protocol, role)),
+  ...[
+    ...new Set([values.loss, ...Object.values(protocol.nodes).map(({ machine }) => lossIn(machine.config.context))]),
+  ].flatMap((text) => (text ? ({ kind: 'lostParts', text } as const) : [])),
   ...(values.hasFilledHoles ? [{ kind: 'filledHoles' } as const] : []),
 ]
 

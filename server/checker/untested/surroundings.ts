@@ -16,7 +16,9 @@ export function untestedAround(
 ): Untested[] {
   const { model } = search
   const { order, unhandled } = model.protocol.network
-  const faults = [...new Set(impossible.map(({ fault }) => fault))]
+  // One shape of partition may be impossible beside others.
+  const never = impossible.filter(({ fault }) => fault !== 'partition' || model.partitions.length === 0)
+  const faults = [...new Set(never.map(({ fault }) => fault))]
   const found = [
     ...idleInputs(search),
     ...(options.only ? hiddenErrors(search) : []),

@@ -68,6 +68,10 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return 'Several nodes emit or invoke as they start. All starts are in the initial state, so no other order is tried, and these operations always overlap. Begin with a state that waits, as in `after: { 0: ... }`.'
     case 'noDuplicateStep':
       return `${property} asks for the action \`duplicate\`. With \`duplication: 'unbounded'\`, every arrival is a \`deliver\`. Give \`duplication\` a \`max\`.`
+    case 'lostParts':
+      return `A value in a state ${untested.text}.`
+    case 'remembers':
+      return `${property} changes something outside of itself. A check calls it for the states of all runs, in no order. Keep the history in a node's context, or in a monitor.`
     case 'idlePartition':
       return 'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.'
     case 'earlyStart':

@@ -1,4 +1,4 @@
-/** What a state or a message cannot keep of a collection or a plain object. It is refused, and not silently dropped. */
+/** What a state or a message cannot keep of a collection or a plain object. It is never dropped silently. */
 import { isPlainObject } from '../../code/objects.js'
 import { classNameOf } from '../../wire/text/instances.js'
 import { hasItems, isObject, partsOf } from './identity/parts.js'
@@ -32,6 +32,15 @@ function visitObjects(root: object, visit: (object: object, path: string, earlie
     else for (const key of keysIn(value)) enter(Object.getOwnPropertyDescriptor(value, key)?.value, `${path}.${key}`)
   }
   enter(root, '')
+}
+
+/** Like {@link lossOf}, for the collections in a machine's own `context`, which is copied before a state has it. */
+export function lossIn(context: object): string | undefined {
+  let loss: string | undefined
+  visitObjects(context, (object) => {
+    if (hasItems(object)) loss ??= lossOf(object)
+  })
+  return loss
 }
 
 /** The parts of a value that behave otherwise in a copy, once that is changed in place. */

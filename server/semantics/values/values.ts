@@ -71,6 +71,8 @@ export class CanonicalValues {
   arePlain = true
   /** True once an array had a hole, which its representative fills with `undefined`. */
   hasFilledHoles = false
+  /** What the representative of some collection lacks: see {@link lossOf}. */
+  loss: string | undefined
   /** The composite values, by the first of their hashes. */
   readonly #found = new Map<number, Composite>()
   /** Composite values by their representatives. */
@@ -226,7 +228,7 @@ export class CanonicalValues {
     const before = length > longArray ? this.#extended(value) : undefined
     const first = before ? itemsOf(before.value as unknown[]) : []
     // Listing the keys of a log would cost more than all the rest.
-    if (!before) this.#refuseLoss(value)
+    if (!before) this.loss ??= lossOf(value)
     if (before && first.length === length) return before
     const hash = before ? new Hash(before.a, before.b, before.levels - 1) : new Hash(kinds.array)
     const added: unknown[] = []
@@ -316,7 +318,7 @@ export class CanonicalValues {
   }
 
   #map(value: Map<unknown, unknown>, depth: number): Canonical {
-    this.#refuseLoss(value)
+    this.loss ??= lossOf(value)
     const entries: [Canonical, Canonical][] = []
     for (const [k, v] of entriesIn(value)) {
       this.#places[depth] = '<key>'
@@ -340,7 +342,7 @@ export class CanonicalValues {
   }
 
   #set(value: Set<unknown>, depth: number): Canonical {
-    this.#refuseLoss(value)
+    this.loss ??= lossOf(value)
     this.#places[depth] = '<item>'
     const parts = Array.from(itemsIn(value), (item) => this.#visit(item))
     if (this.forgotten?.areCollectionsMoving) sort(parts, byKey)
@@ -366,12 +368,6 @@ export class CanonicalValues {
   #isSameMoved(): boolean {
     if (this.forgotten) throw new OrderMatters('collections')
     return false
-  }
-
-  #refuseLoss(collection: object): void {
-    const loss = lossOf(collection)
-    if (!loss) return
-    throw new NotPlain(loss)
   }
 
   /** Refuses equal objects in one Set, or as keys of one Map. Interning would merge them, while JavaScript does not. */

@@ -37,9 +37,6 @@ test('a value that a state or a call cannot keep is refused', async () => {
   const cases: [object, (state: Any) => unknown, RegExp][] = [
     [{}, () => Object.assign([], { count: 1 }), /has the property "count"/],
     [{}, () => ({ keys: new Newest() }), /is a Newest, and would lose this class/],
-    [{ keys: new Newest() }, () => {}, /keys is a Newest/],
-    [{ list: [] }, (state) => void (state.list.a = 1), /list has the property "a"/],
-    [{ keys: new Map() }, (state) => void (state.keys.a = 1), /keys has the property "a"/],
     [cartOf([]), () => {}, /state\.total is a getter/],
     [{ cart: {} }, (state) => void (state.cart = cartOf([])), /state\.cart\.total is a getter/],
   ]
