@@ -49,8 +49,9 @@ function withUntakenErrors({ coverage }: Model, own: AnyStateMachine, logics: re
   })
 }
 
+/** A compiler may number the name. */
 const assignsContext = (node: AnyNode): boolean =>
-  assignedBy(node).some((target) => target.type === 'MemberExpression' && nameOf(target.object) === 'context')
+  assignedBy(node).some((target) => target.type === 'MemberExpression' && /^context\d*$/.test(nameOf(target.object)))
 
 /** In XState, all actors of a machine start with the very object that is its `context`. */
 const changesSharedContext = ({ runs, kind, source }: Logic): boolean =>

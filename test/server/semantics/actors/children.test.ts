@@ -216,7 +216,7 @@ test('what a `context` function draws and hides is drawn anew at each start', as
   for (const draw of [() => crypto.randomUUID(), () => choose(1, 2)]) assert.deepEqual(await keysOf(draw), ['1', '2'])
 })
 
-test('an object, a Set and a Map of refs keep the order in which they were filled', async () => {
+longTest('an object, a Set and a Map of refs keep the order in which they were filled', async () => {
   const kinds = [
     [{}, (all, ref) => ({ ...all, [ref.id]: ref }), (all) => Object.keys(all)],
     [new Set(), (all, ref) => new Set(all).add(ref), (all) => [...all].map(({ id }) => id)],
