@@ -18,7 +18,7 @@ import {
 } from 'vscode'
 import { coverageOf } from '../../server/wire/editor/messages.js'
 import type { CheckReport } from '../../server/wire/report.js'
-import { scopeNotes } from '../../server/wire/untested.js'
+import { scopeNotes } from '../../server/wire/scope.js'
 import type { Server } from '../client.js'
 import type { ViewerTrace } from '../debug/configurations.js'
 import { debugTrace } from '../debug/debugTrace.js'

@@ -16,8 +16,8 @@ import {
 } from '../wire/editor/messages.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../wire/report.js'
+import { scopeNotes } from '../wire/scope.js'
 import { l10n, type Translations } from '../wire/text/l10n.js'
-import { mayBeVacuous, scopeNotes } from '../wire/untested.js'
 import type { LastReport, LastReports, TypedReports } from './lastReports.js'
 import type { Machines } from './machines.js'
 import { rangeOf } from './notebooks.js'
@@ -219,7 +219,7 @@ function lensOf(results: readonly Said[]): Command | undefined {
 
 function said(
   { protocol, limits }: CheckReport,
-  { kind, verdict, trace, expected, text, bounds, untested }: PropertyReport,
+  { kind, verdict, trace, expected, text, bounds, notes, mayBeVacuous }: PropertyReport,
 ): Said {
   const suffix = expected === verdict && verdict !== 'holds' ? l10n.t(', as expected') : ''
   if (verdict === 'unknown') {
@@ -233,9 +233,9 @@ function said(
   const word = verdict === 'violated' ? l10n.t('violated') : isReached ? l10n.t('reached') : l10n.t('holds')
   const hasLength = trace && (verdict === 'violated' || isReached)
   const result = hasLength ? l10n.t('{0} in {1}', word, l10n.count(trace.steps.length, 'step')) : word
-  const icon = verdict !== 'holds' ? '$(error)' : mayBeVacuous({ untested }) ? '$(warning)' : '$(pass)'
-  const [bounded, ...more] = scopeNotes({ bounds, untested })
-  const note = bounded ? `${untested ? ':' : ''} ${bounded}` : ''
+  const icon = verdict !== 'holds' ? '$(error)' : mayBeVacuous ? '$(warning)' : '$(pass)'
+  const [bounded, ...more] = scopeNotes({ bounds, notes })
+  const note = bounded ? `${notes ? ':' : ''} ${bounded}` : ''
   const shown = {
     protocol,
     word: `${icon} ${word}${note}`,

@@ -1,6 +1,7 @@
 /** A check's report as the editor first shows it: the verdict, its reason, and the diagram. */
 
 import type { CheckReport, PropertyReport } from '../wire/report.js'
+import { scopeNotes } from '../wire/scope.js'
 import { plural } from '../wire/text/amounts.js'
 import {
   byUrgency,
@@ -14,7 +15,6 @@ import {
 import { briefAssumptions, warningsOf } from '../wire/text/smallPrint.js'
 import { distanceText, reasonOf, verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
-import { scopeNotes } from '../wire/untested.js'
 import { columnsOf } from './columns.js'
 import { cutLines, otherRunLines, reportText, warningLines } from './report.js'
 import { blocksText, type Layout, marks, wrap } from './style.js'

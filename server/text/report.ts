@@ -5,13 +5,13 @@ import { estimateText, growthRemedyText, growthText } from '../wire/estimate.js'
 import { huntLines } from '../wire/hunt.js'
 import { factorText, measuredText, partText, remedyText } from '../wire/largeParts.js'
 import type { CheckReport, LimitReport, PropertyReport, ReductionReport, StorageReport } from '../wire/report.js'
+import { scopeNotes } from '../wire/scope.js'
 import { bytes, capital, duration, listed, number, plural, rounded } from '../wire/text/amounts.js'
 import { scopeOfHolding, toneOf } from '../wire/text/headline.js'
 import { argumentText, type ProvedProperty, proofReasonText, provedIn } from '../wire/text/proofs.js'
 import { neverTaken } from '../wire/text/transitions.js'
 import { verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
-import { mayBeVacuous, scopeNotes } from '../wire/untested.js'
 import { columnsOf, toLeft } from './columns.js'
 import { blocksText, indentAfter, type Layout, marks, plainLayout, wrap } from './style.js'
 import { traceTextBelowVerdict } from './trace.js'
@@ -72,7 +72,7 @@ function headline(report: CheckReport, { style, width }: Layout): string[] {
   const { protocol, verdict, asExpected } = report
   const scope = scopeOfHolding(report)
   const word = asExpected && verdict !== 'holds' ? `${verdict}, as expected` : verdict
-  const isOpen = asExpected ? mayBeVacuous(scope) : verdict === 'unknown'
+  const isOpen = asExpected ? scope.mayBeVacuous : verdict === 'unknown'
   const colour = isOpen ? style.open : asExpected ? style.good : style.bad
   const notes = verdict === 'holds' ? scopeNotes(scope).join(' · ') : ''
   const margin = `${protocol}: ${word} · `

@@ -49,6 +49,10 @@ export interface PropertyReport {
   readonly bounds?: readonly BoundReport[]
   /** Reasons why a `holds` says less than it seems to. `undefined` if none is known. */
   readonly untested?: readonly Untested[]
+  /** The phrases of `untested`, for the line of the verdict. In each, `{0}` stands for the text after it. */
+  readonly notes?: readonly (readonly [phrase: string, ...texts: string[]])[]
+  /** True if the property may hold only because nothing was tested. Such a verdict gets no tick. */
+  readonly mayBeVacuous?: true
   /** Set if a proof, and no visit of all states, shows that no run inside `within` violates or reaches the property. */
   readonly proof?: ProofReport
 }

@@ -1,7 +1,6 @@
 /** What a `holds` has not tested, and how the line of its verdict says so. Plain JSON. */
 import type { ImpossibleFault } from './assumptions.js'
-import { type BoundReport, boundNotes } from './bounds.js'
-import { l10n } from './text/l10n.js'
+import type { Note, Scope } from './scope.js'
 
 /** A reason why a verdict says less than it seems to. The `warnings` of the report say what to do. */
 export type Untested =
@@ -155,10 +154,13 @@ type Kind = Untested['kind']
 
 interface Traits<Of> {
   /** The phrase in the line of the verdict. */
-  note(untested: Of): string
+  note(untested: Of): Note
   /** True if the verdict is only narrower than it seems, and keeps its tick. */
   readonly isPartial?: true
 }
+
+/** A view translates the phrase when it shows it. */
+const l10n = { t: (...note: Note): Note => note }
 
 const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   unknownState: { note: ({ name }) => l10n.t('the machine has no state “{0}”', name) },
@@ -250,17 +252,8 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   idlePartition: { isPartial: true, note: () => l10n.t('no partition stops a message') },
 }
 
-/** The part of a verdict that says how far it goes. */
-export interface Scope {
-  readonly bounds?: readonly BoundReport[]
-  readonly untested?: readonly Untested[]
-}
-
-/** May the property hold only because nothing was tested? Such a verdict gets no tick. */
-export const mayBeVacuous = ({ untested = [] }: Scope): boolean => untested.some(({ kind }) => !traits[kind].isPartial)
-
-/** Phrases for the line of a verdict. */
-export function scopeNotes({ bounds, untested = [] }: Scope): string[] {
+/** The fields in which a verdict has its reasons. It carries their phrases, so that a view needs no table of them. */
+export function untestedFields(untested: readonly Untested[]): Required<Pick<Scope, 'untested' | 'notes'>> & Scope {
   const notes = untested.map((each) => (traits[each.kind] as Traits<Untested>).note(each))
-  return [...new Set(notes), ...boundNotes(bounds)]
+  return { untested, notes, ...(untested.some(({ kind }) => !traits[kind].isPartial) && { mayBeVacuous: true }) }
 }

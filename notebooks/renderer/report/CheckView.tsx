@@ -9,6 +9,7 @@ import {
   growthText,
 } from '../../../server/wire/estimate.js'
 import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
+import { scopeNotes } from '../../../server/wire/scope.js'
 import { capital } from '../../../server/wire/text/amounts.js'
 import {
   byUrgency,
@@ -22,7 +23,6 @@ import {
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { briefAssumptions, limitText, warningsOf } from '../../../server/wire/text/smallPrint.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
-import { scopeNotes } from '../../../server/wire/untested.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'

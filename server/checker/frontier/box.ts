@@ -3,10 +3,10 @@
 import { type Budget, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { actionTraits } from '../../wire/actionKinds.js'
 import { type Budgets, budgetEntries, budgetText } from '../../wire/frontier.js'
+import type { Scope } from '../../wire/scope.js'
 import { number } from '../../wire/text/amounts.js'
 import { actionName } from '../../wire/trace/actions.js'
 import type { Trace, TraceAction } from '../../wire/trace/trace.js'
-import type { Scope } from '../../wire/untested.js'
 
 /** One budget for each kind of fault, input or timer, in the order of the box's `#kinds`. */
 export type Point = readonly number[]

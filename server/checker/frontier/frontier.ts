@@ -146,14 +146,15 @@ class Exploration {
   }
 
   #learn(point: Point, { properties }: CheckReport): void {
-    for (const [name, { kind, verdict, text, trace, bounds, untested }] of Object.entries<PropertyReport>(properties)) {
+    for (const [name, property] of Object.entries<PropertyReport>(properties)) {
+      const { kind, verdict, text, trace, bounds } = property
       const known = this.#known.get(name) ?? this.#addImplied(name)
       // The run is possible with the budgets that it used up, which can be less than the budgets of the point.
       if (trace) known.hits.push({ point: this.#box.usedBy(trace), text, trace })
       else if (verdict === (traitsOf(kind).isGoal ? 'violated' : 'holds')) {
         known.misses.push(point)
         // A frontier varies the budgets of timers itself.
-        known.scopes.set(point, { bounds: bounds?.filter((bound) => bound.kind !== 'timer'), untested })
+        known.scopes.set(point, { ...property, bounds: bounds?.filter((bound) => bound.kind !== 'timer') })
       }
     }
   }

@@ -14,8 +14,8 @@ import {
 } from '../../wire/frontier.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
 import type { LimitReport, Verdict } from '../../wire/report.js'
+import { type Scope, scopeNotes } from '../../wire/scope.js'
 import { plural } from '../../wire/text/amounts.js'
-import { type Scope, scopeNotes } from '../../wire/untested.js'
 import { assumptionsOf } from '../assumptions.js'
 import { type Box, isBelow, type Known, type Point } from './box.js'
 import type { FrontierOptions } from './options.js'
@@ -109,6 +109,7 @@ function judged(
     verdict,
     text: notes.length > 0 ? `${text} But: ${notes.join('; ')}.` : text,
     ...(scope.untested && { untested: scope.untested }),
+    ...(scope.mayBeVacuous && { mayBeVacuous: true }),
     minimal,
     safe,
     unknown: unknown.map((point) => box.budgets(point)),

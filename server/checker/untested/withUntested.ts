@@ -3,7 +3,7 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../properties/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import { listed, outOf } from '../../wire/text/amounts.js'
-import type { Untested } from '../../wire/untested.js'
+import { type Untested, untestedFields } from '../../wire/untested.js'
 import { unseenEffects } from './actors.js'
 import { idleMachines, slipsIn } from './declared.js'
 import { untestedByAssumptions } from './standIns.js'
@@ -22,7 +22,7 @@ export function withUntested(protocol: Protocol, report: CheckReport, sharedVari
     const own = [...(known.untested ?? []), ...slipsIn(property), ...unseenEffects(property, report.assumed ?? [])]
     warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
     const untested = [...own, ...idle, ...shared, ...ofStandIns]
-    if (untested.length > 0 && !known.trace) properties[name] = { ...known, untested }
+    if (untested.length > 0 && !known.trace) properties[name] = { ...known, ...untestedFields(untested) }
   }
   warnings.push(...[...idle, ...shared].flatMap((each) => warningOf(each, '') ?? []))
   const all = [...new Set([...(report.warnings ?? []), ...warnings])]

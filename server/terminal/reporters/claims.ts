@@ -4,10 +4,10 @@ import { doubtFindings, isFlaw } from '../../wire/doubt.js'
 import { endlessText } from '../../wire/estimate.js'
 import type { FrontierProperty } from '../../wire/frontier.js'
 import type { PropertyReport } from '../../wire/report.js'
+import { scopeNotes } from '../../wire/scope.js'
 import type { SimulatedProperty } from '../../wire/simulation/simulation.js'
 import { verdictText } from '../../wire/trace/reason.js'
 import type { Trace } from '../../wire/trace/trace.js'
-import { mayBeVacuous, scopeNotes } from '../../wire/untested.js'
 import { type FileCell, placeOf } from '../notebookFile.js'
 import type { ErrorResult, FinishedNotebook, NotebookResult } from '../result.js'
 import type { Claim, ExaminedNotebook, Finding, Severity } from './finding.js'
@@ -65,7 +65,7 @@ const untestedIn = ({ checks }: NotebookResult, places: ReportPlaces): Finding[]
     Object.entries<PropertyReport>(properties).flatMap(([property, report]): Finding[] => {
       const beyond = beyondBound.find((trace) => trace.property === property)?.warning
       const vacuous =
-        mayBeVacuous(report) && `“${property}” holds, but may test nothing: ${scopeNotes(report).join('; ')}.`
+        report.mayBeVacuous && `“${property}” holds, but may test nothing: ${scopeNotes(report).join('; ')}.`
       const text = [vacuous, beyond].filter(Boolean).join(' ')
       if (!text || !report.asExpected) return []
       const place = places.of({ line, protocol, property }).property
@@ -115,7 +115,7 @@ interface Judged {
   readonly text: string
   readonly trace?: Trace
   readonly bounds?: PropertyReport['bounds']
-  readonly untested?: PropertyReport['untested']
+  readonly notes?: PropertyReport['notes']
 }
 
 /** The claims of a notebook, in the order of its lines. */
@@ -127,7 +127,7 @@ function claimsOf(result: NotebookResult, places: ReportPlaces): Claim[] {
       const name = [protocol, scenario, property].filter((part) => part !== undefined).join(' › ')
       if (!asExpected) return { name, finding: findingOf(judged, places) }
       const notes = verdict === 'holds' ? scopeNotes(judged).join('; ') : ''
-      return notes ? { name, bounded: `holds${judged.untested ? ':' : ''} ${notes}` } : { name }
+      return notes ? { name, bounded: `holds${judged.notes ? ':' : ''} ${notes}` } : { name }
     })
 }
 

@@ -3,8 +3,8 @@
 import { joinBounds } from '../bounds.js'
 import { walked } from '../exploring/exploring.js'
 import type { CheckReport, PropertyReport, Verdict } from '../report.js'
+import type { Scope } from '../scope.js'
 import { traceTitle } from '../trace/traceTexts.js'
-import { mayBeVacuous, type Scope } from '../untested.js'
 import { l10n } from './l10n.js'
 
 export type Tone = 'good' | 'bad' | 'open'
@@ -34,7 +34,7 @@ export function headlineOf({ properties, statistics }: CheckReport): Headline {
   const [isOne, list] = [names.length === 1, listed(names)]
   if (verdict === 'violated') return say(l10n.t(isOne ? '{0} is violated' : '{0} are violated', list))
   if (verdict === 'unknown') return say(l10n.t(isOne ? '{0} is unknown' : '{0} are unknown', list))
-  if (asExpected && mayBeVacuous(first))
+  if (asExpected && first.mayBeVacuous)
     return say(l10n.t(isOne ? '{0} holds, but may test nothing' : '{0} hold, but may test nothing', list))
   if (asExpected)
     return say(
@@ -78,10 +78,10 @@ function mostUrgent(properties: CheckReport['properties']): string[] {
 }
 
 /** Tone of a single verdict. Only a property that holds as expected, and was tested, is `good`. */
-export function toneOf(property: Pick<PropertyReport, 'verdict' | 'asExpected' | 'untested'>): Tone {
+export function toneOf(property: Pick<PropertyReport, 'verdict' | 'asExpected' | 'mayBeVacuous'>): Tone {
   if (property.verdict === 'unknown') return 'open'
   if (property.verdict !== 'holds' || !property.asExpected) return 'bad'
-  return mayBeVacuous(property) ? 'open' : 'good'
+  return property.mayBeVacuous ? 'open' : 'good'
 }
 
 export const verdictText = (verdict: Verdict): string =>
@@ -123,6 +123,7 @@ export function scopeOfHolding({ properties, bounds }: CheckReport, names = Obje
   const holding = names.map((name) => properties[name]).filter((each) => each.verdict === 'holds' && each.asExpected)
   return {
     bounds: joinBounds(holding.flatMap((each) => each.bounds ?? [])),
-    untested: holding.flatMap((each) => each.untested ?? []),
+    notes: holding.flatMap((each) => each.notes ?? []),
+    ...(holding.some((each) => each.mayBeVacuous) && { mayBeVacuous: true }),
   }
 }

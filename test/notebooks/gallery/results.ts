@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { RunDocument } from '../../../server/terminal/result.js'
-import { scopeNotes } from '../../../server/wire/untested.js'
+import { scopeNotes } from '../../../server/wire/scope.js'
 import { cli } from '../../bundles.js'
 import { assertDiagrams } from './diagrams.js'
 import { fileOf } from './notebooks.js'
@@ -64,9 +64,9 @@ const runCommand = (...args: string[]) =>
 
 function checkLine({ protocol, statistics, properties }: NotebookResult['checks'][number]): string {
   const { distinct, generated, depth } = statistics
-  const outcomes = Object.entries(properties).map(([property, { verdict, trace, untested }]) => {
-    const notes = untested ? ` (${scopeNotes({ untested }).join('; ')})` : ''
-    return `${property}: ${verdict}${trace ? ` in ${trace.steps.length}` : ''}${notes}`
+  const outcomes = Object.entries(properties).map(([property, { verdict, trace, notes }]) => {
+    const scope = notes ? ` (${scopeNotes({ notes }).join('; ')})` : ''
+    return `${property}: ${verdict}${trace ? ` in ${trace.steps.length}` : ''}${scope}`
   })
   return `${protocol} | ${distinct} ${generated} ${depth} | ${outcomes.join(', ')}`
 }

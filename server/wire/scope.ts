@@ -1,0 +1,21 @@
+/** How far a verdict goes, and how its line says so. */
+import { type BoundReport, boundNotes } from './bounds.js'
+import { l10n } from './text/l10n.js'
+import type { Untested } from './untested.js'
+
+/** A phrase, and the texts that stand for its `{0}`. */
+export type Note = readonly [phrase: string, ...texts: string[]]
+
+/** The part of a verdict that says how far it goes. */
+export interface Scope {
+  readonly bounds?: readonly BoundReport[]
+  readonly untested?: readonly Untested[]
+  readonly notes?: readonly Note[]
+  readonly mayBeVacuous?: true
+}
+
+/** Phrases for the line of a verdict. */
+export const scopeNotes = ({ bounds, notes = [] }: Scope): string[] => [
+  ...new Set(notes.map(([phrase, ...texts]) => l10n.t(phrase, ...texts))),
+  ...boundNotes(bounds),
+]
