@@ -27,13 +27,17 @@ export function declaredProperties(
   const kinds = Object.entries(propertyKinds).map(([kind, make]) => [kind, strict(kind, make)])
   const properties = (definition.properties?.(Object.fromEntries(kinds)) ?? {}) as Record<string, Property<never>>
   for (const [name, property] of Object.entries(properties)) validateProperty(definition, name, property)
-  const operator = operatorBetweenProperties(String(definition.properties))
+  const operator = definition.properties && operatorBetweenProperties(codeOf(definition.properties))
   if (operator)
     fail(
       `two properties are joined with ${operator}, so only one of them would be checked. Give each a name of its own, or join the conditions in one function.`,
     )
   return properties
 }
+
+/** Without comments. `String` would tell the cache that results depend on them. */
+const codeOf = (value: object): string =>
+  Function.prototype.toString.call(value).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '')
 
 const kindName = `(?:[\\w$]+\\.)?\\b(?:${Object.keys(propertyKinds).join('|')})`
 

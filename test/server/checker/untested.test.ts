@@ -210,7 +210,11 @@ test('a property that JavaScript would drop is refused', () => {
   )
   const step = (_: number) => true
   const given = (): object | undefined => undefined
-  declare(({ always }) => ({ own: always(() => step(1) && step(2)), default: given() || always(p) }))
+  declare(({ always }) => ({
+    // both: always(q) && always(p),
+    own: always(() => step(1) && step(2)),
+    default: given() || always(p),
+  }))
 })
 
 test('`quiescent` says when a timer keeps the protocol from resting', async () => {
