@@ -72,7 +72,6 @@ export async function checkWith<R extends Machines, P extends string>(
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
   } finally {
-    helpers.provers?.end()
     await cluster?.close().catch(({ message }) => warnings.add(`The queue could not be cleaned up: ${message}`))
   }
   if (!untilViolation) checked = withUntested(declared, checked, sharedVariables)

@@ -3,10 +3,8 @@
  */
 import { resolve } from 'node:path'
 import { analyseCells, type CellSource, type LinkedCell, tooDeep } from '../language/cells.js'
-import { harmlessCells } from '../language/sideEffects/harmless.js'
 import { documentName, filePath } from '../wire/editor/fileAddress.js'
 import type { KernelStatus } from '../wire/editor/messages.js'
-import { unlessThrown } from '../wire/errors.js'
 import type { WalkAnswer, WalkRequest } from '../wire/exploring/exploring.js'
 import type { Answers, AnswerTo, Inquiry } from '../wire/exploring/inspection.js'
 import { OpenRequests } from '../wire/openRequests.js'
@@ -70,8 +68,6 @@ interface Job {
   readonly requested: ReadonlySet<string>
   /** Errors of the cells that have failed so far. */
   readonly errors: Map<string, CellError>
-  /** Ids of the cells that only compute. They are found while the kernel starts. */
-  harmless?: ReadonlySet<string>
 }
 
 /** The running cell. */
@@ -284,10 +280,9 @@ export class NotebookSession {
     if (this.#latest?.job !== job) kernel.send({ type: 'layout', layout: job.layout })
     this.#latest = { cell, job }
     const trial = this.#options.trial?.(cell)
-    if (!trial) job.harmless ??= unlessThrown(() => harmlessCells(job.cells, this.#options.folder)) ?? new Set()
     kernel.send({
       type: 'run',
-      cell: { ...compiled, isHarmless: job.harmless?.has(cell.id) ?? false },
+      cell: compiled,
       ...(trial && { trial }),
     })
     const ending = await ended

@@ -15,7 +15,6 @@ const parts: Record<string, () => unknown> = {
   features: script('checks/features.js'),
   interrupts: script('interrupts.js'),
   driver: script('driver.js'),
-  proofs: script('proofs.js'),
   cluster: script('cluster.js'),
 }
 

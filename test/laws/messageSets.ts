@@ -9,7 +9,6 @@ import { pairOf } from '../../server/search/vectorPairs.js'
 import { inTask, OrderMatters, pure, type VectorPair } from '../../server/semantics/index.js'
 import { searchedSets } from '../server/search/messageSets/searchedSets.js'
 import { compareProofs } from '../server/search/proofs/compareProofs.js'
-import { compareThreads } from '../server/search/proofs/compareThreads.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
 import { assertNothingHidden, checked, type Law, unlessRefused } from './support/law.js'
@@ -73,9 +72,7 @@ function compareWithSets(spec: ProtocolSpec, choice: number): Promise<string | u
 async function compareWithProofs(spec: ProtocolSpec, choice: number): Promise<boolean> {
   const network = choice % 2 === 0 ? spec.network : { ...spec.network, duplication: 'unbounded' as const }
   const declared = protocolOf({ ...spec, network })
-  const isCompared = await inTask(() => pure(() => compareProofs(declared, states) !== undefined))
-  if (isCompared && choice % 8 < 2) await compareThreads(declared, choice >> 3)
-  return isCompared
+  return inTask(() => pure(() => compareProofs(declared, states) !== undefined))
 }
 
 export const messageSets: Law = {

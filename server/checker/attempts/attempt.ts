@@ -41,15 +41,10 @@ export interface Probe {
  * What a rule may yield to the loop:
  * - a proposal. The rule gets the report of that attempt, or its error is thrown.
  * - a probe, which runs until it ends or meets a limit of the rule's attempt. With `hasOwnTime`, `seconds` counts anew.
- * - a search for proofs that is `expected` later, so that another thread can begin it.
  * - `wait`, in a pause, to suspend the rule's attempt. Its proposer gets `undefined`, and continues it by yielding the
  *   same proposal again.
  */
-export type Request =
-  | Proposal
-  | { readonly probe: Probe; readonly hasOwnTime?: true }
-  | { readonly expected: Proposal }
-  | 'wait'
+export type Request = Proposal | { readonly probe: Probe; readonly hasOwnTime?: true } | 'wait'
 
 export type Proposals<Result = CheckReport> = Generator<Request, Result, CheckReport | undefined>
 

@@ -1,5 +1,4 @@
 /** The one loop that runs the attempts of a check. It gives each its options, time and signal, and keeps the checkpoint. */
-import { availableParallelism } from 'node:os'
 import { defaultMemory, optionsFor, planOf, SearchDriver, type SearchOptions } from '../../search/index.js'
 import { inTask, Model, now, pure, Slices } from '../../semantics/index.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
@@ -8,8 +7,6 @@ import { forgottenOf } from '../cluster/checkpoint.js'
 import { checkOnCluster } from '../cluster/clusterCheck.js'
 import type { Cluster } from '../cluster/tasks.js'
 import { type HunterPool, huntTogether } from '../hunting/together.js'
-import { ProofThread } from '../proving/proofThread.js'
-import type { ProverPool } from '../proving/requests.js'
 import type { Attempt, FollowUp, Probe, Proposal, Proposals, Request } from './attempt.js'
 import { concludeSearch, withPremises } from './conclusion.js'
 import { EarnedVerdicts } from './earned.js'
@@ -21,8 +18,6 @@ export interface Helpers {
   readonly warnings: Set<string>
   /** Other threads, which take part if the check is a hunt. */
   readonly hunters?: HunterPool
-  /** Other threads, one of which may search for proofs. */
-  readonly provers?: ProverPool
   /** Connects to other machines, if the option `cluster` asks for them. @returns `undefined` if there can be none */
   readonly machines: () => Promise<Cluster | undefined>
 }
@@ -78,27 +73,12 @@ class OpenAttempt {
 export class AttemptLoop {
   /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
   #keptCheckpoint: SearchDriver['checkpoint']
-  /** Waits for the next search for proofs. */
-  #proofThread: ProofThread | undefined
   readonly #earned = new EarnedVerdicts()
 
   constructor(readonly helpers: Helpers) {}
 
   /** Runs an attempt, and all that follow from it. */
   async run(first: Attempt): Promise<CheckReport> {
-    return (await this.runInTurns(first).next()).value!
-  }
-
-  /** Lets another thread begin a search for proofs. */
-  expect(attempt: Attempt, threads = availableParallelism()): void {
-    const { provers } = this.helpers
-    if (!provers || Math.min(threads, provers.maxThreads) < 2) return
-    provers.end()
-    this.#proofThread = new ProofThread(provers, attempt)
-  }
-
-  /** Like {@link run}, but yields whenever the first attempt waits for its next turn. */
-  async *runInTurns(first: Attempt): AsyncGenerator<undefined, CheckReport> {
     const begin = (attempt: Attempt, proposal: Proposal) => {
       const open = new OpenAttempt(attempt)
       return { proposal, open, work: this.#settle(open) }
@@ -114,15 +94,13 @@ export class AttemptLoop {
         result = { report: step.done ? step.value : undefined }
         if (step.done) continue
         const request = step.value
-        if (request === 'wait' && stack.length > 0) {
+        if (request === 'wait') {
           waiting.set(top.proposal, top)
           continue
         }
         stack.push(top)
         top.open.hasProposed = true
-        if (request === 'wait') yield
-        else if ('expected' in request) this.expect(top.open.accept(request.expected), first.options.threads)
-        else if ('probe' in request) await top.open.runProbe(request.probe, request.hasOwnTime)
+        if ('probe' in request) await top.open.runProbe(request.probe, request.hasOwnTime)
         else stack.push(waiting.get(request) ?? begin(top.open.accept(request), request))
       } catch (error) {
         result = { error }
@@ -161,17 +139,11 @@ export class AttemptLoop {
     return { ...report, statistics: { ...report.statistics, seconds } }
   }
 
-  /** One search: on a cluster, with other hunters, in the thread for proofs, or here. */
+  /** One search: on a cluster, with other hunters, or here. */
   async *#search(open: OpenAttempt, attempt: Attempt): Work {
     const { hunters, machines, warnings } = this.helpers
     const { protocol, premises, evidence } = attempt
     const options = searchOptionsOf(attempt)
-    const thread = options.proofs && this.#proofThread
-    if (thread) {
-      this.#proofThread = undefined
-      const report = yield* thread.search(attempt)
-      if (report) return report
-    }
     // Refuse what a cluster cannot do before connecting to it.
     if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
     const cluster = options.cluster && (await machines())

@@ -14,7 +14,6 @@ import {
   frontier,
   type HunterPool,
   inTask,
-  type ProverPool,
 } from '../../checker/index.js'
 import { conforms, type GrowingLog, replay } from '../../conformance/index.js'
 import { type DoubtOptions, doubtWith, type ExaminerPool } from '../../doubt/index.js'
@@ -77,8 +76,6 @@ export interface RunSettings {
   readonly cluster: (call: number) => Promise<Cluster | undefined>
   /** Returns helper threads for a hunt, the cell's call at index `call`. */
   readonly hunters: (call: number) => HunterPool
-  /** Returns helper threads for proofs; `undefined` if the cells must not be evaluated again. */
-  readonly provers: (call: number) => ProverPool | undefined
   /** Returns helper threads for a doubt, the cell's call at index `call`. */
   readonly examiners: (call: number) => ExaminerPool
 }
@@ -127,7 +124,6 @@ export class CellRun implements CellFunctions {
         ...this.#settings,
         threadPool: () => threadPoolOf(noThreads),
         hunters: () => noThreads,
-        provers: () => noThreads,
         examiners: () => noThreads,
         machines: nobody,
         cluster: nobody,
@@ -141,12 +137,10 @@ export class CellRun implements CellFunctions {
     return this.#call(async (call) => {
       this.#admit('check', protocol)
       this.#identify(call, protocol, options)
-      const { trial, hunters, provers, cluster } = this.#settings
+      const { trial, hunters, cluster } = this.#settings
       const bounded = trial ? tried(options, trial) : options
       const helpers = {
         hunters: hunters(call),
-        // With `cluster`, a thread would take itself for a worker.
-        provers: options?.cluster ? undefined : provers(call),
         machines: () => cluster(call),
       }
       const found = await checkWith(helpers, protocol, { ...bounded, ...this.#searchOptions(options) })

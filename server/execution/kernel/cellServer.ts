@@ -188,14 +188,13 @@ export class CellServer {
       ...start(call, point),
       sent: { xstate: { version: xstateVersion, isBundled: isXStateBundled } },
     })
-    const threads = (what: 'simulation' | 'hunt' | 'proof' | 'doubt', call: number, point?: number) => ({
+    const threads = (what: 'simulation' | 'hunt' | 'doubt', call: number, point?: number) => ({
       file: process.argv[1],
       data: () => start(call, point),
       maxThreads: Math.max(1, Math.floor(this.#memoryBytes / threadBytes)),
       maxLoadMs: 30_000,
       onFailure: ({ message }: Error) => {
-        // The author has not asked for the thread of a proof.
-        if (hasWarned || what === 'proof' || ![otherValues, unreadableValues].includes(message)) return
+        if (hasWarned || ![otherValues, unreadableValues].includes(message)) return
         hasWarned = true
         console.warn(`The ${what} runs in one thread. ${message}`)
       },
@@ -209,8 +208,6 @@ export class CellServer {
       cluster: (call) => checkWorkers(this.#folder, label, sentStart(call)),
       examiners: (call) => createPool(threads('doubt', call)),
       hunters: (call) => createPool(threads('hunt', call)),
-      // The author cannot foresee which check starts this thread, so it must not repeat an effect.
-      provers: (call) => (cell.isHarmless ? createPool(threads('proof', call)) : undefined),
     })
     const printed: StreamSink = {
       print: (stream, text) => this.#send({ type: 'output', cell: id, output: { type: 'stream', stream, text } }),

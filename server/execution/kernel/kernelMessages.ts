@@ -45,8 +45,6 @@ export interface CompiledCell extends CompiledModule {
   readonly id: string
   /** Names that the cell's last statement declares. Protocols among them are shown. */
   readonly declaredLast: readonly string[]
-  /** True if the cell and all that it needs only compute, so that evaluating them again has no effect. */
-  readonly isHarmless?: boolean
 }
 
 /** Settings of the short background checks that run while the author types. */

@@ -6,7 +6,7 @@
  */
 import { workerData } from 'node:worker_threads'
 import type { Protocol, SimulationOptions } from '../../../protocols/model/index.js'
-import { type CheckOptions, serveHunter, serveLevels, serveProver, type Task } from '../../checker/index.js'
+import { type CheckOptions, serveHunter, serveLevels, type Task } from '../../checker/index.js'
 import { serveExaminer } from '../../doubt/index.js'
 import { identityOf, pointOf, type SweepOptions, serveRunner } from '../../simulator/index.js'
 import { printable } from '../../text/index.js'
@@ -91,7 +91,7 @@ function load({ folder, cells, call, point, record, identity, sent }: ThreadStar
 
 function serveCheck(protocol: Protocol, options: CheckOptions): Handler<never, object> {
   if (options.cluster) return servePartition(protocol, options)
-  return (options.order === 'hunt' ? serveHunter : serveProver)(protocol, options)
+  return serveHunter(protocol, options)
 }
 
 /** Does the tasks of a partition on a worker of a cluster. */

@@ -75,7 +75,5 @@ export const withoutCount = (protocol: Protocol, bound: MessageBound): Uncounted
   declaredWithin: bound.within,
 })
 
-export const isUncounted = (protocol: Uncounted): boolean => protocol.declaredWithin !== undefined
-
 export const declaredWithin = (protocol: Uncounted): Within | undefined =>
   protocol.declaredWithin ?? unprepared(protocol).within

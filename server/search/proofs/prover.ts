@@ -79,10 +79,6 @@ export class Prover implements Expander, Schedule {
     const names = properties.map(([name]) => name)
     const implied = properties.find(([, property]) => isImplied(property))?.[0]
     yield* this.#orLeave(names, this.#record())
-    // The rest of this turn is given up, because it may have been taken ahead of time.
-    task.hasTables = true
-    task.meter.work = Math.max(task.meter.work, task.allowedWork + 1)
-    yield
     // A report omits the implied property if it is unknown. So nothing may hold before it is decided.
     if (implied !== undefined) yield* this.#orLeave(names, this.#decide(implied))
     for (const name of names) if (name !== implied) yield* this.#orLeave([name], this.#decide(name))

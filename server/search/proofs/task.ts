@@ -11,8 +11,6 @@ export class ProofTask {
   readonly left = new Map<string, NoProof>()
   /** Properties for which another search has a run, or which it has given up. */
   skipped: ReadonlySet<string> = new Set()
-  /** Until the turn after this is set, the search does not read {@link skipped}. */
-  hasTables = false
   /** The search waits for its next turn when it has done this much work. */
   allowedWork = 0
   /** Has the search ended, or is it to end at its next pause? */

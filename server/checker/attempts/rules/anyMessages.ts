@@ -8,7 +8,6 @@ import { awaitedNames, isImplied } from '../../../properties/index.js'
 import {
   BoundFailure,
   defaultMemory,
-  isUncounted,
   MessageBound,
   networkGrows,
   networksPerConfiguration,
@@ -26,7 +25,6 @@ import type { Borders } from '../evidence.js'
 import { mergeVerdicts } from '../merge.js'
 import { obstacleToSets, scopeOf } from '../setScope.js'
 import { portion, Turns } from '../turns.js'
-import { expectProofs } from './proofs.js'
 
 /** Work that the sets get, by the reason to try them: `min`, plus `share` times that of the search of all states. */
 const budgets = {
@@ -44,9 +42,8 @@ const budgets = {
  * Numbers of states. `first`: the search first pauses. `shortest`: up to here it goes on for a shortest run to what the
  * sets have found. `large`: sets are tried although the network does not grow. `early`: they may be tried
  * if the search is about to become large. `bounded`: they are tried although `within` may end the network's growth.
- * `expected`: another thread may begin the tables for proofs.
  */
-const sizes = { first: 1000, expected: 20_000, bounded: 50_000, shortest: 250_000, early: 1_000_000, large: 5_000_000 }
+const sizes = { first: 1000, bounded: 50_000, shortest: 250_000, early: 1_000_000, large: 5_000_000 }
 /** With fewer networks for each configuration, sets save less than they cost. An early try needs a clearer sign. */
 const minNetworks = { early: 100, large: 20 }
 
@@ -63,7 +60,6 @@ class AnyMessages implements FollowUp {
   #lifted: MessageBound | undefined
   #reason: keyof typeof budgets | undefined
   #sets: Proposal | undefined
-  #expectsProofs = false
   /** Was the search of all states ended because nothing was left for it to decide? */
   #isReplaced = false
 
@@ -133,10 +129,6 @@ class AnyMessages implements FollowUp {
     this.borders.learn(search.model, [search.border.facts])
     if (!this.#reason || this.#reason === 'boundedGrowth' || this.#reason === 'multiplying')
       this.#reason = pure(() => this.#reasonIn(search)) ?? this.#reason
-    if (!this.#expectsProofs && this.#mayNeedProofs(search)) {
-      this.#expectsProofs = true
-      yield* expectProofs(only(this.protocol, this.#scope), this.#memory)
-    }
     if (!this.#reason) return false
     const isFound = (name: string) => hunted.includes(name) || search.findings.some(({ property }) => property === name)
     yield* this.#takeTurn(workOf(search.countsNow()), isFound)
@@ -173,13 +165,6 @@ class AnyMessages implements FollowUp {
     // A bound on messages often leaves few states. Then the sets wait until all of them are visited.
     const isLong = size > Math.min(sizes.bounded, (this.options.states ?? Number.POSITIVE_INFINITY) / 8)
     return this.borders.read && isLong && networkGrows(search) ? 'boundedGrowth' : undefined
-  }
-
-  /** Not if `within` reads messages: a bound that the sets lift learns from its calls, so it stays in this thread. */
-  #mayNeedProofs(search: Search): boolean {
-    if (isUncounted(this.protocol)) return false
-    const isLong = search.states.size > sizes.expected && this.#isWorthEarlyTry(search, 4)
-    return isLong && !this.borders.read && !this.options.complete && this.#task.proofWork === 0 && !this.#task.isOver
   }
 
   /** Will the search be large some levels later, at its present rate, and could the sets spare it these levels? */

@@ -4,7 +4,7 @@
  */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
-import { isBeyondProofs, NewIncident, ProofTask, type Search, type SetTask, unprepared } from '../../../search/index.js'
+import { isBeyondProofs, NewIncident, ProofTask, type Search, type SetTask } from '../../../search/index.js'
 import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { type Attempt, type FollowUp, only, type Proposal, type Proposals, type Rule } from '../attempt.js'
@@ -20,25 +20,10 @@ const shares = { first: 16, until: 200_000_000, later: 0.25 }
 
 export const tryProofs: Rule = (attempt) => new Proofs(attempt, attempt.options.messageSets!)
 
-/** Announces the attempt that {@link tryProofs} will propose if the sets of this protocol do not end soon. */
-export function* expectProofs(protocol: Protocol, memory: number): Proposals<void> {
-  if (hasManyNodes(protocol) && !isBeyondProofs(protocol))
-    yield { expected: { purpose: 'proofs', protocol: provablePartOf(protocol), options: { memory } } }
-}
-
-/** It also has the properties that other searches have decided, so that it is known before they run. */
-export function provablePartOf(protocol: Protocol): Protocol {
-  const whole = { ...protocol, properties: { ...unprepared(protocol).properties, ...protocol.properties } }
-  const names = Object.keys(whole.properties).filter((name) => !isBeyondProofs(only(whole, [name])))
-  return only(whole, names)
-}
-
 class Proofs implements FollowUp {
   readonly #task: ProofTask
   readonly #turns: Turns
   #proposal: Proposal | undefined
-  /** The properties of the proposal that were not open when it was made. */
-  #closed: readonly string[] = []
   /** The properties for which the sets have a run. They lose their runs when they begin again. */
   #found: readonly string[] = []
   /** Were the sets ended because nothing was left for them to decide? */
@@ -58,8 +43,7 @@ class Proofs implements FollowUp {
     this.#found = search.findings.map(({ property }) => property)
     if (!task.isOver && task.meter.work < shareOf(search, sets)) {
       this.#proposal ??= this.#propose()
-      task.skipped = new Set([...this.#closed, ...this.#found])
-      // All turns are equally long, so that another thread can take them ahead of time.
+      task.skipped = new Set(this.#found)
       task.allowedWork = task.meter.work + portion
       if (this.#proposal) yield* this.#turns.give(this.#proposal)
       // The last turn is free: a search notices an incident only when its slice of time ends.
@@ -100,18 +84,13 @@ class Proofs implements FollowUp {
   }
 
   #propose(): Proposal | undefined {
-    const open = this.#openNames()
-    if (isBeyondProofs(only(this.attempt.protocol, open))) return undefined
-    const protocol = provablePartOf(this.attempt.protocol)
-    this.#closed = Object.keys(protocol.properties).filter((name) => !open.includes(name))
-    return { purpose: 'proofs', protocol, options: { proofs: this.#task } }
+    const protocol = only(this.attempt.protocol, this.#openNames())
+    return isBeyondProofs(protocol) ? undefined : { purpose: 'proofs', protocol, options: { proofs: this.#task } }
   }
 
   #verdicts(): Record<string, PropertyReport> {
     return Object.fromEntries(
-      Object.entries(this.#turns.report?.properties ?? {}).filter(
-        ([name, { trace, proof }]) => (trace || proof) && !this.#closed.includes(name),
-      ),
+      Object.entries(this.#turns.report?.properties ?? {}).filter(([, { trace, proof }]) => trace || proof),
     )
   }
 }
