@@ -229,7 +229,8 @@ module.exports = {
     {
       name: 'only-code-reads-functions',
       severity: 'error',
-      from: { pathNot: folder('server/code') },
+      // That test reads no function. It only attaches a debugger.
+      from: { pathNot: [folder('server/code'), '^test/server/checker/hiddenCode\\.test'] },
       to: { path: '(^|node_modules/)acorn(/|$)|^(node:)?inspector(/|$)' },
     },
     {

@@ -1,10 +1,7 @@
 /** How far a verdict goes, and how its line says so. */
 import { type BoundReport, boundNotes } from './bounds.js'
 import { l10n } from './text/l10n.js'
-import type { Untested } from './untested.js'
-
-/** A phrase, and the texts that stand for its `{0}`. */
-export type Note = readonly [phrase: string, ...texts: string[]]
+import type { Note, Untested } from './untested.js'
 
 /** The part of a verdict that says how far it goes. */
 export interface Scope {

@@ -1,6 +1,5 @@
 /** What a `holds` has not tested, and how the line of its verdict says so. Plain JSON. */
 import type { ImpossibleFault } from './assumptions.js'
-import type { Note, Scope } from './scope.js'
 
 /** A reason why a verdict says less than it seems to. The `warnings` of the report say what to do. */
 export type Untested =
@@ -150,6 +149,9 @@ export type Untested =
   /** No partition cuts a link that a message takes. */
   | { readonly kind: 'idlePartition' }
 
+/** A phrase, and the texts that stand for its `{0}`. */
+export type Note = readonly [phrase: string, ...texts: string[]]
+
 type Kind = Untested['kind']
 
 interface Traits<Of> {
@@ -253,7 +255,11 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
 }
 
 /** The fields in which a verdict has its reasons. It carries their phrases, so that a view needs no table of them. */
-export function untestedFields(untested: readonly Untested[]): Required<Pick<Scope, 'untested' | 'notes'>> & Scope {
+export function untestedFields(untested: readonly Untested[]): {
+  untested: readonly Untested[]
+  notes: Note[]
+  mayBeVacuous?: true
+} {
   const notes = untested.map((each) => (traits[each.kind] as Traits<Untested>).note(each))
   return { untested, notes, ...(untested.some(({ kind }) => !traits[kind].isPartial) && { mayBeVacuous: true }) }
 }
