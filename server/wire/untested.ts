@@ -81,6 +81,8 @@ export type Untested =
   | { readonly kind: 'overlongDelay'; readonly name: string }
   /** Several nodes make observations when they start, and no other order of their starts is tried. */
   | { readonly kind: 'orderedStarts' }
+  /** The same, if only the first operations of a history are concerned. */
+  | { readonly kind: 'overlappingStarts' }
   /** The machine of a monitor or a refinement stays in its initial state. */
   | { readonly kind: 'idleObserver' }
   /** A process invokes an operation again before its result, so the two count as different operations. */
@@ -208,6 +210,7 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   missingModules: { isPartial: true, note: ({ name }) => l10n.t('“{0}” was not loaded', name) },
   overlongDelay: { isPartial: true, note: ({ name }) => l10n.t('the delay “{0}” overflows in setTimeout', name) },
   orderedStarts: { note: () => l10n.t('the nodes start at once, in one order') },
+  overlappingStarts: { isPartial: true, note: () => l10n.t('the first operations always overlap') },
   idleObserver: { isPartial: true, note: () => l10n.t('its machine never changes') },
   repeatedOperation: { isPartial: true, note: () => l10n.t('a retry counts as a new operation') },
   atomicEffects: { isPartial: true, note: () => l10n.t('no crash between a write and a side effect') },

@@ -175,7 +175,8 @@ function ofObserver(name: string, property: KnownProperty, { model, successors }
   const starting = pure(() => successors.initialise()).filter(({ observed }) =>
     observed.some(({ type }) => awaited?.includes(type) ?? true),
   )
-  if (starting.length > 1) found.push({ kind: 'orderedStarts' })
+  if (starting.length > 1)
+    found.push({ kind: property.ofOperations && coverage.hasLaterOperation ? 'overlappingStarts' : 'orderedStarts' })
   // After a crash, it is a new operation.
   if (property.ofOperations && coverage.hasRepeatedOperation && !protocol.faults.crash?.max)
     found.push({ kind: 'repeatedOperation' })

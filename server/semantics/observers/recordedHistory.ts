@@ -84,6 +84,8 @@ export class RecordedHistory implements Observer {
   readonly initial: number
   readonly #history: GrowingHistory
   readonly #sequential: Sequential
+  /** The states to which invocations alone lead. */
+  readonly #beforeResults = new Set<number>()
 
   /**
    * @param ids ids of the nodes, by node index
@@ -100,6 +102,7 @@ export class RecordedHistory implements Observer {
     this.#sequential = sequentialOf(promise, values)
     this.#history = growingHistory(promise.kind, this.#sequential, mayFail)
     this.initial = this.#history.initial
+    this.#beforeResults.add(this.initial)
   }
 
   after(state: number, node: number, observation: EventObject): number {
@@ -111,7 +114,10 @@ export class RecordedHistory implements Observer {
         const waiting = state === unexplained ? undefined : this.#history.waitingOf(state, event.process)
         this.coverage.hasRepeatedOperation ||=
           waiting !== undefined && isDeepStrictEqual(this.#sequential.operationAt(waiting), event.operation)
-        return this.#history.invoke(state, event.process, event.operation)
+        const next = this.#history.invoke(state, event.process, event.operation)
+        if (this.#beforeResults.has(state)) this.#beforeResults.add(next)
+        else this.coverage.hasLaterOperation = true
+        return next
       }
       if (event.type === 'fail') return this.#history.fail(state, event.process)
       const next = this.#history.respond(state, event.process, event.result)

@@ -1,6 +1,5 @@
 /** A `holds` that has tested little says so in its own line. */
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { memoize, once } from 'es-toolkit'
 import { assign, createMachine, emit, enqueueActions, fromCallback, fromPromise } from 'xstate'
 import { z } from 'zod'
@@ -19,6 +18,7 @@ import {
 import { check, frontier } from '../../../server/checker/index.js'
 import { briefReportText } from '../../../server/text/briefReport.js'
 import { plain } from '../../../server/text/style.js'
+import { longTest, test } from '../../effort.js'
 import type { AnyView } from '../../reference/view.js'
 
 const machine = createMachine({
@@ -121,7 +121,7 @@ test('a state or a tag that no machine has takes the tick from a verdict', async
 
 const jobOf = ([till]: AnyView[string]) => (till as never as { children: { job: AnyView[string][0] } }).children.job
 
-test('nested states, those of children and those of other roles are known by their paths', async () => {
+longTest('nested states, those of children and those of other roles are known by their paths', async () => {
   const child = createMachine({ initial: 'busy', states: { busy: {}, stuck: { tags: 'bad' } } })
   const nested = createMachine({
     invoke: { id: 'job', src: child },
@@ -316,7 +316,7 @@ test('an error that only a property outside `only` would show is named', async (
   assert.equal((await check(shop, { only: ['up', 'errors'] })).properties.up.untested, undefined)
 })
 
-test('a role that takes no part, and a fast clock that `skew` ties to the others, are named', async () => {
+longTest('a role that takes no part, and a fast clock that `skew` ties to the others, are named', async () => {
   const context = ({ input }: { input: unknown }) => ({ peers: (input as NodeInput).peers })
   const talking = createMachine({
     context,
@@ -347,7 +347,7 @@ test('callbacks without an effect, and keys that no context has, are named', asy
   assert.match(await lineOf(({ buyer }) => buyer[0].context.debt !== 1), /^✓ .* · no context has “debt”$/)
 })
 
-test('a message without a link or a taker, and a connection without a message, are named', async () => {
+longTest('a message without a link or a taker, and a connection without a message, are named', async () => {
   const sending = (type: string) => createMachine({ entry: send('buyer1', { type }) as never })
   const isUp = ({ buyer }: AnyView) => buyer[0].up
   const withShop = (type: string, network = {}) =>
@@ -483,7 +483,7 @@ test('a broadcast without receivers, and what is assumed of clocks, are named', 
   )
 })
 
-test('a variable that steps change and read is named, but not a counter or the cache of a package', async () => {
+longTest('a variable that steps change and read is named, but not a counter or the cache of a package', async () => {
   const lineWith = (guard: () => unknown) =>
     lineOf(({ buyer }) => buyer[0].up, {
       nodes: { buyer: { machine: createMachine({ on: { pay: { guard: () => Boolean(guard()), actions: [] } } }) } },
@@ -517,7 +517,7 @@ test('a child or a key of its context that never exists is named', async () => {
   assert.doesNotMatch(await lineFor(({ buyer }) => !buyer[0].children.job?.context.runs), /never|no context/)
 })
 
-test('what the model of an actor leaves out is named', async () => {
+longTest('what the model of an actor leaves out is named', async () => {
   const src = fromPromise(async () => {})
   const onError = (guard: object) => [{ guard, actions: [] }, { actions: [] }]
   const isBusy = ({ event }) => event.error.status === 503
@@ -559,7 +559,7 @@ test("a monitor that misses a child's skipped action says so", async () => {
   assert.match(line, /· “effect.job.charge” is never observed$/)
 })
 
-test('an event that only an input stands for, and a delay that overflows, are named', async () => {
+longTest('an event that only an input stands for, and a delay that overflows, are named', async () => {
   const lineWith = (config: object, more = {}) =>
     lineOf(isUp, { nodes: { buyer: { machine: createMachine({ on: { pay: {} }, ...config }) } }, ...more })
   const entry = ({ self }) => void setTimeout(() => self.send({ type: 'pay', isRetry: true }))
@@ -581,6 +581,14 @@ test('operations that begin with their nodes get no tick, and one that is retrie
     `${vacuous}the nodes start at once, in one order · a retry counts as a new operation`,
   )
   assert.match(await withClient({ on: { pay: { actions: [read, answer] } } }, 2), /^✓ .* states$/)
+  const twice = await withClient(
+    {
+      entry: read,
+      on: { pay: { actions: [answer, emit({ type: 'invoke', operation: { type: 'write', value: 0 } })] } },
+    },
+    2,
+  )
+  assert.match(twice, /^✓ .* · the first operations always overlap/)
 })
 
 test('a monitor that never changes is named, and one that would lose a field is refused', async () => {

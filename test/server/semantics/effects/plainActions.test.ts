@@ -6,13 +6,14 @@ import { appendFileSync, existsSync, promises } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { suite, test } from 'node:test'
+import { suite } from 'node:test'
 import { format, isDeepStrictEqual } from 'node:util'
 import { bisectLeft, group, max } from 'd3-array'
 import { pull } from 'es-toolkit'
 import { assertEvent, assign, createActor, createMachine, enqueueActions, raise, sendTo } from 'xstate'
 import { z } from 'zod'
 import { reply, send } from '../../../../protocols/model/index.js'
+import { longTest, test } from '../../../effort.js'
 import { type Any, checked, doing, type Plain, skippedBy } from './doing.js'
 
 declare const window: Any
@@ -204,9 +205,9 @@ suite('what lodash and its kin do with their arguments counts', () => {
     'in a result': ({ context }) => void [count++, _.find(context.rows, 'n').n++],
   }
   for (const [name, action] of Object.entries(changing))
-    test(name, () => assert.rejects(checked(doing(action, context)), /may also change the context/))
+    longTest(name, () => assert.rejects(checked(doing(action, context)), /may also change the context/))
 
-  test('if they send to children', async () => {
+  longTest('if they send to children', async () => {
     const sending: Plain[] = [
       ({ context }) => void [count++, _.each(context.refs, (ref: Any) => ref.send(ping))],
       ({ context }) => void [count++, _.invokeMap(context.refs, 'send', ping)],
@@ -218,7 +219,7 @@ suite('what lodash and its kin do with their arguments counts', () => {
     }
   })
 
-  test('but not if they change a copy', async () => {
+  longTest('but not if they change a copy', async () => {
     const act: Plain = ({ context: { rows } }) => {
       touched.push(_.merge(_.cloneDeep(rows), [{ n: 2 }]))
       touched.push(_.merge([], rows), fp.merge(rows, []), _.reverse(_.sortBy(rows, 'n')))

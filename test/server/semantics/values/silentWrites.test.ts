@@ -99,7 +99,7 @@ test('a write to an input, a message or the context of a child is followed', asy
     assert.equal((await check(each)).verdict, 'violated')
 })
 
-test('a write in a rare branch is noticed on the fast path, and in a simulation', async () => {
+longTest('a write in a rare branch is noticed on the fast path, and in a simulation', async () => {
   const tick = assign({
     count: ({ context }: Any) => after(context.count === 100 && bump(context.form), context.count + 1),
   })
