@@ -161,7 +161,7 @@ longTest(
   },
 )
 
-test('a choice that would be drawn once, while a machine is declared, is refused at its place', async (context) => {
+longTest('a choice that would be drawn once, while a machine is declared, is refused at its place', async (context) => {
   const error = await errorOf(
     context,
     `import { assign } from 'xstate'

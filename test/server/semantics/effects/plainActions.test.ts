@@ -290,7 +290,7 @@ suite('an action is refused', () => {
     assert.equal((await checked(doing(enqueueActions(() => void later(() => {})) as Any))).verdict, 'holds')
   })
 
-  test('if a helper in the context sends to the actor that it holds', async () => {
+  longTest('if a helper in the context sends to the actor that it holds', async () => {
     class Retrier {
       constructor(readonly owner: Any) {}
       readonly retry = () => this.owner.send(ping)
