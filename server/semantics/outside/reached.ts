@@ -237,7 +237,8 @@ function memberUsed({ name, value: owner }: Variable, key: string): Variable | u
 /** What a program has added as a global variable, or as a member of one. */
 function addedAs({ name, member }: Reference): unknown[] {
   if (name === 'globalThis' || name === 'global') return member ? addedAs({ name: member, member: '' }) : []
-  const valuesOf = (owner: object, key: string): unknown[] => Object.values(propertyOf(owner, key) ?? {})
+  const valuesOf = (owner: object, key: string): unknown[] =>
+    isStandIn(owner) ? [] : Object.values(propertyOf(owner, key) ?? {})
   if (!rowOf(name)) return valuesOf(globalThis, name)
   return member && !rowOf(`${name}.${member}`) ? valuesOf(Object(Reflect.get(globalThis, name)), member) : []
 }
