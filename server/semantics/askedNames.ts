@@ -30,6 +30,9 @@ export class Question {
   }
 }
 
+/** A {@link Question} as plain data. */
+export type AskedName = Pick<Question, 'kind' | 'name' | 'isKnown' | 'role'> & { readonly askers: readonly string[] }
+
 export class AskedNames {
   readonly #questions = new Map<string, Question>()
   /** By role. The machines of all children count as one more, `undefined`. */
@@ -44,9 +47,28 @@ export class AskedNames {
     )
   }
 
+  get #sorted(): Question[] {
+    return [...this.#questions.keys()].sort().map((key) => this.#questions.get(key)!)
+  }
+
+  get all(): AskedName[] {
+    return this.#sorted.map(({ askers, ...question }) => ({
+      ...question,
+      askers: [...askers].flatMap((by) => by ?? []),
+    }))
+  }
+
+  /** Adds the questions that another model of the protocol has been asked. */
+  learn(asked: readonly AskedName[]): void {
+    for (const { role, kind, name, isKnown, askers } of asked) {
+      const question = this.#question(role, kind, name, () => isKnown)
+      for (const by of askers) question.askers.add(by)
+    }
+  }
+
   /** A function may ask the nodes of several roles for a state that only one of them has. */
   get unknown(): UnknownName[] {
-    const all = [...this.#questions.keys()].sort().map((key) => this.#questions.get(key)!)
+    const all = this.#sorted
     const isExcused = ({ by, kind, name }: UnknownName) =>
       all.some((other) => other.isKnown && other.kind === kind && other.name === name && other.askers.has(by))
     return all
@@ -56,7 +78,7 @@ export class AskedNames {
 
   /** The states for which a property has asked. */
   statesAskedBy(property: string): Question[] {
-    return [...this.#questions.values()].filter(
+    return this.#sorted.filter(
       ({ kind, isKnown, askers }) => kind === 'unknownState' && isKnown && askers.has(property),
     )
   }

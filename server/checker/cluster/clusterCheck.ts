@@ -52,6 +52,7 @@ import {
 } from './checkpoint.js'
 import { addRun, chosenStates } from './chosenStates.js'
 import { ClusterProgress } from './clusterProgress.js'
+import { learnJudging } from './judging.js'
 import { type End, Levels, type PlacedFinding } from './levels.js'
 import { PartitionWorker } from './partitionWorker.js'
 import type { Cluster, LevelResult, PartitionTask, ResultOf, Task, TaskProgress } from './tasks.js'
@@ -383,6 +384,7 @@ class ClusterCheck {
     await this.#addFindings()
     const search = this.#search
     search.distributedResult = levels.totals(end, localSteps)
+    for (const { judging } of levels.results.flat()) if (judging) learnJudging(search, judging)
     const ended = {
       search: end ? undefined : this.#stop.signal.reason,
       paths: undefined,

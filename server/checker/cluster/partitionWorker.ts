@@ -18,6 +18,7 @@ import { only } from '../attempts/attempt.js'
 import { gapsOf } from '../exercised.js'
 import { CheckFolder } from './checkFolder.js'
 import { forgottenOf, identityOf } from './checkpoint.js'
+import { judgingOf } from './judging.js'
 import type {
   Answer,
   ChoiceResult,
@@ -166,6 +167,7 @@ class LevelWork {
       idle: isReadable ? neverTrueConditions(part.search, part.levelStart, task.idle) : [],
       border: part.search.border.facts,
       cuts: part.search.border.cutFacts,
+      judging: judgingOf(part.search),
       spent: [...part.spent],
       unentered: gapsOf(part.model).states,
     }

@@ -3,6 +3,7 @@
 import type { BorderFacts, Choice, CutFacts, Incident, SharedAction } from '../../search/index.js'
 import type { OrderMatters } from '../../semantics/index.js'
 import type { IdleCondition } from '../../traces/index.js'
+import type { Judging } from './judging.js'
 
 /** Files that all machines can read and write. Names are paths with `/`. */
 export interface Store {
@@ -143,6 +144,8 @@ export interface LevelResult {
   readonly border?: BorderFacts
   /** Which bounds have cut this level or an earlier one. Checkpoints leave it out, too. */
   readonly cuts?: CutFacts
+  /** Stored results of earlier releases lack it. */
+  readonly judging?: Judging
   /** Fault budgets that any state of the partition has drawn on, as values of `slot`. */
   readonly spent: readonly number[]
 }

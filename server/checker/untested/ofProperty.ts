@@ -53,8 +53,8 @@ function unobserved(property: KnownProperty, { coverage: { emitted, operations }
 }
 
 function neverStuck({ kind }: KnownProperty, search: Search, { checkpoint }: CheckOptions): Untested[] {
-  // An earlier check, or another machine, may have judged the stuck states.
-  const hasSeenAll = checkpoint === undefined && !search.distributedResult
+  // An earlier check may have judged the stuck states.
+  const hasSeenAll = checkpoint === undefined
   if (kind === 'quiescent') return hasSeenAll && !search.hasJudgedStuck ? [{ kind: 'noQuiescence' }] : []
   const { localStates, timerBudgets } = search.model
   const names = new Set<string>()

@@ -65,6 +65,8 @@ class DisplacedNode implements AnyNode {
     this.children = childViews(numbers.moved(node.tree, by))
     this.hasExcess = node.hasExcess
     this.#clock = () => numbers.moved(node.clock, by)
+    // A predicate must not be able to tell it from a plain view.
+    Object.freeze(this)
   }
 
   get clock(): number {

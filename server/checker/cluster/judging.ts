@@ -1,0 +1,31 @@
+/** What the properties have met in a partition. The machine with the notebook judges few states, and needs it for its notes. */
+import type { Search } from '../../search/index.js'
+import type { AskedName } from '../../semantics/index.js'
+
+export interface Judging {
+  readonly asked: readonly AskedName[]
+  readonly operations: readonly (readonly [type: string, hasResult: boolean])[]
+  readonly movedObservers: readonly string[]
+  readonly hasRepeatedOperation: boolean
+  readonly hasLaterOperation: boolean
+  readonly hasJudgedStuck: boolean
+}
+
+export const judgingOf = ({ model: { askedNames, coverage }, hasJudgedStuck }: Search): Judging => ({
+  asked: askedNames.all,
+  operations: [...coverage.operations],
+  movedObservers: [...coverage.movedObservers],
+  hasRepeatedOperation: coverage.hasRepeatedOperation,
+  hasLaterOperation: coverage.hasLaterOperation,
+  hasJudgedStuck,
+})
+
+export function learnJudging(search: Search, judging: Judging): void {
+  const { askedNames, coverage } = search.model
+  askedNames.learn(judging.asked)
+  for (const [type, hasResult] of judging.operations) coverage.operation({ type }, hasResult)
+  for (const property of judging.movedObservers) coverage.movedObservers.add(property)
+  coverage.hasRepeatedOperation ||= judging.hasRepeatedOperation
+  coverage.hasLaterOperation ||= judging.hasLaterOperation
+  search.hasJudgedStuck ||= judging.hasJudgedStuck
+}
