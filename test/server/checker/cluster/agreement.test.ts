@@ -168,3 +168,15 @@ test('a condition that is never true is reported, and one that is true in some p
   })
   assert.deepEqual((await agree(context, conditional)).vacuity.antecedents, ['idle: its condition'])
 })
+
+longTest('a name that only a partition is asked for is reported', async (context) => {
+  const misspelt = protocol({
+    name: 'Counters',
+    nodes: { counter: { machine: counter(3), count: 2 } },
+    inputs: adding,
+    properties: ({ always }) => ({
+      late: always(({ counter: [one] }) => one.context.count < 2 || !one.hasTag('full')),
+    }),
+  })
+  assert.deepEqual((await agree(context, misspelt)).properties.late.untested, [{ kind: 'unknownTag', name: 'full' }])
+})
