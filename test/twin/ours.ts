@@ -4,7 +4,7 @@ import { type AnyStateMachine, createMachine, type EventObject } from 'xstate'
 import { type Protocol, protocol, traceDriven, workload } from '../../protocols/model/index.js'
 import { directSearch } from '../../server/search/assemble.js'
 import type { Search } from '../../server/search/search.js'
-import { ActionKind, type ForgottenOrders, isSkipped, Model, type Step } from '../../server/semantics/index.js'
+import { ActionKind, type ForgottenOrders, isSkipped, Model, pure, type Step } from '../../server/semantics/index.js'
 import { Run } from '../../server/simulator/run/run.js'
 import { toMillis } from '../../server/simulator/run/time.js'
 import { type Options, Setting } from '../../server/simulator/setting.js'
@@ -139,16 +139,19 @@ export class Searched {
     const search = this.#search
     search.load(state)
     const { timers } = this.model.localStates.all[search.successors.configuration[0]]
-    search.successors.expand({
-      successor: (kind, _, which, step) => {
-        const isTimer = kind === ActionKind.timer
-        const successor = { isTimer, state: search.find(), moment: momentOf(this.model, step as Step) }
-        // Equal timers have one successor, which stands for all of them.
-        const places = isTimer ? [...timers.keys()].filter((place) => timers[place] === timers[which]) : [which]
-        for (const which of places) found.push({ ...successor, which })
-        return true
-      },
-    })
+    // As in a check. Otherwise `structuredClone` is the real one, which refuses the proxies that notice writes.
+    pure(() =>
+      search.successors.expand({
+        successor: (kind, _, which, step) => {
+          const isTimer = kind === ActionKind.timer
+          const successor = { isTimer, state: search.find(), moment: momentOf(this.model, step as Step) }
+          // Equal timers have one successor, which stands for all of them.
+          const places = isTimer ? [...timers.keys()].filter((place) => timers[place] === timers[which]) : [which]
+          for (const which of places) found.push({ ...successor, which })
+          return true
+        },
+      }),
+    )
     return found
   }
 }
