@@ -31,6 +31,7 @@ import {
   optionsFor,
   runThrough,
   type ShownRun,
+  stepFactsOf,
 } from '../../search/index.js'
 import { type ForgottenOrders, Model, now, OrderMatters, pure, Slices } from '../../semantics/index.js'
 import { Minimiser, neverTrueConditions } from '../../traces/index.js'
@@ -108,6 +109,7 @@ export async function checkOnCluster(
     const report = await check.report()
     evidence.borders.learn(model, check.borderFacts)
     evidence.hasTies ||= hasTies(model)
+    evidence.isRounded ||= stepFactsOf(model).rounding !== undefined
     return report
   }
   try {

@@ -21,8 +21,9 @@ export function withUntested(protocol: Protocol, report: CheckReport, sharedVari
     if (known?.verdict !== 'holds') continue
     const own = [...(known.untested ?? []), ...slipsIn(property), ...unseenEffects(property, report.assumed ?? [])]
     warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
-    const untested = [...own, ...idle, ...shared, ...ofStandIns]
-    if (untested.length > 0 && !known.trace) properties[name] = { ...known, ...untestedFields(untested) }
+    // A witness shows what it has tested.
+    const untested = known.trace ? (known.untested ?? []) : [...own, ...idle, ...shared, ...ofStandIns]
+    if (untested.length > 0) properties[name] = { ...known, ...untestedFields(untested) }
   }
   warnings.push(...[...idle, ...shared].flatMap((each) => warningOf(each, '') ?? []))
   const all = [...new Set([...(report.warnings ?? []), ...warnings])]

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from '../../../effort.js'
+import { test } from 'node:test'
 import { gallery } from '../../../notebooks/gallery/notebooks.js'
 import { Recording } from '../../execution/recording.js'
 
