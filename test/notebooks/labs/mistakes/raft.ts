@@ -52,6 +52,7 @@ export const raft: Trials = {
         twoLogs,
         { 'termAt(log, stored) === term ?': 'stored > 0 ?' },
       ],
+      ['a follower cuts its log at every append', { stage: 5, trial: 3 }, twoLogs, { 'if (differs) ': '' }],
     ],
     wholeLog: [
       [
@@ -84,6 +85,12 @@ export const raft: Trials = {
             '(lastTerm(event.log) - (me.logTerm ?? 0) || event.log.length - me.log.length) >= 0',
           'enqueue.assign(me)': 'enqueue.assign(me.log === context.log ? me : { ...me, logTerm: lastTerm(me.log) })',
         },
+      ],
+      [
+        'a follower takes a log that is older than its own',
+        { stage: 5, trial: 3 },
+        twoLogs,
+        { 'if (isBehind(me.log, event.log) || lastTerm(me.log) !== me.term) ': '' },
       ],
     ],
   },
