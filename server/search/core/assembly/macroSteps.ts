@@ -1,7 +1,7 @@
 /**
  * Expands a state in macro steps, which `reductions/macroSteps/macroLists.ts` records.
  *
- * The block is [a memo for each request, 1 if steps may be eager]. A *place* is the local state and the mailbox of a node,
+ * The block has a memo for each request. A *place* is the local state and the mailbox of a node,
  * and the surroundings. A *question* is an envelope and a bit; see `questionOf`.
  *
  * The macro steps of a place depend on which of their messages are dead on arrival, so they are a tree. A branch is
@@ -23,7 +23,7 @@ const asked_macroSteps: u32 = 0
 const asked_isDead: u32 = 1
 const asked_forcedMove: u32 = 2
 const asked_mayBeAnswered: u32 = 3
-const block_allowsEager: u32 = 16
+const asked_mayBeEager: u32 = 4
 
 const no: u32 = 1
 const yes: u32 = 2
@@ -79,7 +79,6 @@ function applyMacroStep(move: u32, node: u32, nodes: u32): void {
   if (observations !== 0 && !missing) moveObservers(nodes, observations)
   // Once the last crash is spent, more messages may be dead at any node.
   const isEverywhere = component(row + row_key, nodes) !== component(stateKey, nodes)
-  if (!isEverywhere && load<u32>(get(field_macroSteps), block_allowsEager) === 0) return
   for (let moves: u32 = 0; moves < maxForcedMoves && !missing && applyForcedMove(nodes, isEverywhere); moves++);
 }
 
@@ -99,6 +98,10 @@ function applyForcedMove(nodes: u32, isEverywhere: bool): bool {
   const first = get(field_configuration)
   for (let node: u32 = 0; node < nodes; node++) {
     if (!isEverywhere && isUnchanged(node) && isUnchanged(first + node)) continue
+    if (!isEverywhere && !mayBeEager(node, nodes)) {
+      if (missing) return false
+      continue
+    }
     let move = ofPlace(asked_forcedMove, row + row_key, node, nodes)
     if (move === 0) {
       if (!askedAbout(row + row_key, asked_forcedMove, node, 0)) return false
@@ -116,6 +119,17 @@ function applyForcedMove(nodes: u32, isEverywhere: bool): bool {
 @inline
 function isUnchanged(at: u32): bool {
   return component(row + row_key, at) === component(stateKey, at)
+}
+
+/** Can a node in the row have an eager step with some mailbox? Also `false` if the answer is missing. */
+@inline
+function mayBeEager(node: u32, nodes: u32): bool {
+  const local = component(row + row_key, node)
+  const stance = (component(row + row_key, nodes) << nodesBits) | node
+  let answer = remembered(memoOf(asked_mayBeEager), local, 0, stance)
+  if (answer === 0 && askedAbout(row + row_key, asked_mayBeEager, node, 0))
+    answer = remembered(memoOf(asked_mayBeEager), local, 0, stance)
+  return answer === yes
 }
 
 /** May a request of a node in the row still get a reply that it heeds? Also `true` if the answer is missing. */

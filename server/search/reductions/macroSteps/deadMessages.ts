@@ -8,7 +8,8 @@ import { everything } from './localGraph.js'
 import type { LocalMoves, Stance } from './localMoves.js'
 
 /** A message, and whether its receiver may still crash, as one number. */
-export const questionOf = (envelope: number, { mayCrash }: Stance): number => 2 * envelope + Number(mayCrash)
+export const questionOf = (envelope: number, { mayCrash }: Pick<Stance, 'mayCrash'>): number =>
+  2 * envelope + Number(mayCrash)
 
 export class DeadMessages {
   /** Number of pairs of a local state and a question that are taken for dead. */

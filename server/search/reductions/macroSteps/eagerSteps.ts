@@ -4,53 +4,58 @@
  */
 import { getOrMake } from '../../../wire/collections.js'
 import { envelopesIn } from '../../vectorPairs.js'
+import { DeadMessages, questionOf } from './deadMessages.js'
 import { everything } from './localGraph.js'
+import type { Stance } from './localMoves.js'
 import type { Place, Places, SmallStep } from './places.js'
 
 export class EagerSteps {
-  /** In a fifo network, even an ignored message matters: while the node waits, it can make way for others. */
-  readonly areAllowed: boolean
-  /** The local states that had an eager step, each with the requests whose replies it is taken to ignore. */
+  readonly #isFifo: boolean
+  /** The local states that had an eager step, each with the requests whose replies are taken not to matter. */
   readonly #assumed = new Map<number, Set<number>>()
   readonly #news = new Map<number, readonly number[]>()
+  readonly #awaited = new Map<Stance, readonly number[] | undefined>()
 
   constructor(readonly places: Places) {
-    this.areAllowed = places.moves.model.mailboxes.discipline !== 'fifo'
+    this.#isFifo = places.moves.model.mailboxes.discipline === 'fifo'
+  }
+
+  /** Can a node have an eager step with some mailbox? Most cannot, and then none of their places is asked about. */
+  isPossibleIn(stance: Stance): boolean {
+    return this.#awaitedIn(stance) !== undefined
   }
 
   /** The step that is eager unless {@link mayBeAnswered}. */
   stepFrom(place: Place): SmallStep | undefined {
-    const { moves, dead } = this.places
-    const { mailboxes, nodes } = moves.model
-    const { node, local, mayCrash } = place.stance
-    // With `maxDown`, the restart of another node may allow a crash.
-    if (!this.areAllowed || !this.places.isInside(place) || (mayCrash && nodes[node].mayCrash)) return undefined
+    const { mailboxes } = this.places.moves.model
+    const awaited = this.#awaitedIn(place.stance)
+    if (!awaited) return undefined
+    const held = Array.from({ length: mailboxes.count(place.mailbox) }, (_, at) => mailboxes.at(place.mailbox, at))
+    if (!awaited.every((queue) => held.some((envelope) => this.#queueOf(envelope) === queue))) return undefined
     const steps = this.places.stepsFrom(place)
     if (steps.length !== 1 || !steps[0].isQuiet || steps[0].to === place) return undefined
-    const news = getOrMake(this.#news, node, () => moves.graph.newsFor(node, dead.round))
-    if (news.some((envelope) => !mailboxes.holds(place.mailbox, envelope) && moves.heeds(local, envelope)))
-      return undefined
-    getOrMake(this.#assumed, local, () => new Set<number>())
+    getOrMake(this.#assumed, place.stance.local, () => new Set<number>())
     return steps[0]
   }
 
-  /** May a request in another node's mailbox get a reply that a local state heeds? */
+  /** May a request in another node's mailbox get a reply that matters to a local state? */
   mayBeAnswered(local: number, mailbox: number): boolean {
     const { moves, dead } = this.places
     const { envelopes, localStates } = moves.model
     const { node } = localStates.all[local]
     const requests = envelopesIn(moves.model, mailbox).filter((envelope) => envelopes.all[envelope].from === node)
     const mayMatter = (request: number) =>
-      moves.graph.repliesTo(request, dead.round)?.some((reply) => moves.heeds(local, reply)) ?? true
+      moves.graph.repliesTo(request, dead.round)?.some((reply) => this.#matters(local, reply)) ?? true
     if (requests.some(mayMatter)) return true
     for (const request of requests) this.#assumed.get(local)!.add(request)
     return false
   }
 
-  /** Has this round sent a message that a node would have heeded, had it waited? */
+  /** Has this round sent a message that would have mattered to a node, had it waited? */
   isRefuted(): boolean {
     const { moves } = this.places
     const { graph, model } = moves
+    const dead = new DeadMessages(moves, everything)
     const unforeseen = model.nodes.map((_, node) => {
       const known = new Set(this.#news.get(node))
       return graph.newsFor(node, everything).filter((envelope) => !known.has(envelope))
@@ -59,7 +64,43 @@ export class EagerSteps {
       [
         ...unforeseen[model.localStates.all[local].node],
         ...[...requests].flatMap((request) => graph.repliesTo(request, everything)!),
-      ].some((envelope) => moves.heeds(local, envelope)),
+      ].some((envelope) => this.#matters(local, envelope, dead)),
     )
+  }
+
+  /**
+   * The queues in which a message that matters may arrive unasked. Each must hold one already, or its arrival would give
+   * the node a second step. @returns `undefined` if the node would then have several steps anyway
+   */
+  #awaitedIn(stance: Stance): readonly number[] | undefined {
+    if (!this.#awaited.has(stance)) this.#awaited.set(stance, this.#findAwaited(stance))
+    return this.#awaited.get(stance)
+  }
+
+  #findAwaited(stance: Stance): readonly number[] | undefined {
+    const { moves, dead } = this.places
+    const { node, local, mayCrash } = stance
+    // With `maxDown`, the restart of another node may allow a crash.
+    if (!this.places.isInside(stance) || (mayCrash && moves.model.nodes[node].mayCrash)) return undefined
+    const room = 1 - moves.own(stance).length
+    const queues = new Set<number>()
+    for (const envelope of getOrMake(this.#news, node, () => moves.graph.newsFor(node, dead.round))) {
+      if (queues.size > room) break
+      const queue = this.#queueOf(envelope)
+      if (!queues.has(queue) && this.#matters(local, envelope)) queues.add(queue)
+    }
+    return queues.size > room ? undefined : [...queues]
+  }
+
+  /** A message waits behind equal ones, or under fifo behind all of its sender. */
+  #queueOf(envelope: number): number {
+    const { from, content } = this.places.moves.model.envelopes.all[envelope]
+    return this.#isFifo ? from : content
+  }
+
+  /** Under fifo, it matters when a message is ignored, unless it is dead: that makes way for the next one. */
+  #matters(local: number, envelope: number, dead = this.places.dead): boolean {
+    if (!this.#isFifo) return this.places.moves.heeds(local, envelope)
+    return !dead.isDead(local, questionOf(envelope, { mayCrash: false }))
   }
 }

@@ -9,7 +9,7 @@ import type { SmallStep } from './places.js'
 import { macroStepsIn } from './reducedSteps.js'
 
 /** Requests of the core. */
-const asked = { macroSteps: 0, isDead: 1, forcedMove: 2, mayBeAnswered: 3 } as const
+const asked = { macroSteps: 0, isDead: 1, forcedMove: 2, mayBeAnswered: 3, mayBeEager: 4 } as const
 const answer = { no: 1, yes: 2 } as const
 /** Bit of a forced move that only drops dead messages. */
 const isCleaning = 0x200
@@ -36,8 +36,8 @@ export class MacroLists implements MacroAnswers {
     this.#looks = memory.memo()
     this.#lookNumbers = knowledge.model.nodes.map(() => new Map())
     this.#shown = copyOf(moves.successors)
-    const block = memory.allocateWords(this.#memos.length + 1)
-    memory.write(block, [...this.#memos, Number(assumed.eager.areAllowed)])
+    const block = memory.allocateWords(this.#memos.length)
+    memory.write(block, this.#memos)
     memory.set(field.macroSteps, block)
     memory.set(field.looks, this.#looks)
   }
@@ -51,9 +51,11 @@ export class MacroLists implements MacroAnswers {
     const surroundings = components.number(network.length, configuration[network.length])
     const place = [local, mailboxOf(node), surroundings * nodesOfKey + node] as const
     const yesIf = (isTrue: boolean) => (isTrue ? answer.yes : answer.no)
-    const { dead, eager } = this.assumed
+    const { places, dead, eager } = this.assumed
     if (what === asked.macroSteps) this.#recordList(node, place)
     else if (what === asked.forcedMove) this.#remember(what, place, this.#forcedMove(node))
+    else if (what === asked.mayBeEager)
+      this.#remember(what, [local, 0, place[2]], yesIf(eager.isPossibleIn(places.in(this.#shown, node).stance)))
     else if (what === asked.isDead)
       this.#remember(what, [local, operand, 0], yesIf(dead.isDead(configuration[node], operand)))
     else {

@@ -58,7 +58,7 @@ export class Places {
   }
 
   /** May the steps of a place be computed before a state with it is judged? It might lie beyond the bound. */
-  isInside({ stance }: Place): boolean {
+  isInside(stance: Stance): boolean {
     return !this.moves.model.protocol.within || this.moves.graph.isExpanded(stance.local, this.dead.round)
   }
 
@@ -120,7 +120,7 @@ export class Places {
 
   /** Adds the places from which nothing can be reached that cannot be reached from this one. */
   #cover(place: Place, isLazy: (step: SmallStep) => boolean, covered: Set<Place>): void {
-    if (!this.isInside(place)) return
+    if (!this.isInside(place.stance)) return
     for (const step of this.stepsFrom(place)) if (isLazy(step)) covered.add(step.to)
     const { mailboxes } = this.moves.model
     if (mailboxes.discipline === 'fifo') return

@@ -24,9 +24,6 @@ export function reducedSuccessors(assumed: Assumed, state: VectorPair): ReducedS
       applyStep(assumed, next, macro.last)
       const { observations } = macro.last.move
       if (observations !== 0) model.observers.move(next.configuration, observations)
-      const surroundings = state.network.length
-      if (!assumed.eager.areAllowed && next.configuration[surroundings] === state.configuration[surroundings])
-        return next
       for (let moves = 0; moves < maxForcedMoves && applyForcedMove(assumed, state, next); moves++);
       return next
     })
@@ -69,6 +66,7 @@ function applyForcedMove(assumed: Assumed, before: VectorPair, state: VectorPair
   for (let node = 0; node < network.length; node++) {
     if (isSame(network.length) && isSame(node) && network[node] === before.network[node]) continue
     const place = places.in(state, node)
+    if (isSame(network.length) && !eager.isPossibleIn(place.stance)) continue
     network[node] = dead.cleaned(place.stance, place.mailbox)
     if (network[node] !== place.mailbox) return true
     const step = eager.stepFrom(place)

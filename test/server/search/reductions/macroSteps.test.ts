@@ -54,7 +54,7 @@ scaledTest('random protocols have the verdicts, and reach the values, of the sea
     counts.pin(
       effort<Pinned>(
         { 'fewer states': 4, 'several rounds': 1, 'too large': 1 },
-        { 'as many states': 61, 'fewer states': 396, 'several rounds': 42, 'too large': 101 },
+        { 'as many states': 60, 'fewer states': 395, 'several rounds': 44, 'too large': 101 },
       ),
     )
 })
@@ -160,9 +160,11 @@ longTest('Paxos with three operations is linearizable by the default check, with
 })
 
 longTest('a reply that only lets its handler make the next call has no state of its own', async () => {
-  const { verdict, statistics } = await checkEarly(slate({}))
-  assert.equal(verdict, 'holds')
-  assert.equal(statistics.distinct, 3930)
+  for (const order of ['unordered', 'fifo'] as const) {
+    const { verdict, statistics } = await checkEarly(slate({}).with({ network: { order } }))
+    assert.equal(verdict, 'holds')
+    assert.equal(statistics.distinct, 3930)
+  }
 })
 
 longTest('states and counterexamples are the same for any number of threads, also with fifo and a crash', async () => {

@@ -71,6 +71,23 @@ export const traps: Record<string, Comparison> = {
     { s0: { on: { c: { actions: [reply({ type: 'a' }), reply({ type: 'b' })] } } } },
     { network: { order: 'fifo' } },
   ),
+  'under fifo, so it can with messages that it has not asked for': trap(
+    { s0: later('s1', send('q1', { type: 'c' })), s1: later('s2'), s2: { on: { a: 'end', b: 'bad' } } },
+    { s0: { on: { c: 's1' } }, s1: later('end', send('p1', { type: 'a' }), send('p1', { type: 'b' })) },
+    { network: { order: 'fifo' } },
+  ),
+  'under fifo, a message does not wait behind that of another sender': trap(idle, idle, {
+    network: { order: 'fifo' },
+    nodes: {
+      p: { machine: machineOf({ s0: later('s1', send('q1', { type: 'c' })), s1: { on: { d: 'end', a: 'bad' } } }) },
+      q: { machine: machineOf({ s0: { on: { c: 's1' } }, s1: later('end', send('p1', { type: 'a' })) }) },
+      r: { machine: machineOf({ s0: { entry: send('p1', { type: 'd' }) } }) },
+    },
+  }),
+  'without fifo, it does not wait behind another one of its sender': trap(
+    { s0: later('s1', send('q1', { type: 'c' })), s1: { on: { d: 'end', a: 'bad' } } },
+    { s0: { on: { c: { target: 's1', actions: reply({ type: 'd' }) } } }, s1: later('end', send('p1', { type: 'a' })) },
+  ),
   'a message that the walks have not met makes a step not eager': trap(
     { s0: later('s1', send('q1', { type: 'c' })), s1: { ...later('end'), on: { a: 'bad' } } },
     {
