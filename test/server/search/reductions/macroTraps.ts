@@ -79,9 +79,14 @@ export const traps: Record<string, Comparison> = {
   'under fifo, a message does not wait behind that of another sender': trap(idle, idle, {
     network: { order: 'fifo' },
     nodes: {
-      p: { machine: machineOf({ s0: later('s1', send('q1', { type: 'c' })), s1: { on: { d: 'end', a: 'bad' } } }) },
-      q: { machine: machineOf({ s0: { on: { c: 's1' } }, s1: later('end', send('p1', { type: 'a' })) }) },
-      r: { machine: machineOf({ s0: { entry: send('p1', { type: 'd' }) } }) },
+      p: {
+        machine: machineOf({
+          s0: later('s1', send('q1', { type: 'c' }), send('r1', { type: 'c' })),
+          s1: { on: { d: 'end', a: 'bad' } },
+        }),
+      },
+      q: { machine: machineOf({ s0: { on: { c: 's1' } }, s1: later('end', e, send('p1', { type: 'a' })) }) },
+      r: { machine: machineOf({ s0: { on: { c: { actions: reply({ type: 'd' }) } } } }) },
     },
   }),
   'without fifo, it does not wait behind another one of its sender': trap(
