@@ -8,30 +8,34 @@ interface Translated {
   readonly [language: string]: string | undefined
 }
 
-/** Row of `gallery.json`. */
-interface Row {
-  /** Name of the notebook's file without `.protocol.md`. Its picture is `pictures/NAME.svg`. */
+/** What the page lists: a lesson or a lab. */
+export interface Listed {
+  /** Name of the notebook's file without `.protocol.md`. */
   readonly name: string
   /** Paths of the files that it imports or opens, also indirectly. They are copied with it. */
   readonly files?: readonly string[]
+  /** 1: needs nothing but TypeScript. 2: needs one or two notebooks of level 1. 3: needs a notebook of level 2. */
+  readonly level: 1 | 2 | 3
+  readonly about: Translated
+}
+
+/** Row of `gallery.json`. The picture of a lesson is `pictures/NAME.svg`. */
+interface Row extends Listed {
   /** Position on the core path, from 1. Such a notebook is listed there, and not under its topic. */
   readonly core?: number
   /** Titles in earlier releases, which learners' copies still have. */
   readonly formerTitles?: Translated
-  /** 1: needs nothing but TypeScript. 2: needs one or two notebooks of level 1. 3: needs a notebook of level 2. */
-  readonly level: 1 | 2 | 3
   /** Time to read the notebook and to solve its exercises. */
   readonly minutes: number
-  readonly about: Translated
 }
 
-interface Part<Notebook> {
+export interface Part<Notebook> {
   readonly title: Translated
   readonly notebooks: readonly Notebook[]
 }
 
 /** A notebook in one language: the original, or a translation. */
-interface Edition {
+export interface Edition {
   readonly language: string
   readonly file: string
   readonly title: string
@@ -48,35 +52,33 @@ export type Gallery = readonly Part<GalleryNotebook>[]
 
 const tableFile = 'gallery.json'
 
-/**
- * @param files names of the files in the folder of the gallery
- * @param read returns the text of one of `files`
- */
-export async function readGallery(files: readonly string[], read: (file: string) => Promise<string>): Promise<Gallery> {
+/** Returns the text of a file in the folder of a table. */
+export type Read = (file: string) => Promise<string>
+
+/** @param files names of the files in the folder of the gallery */
+export async function readGallery(files: readonly string[], read: Read): Promise<Gallery> {
   const table: readonly Part<Row>[] = JSON.parse(await read(tableFile))
-  const notebookOf = async (row: Row): Promise<GalleryNotebook> => {
-    const original = await read(`${row.name}${suffix}`)
-    const translations = files.flatMap((file) => {
-      const language =
-        file.startsWith(`${row.name}.`) && /^\.([a-z-]+)\.protocol\.md$/.exec(file.slice(row.name.length))
-      return language ? [{ language: language[1], file }] : []
-    })
-    const translated = translations.map(async (edition) => ({ ...edition, title: titleOf(await read(edition.file)) }))
-    return {
-      ...row,
-      editions: [
-        { language: 'en', file: `${row.name}${suffix}`, title: titleOf(original) },
-        ...(await Promise.all(translated)),
-      ],
-      exercises: exercisesIn(parseNotebook(original).cells),
-    }
-  }
+  const notebookOf = async (row: Row): Promise<GalleryNotebook> => ({
+    ...row,
+    editions: await editionsOf(row.name, files, read),
+    exercises: exercisesIn(parseNotebook(await read(`${row.name}${suffix}`)).cells),
+  })
   return Promise.all(
     withCorePath(table).map(async ({ title, notebooks }) => ({
       title,
       notebooks: await Promise.all(notebooks.map(notebookOf)),
     })),
   )
+}
+
+/** The editions of a notebook among some files. The English one is the first. */
+export function editionsOf(name: string, files: readonly string[], read: Read): Promise<Edition[]> {
+  const translations = files.flatMap((file) => {
+    const language = file.startsWith(`${name}.`) && /^\.([a-z-]+)\.protocol\.md$/.exec(file.slice(name.length))
+    return language ? [{ language: language[1], file }] : []
+  })
+  const editions = [{ language: 'en', file: `${name}${suffix}` }, ...translations]
+  return Promise.all(editions.map(async (edition) => ({ ...edition, title: titleOf(await read(edition.file)) })))
 }
 
 function withCorePath(topics: readonly Part<Row>[]): Part<Row>[] {
@@ -110,7 +112,7 @@ export function originalOf(gallery: Gallery, cells: readonly Cell[], path: strin
 export const titleOf = (text: string): string => /^# +(.+)$/m.exec(text)?.[1] ?? ''
 
 /** Returns the edition in a language; the English edition if there is none. */
-export const editionIn = ({ editions }: GalleryNotebook, language: string): Edition =>
+export const editionIn = ({ editions }: { readonly editions: readonly Edition[] }, language: string): Edition =>
   editions.find((each) => each.language === language) ?? editions[0]
 
 export const textIn = (text: Translated, language: string): string => text[language] ?? text.en

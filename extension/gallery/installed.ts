@@ -1,17 +1,44 @@
-/** The gallery that comes with the extension. */
+/** The gallery that comes with the extension: its lessons and its labs. */
 import { readdir } from 'node:fs/promises'
 import { NotebookCellKind, type NotebookDocument, Uri } from 'vscode'
 import type { Cell } from '../../notebooks/format/index.js'
 import { notebookType } from '../../server/wire/editor/messages.js'
+import { suffix } from '../examples/fileNames.js'
 import { read } from '../examples/files.js'
-import { type Gallery, type Original, originalOf, readGallery } from './gallery.js'
+import { withGalleryLinks } from '../examples/galleryLinks.js'
+import { type Edition, type Gallery, type Original, originalOf, type Part, readGallery } from './gallery.js'
+import { type Lab, readLabs, studentsText } from './labs.js'
+
+/** An edition of a lesson or a lab, and how to copy it. */
+export interface Example {
+  /** What commands and links call it. */
+  readonly id: string
+  /** Folder of the original. */
+  readonly source: Uri
+  readonly file: string
+  /** Paths of the files that it needs beside it. */
+  readonly files: readonly string[]
+  /** Path of the copy's folder, below that of all copies. */
+  readonly place: readonly string[]
+  /** Turns the text of the original into that of the copy. */
+  adapt(text: string): string
+}
+
+/** A lab may have the same file name as its lesson. */
+export const labId = ({ file }: Edition): string => `labs/${file}`
 
 export class InstalledGallery {
   readonly folder: Uri
+  readonly #labsFolder: Uri
+  readonly #address: string
   #gallery: Promise<Gallery> | undefined
+  #labs: Promise<Part<Lab>> | undefined
 
-  constructor(extension: Uri) {
+  /** @param address base URI of the links that VS Code routes to this extension */
+  constructor(extension: Uri, address: string) {
     this.folder = Uri.joinPath(extension, 'notebooks', 'gallery')
+    this.#labsFolder = Uri.joinPath(extension, 'notebooks', 'labs')
+    this.#address = address
   }
 
   /** Reads the gallery once, because the files of an installed extension do not change. */
@@ -20,14 +47,41 @@ export class InstalledGallery {
     return this.#gallery
   }
 
+  labs(): Promise<Part<Lab>> {
+    const folder = this.#labsFolder
+    this.#labs ??= readdir(folder.fsPath).then((files) => readLabs(files, (file) => read(Uri.joinPath(folder, file))))
+    return this.#labs
+  }
+
   textOf(path: string): Promise<string> {
     return read(Uri.joinPath(this.folder, path))
   }
 
-  /** Returns the paths of the files that a notebook needs beside it. */
-  async filesFor(file: string): Promise<readonly string[]> {
-    const notebooks = (await this.read()).flatMap((part) => part.notebooks)
-    return notebooks.find(({ editions }) => editions.some((edition) => edition.file === file))?.files ?? []
+  async example(id: string | undefined): Promise<Example | undefined> {
+    const lessons = (await this.read()).flatMap((part) => part.notebooks)
+    const examples = [
+      ...lessons.flatMap(({ editions, files = [] }) => editions.map(({ file }) => this.#lesson(file, files))),
+      ...(await this.labs()).notebooks.flatMap((lab) => lab.editions.map((edition) => this.#lab(lab, edition))),
+    ]
+    return examples.find((each) => each.id === id)
+  }
+
+  #lesson(file: string, files: readonly string[]): Example {
+    // A notebook with supporting files gets its own folder, because the learner may edit those files.
+    const place = files.length > 0 ? [file.slice(0, -suffix.length)] : []
+    return { id: file, source: this.folder, file, files, place, adapt: (text) => withGalleryLinks(text, this.#address) }
+  }
+
+  #lab(lab: Lab, edition: Edition): Example {
+    return {
+      id: labId(edition),
+      source: this.#labsFolder,
+      file: edition.file,
+      files: lab.files ?? [],
+      // All editions share a folder, so that a student who changes the language keeps the solution.
+      place: ['labs', lab.name],
+      adapt: (text) => studentsText(lab, text),
+    }
   }
 
   /** Returns the notebook of the gallery of which an open notebook is a copy, if any. */

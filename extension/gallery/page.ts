@@ -37,8 +37,10 @@ interface Card extends Link {
   /** Text of an SVG file of the gallery. */
   readonly picture: string
   readonly level: string
-  readonly time: string
-  readonly solved: Solved
+  /** The time that a lesson takes, or the number of a lab's stages. */
+  readonly length: string
+  /** `undefined` for a lab. */
+  readonly solved?: Solved
 }
 
 export function pageOf(view: GalleryView): string {
@@ -75,14 +77,18 @@ ${parts.join('\n')}
 }
 
 function cardOf(card: Card, language: string): string {
-  const { about, picture, level, time, solved } = card
-  const isDone = solved.count === solved.of
-  const marks = `${'●'.repeat(solved.count)}${'○'.repeat(solved.of - solved.count)}`
+  const { about, picture, level, length, solved } = card
+  const isDone = solved && solved.count === solved.of
   return `<li${isDone ? ' class="done"' : ''}>
 <div lang="${markup(language)}"><h3>${anchor(card)}</h3><p>${markup(about)}</p></div>
-<p class="facts"><span>${markup(level)}</span> <span>${markup(time)}</span> <span><span class="marks" aria-hidden="true">${marks}</span> ${markup(solved.text)}</span></p>
+<p class="facts"><span>${markup(level)}</span> <span>${markup(length)}</span> ${solved ? progressOf(solved) : ''}</p>
 <div class="picture">${picture}</div>
 </li>`
+}
+
+function progressOf({ count, of, text }: Solved): string {
+  const marks = `${'●'.repeat(count)}${'○'.repeat(of - count)}`
+  return `<span class="solved"><span class="marks" aria-hidden="true">${marks}</span> ${markup(text)}</span>`
 }
 
 const anchor = ({ text, href }: Link, attributes = ''): string =>

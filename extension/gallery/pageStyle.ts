@@ -45,7 +45,7 @@ h3 a::after { content: ''; position: absolute; inset: 0; border-radius: 6px; }
 h3 a:focus-visible { outline: none; }
 h3 a:focus-visible::after { outline: 2px solid var(--focus); outline-offset: 1px; }
 .facts { display: flex; flex-wrap: wrap; gap: 0 12px; margin-top: auto; font-size: .92em; color: var(--quiet); }
-.facts > :last-child { flex-basis: 100%; }
+.solved { flex-basis: 100%; }
 .marks { letter-spacing: 1px; } .done .marks { color: var(--good); }
 
 .picture { order: -1; } .picture svg { display: block; width: 100%; max-height: 130px; stroke-linecap: round; stroke-linejoin: round; }

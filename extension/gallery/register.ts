@@ -20,8 +20,9 @@ import { sharedPath } from '../sharing/link.js'
 import { openShared } from '../sharing/register.js'
 import { Copies } from './copies.js'
 import { registerFirstRun } from './firstRun.js'
-import { editionIn, type Gallery, type GalleryNotebook, languagesOf, textIn } from './gallery.js'
-import { InstalledGallery } from './installed.js'
+import { editionIn, type Gallery, type GalleryNotebook, languagesOf, type Part, textIn } from './gallery.js'
+import { InstalledGallery, labId } from './installed.js'
+import type { Lab } from './labs.js'
 import { type GalleryView, pageOf } from './page.js'
 import { SolvedExercises } from './solvedExercises.js'
 
@@ -32,8 +33,8 @@ const openExample = 'protocolNotebook.openExample'
 const languageKey = 'gallery.language'
 
 export function registerGallery(context: ExtensionContext, server: Server, controller: NotebookController): Disposable {
-  const gallery = new InstalledGallery(context.extensionUri)
-  const copies = new Copies(context, gallery, `${env.uriScheme}://${context.extension.id}`)
+  const gallery = new InstalledGallery(context.extensionUri, `${env.uriScheme}://${context.extension.id}`)
+  const copies = new Copies(context, gallery)
   const solved = new SolvedExercises(context.globalState, gallery)
   const page = new GalleryPage(context, gallery, solved)
   // The dev container sets this. A window that is reloaded has editors, and keeps them.
@@ -46,10 +47,9 @@ export function registerGallery(context: ExtensionContext, server: Server, contr
     solved.onSolved((notebook) => Promise.all([copies.adopt(notebook), page.draw()])),
     registerFirstRun(gallery, server, controller),
     commands.registerCommand(openGallery, (language?: string) => page.open(language)),
-    commands.registerCommand(openExample, async (name?: string, target?: Uri) => {
-      const editions = (await gallery.read()).flatMap((part) => part.notebooks).flatMap((each) => each.editions)
-      const file = editions.some((edition) => edition.file === name) ? name : await page.choose()
-      if (file) await copies.open(file, target)
+    commands.registerCommand(openExample, async (id?: string, target?: Uri) => {
+      const example = (await gallery.example(id)) ?? (await gallery.example(await page.choose()))
+      if (example) await copies.open(example, target)
     }),
     // Handles links to other gallery notebooks and to the manual, and sharing links that contain a whole notebook.
     window.registerUriHandler({
@@ -97,20 +97,20 @@ class GalleryPage implements Disposable {
     await this.draw()
   }
 
-  /** Shows the notebooks as a list, in the order of the page, and returns the file that the reader chooses. */
+  /** Shows the notebooks as a list, in the order of the page, and returns the id of the one that the reader chooses. */
   async choose(): Promise<string | undefined> {
     const language = this.#language
-    const choices = (await this.#gallery.read()).flatMap(
-      ({ title, notebooks }): (QuickPickItem & { file?: string })[] => [
-        { label: textIn(title, language), kind: QuickPickItemKind.Separator },
-        ...notebooks.map((notebook) => {
-          const { title, file } = editionIn(notebook, language)
-          return { label: title, description: textIn(notebook.about, language), file }
-        }),
-      ],
-    )
+    const parts = partsOf(await this.#gallery.read(), await this.#gallery.labs())
+    const choices = parts.flatMap(({ title, notebooks }): (QuickPickItem & { id?: string })[] => [
+      { label: textIn(title, language), kind: QuickPickItemKind.Separator },
+      ...notebooks.map((notebook) => ({
+        label: editionIn(notebook, language).title,
+        description: textIn(notebook.about, language),
+        id: idOf(notebook, language),
+      })),
+    ])
     const options = { placeHolder: l10n.t('Select an example to open as a copy'), matchOnDescription: true }
-    return (await window.showQuickPick(choices, options))?.file
+    return (await window.showQuickPick(choices, options))?.id
   }
 
   dispose(): void {
@@ -123,14 +123,14 @@ class GalleryPage implements Disposable {
 
   async draw(): Promise<void> {
     if (!this.#panel) return
-    const gallery = await this.#gallery.read()
+    const [gallery, labs] = await Promise.all([this.#gallery.read(), this.#gallery.labs()])
     const notebooks = gallery.flatMap((part) => part.notebooks)
     const pictures = await Promise.all(notebooks.map(({ name }) => this.#gallery.textOf(`pictures/${name}.svg`)))
     const pictureOf = new Map(notebooks.map(({ name }, index) => [name, pictures[index]]))
-    if (this.#panel) this.#panel.webview.html = pageOf(this.#view(gallery, pictureOf))
+    if (this.#panel) this.#panel.webview.html = pageOf(this.#view(gallery, labs, pictureOf))
   }
 
-  #view(gallery: Gallery, pictures: ReadonlyMap<string, string>): GalleryView {
+  #view(gallery: Gallery, labs: Part<Lab>, pictures: ReadonlyMap<string, string>): GalleryView {
     const language = this.#language
     const notebooks = gallery.flatMap((part) => part.notebooks)
     const solvedOf = (some: readonly GalleryNotebook[]) => {
@@ -140,9 +140,26 @@ class GalleryPage implements Disposable {
     }
     const solved = solvedOf(notebooks)
     const next = notebooks.find((notebook) => this.#solved.of(notebook).length < notebook.exercises.size)
-    const linkTo = (notebook: GalleryNotebook) => address(openExample, editionIn(notebook, language).file)
-    const titleOf = (notebook: GalleryNotebook) => editionIn(notebook, language).title
+    const linkTo = (notebook: GalleryNotebook | Lab) => address(openExample, idOf(notebook, language))
+    const titleOf = (notebook: GalleryNotebook | Lab) => editionIn(notebook, language).title
     const levels = { 1: l10n.t('Beginner'), 2: l10n.t('Intermediate'), 3: l10n.t('Advanced') }
+    const cardOf = (notebook: GalleryNotebook | Lab) => ({
+      href: linkTo(notebook),
+      about: textIn(notebook.about, language),
+      level: levels[notebook.level],
+      ...('stages' in notebook
+        ? {
+            text: titleOf(notebook),
+            picture: pictures.get(notebook.lesson) ?? '',
+            length: l10n.t('{0} stages', notebook.stages),
+          }
+        : {
+            text: notebook.core ? `${notebook.core}. ${titleOf(notebook)}` : titleOf(notebook),
+            picture: pictures.get(notebook.name) ?? '',
+            length: l10n.t('{0} min', notebook.minutes),
+            solved: solvedOf([notebook]),
+          }),
+    })
     return {
       language: env.language,
       title: l10n.t('Gallery'),
@@ -166,20 +183,24 @@ class GalleryPage implements Disposable {
         })),
       },
       editionLanguage: languagesOf(gallery).includes(language) ? language : 'en',
-      parts: gallery.map(({ title, notebooks }) => ({
+      parts: partsOf(gallery, labs).map(({ title, notebooks }) => ({
         title: textIn(title, language),
-        notebooks: notebooks.map((notebook) => ({
-          text: notebook.core ? `${notebook.core}. ${titleOf(notebook)}` : titleOf(notebook),
-          href: linkTo(notebook),
-          about: textIn(notebook.about, language),
-          picture: pictures.get(notebook.name) ?? '',
-          level: levels[notebook.level],
-          time: l10n.t('{0} min', notebook.minutes),
-          solved: solvedOf([notebook]),
-        })),
+        notebooks: notebooks.map(cardOf),
       })),
     }
   }
+}
+
+/** The labs follow the core path, on which they build. */
+const partsOf = ([corePath, ...topics]: Gallery, labs: Part<Lab>): Part<GalleryNotebook | Lab>[] => [
+  corePath,
+  labs,
+  ...topics,
+]
+
+function idOf(notebook: GalleryNotebook | Lab, language: string): string {
+  const edition = editionIn(notebook, language)
+  return 'stages' in notebook ? labId(edition) : edition.file
 }
 
 const address = (command: string, argument: string): string =>

@@ -1,7 +1,7 @@
 /** `protocol-notebook handout FILE FOLDER`: copies a lab or a lesson for students, with the files that it needs. */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
-import { parseNotebook, readText, serializeNotebook } from '../../../notebooks/format/index.js'
+import { forStudents, picturesForStudents, readText } from '../../../notebooks/format/index.js'
 import { makeFolder, writeWhole } from '../../execution/files.js'
 import { isNotebook } from '../../language/notebookFile.js'
 import { fault } from '../../nodes/commandEnd.js'
@@ -23,10 +23,8 @@ export async function handOut(
 ): Promise<ExitCode> {
   try {
     const assignment = readAssignment(file)
-    const home = dirname(resolve(file))
-    const names = filesOf(resolve(file)).map((path) => relative(home, path))
-    const outside = names.find(leadsOut)
-    if (outside) throw new Error(`${file} imports ${outside}, which is outside its folder. Move that file there.`)
+    const handout = handoutOf(file)
+    const names = [...handout.keys()]
     const taken = names.map((name) => join(folder, name)).find(existsSync)
     if (taken) throw new Error(`${taken} already exists. Name a new folder.`)
     if (assignment.specifier) {
@@ -37,11 +35,9 @@ export async function handOut(
       if (passed.length > 0)
         throw new Error(`${basename(assignment.edited)} passes ${listed(passed)}. Put the starter back in its place.`)
     }
-    for (const name of names) {
-      const bytes = readFileSync(join(home, name))
-      const isCopied = (link: string) => names.includes(join(dirname(name), link))
+    for (const [name, content] of handout) {
       makeFolder(dirname(join(folder, name)))
-      writeWhole(join(folder, name), isNotebook(name) ? forStudents(readText(bytes, name), isCopied) : bytes)
+      writeWhole(join(folder, name), content)
     }
     out.write(
       `${printable(`Wrote ${listed(names)} into ${folder}. Students hand in ${basename(assignment.edited)}.`)}\n`,
@@ -53,33 +49,29 @@ export async function handOut(
   }
 }
 
-const leadsOut = (path: string): boolean => path.startsWith(`..${sep}`) || isAbsolute(path)
+/** The files that students get, by their paths from the notebook's folder. */
+export function handoutOf(file: string): Map<string, string | Uint8Array> {
+  const home = dirname(resolve(file))
+  const names = filesOf(resolve(file)).map((path) => relative(home, path))
+  const outside = names.find(leadsOut)
+  if (outside) throw new Error(`${file} imports ${outside}, which is outside its folder. Move that file there.`)
+  const contentOf = (name: string) => {
+    const bytes = readFileSync(join(home, name))
+    const isCopied = (link: string) => names.includes(join(dirname(name), link))
+    return isNotebook(name) ? forStudents(readText(bytes, name), isCopied) : bytes
+  }
+  return new Map(names.map((name) => [name, contentOf(name)]))
+}
 
-/** A link or a picture whose target is a relative path. */
-const localLink = /!?\[([^\]]*)\]\((?![a-z]+:|#)([^)#\s]+)[^)]*\)/g
+const leadsOut = (path: string): boolean => path.startsWith(`..${sep}`) || isAbsolute(path)
 
 /** The notebook, its imports, and the logs, programs and pictures that it names. */
 function filesOf(notebook: string): string[] {
   const home = dirname(notebook)
   const dependencies = dependenciesOf(notebook)
-  const links = [...forStudents(readText(readFileSync(notebook), notebook), () => true).matchAll(localLink)]
-  const pictures = links.flatMap(([link, , target]) => (link.startsWith('!') ? resolve(home, target) : []))
+  const pictures = picturesForStudents(readText(readFileSync(notebook), notebook)).map((path) => resolve(home, path))
   const named = [...dependencies.logs, ...dependencies.mentioned(), ...pictures].filter(
     (path) => !leadsOut(relative(home, path)) && existsSync(path) && statSync(path).isFile(),
   )
   return [...new Set([notebook, ...dependencies.imports.map(({ found }) => found.path), ...named])]
-}
-
-const solution = /^<details>\s*<summary>\s*(?:solution|풀이)[\s\S]*?^<\/details>\n*/gim
-
-/** A notebook without its folded solutions, and without links to files that students do not get. */
-function forStudents(text: string, isCopied: (link: string) => boolean): string {
-  // A solution may hold cells, so it is cut from the whole text.
-  const notebook = parseNotebook(text.replace(/\r\n?/g, '\n').replace(solution, ''))
-  const unlinked = (text: string) =>
-    text
-      .replace(/^\[[^\]]*\]\(([^):]+\.protocol\.md)\)\n+/m, (line, target) => (isCopied(target) ? line : ''))
-      .replace(localLink, (link, label, target) => (isCopied(target) ? link : label))
-  const cells = notebook.cells.map((cell) => (cell.kind === 'text' ? { ...cell, text: unlinked(cell.text) } : cell))
-  return serializeNotebook({ ...notebook, cells })
 }

@@ -1,8 +1,11 @@
 /**
  * Uses the page of the gallery in VS Code as a reader does: opens a copy by keyboard, sees its title and diagram, follows a
  * link to another notebook, solves an exercise, and comes back to it from the page.
+ * Then opens a lab.
  */
 import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import path from 'node:path'
 import { screenshot } from '../../host/browser.mjs'
 import { frameWith, isOnScreen, until } from '../../host/looking.mjs'
 import { galleryText, scene } from './scene.mjs'
@@ -42,6 +45,20 @@ scene('the gallery', async (code, page) => {
   await screenshot(page, 'ui/gallery-solved')
   await solved.getByRole('link', { name: 'Continue: Two generals' }).click()
   await page.locator('.tab.active', { hasText: file }).waitFor()
+})
+
+scene('a lab of the gallery', async (code, page) => {
+  await code.command('protocolNotebook.openGallery')
+  const gallery = await frameWith(page, 'main ol')
+  const lab = gallery.getByRole('listitem').filter({ hasText: 'Lab: Raft' })
+  await lab.getByText('5 stages').scrollIntoViewIfNeeded()
+  await screenshot(page, 'ui/gallery-labs')
+  await lab.getByRole('link').click()
+  await frameWith(page, 'h1:has-text("Lab: Raft")')
+  const copy = await code.evaluate(({ window }) => window.activeNotebookEditor.notebook.uri.fsPath)
+  assert.ok(copy.endsWith(path.join('protocol-gallery', 'labs', 'raft', 'raft.protocol.md')), copy)
+  assert.deepEqual(fs.readdirSync(path.dirname(copy)).sort(), ['lab.ts', 'raft.protocol.md', 'raft.ts'])
+  assert.doesNotMatch(fs.readFileSync(copy, 'utf8'), /\]\(\.\.\//)
 })
 
 /** The first exercise with its solution, and the cells that it needs. */

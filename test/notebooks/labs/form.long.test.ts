@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { readLabs, studentsText } from '../../../extension/gallery/labs.js'
 import { readAssignment } from '../../../server/terminal/grading/assignment.js'
+import { handoutOf } from '../../../server/terminal/grading/handoutCommand.js'
 import { withoutCommentTexts } from '../gallery/comments.js'
-import { gallery } from '../gallery/notebooks.js'
+import { gallery, originals } from '../gallery/notebooks.js'
 import { labNames, labs } from './names.js'
 
 for (const name of labNames) {
@@ -28,6 +30,25 @@ for (const name of labNames) {
     }
   })
 }
+
+test("the editor's gallery lists every lab, and copies it as handout does", async () => {
+  const read = (file: string) => readFileSync(join(labs, file), 'utf8')
+  const { notebooks } = await readLabs(readdirSync(labs), async (file) => read(file))
+  assert.deepEqual(notebooks.map(({ name }) => name).sort(), [...labNames].sort())
+  for (const lab of notebooks) {
+    assert.ok(originals.includes(lab.lesson), lab.name)
+    assert.deepEqual(
+      lab.editions.map(({ language }) => language),
+      ['en', 'ko'],
+    )
+    for (const { file } of lab.editions) {
+      assert.equal(lab.stages, readAssignment(join(labs, file)).tasks.length)
+      const copied = [[file, studentsText(lab, read(file))], ...lab.files!.map((path) => [path, read(path)])]
+      const handedOut = [...handoutOf(join(labs, file))].map(([path, content]) => [path, String(content)])
+      assert.deepEqual(Object.fromEntries(copied), Object.fromEntries(handedOut))
+    }
+  }
+})
 
 test('the course lists the core path of the gallery in its order, and every lab', () => {
   const course = readFileSync(join(labs, '../../docs/course.md'), 'utf8')
