@@ -24,6 +24,10 @@ const guardedPrototypes = new WeakSet<object>()
 const isReal = (actor: Actor): boolean =>
   actor._parent ? isReal(actor._parent) : !(engineName in actor) && !made.has(actor)
 
+/** Has a node invoked or spawned it? */
+export const isChildOfNode = ({ _parent }: Actor): boolean =>
+  _parent !== undefined && (engineName in _parent || isChildOfNode(_parent))
+
 /** Is it `Actor.prototype` of some copy of XState? */
 export const isActorPrototype = (value: object): boolean =>
   !types.isProxy(value) && Object.hasOwn(value, '_initState') && Object.hasOwn(value, '_send')

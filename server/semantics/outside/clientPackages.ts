@@ -1,7 +1,7 @@
 /** The packages of database clients and ORMs, which are too large to read function by function. */
 import { types } from 'node:util'
 import { borrowsFrom } from '../../../protocols/model/roles/asyncRoles.js'
-import { type AnyFunction, isFunction, isNative, sourceOf } from '../../code/functions.js'
+import { type AnyFunction, isFunction, isNative, referencesOf, sourceOf } from '../../code/functions.js'
 import { internalsOf, privateFieldsOf } from '../../code/inspector.js'
 import { walk } from '../../code/walk.js'
 import { getOrMake } from '../../wire/collections.js'
@@ -20,9 +20,18 @@ export const standInsByPackage = new Map<string, 'postgres' | 'redis' | undefine
 const classesOf = (value: object): AnyFunction[] =>
   isFunction(value) ? [value] : Object.hasOwn(value, 'constructor') ? [] : constructorsOf(Object.getPrototypeOf(value))
 
+/** Most guards and assigners read only their arguments. Then it does not matter who has made them, which is slow to ask. */
+const holdsNothing = (value: object): boolean =>
+  isFunction(value) &&
+  !isNative(value) &&
+  !Object.hasOwn(value, 'prototype') &&
+  Object.keys(value).length === 0 &&
+  referencesOf(value).length === 0 &&
+  !/\bthis\b/.test(sourceOf(value))
+
 /** Set for a function or an instance of one of these packages. */
 export const clientPackageOf = (value: object): string | undefined =>
-  classesOf(value)
+  (holdsNothing(value) ? [] : classesOf(value))
     .map((each) => makerOf(each).name)
     .find((name) => standInsByPackage.has(name))
 
@@ -73,7 +82,7 @@ export class OrmParts {
     const lender = standInPackageOf(value)
     // The user may have extended its class.
     if (lender) return { orm: lender, holds: classesOf(value).filter(isSubclass) }
-    const orm = this.#ormOf(value)
+    const orm = holdsNothing(value) ? undefined : this.#ormOf(value)
     if (!orm) return undefined
     const holds: object[] = []
     walk([value], (part, follow) => {

@@ -11,10 +11,12 @@ import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
 import { walk } from '../../code/walk.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import { getOrMake } from '../../wire/collections.js'
+import type { LiveActor } from '../actors/child.js'
+import { isChildOfNode } from '../effects/realActors.js'
 import { consultedBy, decidersOf, startersOf } from '../effects/sharedState.js'
 import { withStackOf } from '../machine/machineError.js'
 import { withPatches } from '../patches.js'
-import { uniquesIn } from '../values/instances/opaque.js'
+import { isActor, uniquesIn } from '../values/instances/opaque.js'
 import { type Changed, OutsideState } from './outsideState.js'
 import { ClientSearch, realClientError } from './realClients.js'
 import { parentsIn } from './uses.js'
@@ -48,6 +50,9 @@ function isCalled(node: AnyNode, user: AnyFunction): boolean {
   if (parent?.type === 'MemberExpression' || parent?.type === 'SequenceExpression') return isCalled(parent, user)
   return parent?.type === 'CallExpression' && parent.callee === node && isRunAtOnce(node, user)
 }
+
+const isChild = (value: object): value is Partial<LiveActor> =>
+  !types.isProxy(value) && isActor(value) && isChildOfNode(value as LiveActor)
 
 /** Refuses the real clients that a machine's steps would use. It may hold others, for its plain actions and actors. */
 class MachineClients {
@@ -83,6 +88,8 @@ class MachineClients {
     walk<string>([data], (value, follow, key = name) => {
       if (this.#harmless.has(value)) return
       if (isCollection(value)) for (const item of itemsOf(value)) follow(item, key)
+      // Its methods are XState's, and the machine that it runs is searched by itself.
+      else if (isChild(value)) follow(value._snapshot?.context, key)
       else if (this.#isUsed(value, key)) {
         const found = new ClientSearch().find([value], { variable: key })
         if (found) throw realClientError({ ...found, origin: { variable: key } }, inMachine)
