@@ -38,7 +38,8 @@ export const traceTextBelowVerdict = (trace: Trace, layout: Layout): string =>
 function textOf(trace: Trace, reason: string | undefined, layout: Layout, isWhole: boolean): string {
   const loop = loopTexts(trace)
   const shortest = trace.shortest && !loop ? `, ${shortestText(trace)}` : ''
-  const length = trace.steps.length > 0 ? `: ${loop?.length ?? lengthText(trace)}${shortest}` : ''
+  const withoutSteps = trace.purpose === 'violation' ? ': the initial state' : ''
+  const length = trace.steps.length > 0 ? `: ${loop?.length ?? lengthText(trace)}${shortest}` : withoutSteps
   const isBrief = layout.verbose === false
   const caption = [reason, remarksOf(trace), idleText(trace)].filter(Boolean).join(' ')
   const lines = [

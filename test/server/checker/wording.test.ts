@@ -119,6 +119,8 @@ test('a trace without steps shows the initial state, and says so', async () => {
   assert.equal(properties['one down'].text, 'In the initial state “one down” is false.')
   const text = traceText(properties['all up'].trace!, plainLayout)
   assert.match(text, /^Witness for “all up”\nThe initial state satisfies “all up”\.(\n\nWhy|$)/)
+  const violation = traceText(properties['one down'].trace!, plainLayout)
+  assert.match(violation, /^Counterexample for “one down”: the initial state\n/)
 })
 
 type Request = { type: 'put'; key: string }
