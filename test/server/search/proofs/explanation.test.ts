@@ -86,5 +86,5 @@ scaledTest('no run of a generated protocol refutes a fact', async (context) => {
         })) ?? 0
   }
   context.diagnostic(`${judged} facts`)
-  assert.ok(judged >= Math.floor(seeds.length / 5))
+  assert.ok(judged >= Math.ceil(seeds.length / 5))
 })
