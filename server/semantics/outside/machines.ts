@@ -52,7 +52,7 @@ function isCalled(node: AnyNode, user: AnyFunction): boolean {
 }
 
 const isChild = (value: object): value is Partial<LiveActor> =>
-  !types.isProxy(value) && isActor(value) && isChildOfNode(value as LiveActor)
+  !types.isProxy(value) && isActor(value) && isChildOfNode(value as object)
 
 /** Refuses the real clients that a machine's steps would use. It may hold others, for its plain actions and actors. */
 class MachineClients {

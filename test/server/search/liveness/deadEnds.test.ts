@@ -11,7 +11,7 @@ import {
 } from 'xstate'
 import { type DeadEndOptions, protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
-import { scaledTest, test, trials } from '../../../effort.js'
+import { longTest, scaledTest, test, trials } from '../../../effort.js'
 import { seedOr } from '../../../seeded.js'
 
 const events = ['x', 'y']
@@ -93,7 +93,7 @@ test('an entry of except accepts the state of one role', async () => {
   await assert.rejects(remaining(['b'], []), /Write 'one: b' or 'two: b'/)
 })
 
-test('an entry of except accepts no other error than its own', async () => {
+longTest('an entry of except accepts no other error than its own', async () => {
   const pairs = [
     [
       { code: 42, at: [undefined] },
