@@ -71,6 +71,8 @@ function scan(text: string): Scan {
   }
 }
 
+/** Those of the latest call, because each check of a notebook asks about the same cells. */
+let scansByText = new Map<string, Scan>()
 const scansByPath = new Map<string, Scan>()
 /** By importer and specifier. The answer is final, because the importer has loaded what it needs. */
 const pathsByImport = new Map<string, readonly string[]>()
@@ -85,7 +87,8 @@ export function browserTestsIn(texts: readonly string[], stack: string): string[
   let loaded: readonly string[] | undefined
   const pathsOf = (specifier: string, importer = '') =>
     getOrMake(pathsByImport, `${importer} ${specifier}`, () => pathsFor(specifier, (loaded ??= loadedPaths())))
-  const scans = texts.map(scan)
+  scansByText = new Map(texts.map((text) => [text, scansByText.get(text) ?? scan(text)]))
+  const scans = [...scansByText.values()]
   const paths = new Set(
     scans.flatMap(({ specifiers }) => specifiers.flatMap((each) => pathsOf(each))).filter(isInstalled),
   )

@@ -1,9 +1,10 @@
 /** Whatever replaces or skips a part of a node's code notes that here when it is used, and the report shows it. */
 import type { Protocol } from '../../protocols/model/index.js'
 import { browserTestsIn } from '../code/browserTests.js'
+import { perCheck } from '../code/perCheck.js'
 import { authorsCode } from '../code/scripts.js'
 import type { Assumption, AssumptionOf } from '../wire/assumptions.js'
-import { appendTo } from '../wire/collections.js'
+import { appendTo, getOrMake } from '../wire/collections.js'
 
 type WithoutRole<Each> = Each extends { role: string } ? Omit<Each, 'role'> : never
 
@@ -92,11 +93,16 @@ export function substitutionsOf(
 }
 
 /** The loader notes the tests in a project's files. This also finds those in cells, packages and Node programs. */
-function missingBrowser({ declaredAt = '' }: Protocol): Assumption[] {
-  const texts = (loadingScope.sources?.() ?? []).flatMap((source) => authorsCode.get(source) ?? [])
-  const names = browserTestsIn(texts, declaredAt).filter((name) => !(name in globalThis))
-  return names.map((name) => ({ kind: 'noBrowser', names: [name] }))
+function missingBrowser(protocol: Protocol): Assumption[] {
+  const tested = getOrMake(browserTests(), protocol, () => {
+    const texts = (loadingScope.sources?.() ?? []).flatMap((source) => authorsCode.get(source) ?? [])
+    return browserTestsIn(texts, protocol.declaredAt ?? '')
+  })
+  return tested.filter((name) => !(name in globalThis)).map((name) => ({ kind: 'noBrowser', names: [name] }))
 }
+
+/** Each run of a simulation asks again. */
+const browserTests = perCheck(() => new WeakMap<Protocol, readonly string[]>())
 
 /** A service notes its approximations without knowing the network or the timing. */
 function matters({ kind }: Assumption, { network, timing }: Protocol): boolean {
