@@ -13,6 +13,7 @@ import {
   mayPend,
   NewIncident,
   obstacleToMacroSteps,
+  obstacleToProofs,
   ReductionRefused,
   type Search,
   type SearchOptions,
@@ -26,10 +27,11 @@ import { type Attempt, type FollowUp, only, type Proposal, type Proposals, type 
 import { noEvidence } from '../evidence.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../merge.js'
 import { unfinished } from '../obstacles.js'
-import { optionForAllStates } from '../setScope.js'
+import { obstacleToSets, optionForAllStates } from '../setScope.js'
 import { isMultiplying, sizeAfter, Turns } from '../turns.js'
 import { withVerdictsOf } from '../variantVerdicts.js'
 import { renamingsOf } from './chooseReductions.js'
+import { hasManyNodes } from './proofs.js'
 
 /**
  * Numbers of states from which macro steps are tried. Up to `shortest`, the search goes on for a shorter run than theirs.
@@ -115,12 +117,17 @@ class MacroTurns implements FollowUp {
   #earlierWork: number | undefined
   /** Was the search of all states ended because nothing was left for it to decide? */
   #isReplaced = false
+  /** With many nodes, their head start takes as long as a proof. So a proof has the first turn, if there can be one. */
+  #yieldsTurn: boolean
 
   constructor(
     readonly attempt: Attempt,
     readonly secondsLeft: () => number | undefined,
   ) {
-    this.#symmetries = symmetriesOf(attempt.protocol, attempt.options)
+    const { protocol, options } = attempt
+    this.#symmetries = symmetriesOf(protocol, options)
+    this.#yieldsTurn =
+      hasManyNodes(protocol) && !askedFrom(options) && !obstacleToSets(protocol, options) && !obstacleToProofs(protocol)
   }
 
   pauseAbove({ options }: Attempt): number {
@@ -135,6 +142,10 @@ class MacroTurns implements FollowUp {
     const isLarge = this.#scope || askedFrom(options) || size > macroSizes.large || isMultiplying(search, levels)
     // Macro steps seldom make a growing network finite.
     if (!isLarge || evidence.needsMessageSets) return false
+    if (this.#yieldsTurn) {
+      this.#yieldsTurn = false
+      return false
+    }
     const { hunted = [], decidedBySets = [] } = evidence
     const known = [...search.findings.map(({ property }) => property), ...hunted, ...decidedBySets]
     const open = awaitedNames(protocol).filter((name) => !known.includes(name))
