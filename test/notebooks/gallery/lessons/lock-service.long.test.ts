@@ -122,3 +122,9 @@ test('with the vote of the old master, a new one need not wait for the promises'
         second.matches('master') && third.context.promisedTo === 'replica1'),
     },
   })`))
+
+test('the checks that run only on request hold', async () => {
+  const proving = lesson.edit('prove = false', 'prove = true')
+  await proving.runCell('if (prove)')
+  await proving.runCell('prove ? cut')
+})

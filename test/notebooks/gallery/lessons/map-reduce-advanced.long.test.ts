@@ -97,12 +97,7 @@ test('the exercises reject wrong answers', async () => {
   await lesson.assertExercise(3, ['const prediction = 29'], 'const prediction = 40')
 })
 
-test('without retries, a round trip that outlasts the fetch timeout stops the job', () =>
-  lesson.edit('delta: 10', 'delta: 20').run(`
-    const calm = resumed.with({ faults: { crash: { max: 0 } } })
-    await check(calm, { only: ['the job ends'], expect: { 'the job ends': 'violated' } })`))
-
-test('without retries, an order from before the crash stops a job with two reduce tasks', () =>
-  lesson.edit('parts: 1', 'parts: 2').run(`
-    const small = resumed.with({ nodes: { worker: { count: 1 } } })
-    await check(small, { only: ['the job ends'], expect: { 'the job ends': 'violated' } })`))
+test('the checks that run only on request hold', async () => {
+  const proving = lesson.edit('prove = false', 'prove = true')
+  await proving.runCell('if (prove)')
+})

@@ -54,3 +54,15 @@ test('the exercises reject wrong answers', async () => {
   await advanced.assertExercise(3, ['const heartbeat = 25'])
   await advanced.assertExercise(3, [], 'const heartbeat = 24')
 })
+
+test('the checks that run only on request hold', async () => {
+  const proving = advanced.edit('prove = false', 'prove = true')
+  for (const cell of [
+    'const prove',
+    'An election among',
+    'check(leftBehind)',
+    'const ofCommands',
+    'any number of terms',
+  ])
+    await proving.runCell(cell)
+})

@@ -52,3 +52,6 @@ test('exercise 1 rejects rules that are right only for the first read', async ()
     ),
   )
 })
+
+test('the checks that run only on request hold', () =>
+  service.run('await check(reading, { states: 80_000 }); await check(compacting)'))
