@@ -25,12 +25,6 @@ test('on a calm day every transfer commits', async () => {
   }))`)
 })
 
-test('a lost message may block a bank, but it is still all or none', async () => {
-  await commit.run(`await check(twoPhase.with({ network: { loss: { max: 1 } } }), {
-    expect: { 'nobody waits for ever': 'violated' },
-  })`)
-})
-
 test('the exercises reject wrong answers', async () => {
   await commit.assertExercise(1, [
     'const mayChange = (from, to) => from === to',

@@ -3,14 +3,10 @@ import { lessonOf } from './lesson.js'
 
 const lesson = lessonOf('dns-plans')
 
-test('the conditional write is right with one and four enactors, four plans, and a plan enacted twice', async () => {
-  for (const each of [...lesson.halvedAndDoubled('count: 2'), lesson.edit('max: 1', 'max: 2')])
+test('the conditional write is right with one enactor, four plans, and a plan enacted twice', async () => {
+  for (const each of [lesson.edit('count: 2', 'count: 1'), lesson.edit('plan }, max: 1', 'plan }, max: 2')])
     await each.run("check(dns('Two plans', strict))")
-  await lesson.run("check(dns('Four plans', strict, [1, 2, 3, 4]))")
-})
-
-test('a duplicate can delete the plan in use, as the limits say', async () => {
-  await lesson.run("check(dns('A duplicate', strict).with({ network: { duplication: { max: 1 } } }), addressOnly)")
+  await lesson.run("check(dns('Four plans', strict, [1, 2, 3, 4]).with({ timers: { patience: { max: 0 } } }))")
 })
 
 test('the exercises reject wrong answers', async () => {

@@ -10,6 +10,12 @@ test('the monitor that learns copes with bounds up to 130 ms', () =>
     await check(learner.with(later(130)), { only })
     await check(learner.with(later(140)), { only, expect: { 'accurate in the end': 'violated' } })`))
 
+test('heartbeats keep coming after losses, and a longer timeout tolerates more of them', () =>
+  lesson.run(`
+    const losing = (max, patience) => punctual.with({ network: { loss: { max } }, delays: { patience } })
+    await check(losing(2, 80), { expect: { accurate: 'violated' } })
+    await check(losing(2, 110))`))
+
 test('the first monitor makes no mistake, and the other two take theirs back', async () => {
   const silences = ["'worker3', 20", 'for(seconds(10))', 'for(seconds(5))']
   // The text says that the timeout must exceed the pause, so each of them changes in one direction only.

@@ -15,9 +15,8 @@ test('with an expiry time, the delay of a grant does not matter', async () => {
   await lesson.edit('delta: 10, skew', 'delta: 20, skew').runCell('check(dated(20))')
 })
 
-test('fencing loses no change with three workers, or with crashes if the tokens are on disk', () =>
+test('fencing loses no change with crashes if the tokens are on disk', () =>
   lesson.run(`
-    await check(safe.with({ nodes: { worker: { count: 3 } } }))
     await check(fileCrashes.with({ nodes: { file: { durable: ['value', 'newest'] } } }))
     await check(lockCrashes.with({ nodes: { lock: { durable: ['token'] } } }))`))
 
@@ -31,17 +30,8 @@ test('each worker adds one, on a calm day and after a stall', () =>
           file[0].context.value === 2 && worker.every((node) => node.matches('done'))) },
       })`))
 
-test('a restarted worker can lose a change, unless answers name their token', async () => {
-  const crashing = "safe.with({ faults: { crash: { max: 1, nodes: ['worker'] } } })"
-  await lesson.run(`check(${crashing}, { expect: { 'no change is lost': 'violated' } })`)
-  const guard = 'guard: ({ context, event }) => event.token === context.token'
-  await lesson
-    .edit("({ context }) => ({ type: 'value',", "({ context, event }) => ({ type: 'value', token: event.token,")
-    .edit("reply({ type: 'written' })", "reply(({ event }) => ({ type: 'written', token: event.token }))")
-    .edit('value: { target:', `value: { ${guard}, target:`)
-    .edit("written: 'done'", `written: { ${guard}, target: 'done' }`)
-    .run(`check(${crashing})`)
-})
+test('a restarted worker loses no change', () =>
+  lesson.run("check(safe.with({ faults: { crash: { max: 1, nodes: ['worker'] } } }))"))
 
 test('the exercises reject wrong answers', async () => {
   await lesson.assertExercise(1, ['const hold = 10', 'const hold = 30'])

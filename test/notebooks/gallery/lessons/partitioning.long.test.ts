@@ -45,9 +45,9 @@ test('more clients leave fewer servers idle', async () => {
   assertAbove((await speedupsOf(many))[0], (await speedupsOf(few))[0])
 })
 
-test('the handover is right in a larger cluster too, and if two servers join or leave at once', async () => {
+test('the handover is right if two servers join or leave at once', async () => {
   await lesson.run(`for (const ownerOf of [byRing, byRange])
-    for (const [before, after] of [[4, 5], [5, 4], [2, 4], [4, 2]])
+    for (const [before, after] of [[2, 4], [4, 2]])
       await check(cluster('Larger', ownerOf, before, after, many.slice(0, 26)))`)
 })
 

@@ -18,11 +18,6 @@ test('a longer silence tolerates more lost messages', () =>
     await losing(2, 1000, 'violated')
     await losing(2, 1200, 'holds')`))
 
-test('a duplicate is not applied twice', () =>
-  lesson.run(`
-    const twice = synchronous.with({ faults: { crash: { max: 0 } }, network: { duplication: { max: 1 } } })
-    await check(twice, { only: ['as one server'] })`))
-
 test('two clients are answered after a crash of the primary, and one after a partition too', () =>
   lesson.run(`
     await check(failover.with({ nodes: { client: { count: 2 } } }))

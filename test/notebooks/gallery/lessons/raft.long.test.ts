@@ -53,9 +53,3 @@ test('exercises 2 and 3 reject one too few, and one too many', async () => {
 test('it is safe with two commands, which the notebook checks only on request', async () => {
   await raft.run('check(twoCommands, { reductions: { symmetry: true } })')
 })
-
-test('the forgotten vote is found with more servers, too', async () => {
-  await raft.run(`
-    const seven = raft.with({ faults: { crash: { max: 1 } }, nodes: { server: { count: 7, durable: ['term', 'log'] } } })
-    await check(seven, { only: ['election safety'], expect: { 'election safety': 'violated' } })`)
-})

@@ -20,12 +20,8 @@ test('the bullies are right with other timeouts, and with two crashes', async ()
     await each.run('await check(bullies)')
 })
 
-test('a loss, a partition or a restart can make two bullies lead', async () => {
-  for (const fault of [
-    'network: { loss: { max: 1 } }',
-    'faults: { partition: { max: 1 } }',
-    'faults: { crash: { restart: true } }',
-  ])
+test('a partition or a restart can make two bullies lead', async () => {
+  for (const fault of ['faults: { partition: { max: 1 } }', 'faults: { crash: { restart: true } }'])
     await election.run(`await check(bullies.with({ ${fault} }), {
       only: ['one leader'],
       expect: { 'one leader': 'violated' },

@@ -1,11 +1,12 @@
 import { test } from 'node:test'
 import type { Simulation } from '../../../../server/api.js'
-import { assertAbove, assertBetween, sweepMeans } from './figures.js'
+import { assertAbove, assertBetween, scalingsOf, sweepMeans } from './figures.js'
 import { type Lesson, lessonOf } from './lesson.js'
 
 const lesson = lessonOf('scalable-service')
 
-for (const each of lesson.variations('add: 40', 'service: 10 ', '8 * servers', 'latency: 1'))
+// All times are constant, so a seed changes nothing but the order of ties.
+for (const each of [lesson, ...scalingsOf(lesson, 'add: 40', 'service: 10 ', '8 * servers', 'latency: 1')])
   test(`the slower tier sets the throughput; shards move the limit, and replicas do not: ${each.title}`, async () => {
     const [serverMs, databaseMs] = await each.run<number[]>(
       '[busy.nodes.server.service.add, busy.nodes.database.service]',

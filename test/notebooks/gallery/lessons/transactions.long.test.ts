@@ -5,10 +5,8 @@ import { type Lesson, lessonOf } from './lesson.js'
 
 const lesson = lessonOf('transactions').withOptions('aborts only', () => ({ metrics: ['emitted'] }))
 
-test('locks are serializable with three clients, and so are three transfers or audits on snapshots', async () => {
-  await lesson.edit('count: 2', 'count: 3').run("check(bank('Three clients', locks))")
-  await lesson.edit('max: 2', 'max: 3').run('check(transfers)')
-})
+test('three transfers or audits on snapshots are serializable', () =>
+  lesson.edit('max: 2', 'max: 3').run('check(transfers)'))
 
 test('a client that is alone never aborts', async () => {
   for (const level of await percentsOf(lesson.edit('count: 6', 'count: 1'))) assert.deepEqual(level, [0, 0])

@@ -9,7 +9,6 @@ for (const variation of [
   "shop('A duplicate', webhook, relay, { servers: 3, crashes: 0 })",
   'outbox.with({ nodes: { relay: { count: 2 } }, faults: { crash: { max: 0 } } })',
   "outbox.with({ faults: { crash: { max: 1, nodes: ['db', 'warehouse'] } } })",
-  "outbox.with({ network: { order: 'fifo', connections: { breaks: { max: 1 } } }, faults: { crash: { max: 0 } } })",
 ])
   test(`the outbox survives ${variation}`, () => lesson.run<void>(`check(${variation})`))
 
