@@ -68,7 +68,7 @@ export interface Draft {
   /** True if the role declares them. */
   readonly hasSystem: boolean
   readonly readsTime: boolean
-  /** True if a state has several timers, together with the states around it. */
+  /** True if several timers may be pending at once. */
   readonly hasRivalTimers: boolean
   readonly random?: string
   /** The input is always among them, without values if the machine takes none. */
@@ -89,7 +89,9 @@ export interface Draft {
 
   // Only a trial sets the rest.
 
-  /** Named guards that give both answers, because they cannot run or no made-up value passes them. */
+  /** True if rival timers fire in any order, because a check with their real order gives no verdict. */
+  readonly isUntimed?: boolean
+  /** Named guards that give both answers, because no made-up value passes them. */
   readonly openGuards?: readonly string[]
   /** A bound on how many of these conditions on the context are true at once. */
   readonly changes?: { readonly tests: readonly string[]; readonly max: number } | undefined
@@ -99,7 +101,6 @@ export interface Draft {
   readonly ignored?: readonly { readonly name: string; readonly note: string; readonly isLastResort?: boolean }[]
   /** Ends a check that has its violation, and too many states to look for all others. */
   readonly search?: { readonly states: number; readonly isHunt: boolean }
-  readonly immerPlugins?: readonly string[]
   /** States without a way out in which the machine seems meant to stay. */
   readonly lastStates?: readonly string[]
   /** States whose way out lies beyond the bound. */

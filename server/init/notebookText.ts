@@ -7,7 +7,16 @@ import { written, writtenKey, writtenObject } from './reading/code.js'
 export const oneDraw = '[0.5]'
 
 /** Names that the generated notebook imports or declares itself. */
-export const reservedNames = ['check', 'choose', 'protocol', 'oneOf', 'withoutEffects', 'createMachine', 'model']
+export const reservedNames = [
+  'check',
+  'choose',
+  'protocol',
+  'oneOf',
+  'synchronous',
+  'withoutEffects',
+  'createMachine',
+  'model',
+]
 
 const width = 120
 const maxListedMembers = 4
@@ -20,14 +29,26 @@ const narrowedNote =
   'With all proposed values, the check did not end. So it keeps few besides those that guards tell apart. ' +
   'A bug that needs another is missed: add those that matter to you.'
 
-const timersNote =
-  'Timers fire in any order here, whatever their delays. So a run may be too fast to be real, and a timeout that a ' +
-  'shorter timer always resets is missed. For their real order, add `timing: synchronous({ delta: 1 })`.'
+/** The tick divides `delta`. With 0, it would be 1 ms for a machine whose delays are all computed. */
+const timing = 'timing: synchronous({ delta: 60_000 })'
+
+const timedNote = 'Each timer fires exactly when it is due. `delta` limits only the delays of messages between nodes.'
+
+const untimedNote =
+  `With \`${timing}\`, a short check gave no verdict. So timers fire in any order, whatever ` +
+  'their delays: a run may be too fast to be real, and a timeout that a shorter timer always resets is missed.'
+
+export const isTimed = ({ hasRivalTimers, isUntimed }: Draft): boolean => hasRivalTimers && !isUntimed
 
 /** Says in each headline of a report what the model lacks. */
-function titleOf({ name, isNarrowed, changes, ignored = [] }: Draft): string {
+function titleOf({ name, isNarrowed, changes, isUntimed, ignored = [] }: Draft): string {
   const skips = ignored.some(({ isLastResort }) => isLastResort)
-  return `${name}${isNarrowed || changes ? ', narrowed' : ''}${skips ? ', without some actions' : ''}`
+  const lacks = [
+    (isNarrowed || changes) && 'narrowed',
+    skips && 'without some actions',
+    isUntimed && 'timers in any order',
+  ]
+  return [name, ...lacks.filter(Boolean)].join(', ')
 }
 
 /** The code that declares `model`. */
@@ -43,7 +64,8 @@ export function modelLines(given: Draft): string[] {
     `  name: ${written(titleOf(draft))},`,
     ...nodeLines(draft),
     ...inputLines(draft),
-    ...commentLines('  ', draft.hasRivalTimers ? [timersNote] : []),
+    ...(isTimed(draft) ? [`  // ${timedNote}`, `  ${timing},`] : []),
+    ...commentLines('  ', draft.isUntimed ? [untimedNote] : []),
     ...boundLines(draft),
     ...propertyLines(draft),
     '})',
@@ -114,13 +136,14 @@ const commentLines = (indent: string, notes: readonly string[] = []): string[] =
     .map((line) => `${indent}// ${line}`)
 
 function importLines(draft: Draft): string[] {
-  const { file, machine, sources, immerPlugins } = draft
+  const { file, machine, sources } = draft
   const { exportedAs, local } = draft.imported
   const fromLibrary = [
     'check',
     ...(draft.missing.guards.length > 0 || draft.openGuards ? ['choose'] : []),
     ...(inputOf(draft).values.length > 1 ? ['oneOf'] : []),
     'protocol',
+    ...(isTimed(draft) ? ['synchronous'] : []),
     ...(machine.includes('withoutEffects(') ? ['withoutEffects'] : []),
   ]
   const texts = [machine, ...sources.flatMap(({ values }) => values)]
@@ -137,13 +160,6 @@ function importLines(draft: Draft): string[] {
     `import { ${fromLibrary.join(', ')} } from 'protocol-notebook'`,
     ...(/\.[mc]?jsx?$/.test(file) ? ['// @ts-ignore: JavaScript has no types.'] : []),
     `import ${clause.join(', ')} from ${written(`./${file}`)}`,
-    ...(immerPlugins
-      ? [
-          `import { ${immerPlugins.join(', ')} } from 'immer'`,
-          '',
-          ...immerPlugins.map((name) => `${name}() // The machine needs this. Your application has to call it, too.`),
-        ]
-      : []),
   ]
 }
 

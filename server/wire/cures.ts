@@ -2,20 +2,17 @@
 import { withCauses } from './errors.js'
 
 export type Cure =
-  /** The role needs this option. */
-  | { readonly kind: 'now' | 'parent' | 'random' }
-  /** A step has too many outcomes, keeps drawing random numbers, or keeps taking events. */
-  | { readonly kind: 'fewerOutcomes' | 'distinctDraws' | 'endLoop' }
+  /** The role needs the option `parent`. */
+  | { readonly kind: 'parent' }
   /** `within` must admit the initial state. */
   | { readonly kind: 'admitStart' }
-  | { readonly kind: 'inputs'; readonly types: readonly string[] }
   /** The action needs an entry in `effects`. `might`: what else it may do, in words. */
   | { readonly kind: 'ignoreEffect'; readonly action: string; readonly might: string; readonly sends: boolean }
   | { readonly kind: 'ignoreReader'; readonly action: string }
   /** One of these actions cannot run in a check. The likeliest comes first. `why`: what it does, in words. */
   | { readonly kind: 'skipAction'; readonly suspects: readonly string[]; readonly why: string }
-  /** A guard cannot run in a check. An inline one has no name. */
-  | { readonly kind: 'replaceGuard'; readonly guard?: string }
+  /** A guard cannot run in a check, so no action is to blame. */
+  | { readonly kind: 'replaceGuard' }
 
 const cures = new WeakMap<Error, Cure>()
 

@@ -23,6 +23,8 @@ export class MachineAnalysis {
   readonly code: Code
   readonly clues: Clues
   readonly samples: Samples
+  /** All analysed machines, each before its children. */
+  readonly machines: MachineParts[] = []
   /** The code of all analysed machines. */
   readonly syntax: Value[] = []
 
@@ -62,6 +64,7 @@ export class MachineAnalysis {
     clues.noteContext(scope, context, types.context)
     clues.pass(given, rootOf(scope, 'context'), scope)
     clues.analysis(parts.syntax, scope)
+    this.machines.push(parts)
     for (const value of parts.syntax) this.syntax.push(value)
     return { path, parts, context, types }
   }

@@ -17,6 +17,7 @@ import { type FoundMachine, machinesIn, plainMachine, uses } from './fileMachine
 import { guardsOf } from './guards.js'
 import { rootOf, variableOf } from './paths.js'
 import { isUnknown } from './samples.js'
+import { hasRivalTimers } from './timers.js'
 
 function proposalFor(analysis: MachineAnalysis, found: FoundMachine): Draft {
   const { checker, code, samples } = analysis
@@ -58,7 +59,7 @@ function proposalFor(analysis: MachineAnalysis, found: FoundMachine): Draft {
     ),
     ...systemOf(analysis),
     ...clockAndChance(analysis),
-    hasRivalTimers: hasRivalTimers(analysis, machine),
+    hasRivalTimers: hasRivalTimers(analysis),
     ignoredEvents: ignoredEvents(analysis, machine),
     hasComputedStart: machine.parts.states.some(
       ({ fields }) =>
@@ -141,11 +142,6 @@ function systemOf({ syntax, code }: MachineAnalysis): Pick<Draft, 'outsideActors
   // We cannot make up a snapshot. A machine that reads one gets the actors only if it fails without them.
   const readsSnapshot = syntax.some((value) => code.callee(value) === 'getSnapshot')
   return { outsideActors, hasSystem: outsideActors.length > 0 && !readsSnapshot }
-}
-
-function hasRivalTimers({ code }: MachineAnalysis, { parts }: AnalysedMachine): boolean {
-  const owners = parts.states.flatMap(({ path, fields }) => [...code.entries(fields.get('after'))].map(() => path))
-  return owners.some((path) => owners.filter((outer) => outer === '' || `${path}.`.startsWith(`${outer}.`)).length > 1)
 }
 
 function clockAndChance({ syntax }: MachineAnalysis): Pick<Draft, 'readsTime' | 'random'> {

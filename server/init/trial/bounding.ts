@@ -1,45 +1,12 @@
 /** Bounds a model whose check does not end. No bound is taken that hides a failure which the trial has seen. */
-import type { Bound, Draft, Source } from '../draft.js'
+import type { Draft, Source } from '../draft.js'
 import { errorProperty } from '../notebookText.js'
-import { isName } from '../reading/code.js'
-import { fieldOf, fieldsIn, measureOf, writtenMeasure } from './fields.js'
+import { fieldsIn } from './fields.js'
 import { isViolated, keepsFailures, keepsStates } from './findings.js'
 import type { Trials, Tried } from './trials.js'
 
-/** How often a value may grow: first the usual bound, then one for guards with a higher limit. */
-const growths = [3, 12]
 const maxChanges = 8
 const statesPerHunt = 500
-
-/** Moves the bounds that exclude the initial state. The source does not show an initial value that is computed. */
-export async function admitStart(draft: Draft, trials: Trials): Promise<Draft | undefined> {
-  const context = await trials.initialContext(draft)
-  const bounds = draft.bounds.flatMap((bound) => {
-    if (bound.path.reduce(fieldOf, context) === 'NaN') return []
-    const start = measureOf(context, bound.path)
-    return bound.sign * (start - bound.limit) > 0 ? { ...bound, limit: start + bound.sign * growths[0] } : bound
-  })
-  return draft.bounds.some((bound) => !bounds.includes(bound)) ? { ...draft, bounds } : undefined
-}
-
-/** Bounds a value that the check has seen growing. */
-export async function boundGrowth({ draft, report }: Tried, trials: Trials): Promise<Draft | undefined> {
-  const { site, unit, endless } = report.growing ?? {}
-  const path = site?.path.split('.')
-  if (!path?.every(isName) || draft.bounds.some((bound) => bound.path.join('.') === site?.path)) return undefined
-  trials.host.progress('bounding')
-  const context = await trials.initialContext(draft)
-  const start = measureOf(context, path)
-  const measure = writtenMeasure(path, unit === 'value' ? 0 : path.reduce(fieldOf, context))
-  const signs: Bound['sign'][] = unit === 'value' ? [1, -1] : [1]
-  for (const times of growths) {
-    const distance = times * Math.abs(endless?.by ?? 1)
-    const bounds = [...draft.bounds, ...signs.map((sign) => ({ path, measure, sign, limit: start + sign * distance }))]
-    const after = (await trials.check({ ...draft, bounds })).report
-    if (after && keepsStates(report, after) && keepsFailures(report, after)) return { ...draft, bounds }
-  }
-  return undefined
-}
 
 /** Takes random walks through the model, without the bound on changes. */
 export async function hunt(draft: Draft, trials: Trials): Promise<Tried | undefined> {

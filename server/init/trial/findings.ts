@@ -65,3 +65,16 @@ export const doorsOf = (tried: Tried): Transition[] =>
   transitionsIn(tried.report).filter(
     ({ source, target }) => isEntered(tried, source) && target.some((each) => !isEntered(tried, each)),
   )
+
+/** True for the transition of a timer that a shorter one of the same state always cancels. */
+export function isOvertaken(report: CheckReport, { source, on }: Transition): boolean {
+  const delayOf = (trigger: string) => Number(/^after (.+)/.exec(trigger)?.[1])
+  const { transitions } = outlinesOf(report).get(source)!
+  const leaves = ({ reenter, target }: TransitionOutline) => reenter || target.some((each) => !isInside(each, source))
+  return transitions.some(
+    (shorter) =>
+      delayOf(shorter.on) < delayOf(on) &&
+      shorter.guard === undefined &&
+      transitions.every((each) => each.on !== shorter.on || leaves(each)),
+  )
+}

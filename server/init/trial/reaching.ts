@@ -1,7 +1,7 @@
 /** A state that is never entered or never left may be the fault of the model. These rules rule that out, or say so. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Draft, Guard } from '../draft.js'
-import { deadEndProperty, missingMembers, reachProperty } from '../notebookText.js'
+import { deadEndProperty, isTimed, missingMembers, reachProperty } from '../notebookText.js'
 import { hunt } from './bounding.js'
 import { withInputs } from './cures.js'
 import {
@@ -9,6 +9,7 @@ import {
   exitsOf,
   isEntered,
   isInside,
+  isOvertaken,
   isViolated,
   keepsStates,
   outlinesOf,
@@ -20,13 +21,13 @@ import {
 import type { Trials, Tried } from './trials.js'
 
 /** The transitions that would enter a missed state, or leave a dead end. */
-export function blockedIn(tried: Tried): Transition[] {
+function blockedIn(tried: Tried): Transition[] {
   const { exceptions = [] } = tried.report.properties[deadEndProperty]
   return [...doorsOf(tried), ...exceptions.flatMap((state) => exitsOf(tried.report, state))]
 }
 
 /** The guards that decide whether a transition is taken: its own, and those of the transitions that come before it. */
-export const guardsAt = ({ guards }: Draft, { source, on }: Transition): Guard[] =>
+const guardsAt = ({ guards }: Draft, { source, on }: Transition): Guard[] =>
   guards.filter(({ state, trigger }) =>
     trigger === 'always' ? state === source : isInside(state, source) && `${on} `.startsWith(`${trigger} `),
   )
@@ -72,6 +73,8 @@ export async function nameMissed(tried: Tried, trials: Trials): Promise<Draft | 
     const guards = guardsAt(draft, door)
     const isBounded = (key: string) => isCut && draft.bounds.some(({ path }) => path[0] === key)
     if (far && door.target.every((state) => isEntered(far, state))) return false
+    // The bound may end each run before a timer is due.
+    if (isCut && isTimed(draft)) return isOvertaken(report, door)
     // Without a guard in view, it waits for an actor, or for an event that cannot be made up.
     if (guards.length === 0) return door.guard === undefined && isSent(tried, door)
     const read = guards.flatMap(({ words }) => words)

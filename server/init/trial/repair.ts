@@ -4,26 +4,19 @@
  */
 import type { Draft } from '../draft.js'
 import { errorProperty } from '../notebookText.js'
-import { admitStart, boundGrowth, narrow } from './bounding.js'
-import { applyCure, cureFailure } from './cures.js'
+import { narrow } from './bounding.js'
+import { declareSystem, ignoreEffect } from './cures.js'
 import { admitAwaited, nameMissed, openGuards } from './reaching.js'
 import { nameLastStates, nameUndecided } from './resting.js'
-import { restoreActions, skipAction } from './skipping.js'
+import { skipAction } from './skipping.js'
+import { dropRefusedTiming, dropTiming } from './timing.js'
 import { type Outcome, type TrialHost, Trials, type Tried } from './trials.js'
 
 /** Returns a better draft, if it has one. */
 type Rule = (tried: Tried, trials: Trials) => Draft | undefined | Promise<Draft | undefined>
 
 /** The first rule that has a better draft wins. States are left out of a property last, when the model is settled. */
-const rules: readonly Rule[] = [
-  nameLastStates,
-  boundGrowth,
-  narrow,
-  admitAwaited,
-  openGuards,
-  nameMissed,
-  nameUndecided,
-]
+const rules: readonly Rule[] = [nameLastStates, admitAwaited, openGuards, dropTiming, narrow, nameMissed, nameUndecided]
 
 const maxRepairs = 40
 
@@ -35,7 +28,7 @@ export async function repair(proposed: Draft, host: TrialHost): Promise<Draft> {
     const { report } = outcome
     let better = await cure(draft, outcome, trials)
     if (report) for (const rule of rules) better ??= await rule({ draft, report }, trials)
-    if (!better) return (report && restoreActions({ draft, report })) ?? draft
+    if (!better) return draft
     draft = better
   }
   return draft
@@ -43,7 +36,9 @@ export async function repair(proposed: Draft, host: TrialHost): Promise<Draft> {
 
 /** Supplies what the check has missed in the model. */
 async function cure(draft: Draft, { report, refusal, cure }: Outcome, trials: Trials): Promise<Draft | undefined> {
-  if (!cure) return cureFailure(draft, refusal ?? report?.properties[errorProperty].trace?.text ?? '')
-  if (cure.kind === 'admitStart') return admitStart(draft, trials)
-  return applyCure(draft, cure) ?? skipAction(draft, (each) => trials.check(each))
+  if (cure?.kind === 'parent') return draft.hasParent ? undefined : { ...draft, hasParent: true }
+  if (cure?.kind === 'ignoreEffect') return ignoreEffect(draft, cure)
+  if (cure?.kind === 'skipAction') return skipAction(draft, trials)
+  if (refusal !== undefined) return declareSystem(draft, refusal) ?? dropRefusedTiming(draft, refusal, trials)
+  return declareSystem(draft, report?.properties[errorProperty].trace?.text ?? '')
 }

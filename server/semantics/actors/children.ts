@@ -146,7 +146,7 @@ export class Children {
     }
     if (++this.relays > maxRelays) {
       this.#refused ??= {
-        error: bug(new ImpureError(`it does not stop: its actors go on sending "${given.type}".`, { kind: 'endLoop' })),
+        error: bug(new ImpureError(`it does not stop: its actors go on sending "${given.type}".`)),
       }
     }
     if (this.#refused) return undefined

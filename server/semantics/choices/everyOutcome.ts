@@ -1,7 +1,6 @@
 /** Runs a step once for each sequence of its choices. Later choices may depend on earlier ones. */
 
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { type Cure, withCure } from '../../wire/cures.js'
 import { withCauses } from '../../wire/errors.js'
 import { number } from '../../wire/text/amounts.js'
 import { ImpureError } from '../values/purity.js'
@@ -21,17 +20,12 @@ const tooManyChoices =
   `it makes more than ${maxChoices} choices in one step, and a check tries all their outcomes. ` +
   'If a choice decides when a loop ends, limit its iterations, or use simulate.'
 
-const cures: Record<string, Cure | undefined> = {
-  [tooManyOutcomes]: { kind: 'fewerOutcomes' },
-  [tooManyChoices]: { kind: 'distinctDraws' },
-}
-
 const overflows = new WeakSet<Error>()
 
-/** Gives the refusal for an exceeded limit its data. */
+/** Remembers the refusal for an exceeded limit. */
 function marked<E extends Error>(error: E, reason: string): E {
-  if (cures[reason]) overflows.add(error)
-  return withCure(error, cures[reason])
+  if (reason === tooManyOutcomes || reason === tooManyChoices) overflows.add(error)
+  return error
 }
 
 /** Has a check ended because a step has more outcomes than it can try? */

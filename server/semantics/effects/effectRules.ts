@@ -231,7 +231,6 @@ export class EffectRules {
       `The action "${name}" ${touches}, so it is not run. But it may also send ` +
         `${listed(missing.map((type) => `"${type}"`))} later. Add each such event to inputs.${this.role}, as in ` +
         `{ event: { type: '${missing[0]}' }, max: 'unbounded' }, or replace the action with the option effects.`,
-      { kind: 'inputs', types: missing },
     )
   }
 

@@ -415,9 +415,8 @@ export class LocalStepper {
     for (let taken = 0; taken < this.#mailbox.length && this.#snapshot?.status === 'active'; taken++) {
       // Events between a machine and its children have a limit of their own.
       children.throwRefusal()
-      // The model may be at fault: XState sends an event for an actor that is left out to the machine itself.
       if (taken >= this.#most + children.relays)
-        children.refuse(bug(new ImpureError(`it does not stop: ${this.#endlessReason()}`, { kind: 'endLoop' })))
+        children.refuse(bug(new ImpureError(`it does not stop: ${this.#endlessReason()}`)))
       this.#take(this.#mailbox[taken])
     }
     if (this.#mailbox.length > 0) this.#mailbox = []

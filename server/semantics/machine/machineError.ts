@@ -90,22 +90,22 @@ type Guard = (...args: never[]) => unknown
 let fault: unknown
 
 /** Wraps a guard so that it records any error that it throws, and may not return a promise. Strings pass through. */
-export function watched<G>(guard: G, name?: string): G {
+export function watched<G>(guard: G): G {
   if (typeof guard !== 'function') return guard
-  if (!('check' in guard)) return watchedFunction(guard as unknown as Guard, name) as G
+  if (!('check' in guard)) return watchedFunction(guard as unknown as Guard) as G
   // XState never calls what and(), or() and not() return. It reads their properties.
   return 'guards' in guard
-    ? Object.assign(guard.bind(undefined), guard, { guards: (guard.guards as G[]).map((each) => watched(each, name)) })
+    ? Object.assign(guard.bind(undefined), guard, { guards: (guard.guards as G[]).map(watched) })
     : guard
 }
 
-function watchedFunction(guard: Guard, name: string | undefined): Guard {
+function watchedFunction(guard: Guard): Guard {
   const watching = (...args: never[]) => {
     try {
       return finished(guard(...args))
     } catch (error) {
       fault = error
-      if (cureOf(error)?.kind === 'skipAction') withCure(error as Error, { kind: 'replaceGuard', guard: name })
+      if (cureOf(error)?.kind === 'skipAction') withCure(error as Error, { kind: 'replaceGuard' })
       throw error
     }
   }

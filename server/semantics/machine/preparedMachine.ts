@@ -37,7 +37,7 @@ export function prepareMachine(
   const asked = config.options?.maxIterations
   const maxIterations = asked === undefined || asked === Number.POSITIVE_INFINITY ? maxMicrosteps : asked
   const named = Object.entries(machine.implementations.guards)
-  const guards = Object.fromEntries(named.map(([name, guard]) => [name, watched(guard, path ? undefined : name)]))
+  const guards = Object.fromEntries(named.map(([name, guard]) => [name, watched(guard)]))
   const prepared = new StateMachine(
     { ...config, context, options: { ...config.options, maxIterations } },
     {

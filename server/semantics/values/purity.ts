@@ -37,12 +37,16 @@ export class ImpureError extends Error {
   }
 }
 
-const notAllowed = (what: string, instead: string, cure = skipSuspects(`uses ${what}`)): Error =>
-  new ImpureError(`${what} is not allowed in a machine that is checked: ${instead}`, cure)
+/** @param isSkippable false if an option lets the code run, so that no action should be skipped for it */
+const notAllowed = (what: string, instead: string, isSkippable = true): Error =>
+  new ImpureError(
+    `${what} is not allowed in a machine that is checked: ${instead}`,
+    isSkippable ? skipSuspects(`uses ${what}`) : undefined,
+  )
 
-const refuse = (what: string, instead: string, cure?: Cure) =>
+const refuse = (what: string, instead: string, isSkippable?: boolean) =>
   function impure(): never {
-    throw notAllowed(what, instead, cure)
+    throw notAllowed(what, instead, isSkippable)
   }
 
 const time = 'use `after` or a delayed raise; `readClock()` reads the clock of the node.'
@@ -53,7 +57,7 @@ function needTime(what: string): void {
   const sources = currentSources()
   if (sources?.options.now !== undefined || hasClock()) return
   const instead = `if it only stores times, write \`now: 1e12\` beside it. If it compares them, ${withoutClocks}`
-  throw sources ? lackingClocks(notAllowed(what, instead, { kind: 'now' })) : notAllowed(what, time)
+  throw sources ? lackingClocks(notAllowed(what, instead, false)) : notAllowed(what, time)
 }
 
 /** The role's `now` option if it has one, otherwise the time on the node's clock. */
@@ -69,10 +73,7 @@ let fixedDraws = { run: -1, count: 0 }
 function countFixedDraw(): void {
   if (fixedDraws.run !== currentRun()) fixedDraws = { run: currentRun(), count: 0 }
   if (++fixedDraws.count <= maxFixedDraws) return
-  throw new ImpureError(
-    "it keeps drawing the same random number. If it waits for another, write `random: 'distinct'`.",
-    { kind: 'distinctDraws' },
-  )
+  throw new ImpureError("it keeps drawing the same random number. If it waits for another, write `random: 'distinct'`.")
 }
 
 function random(what: string): number {
@@ -81,7 +82,7 @@ function random(what: string): number {
   const instead =
     'use `choose(...)` or `toss(p)`; the checker tries every outcome. Or write beside the machine which numbers it ' +
     "gets: `random: [0, 0.99]`, or `random: 'distinct'` if it makes ids of them."
-  return sources?.random() ?? refuse(what, sources ? instead : onlyNodes, sources && { kind: 'random' })()
+  return sources?.random() ?? refuse(what, sources ? instead : onlyNodes, !sources)()
 }
 
 /** @param call given by `randomInt`: the number of its possible results */

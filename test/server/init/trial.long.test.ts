@@ -56,7 +56,8 @@ const cases: [title: string, machine: string, output: RegExp, text?: RegExp][] =
   ['keeps an error that a narrow model lacks', 'brokenMixer', /Too loud/, /states: \d+/],
   ['knows listeners, and promises that cannot fail', 'relay', /actor "parse" fails/, /pause: .*rejects: \[\]/],
   ['lets a promise fail that waits for others', 'batch', /actor "all" fails/],
-  ['declares the actors of the application', 'panel', /never enters `unused`/, /system: { root: .*paint: null/s],
+  ['declares the actors of the application', 'panel', /never enters `unused`/, /system: { root: /],
+  ['lets a machine send to an actor of its input', 'field', holds, /parent: 'outside'/],
   ['passes the end of a line, and names it', 'greeter', /^✓.*may stay for ever in “welcome”/],
   ['names a state that needs a rare value', 'vault', /^✓.*need not enter “open”/],
   ['tries both answers of a guard that no value passes', 'signUp', /^✓(?!.*need not)/, /isCode: \(\) => choose/],
@@ -64,8 +65,6 @@ const cases: [title: string, machine: string, output: RegExp, text?: RegExp][] =
   ['takes values from the parameters of a guard', 'desk', /^✓(?!.*need not)/, /role: 'clerk'/],
   ['sends an event that the machine also raises', 'kettle', holds, /Assumes that your application sends/],
   ['names a state that lies beyond a bound', 'countdown', /^✓.*need not enter “over”/],
-  ['bounds what grows', 'clicker', holds, /within: .*clicks/],
-  ['moves a bound that excludes a computed start', 'slower', holds, /within: .*delay.* <= 503/],
   ['narrows a large model', 'mixer', /^✓.*mixer, narrowed/],
   ['names the members of a union that it leaves out', 'calendar', holds, /also allows hour: \d+, .* and 7 more/],
   ['takes a class field, pools strings and shuffles once', 'Table.machine', holds, /random: \[0\.5\].*dealer: 'two'/s],
@@ -81,11 +80,25 @@ const casesOfValues: typeof cases = [
     /^✓.*need not enter “heavy”, “tagged”,? (and )?“rare”/,
     /files: \[\].*files: null/s,
   ],
-  ['shows a wrong guard among many combinations', 'board', /never enters `never`/, /Timers fire in any order/],
+  ['shows a wrong guard among many combinations', 'board', /never enters `never`/],
   ['tries each key of a table, and text that is no JSON', 'reader', /^(?=.*`month: 13`)(?=.*`text: "no JSON"`)/s],
 ]
 
-for (const [file, all] of Object.entries({ 'repairs.ts': cases, 'values.ts': casesOfValues }))
+const casesOfTimers: typeof cases = [
+  ['shows a timeout that a shorter timer always resets', 'poller', /can never leave `waiting`/],
+  ['shows such a timeout beside a bound', 'countingPoller', /never enters `timedOut`/],
+  ['blames no timeout that lies beyond the bound', 'patientPoller', /^✓.*timers in any order(?!.*need not)/],
+  ['keeps the order of the timers of a state', 'toast', holds, /^ *timing: synchronous/m],
+  ['keeps the order of the timers of regions', 'toastInRegions', holds],
+  ['keeps the order of delayed events', 'toastByEvents', holds],
+  ['shows an error in the real order of timers', 'earlyToast', /reading 'text'.*100 ms pass/s],
+  ['does without time if there are too many ticks', 'longToast', /^✓.*timers in any order/],
+  ['does without time if a delay is no whole number', 'oddToast', /^✓.*timers in any order/],
+]
+
+const casesByFile = { 'repairs.ts': cases, 'values.ts': casesOfValues, 'timers.ts': casesOfTimers }
+
+for (const [file, all] of Object.entries(casesByFile))
   for (const [title, machine, output, text] of all)
     test(`the trial ${title}`, async () => {
       const notebook = await notebookOf(file, machine)
@@ -93,14 +106,10 @@ for (const [file, all] of Object.entries({ 'repairs.ts': cases, 'values.ts': cas
       if (text) assert.match(notebook, text)
     })
 
-test('only the assigner and the guard that cannot run are replaced, and the name says so', async () => {
+test('only the assigner that cannot run is skipped, and the name says so', async () => {
   const text = await notebookOf('surroundings.ts', 'createPainter')
-  assert.match(text, /without some actions.*\)\.machine\.provide.*isLate: \(\) => choose.*pick: null/s)
+  assert.match(text, /without some actions.*\)\.machine.*pick: null/s)
   assert.doesNotMatch(text, /wet: null/)
-})
-
-test('an assigner is not skipped if that blocks a guard', async () => {
-  assert.doesNotMatch(await notebookOf('surroundings.ts', 'caller'), /: null/)
 })
 
 test('an error is shown even if an assigner is skipped', async () => {

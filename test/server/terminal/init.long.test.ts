@@ -63,7 +63,7 @@ test('without types, the code of a machine gives them', async () => {
 
 test('--no-trial writes the proposal as it is', async () => {
   cpSync(at('repairs.ts'), at('untried.ts'))
-  assert.doesNotMatch(await notebookOf('untried.ts', '--machine', 'clicker', '--no-trial'), /within/)
+  assert.doesNotMatch(await notebookOf('untried.ts', '--machine', 'greeter', '--no-trial'), /'welcome'/)
 })
 
 test('the manual shows what init writes', async () => {
