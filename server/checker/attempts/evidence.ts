@@ -23,8 +23,8 @@ export interface Evidence {
   grain?: number
   /** The levels of the last search, if it was breadth-first and kept all states in memory as they are. */
   levelEnds?: readonly number[]
-  /** Does the network grow, while a search of message sets may still decide the check? */
-  needsMessageSets?: boolean
+  /** Have message sets decided all properties, or does the network grow, so that only they can? */
+  isLeftToSets?: boolean
   /** The properties for which a hunt has a run, and the search of all states is not likely to find a shorter one. */
   hunted?: readonly string[]
   /** The properties that message sets or proofs have decided, so that the search of all states has nothing to add. */

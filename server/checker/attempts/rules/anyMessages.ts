@@ -105,7 +105,10 @@ class AnyMessages implements FollowUp {
     this.#nextTurn.set(options, search.states.size * (this.#reason ? 1.25 : 2))
     this.#isReplaced = yield* this.#replaces(search, evidence)
     const isEndless = this.#reason !== undefined && !this.#isForSize && !this.borders.read
-    evidence.needsMessageSets = isEndless && !this.#task.isOver
+    const verdicts = this.#verdicts()
+    // Then the search of all states goes on only for shorter runs, which no other search has.
+    const isDecided = awaitedNames(this.protocol).every((name) => verdicts[name])
+    evidence.isLeftToSets = isDecided || (isEndless && !this.#task.isOver)
     return this.#isReplaced
   }
 

@@ -92,7 +92,7 @@ class ReductionChoice implements FollowUp {
     if (states.size <= this.pauseAbove()) return false
     this.#hasPaused = true
     // No reduction makes a growing network finite.
-    if (!this.attempt.evidence.needsMessageSets) this.#chosen ??= yield* this.#tryFaster(schedule.depth)
+    if (!this.attempt.evidence.isLeftToSets) this.#chosen ??= yield* this.#tryFaster(schedule.depth)
     return this.#chosen !== undefined
   }
 

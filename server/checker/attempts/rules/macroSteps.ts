@@ -140,8 +140,8 @@ class MacroTurns implements FollowUp {
     if (size <= this.pauseAbove(searched)) return false
     this.#nextTurn.set(options, size * 1.25)
     const isLarge = this.#scope || askedFrom(options) || size > macroSizes.large || isMultiplying(search, levels)
-    // Macro steps seldom make a growing network finite.
-    if (!isLarge || evidence.needsMessageSets) return false
+    // Macro steps seldom make a growing network finite, and have no shortest runs.
+    if (!isLarge || evidence.isLeftToSets) return false
     if (this.#yieldsTurn) {
       this.#yieldsTurn = false
       return false

@@ -61,7 +61,7 @@ class SharedSymmetry implements FollowUp {
     this.#nextTurn.set(options, size * 1.25)
     const isLate = options.seconds !== undefined && this.secondsLeft()! < options.seconds / 2
     // No reduction makes a growing network finite, and macro steps use symmetry themselves.
-    if ((size <= sizes.large && !isLate) || evidence.needsMessageSets || evidence.awaitsMacroSteps) return false
+    if ((size <= sizes.large && !isLate) || evidence.isLeftToSets || evidence.awaitsMacroSteps) return false
     const work = workOf(search.countsNow())
     // Catching up at once would keep the other searches waiting for as long as the check has taken.
     this.#earlierWork ??= work / 1.25
