@@ -39,6 +39,13 @@ export async function resultsOf(names: readonly string[]): Promise<(name: string
       notebook.checks.flatMap(({ warnings = [] }) => warnings).join('\n'),
       /reads nothing|never entered/,
     )
+    assert.deepEqual(
+      notebook.checks.flatMap(({ protocol, verdict, warnings = [] }) =>
+        verdict === 'holds' ? warnings.map((warning) => `${protocol}: ${warning}`) : [],
+      ),
+      [],
+      'A right design prints no warning.',
+    )
     assertDiagrams([...notebook.checks, ...notebook.frontiers, ...notebook.simulations])
     const text = readFileSync(fileOf(name), 'utf8')
     const lines = [
