@@ -51,6 +51,8 @@ export class StateFunction<Outcome> {
   readonly #turns = [new WeakMap<object, object>()]
   /** Maps each substituted constant to the object that it replaced. */
   readonly #placed = new Map<object, object>()
+  /** Cached views of nodes, by the substitute for their ids. */
+  readonly #withIds = new WeakMap<object, WeakMap<object, object>>()
 
   /** @param outcomeOf converts the function's result into the value that is judged */
   constructor(
@@ -99,7 +101,10 @@ export class StateFunction<Outcome> {
     const configurations = states.map(([locals]) => locals)
     this.#idProbe!.probe(configurations, (substitutes) => {
       const made = new Map<object, object>()
-      const others = views.map((view, index) => viewWith(view, substitutes[index], made, made, withIdsIn))
+      // A node must keep its identity across a step, also if the two states have different substitutes.
+      const [first, last] = substitutes
+      const kept = first === last ? getOrMake(this.#withIds, first, () => new WeakMap<object, object>()) : made
+      const others = views.map((view, index) => viewWith(view, substitutes[index], made, kept, withIdsIn))
       try {
         return this.isSame(outcome, this.#outcome(action ? [...others, actionWith(action, substitutes[0])] : others))
       } catch (error) {

@@ -15,13 +15,13 @@ import { idModeOf } from './modes.js'
 import { foundIn, type Id, idsKey, type Substitute, substitutesPerStep } from './nodeIds.js'
 
 const variants = [backInTime, ...Array.from({ length: substitutesPerStep }, (_, turn) => turn + 1)]
-const maxCachedSubstitutes = 1000
+const maxCachedSubstitutes = 250
 
 /** Probes one function. */
 export class IdProbe {
   /** Reusable ids by local state. */
   readonly #ids: (readonly Id[])[] = []
-  readonly #substitutes = new Map<string, Substitute>()
+  readonly #substitutes = new Map<string, readonly Substitute[]>()
   #hasFound = false
 
   private constructor(readonly model: Model) {}
@@ -42,11 +42,10 @@ export class IdProbe {
     const byNode = this.model.nodes.map((_, node) => [...new Set(states.flatMap((state) => this.#in(state[node])))])
     if (byNode.every((ids) => ids.length === 0)) return
     const renewed = byNode.map((_, node) => this.#renewed(states[0][node], states.at(-1)![node]))
-    this.#hasFound = !variants.every((variant) => {
-      const before = this.#substitute(byNode, variant)
-      const anew = this.#substitute(renewed, variant + variants.length + 1)
-      return isSameWith([before, renewed.flat().length > 0 ? (value) => before(anew(value)) : before])
-    })
+    const anew = renewed.some((ids) => ids.length > 0) && this.#substitutesFor(renewed, variants.length + 1)
+    this.#hasFound = !this.#substitutesFor(byNode, 0).every((before, at) =>
+      isSameWith([before, anew ? (value) => before(anew[at](value)) : before]),
+    )
     if (!this.#hasFound) return
     const substitutions = new Substitutions()
     substitutions.note({ kind: 'dependsOnIds' })
@@ -69,20 +68,24 @@ export class IdProbe {
     return this.#in(after).filter(({ variants }) => !kept.some((id) => id.variants[0] === variants[0]))
   }
 
+  /** One for each variant. @param offset is added to each variant */
+  #substitutesFor(byNode: readonly (readonly Id[])[], offset: number): readonly Substitute[] {
+    if (this.#substitutes.size > maxCachedSubstitutes) this.#substitutes.clear()
+    const key = `${offset} ${byNode.flat().map(({ variants }) => variants[0])}`
+    return getOrMake(this.#substitutes, key, () => variants.map((each) => this.#substitute(byNode, each + offset)))
+  }
+
   /** Remembers its copies, so that an object keeps its identity. */
   #substitute(byNode: readonly (readonly Id[])[], variant: number): Substitute {
-    if (this.#substitutes.size > maxCachedSubstitutes) this.#substitutes.clear()
-    return getOrMake(this.#substitutes, `${variant} ${byNode.flat().map(({ variants }) => variants[0])}`, () => {
-      const copies = new WeakMap<object, unknown>()
-      const copy: Substitute = (value) =>
-        byNode.reduce(
-          (changed, ids, node) =>
-            foundIn(value, ids).length > 0 ? this.#source(node)!.substituteFor(ids, variant)(changed) : changed,
-          value,
-        )
-      return <T>(value: T) =>
-        typeof value === 'object' && value !== null ? (getOrMake(copies, value, () => copy(value)) as T) : copy(value)
-    })
+    const copies = new WeakMap<object, unknown>()
+    const copy: Substitute = (value) =>
+      byNode.reduce(
+        (changed, ids, node) =>
+          foundIn(value, ids).length > 0 ? this.#source(node)!.substituteFor(ids, variant)(changed) : changed,
+        value,
+      )
+    return <T>(value: T) =>
+      typeof value === 'object' && value !== null ? (getOrMake(copies, value, () => copy(value)) as T) : copy(value)
   }
 
   #source(node: number) {
