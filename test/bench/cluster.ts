@@ -32,7 +32,7 @@ try {
   }
   const rows: Awaited<ReturnType<typeof measured>>[] = []
   for (let turn = 0; turn < 2; turn++)
-    rows.push(await measured('threads: 2'), await measured('cluster: { partitions: 2 }'))
+    rows.push(await measured("threads: 2, reductions: 'none'"), await measured('cluster: { partitions: 2 }'))
   console.table(rows)
   for (const { distinct, generated } of rows)
     assert.deepEqual([distinct, generated], [rows[0].distinct, rows[0].generated])

@@ -201,11 +201,10 @@ async function searched<T>(
   const model = pure(() => new Model(protocol))
   const search = pure(() => (threads ? coreSearch : directSearch)(model, { ...limits, complete }))
   const core = search.expander instanceof CoreExpander ? search.expander : undefined
-  const now = performance.now.bind(performance)
   core?.startThreads(threads, 1)
   try {
     while (core && !core.threadsReady) await sleep(1)
-    pure(() => search.run(now, Number.POSITIVE_INFINITY))
+    pure(() => search.run(() => 0, Number.POSITIVE_INFINITY))
     return tell(search)
   } finally {
     core?.stopThreads()

@@ -148,7 +148,7 @@ longTest('a missing or broken import has one error, at its place', async (contex
   assert.deepEqual(notebook.texts, ['1'], 'types need no package')
 })
 
-longTest('a handler imports a file that is loaded, whose state is watched, and is refused another', async (context) => {
+longTest('a handler imports a file that is loaded, whose state is watched, but none that acts', async (context) => {
   const checking = (
     name: string,
     use: string,
@@ -157,7 +157,10 @@ console.log(await check(protocol({ name: 'P', nodes: { db: { machine: db }, api:
   .then(({ verdict }) => verdict, ({ message }) => message))`
   const notebook = await run(
     context,
-    { 'fees.ts': 'let last = 0\nexport const fee = 1, next = () => ++last', 'taxes.ts': 'export const tax = 1' },
+    {
+      'fees.ts': 'let last = 0\nexport const fee = 1, next = () => ++last',
+      'taxes.ts': 'export const tax = 1\nprocess.chdir(".")',
+    },
     `import { check, fromAsync, protocol, service } from 'protocol-notebook'
 import './fees'
 const db = service({ n: 0 }, { add: (state, n: number) => (state.n += n) })
