@@ -97,7 +97,8 @@ export class LaneRows {
   }
 
   #row(): string[] {
-    const row = Array.from({ length: this.mostColumns }, () => ' ')
+    // What is written beyond the lanes lengthens the row, whose limit may be infinite.
+    const row = Array.from({ length: Math.min(this.mostColumns, this.#column(this.count) + 3) }, () => ' ')
     write(row, this.#number.padStart(this.margin - 2), 0)
     for (let lane = 0; lane < this.count; lane++) row[this.#column(lane)] = this.down.has(lane) ? '┊' : '│'
     return row

@@ -78,13 +78,13 @@ export function validateServices(roles: Roles, fail: Fail): void {
   for (const [role, { machine }] of Object.entries(roles)) {
     for (const [name, { methods }] of Object.entries(asyncTraitsOf(machine)?.handler?.services ?? {})) {
       const nodes = nodesOf({ nodes: roles }).filter((node) => node.id === name || node.role === name)
-      const calls = `nodes.${role} calls the service "${name}"`
-      if (nodes.length === 0) fail(`${calls}, which is neither a role nor a node. Add ${name}: { machine: ${name} }.`)
+      const refuse = (why: string) => fail(`nodes.${role} calls the service "${name}", ${why}`, `nodes.${role}`)
+      if (nodes.length === 0) refuse(`which is neither a role nor a node. Add ${name}: { machine: ${name} }.`)
       if (nodes.length > 1)
-        fail(`${calls}, which has several nodes. Name each: fromAsync({ ${name}1: ${name}, ${name}2: ${name} }, ...).`)
+        refuse(`which has several nodes. Name each: fromAsync({ ${name}1: ${name}, ${name}2: ${name} }, ...).`)
       const { events } = roles[nodes[0].role].machine
       const missing = methods.find((method) => !events.includes(method) && !events.includes('*'))
-      if (missing) fail(`${calls}, but the machine of ${nodes[0].id} has no method "${missing}".`)
+      if (missing) refuse(`but the machine of ${nodes[0].id} has no method "${missing}".`)
     }
   }
 }

@@ -43,11 +43,13 @@ export function validateSessions(declared: Declared, fail: Fail): void {
   const { network, faults, membership } = declared
   for (const { client, store, mayFail, isConnected } of sessionsOf(declared)) {
     const hits = (fault?: Aimed) => fault?.max && (fault.nodes?.some((name) => isNamed(client, name)) ?? true)
-    if (hits(faults?.crash) && !isConnected) fail(unnoticedCrash(client.id, store))
-    if (hits(membership?.leave)) fail(`${store} would not notice that ${client.id} leaves. Let it crash instead.`)
+    if (hits(faults?.crash) && !isConnected) fail(unnoticedCrash(client.id, store), 'faults.crash')
+    if (hits(membership?.leave))
+      fail(`${store} would not notice that ${client.id} leaves. Let it crash instead.`, 'membership.leave')
     if (network?.duplication && Object(network.duplication).max !== 0)
       fail(
         `${store} is a database, which gets no statement twice. Remove network.duplication, and let the handler retry.`,
+        'network.duplication',
       )
     if (mayFail && network?.order !== 'fifo')
       fail(

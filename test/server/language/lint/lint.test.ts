@@ -72,7 +72,6 @@ longTest('in the gallery, only the intended mistakes have warnings', () => {
     'checkout PN101 The state "unsent"',
     'grading-service PN112 instance: "queue"',
     'raft PN112 server: "votedFor"',
-    'scalable-service PN112 server: "carts"',
     'two-balancers PN112 reducer: "squares"',
   ])
 })

@@ -167,7 +167,7 @@ longTest('states for which the disk has no room stay in memory, until that is fu
   RecordFiles.roomBytes = 50_000
   const protocol = counters(2, 9, 130) as unknown as Protocol
   assert.deepEqual(await searchedCompactly(protocol, { threads: 2, from: 0 }, outcome), plainOutcome(protocol))
-  const { verdict, limits } = await check(twoPhaseCommit(7), { memory: 3 * 2 ** 20, threads: 1 })
+  const { verdict, limits } = await check(twoPhaseCommit(7), { memory: 3 * 2 ** 20, threads: 1, reductions: 'none' })
   assert.deepEqual([verdict, limits.map(({ limit }) => limit)], ['unknown', ['memory', 'disk']])
 })
 
