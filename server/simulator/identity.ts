@@ -13,6 +13,6 @@ const ignoredOptions = ['signal', 'progress', 'threads', 'cluster', 'memory', 's
  */
 export function identityOf(protocol: object, options: object): string | undefined {
   const deciding = Object.entries(options).filter(([name]) => !ignoredOptions.includes(name))
-  // The declaration moves when the author adds lines above it.
-  return unlessThrown(() => strictDigestOf([{ ...protocol, declaredAt: undefined }, deciding]))
+  // The declaration moves when the author adds lines above it. No run calls `with`, which leads into the library.
+  return unlessThrown(() => strictDigestOf([{ ...protocol, declaredAt: undefined, with: undefined }, deciding]))
 }
