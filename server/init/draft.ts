@@ -48,6 +48,22 @@ export interface Guard {
   readonly words: readonly string[]
 }
 
+/** An actor that only waits for timers. */
+export interface Pause {
+  /** Milliseconds until it settles, or until each of its events; missing if they are not constant. */
+  readonly takes?: number
+  /** True for a callback that sends one event. */
+  readonly sendsOnce: boolean
+}
+
+/** What a check needs to know of a clock, in milliseconds. */
+export interface Clock {
+  /** Divides all durations in the machine's code. */
+  readonly tick: number
+  /** Exceeds them. */
+  readonly horizon: number
+}
+
 export interface Draft {
   /** Name of the machine's file. */
   readonly file: string
@@ -70,6 +86,10 @@ export interface Draft {
   readonly readsTime: boolean
   /** True if several timers may be pending at once. */
   readonly hasRivalTimers: boolean
+  /** By the paths of the actors. */
+  readonly pauses: { readonly [path: string]: Pause | undefined }
+  /** Set if the machine compares times. */
+  readonly clock: Clock | undefined
   readonly random?: string
   /** The input is always among them, without values if the machine takes none. */
   readonly sources: readonly Source[]
@@ -89,7 +109,7 @@ export interface Draft {
 
   // Only a trial sets the rest.
 
-  /** True if rival timers fire in any order, because a check with their real order gives no verdict. */
+  /** True if timers fire in any order and the clock stands still, because a check in real time gives no verdict. */
   readonly isUntimed?: boolean
   /** Named guards that give both answers, because no made-up value passes them. */
   readonly openGuards?: readonly string[]
@@ -105,6 +125,8 @@ export interface Draft {
   readonly lastStates?: readonly string[]
   /** States whose way out lies beyond the bound. */
   readonly undecidedStates?: readonly string[]
+  /** States whose way out needs a clock that runs. */
+  readonly waitingStates?: readonly string[]
   /** States that the made-up values or the bound may keep the check from entering. */
   readonly missedStates?: readonly string[]
 }

@@ -2,6 +2,7 @@
 
 import type { Draft, Source } from './draft.js'
 import { written, writtenKey, writtenObject } from './reading/code.js'
+import { hasRunningClock, isTimed, lackingTime, pauseOptions, timingNotes, timingOption } from './timingText.js'
 
 /** The option `random` of a machine that draws many numbers in one step. */
 export const oneDraw = '[0.5]'
@@ -29,25 +30,11 @@ const narrowedNote =
   'With all proposed values, the check did not end. So it keeps few besides those that guards tell apart. ' +
   'A bug that needs another is missed: add those that matter to you.'
 
-/** The tick divides `delta`. With 0, it would be 1 ms for a machine whose delays are all computed. */
-const timing = 'timing: synchronous({ delta: 60_000 })'
-
-const timedNote = 'Each timer fires exactly when it is due. `delta` limits only the delays of messages between nodes.'
-
-const untimedNote =
-  `With \`${timing}\`, a short check gave no verdict. So timers fire in any order, whatever ` +
-  'their delays: a run may be too fast to be real, and a timeout that a shorter timer always resets is missed.'
-
-export const isTimed = ({ hasRivalTimers, isUntimed }: Draft): boolean => hasRivalTimers && !isUntimed
-
 /** Says in each headline of a report what the model lacks. */
-function titleOf({ name, isNarrowed, changes, isUntimed, ignored = [] }: Draft): string {
+function titleOf(draft: Draft): string {
+  const { name, isNarrowed, changes, ignored = [] } = draft
   const skips = ignored.some(({ isLastResort }) => isLastResort)
-  const lacks = [
-    (isNarrowed || changes) && 'narrowed',
-    skips && 'without some actions',
-    isUntimed && 'timers in any order',
-  ]
+  const lacks = [(isNarrowed || changes) && 'narrowed', skips && 'without some actions', ...lackingTime(draft)]
   return [name, ...lacks.filter(Boolean)].join(', ')
 }
 
@@ -64,8 +51,8 @@ export function modelLines(given: Draft): string[] {
     `  name: ${written(titleOf(draft))},`,
     ...nodeLines(draft),
     ...inputLines(draft),
-    ...(isTimed(draft) ? [`  // ${timedNote}`, `  ${timing},`] : []),
-    ...commentLines('  ', draft.isUntimed ? [untimedNote] : []),
+    ...commentLines('  ', timingNotes(draft)),
+    ...(isTimed(draft) ? [`  ${timingOption(draft)},`] : []),
     ...boundLines(draft),
     ...propertyLines(draft),
     '})',
@@ -192,7 +179,8 @@ function boundLines({ role, bounds, changes }: Draft): string[] {
   ]
 }
 
-function propertyLines({ finishes, lastStates = [], undecidedStates = [], missedStates = [] }: Draft): string[] {
+function propertyLines(draft: Draft): string[] {
+  const { finishes, lastStates = [], undecidedStates = [], waitingStates = [], missedStates = [] } = draft
   const finishing = finishes === true ? 'finishes: true, ' : ''
   return [
     '  // To accept a finding, add it to `except`. The report prints the line, and a quick fix inserts it.',
@@ -204,6 +192,7 @@ function propertyLines({ finishes, lastStates = [], undecidedStates = [], missed
     ...exceptLines(`'${deadEndProperty}': noDeadEnd({ ${finishing}`, [
       [lastStates, 'No transition leads out of these, and they look like the end of the line.'],
       [undecidedStates, 'Not checked: the way out of these may lie beyond the bound.'],
+      [waitingStates, 'Not checked: the way out of these depends on the time, which stands still.'],
     ]),
     ...exceptLines(`'${reachProperty}': noUnreachableState({ `, [
       [missedStates, 'Not checked: these need other values, or a wider bound. Add what leads there.'],
@@ -226,6 +215,7 @@ function nodeLines(draft: Draft): string[] {
   const outcomes = sources.filter(({ kind }) => kind !== 'input' && kind !== 'event')
   const actors = [...new Set(outcomes.map(({ name }) => name))].flatMap((actor) =>
     actorLines(
+      draft,
       actor,
       outcomes.filter(({ name }) => name === actor),
     ),
@@ -253,7 +243,7 @@ function nodeLines(draft: Draft): string[] {
           `      system: ${writtenObject(draft.outsideActors.map((id) => [id, '{ context: {} }']))},`,
         ]
       : []),
-    ...(readsTime
+    ...(readsTime && !hasRunningClock(draft)
       ? ['      now: 1e12, // Time stands still. A machine that compares times needs a timing with clocks.']
       : []),
     ...(random === oneDraw
@@ -279,18 +269,21 @@ function nodeLines(draft: Draft): string[] {
   return ['  nodes: {', `    ${role}: {`, ...provided, ...options, '    },', '  },']
 }
 
-function actorLines(name: string, options: readonly Source[]): string[] {
+function actorLines(draft: Draft, name: string, options: readonly Source[]): string[] {
   const notes = options.flatMap(({ kind, values, notes = [] }) =>
     kind === 'rejects' && values.length === 0
       ? ['Its code cannot fail. If your application provides other code, delete `rejects`: it has no `onError`.']
       : notes,
   )
-  const comments = commentLines('        ', notes)
-  const fields = writtenObject(options.map(({ kind, values }) => [kind, `[${values.join(', ')}]`]))
+  const pause = pauseOptions(draft, name)
+  const comments = commentLines('        ', [...notes, ...pause.notes])
+  const listed = options.map(({ kind, values }) => [kind, `[${values.join(', ')}]`] as const)
+  const fields = writtenObject([...listed, ...pause.options])
   const line = `        ${writtenKey(name)}: ${fields},`
   if (line.length <= width) return [...comments, line]
   const lists = options.flatMap(({ kind, values }) => listLines('          ', `${kind}: [`, values, '],'))
-  return [...comments, `        ${writtenKey(name)}: {`, ...lists, '        },']
+  const others = pause.options.map(([key, value]) => `          ${key}: ${value},`)
+  return [...comments, `        ${writtenKey(name)}: {`, ...lists, ...others, '        },']
 }
 
 /** A list on one line if it fits there, or else with a line for each item. */

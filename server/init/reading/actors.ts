@@ -1,11 +1,13 @@
 /** Proposes the option `actors`: what the promises, callbacks and observables of a machine and of its children do. */
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
+import type { Pause } from '../draft.js'
 import type { AnalysedMachine, MachineAnalysis } from './analysis.js'
 import { canFail } from './canFail.js'
 import { eventSamples, eventsOfType, eventsWrittenIn, sentEvents, takenEvents } from './events.js'
 import { machineCalls } from './machineParts.js'
 import { partOf, rootOf } from './paths.js'
+import { pauseOf } from './pauses.js'
 import { cast, isUnknown, plainError } from './samples.js'
 
 /** The options of one actor. Each is a list of source texts. */
@@ -18,6 +20,15 @@ export interface ProposedActors {
   readonly ids: ReadonlyMap<string, readonly string[]>
   /** Types of the events that the actors send. */
   readonly sent: readonly string[]
+  /** The actors that only wait for timers, by their paths. */
+  readonly pauses: ReadonlyMap<string, PausingActor>
+}
+
+export interface PausingActor {
+  readonly pause: Pause
+  /** The configurations of `invoke`. */
+  readonly invokes: readonly Value[]
+  readonly isSpawned: boolean
 }
 
 /** An actor that a machine starts, in one place or several. */
@@ -38,6 +49,7 @@ export function proposedActors(
   const outcomes = new Map<string, Outcomes>()
   const ids = new Map<string, readonly string[]>()
   const sent: string[] = []
+  const pauses = new Map<string, PausingActor>()
   for (const [name, started] of startedBy(analysis, machine)) {
     const { logic } = started
     const path = machine.path + name
@@ -60,10 +72,15 @@ export function proposedActors(
       const inner = proposedActors(analysis, child, [...around, created])
       for (const entry of inner.outcomes) outcomes.set(...entry)
       for (const entry of inner.ids) ids.set(...entry)
+      for (const entry of inner.pauses) pauses.set(...entry)
       sent.push(...sentEvents(code, child.parts.syntax).toOthers)
       continue
     }
     const call = logic && code.follower.follow(logic)
+    const pause = call && pauseOf(analysis, call, started.inputs)
+    const { invokes, inputs } = started
+    if (pause) pauses.set(path, { pause, invokes, isSpawned: invokes.length === 0 || inputs.length > invokes.length })
+    if (pause?.takes) analysis.clues.delays.add(pause.takes)
     const snapshot = snapshotOf(analysis, type)
     const kind = kindOf(analysis, call, type)
     if (kind === 'fromPromise') outcomes.set(path, settlements(analysis, machine, name, started, snapshot))
@@ -85,7 +102,7 @@ export function proposedActors(
     else if (kind && kind !== 'fromCallback' && !mayReject(analysis, machine, started))
       outcomes.set(path, { ...outcomes.get(path), rejects: [] })
   }
-  return { outcomes, ids, sent }
+  return { outcomes, ids, sent, pauses }
 }
 
 /** The actors that a machine invokes or spawns, keyed by their names in the option `actors`. */

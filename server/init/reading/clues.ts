@@ -8,12 +8,13 @@ import ts from 'typescript'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
 import { operatorOf, plainName, returnsOf, unwrapped, valueNode } from '../../language/syntax.js'
 import type { Code, Literal } from './code.js'
+import { constantDelays, factorOf, isPartOfDelay, valuesAround } from './delays.js'
 import { isRoot, itemOf, keyOf, partOf, pathOf, rootOf, type Scope, separator, variableOf } from './paths.js'
 
 /** How the code uses one value. */
 export interface Uses {
   readonly fields: ReadonlySet<string>
-  /** For each comparison of the value with a literal, samples that make the comparison true and false. */
+  /** Samples on both sides of each literal with which the value is compared. A delay is compared with all others. */
   readonly literals: readonly Literal[]
   /** The keys of the constant tables in which the value is looked up. */
   readonly keys: readonly string[]
@@ -24,7 +25,7 @@ export interface Uses {
   readonly storedAs: ts.Type | undefined
 }
 
-type Use = 'condition' | 'number' | 'function' | 'list' | 'index' | 'date' | 'json' | 'numeral'
+type Use = 'condition' | 'number' | 'function' | 'list' | 'index' | 'date' | 'json' | 'numeral' | 'delay'
 
 export const isUsed = ({ fields, literals, as }: Uses): boolean => fields.size + literals.length + as.size > 0
 
@@ -49,6 +50,10 @@ export class Clues {
   readonly #keys = new Notes<string>()
   readonly #peers = new Notes<string>()
   readonly #uses = new Notes<Use>()
+  /** The constants by which a value is multiplied. */
+  readonly #factors = new Notes<number>()
+  /** The delays of the machine's timers, as far as they are constant. */
+  readonly delays = new Set<number>()
   /** The values that the code expects to be missing, and whether that outweighs a type. A mere `?.` does not. */
   readonly #optional = new Notes<boolean>()
   /** The types in `value as Type`. */
@@ -74,9 +79,11 @@ export class Clues {
     const paths = this.#flowsOf(path, () => true)
     const all = <T>(notes: Notes<T>) => new Set([...paths].flatMap((each) => [...(notes.get(each) ?? [])]))
     const [storedAs] = [...paths].flatMap((each) => this.#declaredType(each) ?? this.#asserted.get(each) ?? [])
+    const [factor = 1] = all(this.#factors)
+    const delays = all(this.#uses).has('delay') ? valuesAround([...this.delays], factor) : []
     return {
       fields: all(this.#fields),
-      literals: [...new Set([...all(this.#literals), ...this.#paramsAt(all(this.#compared))])],
+      literals: [...new Set([...all(this.#literals), ...this.#paramsAt(all(this.#compared)), ...delays])],
       keys: [...all(this.#keys)],
       peers: all(this.#peers),
       as: all(this.#uses),
@@ -121,8 +128,10 @@ export class Clues {
 
   analysis(syntax: readonly Value[], scope: Scope): void {
     const path = (node: ts.Node) => pathOf(this.#checker, node, scope)
+    for (const delay of constantDelays(this.#code, syntax)) this.delays.add(delay)
     for (const value of syntax) {
       const { node } = value
+      if (ts.isExpression(node) && isPartOfDelay(node)) this.#uses.note(path(node), 'delay')
       // `if (!context.token) throw` only rules out `null`, and does not expect an empty string.
       if (ts.isExpression(node) && isCondition(node) && !(isAsserted(node) && this.#isNullable(node)))
         this.#uses.note(path(node), 'condition')
@@ -246,6 +255,8 @@ export class Clues {
       this.#compare(left, right, side, at, scope)
       this.#compare(right, left, -side, at, scope)
     }
+    for (const operand of operator === '*' ? [left, right] : [])
+      this.#factors.note(pathOf(this.#checker, operand, scope), factorOf(this.#code, { ...at, node: operand }))
     if (operator === '=') this.pass({ ...at, node: right }, pathOf(this.#checker, left, scope), scope)
     const isText = (node: ts.Node) => typeof this.#code.literal({ ...at, node }) === 'string'
     if (side || (arithmetic.has(operator) && !isText(left) && !isText(right)))

@@ -2,12 +2,14 @@
 import ts from 'typescript'
 import { Follower, type Value } from '../../language/machines/reading/follow.js'
 import { Sources } from '../../language/machines/reading/sources.js'
-import { isReference, plainName, valueNode } from '../../language/syntax.js'
+import { isReference, operatorOf, plainName, valueNode } from '../../language/syntax.js'
 
 export type Literal = string | number | boolean
 
 /** Functions that make actor logic. Their code belongs to that actor, not to the machine that starts it. */
 const makesLogic = /^(from(Promise|Callback|Observable|EventObservable|Transition)|createMachine)$/
+
+const maxTerms = 6
 
 export class Code {
   readonly follower: Follower
@@ -49,6 +51,18 @@ export class Code {
     )
       return -Number(node.operand.text)
     return node.kind === ts.SyntaxKind.TrueKeyword ? true : node.kind === ts.SyntaxKind.FalseKeyword ? false : undefined
+  }
+
+  /** The value of a constant such as `5 * 1000`; `NaN` for anything else. */
+  number(value: Value | undefined, depth = 0): number {
+    const at = value && this.follower.follow(value)
+    if (!at || depth > maxTerms) return Number.NaN
+    const { node } = at
+    if (!ts.isBinaryExpression(node)) return ts.isNumericLiteral(node) ? Number(node.text) : Number.NaN
+    const [left, right] = [node.left, node.right].map((side) => this.number({ ...at, node: side }, depth + 1))
+    return (
+      { '+': left + right, '-': left - right, '*': left * right, '/': left / right }[operatorOf(node)] ?? Number.NaN
+    )
   }
 
   text(value: Value | undefined): string | undefined {

@@ -169,6 +169,8 @@ export class MachineParts {
       const inputs = code.items(fields.get('invoke')).map((invoke) => code.field(invoke, 'input'))
       for (const value of [fields.get('entry'), fields.get('always'), fields.get('output'), ...inputs])
         if (value) roots.add(value)
+      const timers = code.entries(fields.get('after'))
+      for (const [name, delay] of this.#implementations('delays')) if (timers.has(name)) roots.add(delay)
     }
     // `roots` is a worklist that grows during the loop.
     for (const root of roots) {

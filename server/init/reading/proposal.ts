@@ -17,7 +17,7 @@ import { type FoundMachine, machinesIn, plainMachine, uses } from './fileMachine
 import { guardsOf } from './guards.js'
 import { rootOf, variableOf } from './paths.js'
 import { isUnknown } from './samples.js'
-import { hasRivalTimers } from './timers.js'
+import { clockOf, hasRivalTimers } from './timers.js'
 
 function proposalFor(analysis: MachineAnalysis, found: FoundMachine): Draft {
   const { checker, code, samples } = analysis
@@ -27,7 +27,7 @@ function proposalFor(analysis: MachineAnalysis, found: FoundMachine): Draft {
     ? checker.getSignatureFromDeclaration(factory)?.getReturnType()
     : checker.getTypeAtLocation(found.member ?? declared)
   const machine = analysis.machine(calls, '', type)
-  const { outcomes, sent } = proposedActors(analysis, machine)
+  const { outcomes, sent, pauses } = proposedActors(analysis, machine)
   const outside = outsideEvents(analysis, machine, sent)
   const file = basename(declared.getSourceFile().fileName)
   const local = own === 'default' || reservedNames.includes(own) ? `${roleOf(own, file)}Machine` : own
@@ -35,6 +35,7 @@ function proposalFor(analysis: MachineAnalysis, found: FoundMachine): Draft {
   const sends = machine.parts.syntax.filter((call) => code.callee(call) === 'send')
   const sourceOf = (name: string): Source => ({ kind: 'event', name, values: eventSamples(analysis, machine, name) })
   const events = outside.map(sourceOf)
+  const guards = guardsOf(analysis, machine)
   const withMembers = (source: Source): Source => ({ ...source, members: samples.membersBehind(source.values) })
   return {
     machine: machineExpression(analysis, found, local),
@@ -59,13 +60,15 @@ function proposalFor(analysis: MachineAnalysis, found: FoundMachine): Draft {
     ),
     ...systemOf(analysis),
     ...clockAndChance(analysis),
-    hasRivalTimers: hasRivalTimers(analysis),
+    hasRivalTimers: hasRivalTimers(analysis, [...pauses.values()]),
+    pauses: Object.fromEntries([...pauses].map(([path, { pause }]) => [path, pause])),
+    clock: clockOf(analysis, guards),
     ignoredEvents: ignoredEvents(analysis, machine),
     hasComputedStart: machine.parts.states.some(
       ({ fields }) =>
         fields.has('initial') && !code.text(fields.get('initial')) && !code.field(fields.get('initial'), 'target'),
     ),
-    guards: guardsOf(analysis, machine),
+    guards,
     sparse: samples.sparse,
     bounds: proposedBounds(analysis, machine),
     finishes: machine.parts.states.some(

@@ -1,7 +1,8 @@
 /** A state that is never entered or never left may be the fault of the model. These rules rule that out, or say so. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Draft, Guard } from '../draft.js'
-import { deadEndProperty, isTimed, missingMembers, reachProperty } from '../notebookText.js'
+import { deadEndProperty, missingMembers, reachProperty } from '../notebookText.js'
+import { dependsOnTime, isTimed } from '../timingText.js'
 import { hunt } from './bounding.js'
 import { withInputs } from './cures.js'
 import {
@@ -59,6 +60,15 @@ export async function openGuards(tried: Tried, trials: Trials): Promise<Draft | 
     if (!keepsStates(after, report)) return changed
   }
   return undefined
+}
+
+/** Leaves out the dead ends that a running clock might end. */
+export function nameWaiting({ draft, report }: Tried): Draft | undefined {
+  if (!draft.clock || !draft.isUntimed || !isViolated(report, deadEndProperty)) return undefined
+  const waiting = report.properties[deadEndProperty].exceptions!.filter((state) =>
+    exitsOf(report, state).some((exit) => guardsAt(draft, exit).some(dependsOnTime)),
+  )
+  return waiting.length > 0 ? { ...draft, waitingStates: [...(draft.waitingStates ?? []), ...waiting] } : undefined
 }
 
 /** Leaves out the states that the model may miss through no fault of the machine. */

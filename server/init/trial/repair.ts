@@ -6,7 +6,7 @@ import type { Draft } from '../draft.js'
 import { errorProperty } from '../notebookText.js'
 import { narrow } from './bounding.js'
 import { declareSystem, ignoreEffect } from './cures.js'
-import { admitAwaited, nameMissed, openGuards } from './reaching.js'
+import { admitAwaited, nameMissed, nameWaiting, openGuards } from './reaching.js'
 import { nameLastStates, nameUndecided } from './resting.js'
 import { skipAction } from './skipping.js'
 import { dropRefusedTiming, dropTiming } from './timing.js'
@@ -16,7 +16,16 @@ import { type Outcome, type TrialHost, Trials, type Tried } from './trials.js'
 type Rule = (tried: Tried, trials: Trials) => Draft | undefined | Promise<Draft | undefined>
 
 /** The first rule that has a better draft wins. States are left out of a property last, when the model is settled. */
-const rules: readonly Rule[] = [nameLastStates, admitAwaited, openGuards, dropTiming, narrow, nameMissed, nameUndecided]
+const rules: readonly Rule[] = [
+  nameLastStates,
+  admitAwaited,
+  openGuards,
+  dropTiming,
+  narrow,
+  nameWaiting,
+  nameMissed,
+  nameUndecided,
+]
 
 const maxRepairs = 40
 

@@ -1,6 +1,7 @@
 /** Timers fire in their real order, as long as a check can decide the properties that way. */
 import type { Draft } from '../draft.js'
-import { deadEndProperty, errorProperty, isTimed, reachProperty } from '../notebookText.js'
+import { deadEndProperty, errorProperty, reachProperty } from '../notebookText.js'
+import { isTimed } from '../timingText.js'
 import { doorsOf, isOvertaken, isViolated } from './findings.js'
 import type { Trials, Tried } from './trials.js'
 

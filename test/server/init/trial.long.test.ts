@@ -96,7 +96,24 @@ const casesOfTimers: typeof cases = [
   ['does without time if a delay is no whole number', 'oddToast', /^✓.*timers in any order/],
 ]
 
-const casesByFile = { 'repairs.ts': cases, 'values.ts': casesOfValues, 'timers.ts': casesOfTimers }
+const casesOfPauses: typeof cases = [
+  ['shows a pause that a timer always restarts', 'restartedPause', /can never leave `waiting`/, /takes: 5000/],
+  ['lets no timeout overtake a shorter pause', 'shortPause', /^✗ “no unreachable state”.*2 other properties hold/],
+  ['says that the length of a pause is unknown', 'randomPause', /^✓.*pauses of any length/],
+  ['lets a request after a pause take any time', 'slowRequest', /can never leave `stuck`/],
+  ['shows a timeout that an interval always resets', 'tickingSession', /can never leave `open`/],
+  ['lets a timeout of a callback fire once', 'ringingSession', holds, /max: 1, takes: 1000/],
+  ['tries a given delay on both sides of another', 'lateRenewal', /reading 'value'.*start\(seconds 60\)/s],
+  ['lets the clock run for a deadline', 'deadline', /^✓(?!.*need not)/, /skew: 0/],
+  ['blames no dead end on a clock that stands still', 'farDeadline', /^✓.*time stands still.*“waiting”/],
+]
+
+const casesByFile = {
+  'repairs.ts': cases,
+  'values.ts': casesOfValues,
+  'timers.ts': casesOfTimers,
+  'pauses.ts': casesOfPauses,
+}
 
 for (const [file, all] of Object.entries(casesByFile))
   for (const [title, machine, output, text] of all)
