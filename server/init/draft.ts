@@ -54,6 +54,8 @@ export interface Pause {
   readonly takes?: number
   /** True for a callback that sends one event. */
   readonly sendsOnce: boolean
+  /** True for a callback with several timers. */
+  readonly hasRivals: boolean
 }
 
 /** What a check needs to know of a clock, in milliseconds. */
@@ -111,6 +113,8 @@ export interface Draft {
 
   /** True if timers fire in any order and the clock stands still, because a check in real time gives no verdict. */
   readonly isUntimed?: boolean
+  /** Types of the events that are inputs only because the machine would wait for them in vain. */
+  readonly assumedEvents?: readonly string[]
   /** Named guards that give both answers, because no made-up value passes them. */
   readonly openGuards?: readonly string[]
   /** A bound on how many of these conditions on the context are true at once. */

@@ -32,9 +32,14 @@ const narrowedNote =
 
 /** Says in each headline of a report what the model lacks. */
 function titleOf(draft: Draft): string {
-  const { name, isNarrowed, changes, ignored = [] } = draft
+  const { name, isNarrowed, changes, ignored = [], assumedEvents } = draft
   const skips = ignored.some(({ isLastResort }) => isLastResort)
-  const lacks = [(isNarrowed || changes) && 'narrowed', skips && 'without some actions', ...lackingTime(draft)]
+  const lacks = [
+    (isNarrowed || changes) && 'narrowed',
+    skips && 'without some actions',
+    ...lackingTime(draft),
+    assumedEvents && `if the application sends ${assumedEvents.join(' and ')}`,
+  ]
   return [name, ...lacks.filter(Boolean)].join(', ')
 }
 

@@ -80,7 +80,7 @@ export function proposedActors(
     const pause = call && pauseOf(analysis, call, started.inputs)
     const { invokes, inputs } = started
     if (pause) pauses.set(path, { pause, invokes, isSpawned: invokes.length === 0 || inputs.length > invokes.length })
-    if (pause?.takes) analysis.clues.delays.add(pause.takes)
+    if (call && pause?.takes) analysis.clues.delays.set(call.node, pause.takes)
     const snapshot = snapshotOf(analysis, type)
     const kind = kindOf(analysis, call, type)
     if (kind === 'fromPromise') outcomes.set(path, settlements(analysis, machine, name, started, snapshot))

@@ -8,7 +8,7 @@ import ts from 'typescript'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
 import { operatorOf, plainName, returnsOf, unwrapped, valueNode } from '../../language/syntax.js'
 import type { Code, Literal } from './code.js'
-import { constantDelays, factorOf, isPartOfDelay, valuesAround } from './delays.js'
+import { constantDelays, factorOf, isComparedWithNow, isPartOfDelay, momentsAroundNow, valuesAround } from './delays.js'
 import { isRoot, itemOf, keyOf, partOf, pathOf, rootOf, type Scope, separator, variableOf } from './paths.js'
 
 /** How the code uses one value. */
@@ -25,7 +25,7 @@ export interface Uses {
   readonly storedAs: ts.Type | undefined
 }
 
-type Use = 'condition' | 'number' | 'function' | 'list' | 'index' | 'date' | 'json' | 'numeral' | 'delay'
+type Use = 'condition' | 'number' | 'function' | 'list' | 'index' | 'date' | 'json' | 'numeral' | 'delay' | 'moment'
 
 export const isUsed = ({ fields, literals, as }: Uses): boolean => fields.size + literals.length + as.size > 0
 
@@ -52,8 +52,8 @@ export class Clues {
   readonly #uses = new Notes<Use>()
   /** The constants by which a value is multiplied. */
   readonly #factors = new Notes<number>()
-  /** The delays of the machine's timers, as far as they are constant. */
-  readonly delays = new Set<number>()
+  /** The delays of the machine's timers, as far as they are constant, by where they are written. */
+  readonly delays = new Map<ts.Node, number>()
   /** The values that the code expects to be missing, and whether that outweighs a type. A mere `?.` does not. */
   readonly #optional = new Notes<boolean>()
   /** The types in `value as Type`. */
@@ -80,13 +80,15 @@ export class Clues {
     const all = <T>(notes: Notes<T>) => new Set([...paths].flatMap((each) => [...(notes.get(each) ?? [])]))
     const [storedAs] = [...paths].flatMap((each) => this.#declaredType(each) ?? this.#asserted.get(each) ?? [])
     const [factor = 1] = all(this.#factors)
-    const delays = all(this.#uses).has('delay') ? valuesAround([...this.delays], factor) : []
+    const as = all(this.#uses)
+    const delays = as.has('delay') ? valuesAround([...this.delays.values()], factor) : []
+    const times = as.has('moment') ? momentsAroundNow(factor) : delays
     return {
       fields: all(this.#fields),
-      literals: [...new Set([...all(this.#literals), ...this.#paramsAt(all(this.#compared)), ...delays])],
+      literals: [...new Set([...all(this.#literals), ...this.#paramsAt(all(this.#compared)), ...times])],
       keys: [...all(this.#keys)],
       peers: all(this.#peers),
-      as: all(this.#uses),
+      as,
       storedAs,
     }
   }
@@ -128,10 +130,10 @@ export class Clues {
 
   analysis(syntax: readonly Value[], scope: Scope): void {
     const path = (node: ts.Node) => pathOf(this.#checker, node, scope)
-    for (const delay of constantDelays(this.#code, syntax)) this.delays.add(delay)
+    for (const entry of constantDelays(this.#code, syntax)) this.delays.set(...entry)
     for (const value of syntax) {
       const { node } = value
-      if (ts.isExpression(node) && isPartOfDelay(node)) this.#uses.note(path(node), 'delay')
+      if (ts.isExpression(node)) this.#noteTime(value, scope)
       // `if (!context.token) throw` only rules out `null`, and does not expect an empty string.
       if (ts.isExpression(node) && isCondition(node) && !(isAsserted(node) && this.#isNullable(node)))
         this.#uses.note(path(node), 'condition')
@@ -186,6 +188,14 @@ export class Clues {
     else if (ts.isCallExpression(node) && this.#code.callee({ ...from, node }) === 'concat')
       for (const argument of node.arguments) pass(argument, itemOf(to))
     else this.#flows.note(pathOf(this.#checker, node, scope), to)
+  }
+
+  #noteTime(value: Value, scope: Scope): void {
+    const path = () => pathOf(this.#checker, value.node, scope)
+    const factor = factorOf(this.#code, value)
+    if (factor !== 1) this.#factors.note(path(), factor)
+    if (isPartOfDelay(value.node)) this.#uses.note(path(), 'delay')
+    if (isComparedWithNow(this.#code, value)) this.#uses.note(path(), 'moment')
   }
 
   #noteOptional(node: ts.Expression, path: string | undefined): void {
@@ -255,8 +265,6 @@ export class Clues {
       this.#compare(left, right, side, at, scope)
       this.#compare(right, left, -side, at, scope)
     }
-    for (const operand of operator === '*' ? [left, right] : [])
-      this.#factors.note(pathOf(this.#checker, operand, scope), factorOf(this.#code, { ...at, node: operand }))
     if (operator === '=') this.pass({ ...at, node: right }, pathOf(this.#checker, left, scope), scope)
     const isText = (node: ts.Node) => typeof this.#code.literal({ ...at, node }) === 'string'
     if (side || (arithmetic.has(operator) && !isText(left) && !isText(right)))

@@ -1,4 +1,4 @@
-/** Finds the delays in a machine's code, and proposes values for those that come from outside. */
+/** Finds the delays and moments in a machine's code, and proposes values for those that come from outside. */
 import ts from 'typescript'
 import type { Value } from '../../language/machines/reading/follow.js'
 import { isWrapper, operatorOf, plainName } from '../../language/syntax.js'
@@ -6,6 +6,8 @@ import type { Code } from './code.js'
 
 /** Stands in for the other timers of a machine that has no constant delay. */
 const usualDelay = 2000
+
+const startOfClocks = 1e12
 
 const isKey = (node: ts.Node | undefined, key: string): boolean =>
   !!node && ts.isPropertyAssignment(node) && plainName(node.name) === key
@@ -35,27 +37,52 @@ export function isPartOfDelay(node: ts.Node): boolean {
 export function factorOf(code: Code, value: Value): number {
   const { node } = value
   const { parent } = node
-  if (isWrapper(parent)) return factorOf(code, { ...value, node: parent })
+  const isSum = ts.isBinaryExpression(parent) && /^[-+]$/.test(operatorOf(parent))
+  if (isWrapper(parent) || isSum) return factorOf(code, { ...value, node: parent })
   if (!ts.isBinaryExpression(parent) || operatorOf(parent) !== '*') return 1
   const factor = code.number({ ...value, node: parent.left === node ? parent.right : parent.left })
   return (factor || 1) * factorOf(code, { ...value, node: parent })
 }
 
-export function constantDelays(code: Code, syntax: readonly Value[]): number[] {
-  const delays = syntax.map((value) => {
+export function constantDelays(code: Code, syntax: readonly Value[]): (readonly [ts.Node, number])[] {
+  const delayAt = (value: Value): number => {
     const { node } = value
     if (!ts.isPropertyAssignment(node)) return ts.isExpression(node) && isDelay(node) ? code.number(value) : 0
     if (!isKey(node.parent.parent, 'after')) return 0
     const { name } = node
     return ts.isComputedPropertyName(name) ? code.number({ ...value, node: name.expression }) : Number(plainName(name))
-  })
-  return delays.filter((delay) => delay > 0)
+  }
+  return syntax.map((value) => [value.node, delayAt(value)] as const).filter(([, delay]) => delay > 0)
 }
 
-/** A value below, between and above the delays, in the unit that `factor` turns into milliseconds. */
-export function valuesAround(delays: readonly number[], factor: number): number[] {
-  const sorted = [...new Set(delays.length > 0 ? delays : [usualDelay])].sort((one, other) => one - other)
+/**
+ * A value below the delays, one above all of them together, and one between each two.
+ * @param factor turns a value into milliseconds
+ */
+export function valuesAround(given: readonly number[], factor: number): number[] {
+  const delays = given.length > 0 ? given : [usualDelay]
+  const sorted = [...new Set(delays)].sort((one, other) => one - other)
   const middles = sorted.map((delay, at) => (delay + (sorted[at - 1] ?? 0)) / 2)
   const [shortest, ...between] = middles.map((middle) => Math.max(1, Math.floor(middle / factor)))
-  return [shortest, Math.ceil((2 * sorted.at(-1)!) / factor), ...between]
+  const longest = delays.reduce((sum, delay) => sum + delay, sorted.at(-1)!)
+  return [shortest, Math.ceil(longest / factor), ...between]
 }
+
+const isNow = (code: Code, value: Value): boolean =>
+  /\b(Date|performance)\.now\(\)|\bnew Date\(\)/.test(code.follower.follow(value).node.getText())
+
+/** True for `expiry` in `expiry * 1000 > Date.now()`, and for `start` in `Date.now() - start`. */
+export function isComparedWithNow(code: Code, value: Value): boolean {
+  const { node } = value
+  const { parent } = node
+  const operator = ts.isBinaryExpression(parent) ? operatorOf(parent) : ''
+  if (isWrapper(parent) || operator === '*') return isComparedWithNow(code, { ...value, node: parent })
+  if (!ts.isBinaryExpression(parent) || !/^(-|[<>]=?)$/.test(operator)) return false
+  const other = code.follower.follow({ ...value, node: parent.left === node ? parent.right : parent.left })
+  // A difference of two times is a duration.
+  return isNow(code, other) && !other.node.getText().includes(' - ')
+}
+
+/** A moment soon after the time at which clocks start, and one before it. */
+export const momentsAroundNow = (factor: number): number[] =>
+  [usualDelay, -usualDelay].map((offset) => Math.round((startOfClocks + offset) / factor))

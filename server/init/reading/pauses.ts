@@ -24,19 +24,23 @@ export function pauseOf(
   const kind = code.callee(call)
   if (!body || !ts.isFunctionLike(body.node)) return undefined
   const timers =
-    kind === 'fromPromise' ? awaitedTimers(analysis, body) : kind === 'fromCallback' && sendingTimer(code, body)
+    kind === 'fromPromise' ? awaitedTimers(analysis, body) : kind === 'fromCallback' && sendingTimers(code, body)
   if (!timers || timers.length === 0) return undefined
   const sums = (inputs.length > 0 ? inputs : [undefined]).map((input) =>
     timers.reduce((sum, { delay }) => sum + (delay ? millisecondsOf(code, delay, input) : Number.NaN), 0),
   )
   const isConstant = Number.isInteger(sums[0]) && sums.every((sum) => sum === sums[0])
-  return { ...(isConstant && { takes: sums[0] }), sendsOnce: kind === 'fromCallback' && !timers[0].repeats }
+  return {
+    ...(isConstant && { takes: sums[0] }),
+    sendsOnce: timers[0].sendsOnce === true,
+    hasRivals: kind === 'fromCallback' && timers.length > 1,
+  }
 }
 
 interface Timer {
   /** `undefined` if the code may wait for it any number of times. */
   readonly delay: Value | undefined
-  readonly repeats?: boolean
+  readonly sendsOnce?: boolean
 }
 
 function millisecondsOf(code: Code, delay: Value, input: Value | undefined): number {
@@ -118,26 +122,26 @@ function resolvingTimer(code: Code, promise: Value): Timer[] | undefined {
   return [{ delay: isSure ? argumentOf(timer, 1) : undefined }]
 }
 
-/** The timer of a callback actor, if its events come from timers alone. */
-function sendingTimer(code: Code, body: Value): Timer[] | undefined {
+/** The timers of a callback actor, if its events come from them alone. */
+function sendingTimers(code: Code, body: Value): Timer[] | undefined {
   const timers = timersIn(code, body)
-  const callbacks = timers.map((timer) => code.follower.follow(argumentOf(timer, 0) ?? timer).node)
+  const given = timers.map((timer) => argumentOf(timer, 0) ?? timer)
+  const callbacks = given.map((each) => code.follower.follow(each).node)
   const sends = code.reached([body]).filter((each) => code.callee(each) === 'sendBack')
   const isLate = ({ node }: Value) => ts.findAncestor(node, (each) => callbacks.includes(each)) !== undefined
   if (sends.length === 0 || !sends.every(isLate)) return undefined
+  const [timer] = timers
   const isSure =
     timers.length === 1 &&
     sends.length === 1 &&
-    isUnconditional(timers[0].node, body.node) &&
+    isUnconditional(timer.node, body.node) &&
     isUnconditional(sends[0].node, callbacks[0]) &&
+    // Apart from its declaration, only the timer names the function.
+    usesOf(given[0].node, body.node).length <= 1 &&
     !/\b(return|await|clearInterval)\b/.test(callbacks[0].getText()) &&
     !/\breceive\b/.test(body.node.getText())
-  return [
-    {
-      delay: isSure ? argumentOf(timers[0], 1) : undefined,
-      repeats: !isSure || code.callee(timers[0]) === 'setInterval',
-    },
-  ]
+  if (!isSure) return timers.map(() => ({ delay: undefined }))
+  return [{ delay: argumentOf(timer, 1), sendsOnce: code.callee(timer) === 'setTimeout' }]
 }
 
 const timersIn = (code: Code, value: Value): Value[] =>

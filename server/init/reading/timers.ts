@@ -1,14 +1,13 @@
 /** Tells whether the order of a machine's timers, or the time on its clock, may matter. */
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
-import { operatorOf } from '../../language/syntax.js'
 import { greatestCommonDivisor } from '../../semantics/timers/defaultTick.js'
 import type { Clock, Guard } from '../draft.js'
 import { dependsOnTime } from '../timingText.js'
 import type { PausingActor } from './actors.js'
 import type { MachineAnalysis } from './analysis.js'
 import type { Code } from './code.js'
-import { isPartOfDelay } from './delays.js'
+import { isComparedWithNow, isPartOfDelay } from './delays.js'
 
 /** True if several timers may be pending at once. Call it after the child machines have been analysed. */
 export function hasRivalTimers({ code, machines, syntax }: MachineAnalysis, pausing: readonly PausingActor[]): boolean {
@@ -18,7 +17,7 @@ export function hasRivalTimers({ code, machines, syntax }: MachineAnalysis, paus
   return (
     own > 1 ||
     children.some((count) => count > 0) ||
-    pausing.some(({ isSpawned }) => isSpawned) ||
+    pausing.some(({ pause, isSpawned }) => isSpawned || pause.hasRivals) ||
     syntax.some((call) => isDelayedSend(code, call))
   )
 }
@@ -45,17 +44,11 @@ const durations = { least: 50, most: 1e11 }
 
 /** The clock of a machine whose guards or delays depend on how much time has passed. */
 export function clockOf({ code, clues, syntax }: MachineAnalysis, guards: readonly Guard[]): Clock | undefined {
-  const isNow = (value: Value) =>
-    /\b(Date|performance)\.now\(\)|\bnew Date\(\)/.test(code.follower.follow(value).node.getText())
-  const comparisons = syntax.filter((value) => {
-    const { node } = value
-    if (!ts.isBinaryExpression(node) || !/^(-|[<>]=?)$/.test(operatorOf(node))) return false
-    return [node.left, node.right].some((side) => isNow({ ...value, node: side }))
-  })
-  if (!comparisons.some(({ node }) => isPartOfDelay(node) || guards.some(dependsOnTime))) return undefined
+  const compared = syntax.filter((value) => ts.isExpression(value.node) && isComparedWithNow(code, value))
+  if (!compared.some(({ node }) => isPartOfDelay(node) || guards.some(dependsOnTime))) return undefined
   const isWhole = ({ node, frame }: Value) => Number.isNaN(code.number({ node: node.parent, frame }))
   const constants = syntax.flatMap((value) => (ts.isExpression(value.node) && isWhole(value) ? code.number(value) : []))
   const ages = constants.filter((each) => Number.isInteger(each) && each >= durations.least && each < durations.most)
-  const tick = [...ages, ...clues.delays].filter(Number.isInteger).reduce(greatestCommonDivisor, 0) || 1000
-  return { tick, horizon: Math.max(tick, ...ages, ...clues.delays) + 2 * tick }
+  const tick = [...ages, ...clues.delays.values()].filter(Number.isInteger).reduce(greatestCommonDivisor, 0) || 1000
+  return { tick, horizon: Math.max(tick, ...ages, ...clues.delays.values()) + 2 * tick }
 }

@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Draft, Guard } from '../draft.js'
 import { deadEndProperty, missingMembers, reachProperty } from '../notebookText.js'
+import { written } from '../reading/code.js'
 import { dependsOnTime, isTimed } from '../timingText.js'
 import { hunt } from './bounding.js'
 import { withInputs } from './cures.js'
@@ -39,10 +40,19 @@ export function admitAwaited(tried: Tried): Draft | undefined {
   const isUntaken = ({ source, on }: Transition) =>
     report.exercised?.[0].transitions.every((each) => each.state !== source || each.on !== on || each.steps === 0)
   const triggers = blockedIn(tried).flatMap((each) => (isUntaken(each) ? each.on : []))
-  const awaited = draft.internal.filter(({ name }) => triggers.includes(`on ${name}`))
+  // An application leaves the events of a timer to that timer.
+  const ofTimers = draft.sources.flatMap(({ kind, name, values }) =>
+    kind === 'sends' && draft.pauses[name] ? values : [],
+  )
+  const awaited = draft.internal.filter(
+    ({ name }) =>
+      triggers.includes(`on ${name}`) && !ofTimers.some((event) => event.includes(`type: ${written(name)}`)),
+  )
   const note =
     'Assumes that your application sends this event, too. The machine or an actor does, but not in each state.'
-  return awaited.length > 0 && report.statistics.complete ? withInputs(draft, awaited, note) : undefined
+  if (awaited.length === 0 || !report.statistics.complete) return undefined
+  const assumedEvents = [...(draft.assumedEvents ?? []), ...awaited.map(({ name }) => name)]
+  return { ...withInputs(draft, awaited, note), assumedEvents }
 }
 
 /** Lets a named guard give both answers, if it blocks the way and the made-up values may be too poor for it. */
