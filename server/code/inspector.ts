@@ -113,8 +113,8 @@ export function urlOf(script: string): string {
   return urls.get(script)!
 }
 
-/** Says that a function was compiled without a name, which saves {@link urlOf} from listing all scripts again. */
-export const noteUnnamedScript = (value: AnyFunction): void => void urls.set(closureOf(value).script ?? '', '')
+/** Says under which name a function was compiled, which saves {@link urlOf} from listing all scripts again. */
+export const noteScript = (value: AnyFunction, url = ''): void => void urls.set(closureOf(value).script ?? '', url)
 
 /** URLs of all scripts that this thread has loaded. */
 export const loadedUrls = (): string[] => withSession(listScripts).map(({ url }) => url)

@@ -2,7 +2,7 @@
 
 import { compileFunction } from 'node:vm'
 import type { AnyStateMachine } from 'xstate'
-import { noteUnnamedScript } from '../../code/inspector.js'
+import { noteScript } from '../../code/inspector.js'
 import { exportOf, isMachine } from '../../code/objects.js'
 import { type AnyNode, childrenOf, descendantsOf, writtenText } from '../../code/syntax.js'
 import type { Code, CodeGraph } from './graph.js'
@@ -36,7 +36,7 @@ export function copyOf<T>(root: T, graph: CodeGraph, changes: Changes): T {
     const names = [...code.variables.keys()]
     const body = `'use strict'; return [${rewritten(code, changes)}, (__all) => { [${names}] = __all }]`
     const [made, bind] = compileFunction(body, ['__probe', '__tick', ...names])(...hooks)
-    noteUnnamedScript(bind)
+    noteScript(bind)
     bindings.push(() => bind([...code.variables.values()].map(copy)))
     return typeof made === 'function' ? made : (Object.values(made)[0] as object)
   }

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { runInThisContext } from 'node:vm'
 import { transformSync } from 'esbuild'
 import * as xstate from 'xstate'
 import * as library from '../../../server/api.js'
@@ -11,6 +10,7 @@ import { textOfReport } from '../../../server/text/index.js'
 import type { CheckReport } from '../../../server/wire/report.js'
 import type { SimulationReport } from '../../../server/wire/simulation/simulation.js'
 import { warningsOf } from '../../../server/wire/text/smallPrint.js'
+import { compiled } from '../../compiled.js'
 import { labs } from './names.js'
 
 type Report = CheckReport | SimulationReport
@@ -88,7 +88,7 @@ type Require = (specifier: string) => object
  */
 function compile(text: string): (require: Require) => object {
   const { code } = transformSync(text, { loader: 'ts', format: 'cjs' })
-  const evaluate = runInThisContext(`((module, require) => {'use strict';${code}})`, 'module.js')
+  const evaluate = compiled(`((module, require) => {'use strict';${code}})`, 'module.js')
   return (require) => {
     const module = { exports: {} }
     evaluate(module, (specifier: string) => namedIn(text, require(specifier)))

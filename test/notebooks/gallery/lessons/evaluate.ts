@@ -1,10 +1,10 @@
 /** Evaluates a cell in this process. Of the cells above it, only the statements that it needs are run. */
-import { runInThisContext } from 'node:vm'
 import ts from 'typescript'
 import { meansValue, parseCell } from '../../../../server/language/cells.js'
 import { listedBy, originalName, specifierOf } from '../../../../server/language/imports.js'
 import { changedNames } from '../../../../server/language/sideEffects/effects.js'
 import { getOrMake } from '../../../../server/wire/collections.js'
+import { compiled } from '../../../compiled.js'
 
 type Require = (specifier: string) => object
 
@@ -25,13 +25,13 @@ export function evaluateCell(above: readonly string[], cell: string, require: Re
   // Each cell is a block within the one above, so that it may declare a name again.
   for (const text of above.toReversed())
     body = [...takeNeeded(statementsOf(text), needed).map(({ code }) => transpile(code)), '{', ...body, '}']
-  return runInThisContext(`(async (require) => {${body.join('\n')}})`, 'lesson.js')(require)
+  return compiled(`(async (require) => {${body.join('\n')}})`, 'lesson.js')(require)
 }
 
 /** @returns the exports of a `.ts` file */
 export function evaluateModule(text: string, require: Require): object {
   const exports = {}
-  runInThisContext(`((exports, require) => {${transpile(text)}})`, 'module.js')(exports, require)
+  compiled(`((exports, require) => {${transpile(text)}})`, 'module.js')(exports, require)
   return exports
 }
 
