@@ -3,6 +3,8 @@ import { assign, setup } from 'xstate'
 import { protocol } from '../../protocols/model/index.js'
 
 const count = 5000
+/** The core has room for 4,096. Earlier choices share a state, because each state costs a look at all inputs. */
+const firstDistinct = 4000
 
 const chooser = setup({
   types: { context: {} as { chosen: number }, events: {} as { type: 'choose'; index: number } },
@@ -10,7 +12,11 @@ const chooser = setup({
   context: { chosen: 0 },
   initial: 'choosing',
   states: {
-    choosing: { on: { choose: { target: 'done', actions: assign({ chosen: ({ event }) => event.index }) } } },
+    choosing: {
+      on: {
+        choose: { target: 'done', actions: assign({ chosen: ({ event }) => Math.max(event.index, firstDistinct) }) },
+      },
+    },
     done: {},
   },
 })

@@ -7,7 +7,7 @@ const pinned: Record<string, Pinned> = {
   'inputs that name nodes, with symmetry': { compared: 15, refused: 19, skipped: 1 },
   'inputs that name nodes, with partial order': { compared: 12, refused: 20, skipped: 3 },
   'midStep with symmetry': { compared: 11, refused: 21, skipped: 3 },
-  'histories with partial order': { compared: 21, refused: 13, skipped: 1 },
+  'histories with partial order': { compared: 13, refused: 10, skipped: 1 },
   'midStep in simulations': { compared: 19, refused: 1, skipped: 15 },
   'several syncs as more behaviour': { compared: 3 },
   'several syncs without a crash': { compared: 3 },

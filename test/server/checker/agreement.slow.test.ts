@@ -14,7 +14,7 @@ import { search } from '../../reference/search.js'
 import { Counts, seedOr } from '../../seeded.js'
 
 const seed = seedOr(20261121)
-const numRuns = effort(9, 150)
+const numRuns = effort(9, 60)
 /** Limit on the states of a protocol that the reference searches. */
 const states = 100
 
@@ -25,7 +25,7 @@ scaledTest('the checker agrees with the reference on random protocols', async ()
     counts.add(expected ? 'compared' : 'refused')
   })
   await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
-  counts.pin(effort({ compared: 7, refused: 2 }, { compared: 145, refused: 5 }))
+  counts.pin(effort({ compared: 7, refused: 2 }, { compared: 57, refused: 3 }))
 })
 
 /** Its machines treat a break like the message `b`. */

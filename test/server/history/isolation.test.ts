@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { kvMap, listMap } from '../../../protocols/library/index.js'
 import type { IsolationLevel, Outcome, SequentialSpec } from '../../../protocols/model/index.js'
 import { failedOperationsOf, type HistoryEvent, operationsOf, violationOf } from '../../../server/history/index.js'
-import { CanonicalValues, sequentialOf } from '../../../server/semantics/index.js'
+import { CanonicalValues, sequentialOf, withPatches } from '../../../server/semantics/index.js'
 import { effort, longTest, test } from '../../effort.js'
 import { keeps } from '../../reference/judging/promises.js'
 import { seedsFrom } from '../../seeded.js'
@@ -93,22 +93,24 @@ const objects: readonly (readonly [SequentialSpec, string])[] = [
   [sortedLists, 'append'],
 ]
 
-longTest('small random histories: every level is judged as all orders say', () => {
-  const patterns = new Set<string>()
-  for (const seed of seedsFrom(0, effort(450, 30_000))) {
-    const [spec, write] = objects[seed % 3]!
-    const database = { spec, write, size: 2 + (seed % 4), stale: 40, repeats: seed % 5 === 0 }
-    const events = historyOf({ ...database, keyOf: (random) => random % 2 }, seed)
-    const kept = levels.map((level) => {
-      const expected = keeps(level, whole(spec), operationsOf(events))
-      const violation = judged(level, spec, events)
-      assert.equal(violation === undefined, expected, `${level}, ${violation?.text}: ${JSON.stringify(events)}`)
-      return Number(expected)
-    })
-    patterns.add(kept.join(''))
-  }
-  assert.deepEqual([...patterns].sort(), ['0000', '1000', '1100', '1110', '1111'])
-})
+longTest('small random histories: every level is judged as all orders say', () =>
+  withPatches(() => {
+    const patterns = new Set<string>()
+    for (const seed of seedsFrom(0, effort(450, 30_000))) {
+      const [spec, write] = objects[seed % 3]!
+      const database = { spec, write, size: 2 + (seed % 4), stale: 40, repeats: seed % 5 === 0 }
+      const events = historyOf({ ...database, keyOf: (random) => random % 2 }, seed)
+      const kept = levels.map((level) => {
+        const expected = keeps(level, whole(spec), operationsOf(events))
+        const violation = judged(level, spec, events)
+        assert.equal(violation === undefined, expected, `${level}, ${violation?.text}: ${JSON.stringify(events)}`)
+        return Number(expected)
+      })
+      patterns.add(kept.join(''))
+    }
+    assert.deepEqual([...patterns].sort(), ['0000', '1000', '1100', '1110', '1111'])
+  }),
+)
 
 /** Transactions one after the other. `x=1` puts, `x+1` appends, `x→1` and `x→[1]` read, and `!` fails. */
 const story = (text: string): HistoryEvent[] =>

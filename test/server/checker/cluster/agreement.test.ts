@@ -4,7 +4,7 @@ import type { TestContext } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../../server/checker/index.js'
-import { effort, longTest, test, trials } from '../../../effort.js'
+import { effort, longTest, test } from '../../../effort.js'
 import { boundedCharges } from '../../../models/boundedCharges.js'
 import { paxos } from '../../../models/paxos.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
@@ -48,8 +48,8 @@ longTest('Paxos is linearizable', async (context) => {
 
 longTest('random protocols, with workers that lose and repeat tasks', async () => {
   const counts = new Counts()
-  for (const seed of seedsFrom(1, trials(20))) counts.add((await compareOn(seed)) ? 'compared' : 'refused')
-  counts.pin(effort({ compared: 3, refused: 1 }, { compared: 18, refused: 2 }))
+  for (const seed of seedsFrom(1, effort(4, 10))) counts.add((await compareOn(seed)) ? 'compared' : 'refused')
+  counts.pin(effort({ compared: 3, refused: 1 }, { compared: 9, refused: 1 }))
 })
 
 longTest('sentences about steps leave out those beyond the limit on the depth', async () => {

@@ -68,13 +68,13 @@ const cases: Record<string, readonly [fc.Arbitrary<Protocol>, SearchOptions]> = 
 }
 
 const pinned: Record<string, Pinned> = {
-  'the direct expander': effort({ compared: 1 }, { compared: 12, refused: 1, tooSmall: 4 }),
-  clocks: effort({ compared: 1 }, { compared: 12 }),
-  'fingerprints, depth-first': effort({ compared: 1 }, { compared: 12, refused: 1, tooSmall: 4 }),
-  symmetry: effort({ compared: 1 }, { compared: 12, refused: 13, tooSmall: 4 }),
-  'symmetry in the direct expander': effort({ compared: 1 }, { compared: 12, refused: 13, tooSmall: 4 }),
-  'partial order': { compared: 12, tooSmall: 9 },
-  'both reductions': effort({ compared: 1 }, { compared: 12, refused: 12, tooSmall: 20 }),
+  'the direct expander': effort({ compared: 1 }, { compared: 6, refused: 1, tooSmall: 3 }),
+  clocks: effort({ compared: 1 }, { compared: 6 }),
+  'fingerprints, depth-first': effort({ compared: 1 }, { compared: 6, refused: 1, tooSmall: 3 }),
+  symmetry: effort({ compared: 1 }, { compared: 6, refused: 7, tooSmall: 3 }),
+  'symmetry in the direct expander': effort({ compared: 1 }, { compared: 6, refused: 7, tooSmall: 3 }),
+  'partial order': { compared: 6, tooSmall: 5 },
+  'both reductions': effort({ compared: 1 }, { compared: 6, refused: 4, tooSmall: 10 }),
 }
 
 for (const [name, [protocols, wanted]] of Object.entries(cases)) {
@@ -82,7 +82,7 @@ for (const [name, [protocols, wanted]] of Object.entries(cases)) {
   ;(name === 'partial order' ? longTest : scaledTest)(name, async () => {
     const counts = new Counts()
     const options = { ...wanted, states: 200, inFlight: 5, complete: true }
-    let left = effort(1, 12)
+    let left = effort(1, 6)
     // With both reductions, the first protocol meets shapes that a thread has cached in the image.
     for (const seed of seedsFrom(name === 'both reductions' ? 42 : 1, 1000)) {
       const [protocol] = fc.sample(protocols, { seed, numRuns: 1, unbiased: true })

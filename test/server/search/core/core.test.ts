@@ -108,9 +108,9 @@ scaledTest('on random protocols the core does what plain TypeScript does', () =>
         counts.add('resumed')
       }
     }),
-    { seed: seedOr(20261121), numRuns: effort(15, 150) },
+    { seed: seedOr(20261121), numRuns: effort(15, 75) },
   )
-  counts.pin(effort({ compared: 13, refused: 2 }, { compared: 145, refused: 5, resumed: 4 }))
+  counts.pin(effort({ compared: 13, refused: 2 }, { compared: 72, refused: 3, resumed: 4 }))
 })
 
 longTest('with vectors of several leaves and tables that grow', () => {

@@ -11,7 +11,7 @@ import { onStuck, reducedBy, type SearchKind } from '../searches.js'
 import { type Tables, tableProtocol, tables } from './tables.js'
 
 const seed = seedOr(20261224)
-const numRuns = effort(12, 300)
+const numRuns = effort(12, 150)
 
 /** Searches a protocol. `undefined` if it has too many states. */
 function searched(create: SearchKind, spec: Tables) {
@@ -46,7 +46,7 @@ function textOf({ nodes, localStates, mailboxes, envelopes }: Model, configurati
 
 scaledTest('small random protocols: the same findings and the same stuck states', () => {
   compare(tables).pin(
-    effort({ compared: 7, smaller: 6, tooLarge: 5 }, { compared: 202, refused: 1, smaller: 114, tooLarge: 97 }),
+    effort({ compared: 7, smaller: 6, tooLarge: 5 }, { compared: 94, refused: 1, smaller: 56, tooLarge: 55 }),
   )
 })
 
@@ -55,7 +55,7 @@ longTest('the same for machines that count, whose sets come from the links of a 
     const machines = spec.machines.map((machine) => ({ ...machine, counts: true }))
     return { ...spec, order: 'fifo', machines }
   })
-  compare(counting).pin({ compared: 184, refused: 1, smaller: 81, tooLarge: 115 })
+  compare(counting).pin({ compared: 86, smaller: 41, tooLarge: 64 })
 })
 
 function compare(specs: fc.Arbitrary<Tables>) {

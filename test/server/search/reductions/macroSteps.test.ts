@@ -175,12 +175,13 @@ longTest('states and counterexamples are the same for any number of threads, als
     return { verdict, runs, ...(verdict === 'holds' && { distinct, generated, reductions: reductions?.macroSteps }) }
   }
   for (const [protocol, verdict] of [
-    [kafka({ fences: 1 }), 'holds'],
-    [kafka({ comparesEpochs: false }), 'violated'],
+    [kafka({ brokers: 2 }), 'holds'],
+    [kafka({ brokers: 2, comparesEpochs: false }), 'violated'],
     [lwt({ emptyRound: false }), 'violated'],
   ] as const) {
     const alone = await outline(protocol, 1)
     assert.equal(alone.verdict, verdict)
+    if (verdict === 'holds') assert.ok(alone.reductions)
     assert.deepEqual(await outline(protocol, 3), alone)
   }
 })

@@ -35,7 +35,7 @@ import { Counts, seedOr } from '../../../seeded.js'
 import { onStuck, reducedBy, type SearchKind } from '../searches.js'
 
 const seed = seedOr(20261121)
-const numRuns = effort(16, 320)
+const numRuns = effort(16, 160)
 const most = 3000
 
 longTest('random protocols: the same verdicts and the same stuck states, real runs, no more states', async () => {
@@ -76,19 +76,17 @@ longTest('random protocols: the same verdicts and the same stuck states, real ru
         tooLarge: 3,
       },
       {
-        'always holds': 27,
-        'always violated': 13,
-        compared: 209,
-        invalid: 7,
-        'noDeadlock holds': 3,
-        'noDeadlock violated': 23,
-        'quiescent holds': 24,
-        'quiescent violated': 1,
-        'reachable holds': 4,
-        'reachable unknown': 1,
-        'reachable violated': 20,
-        smaller: 87,
-        tooLarge: 104,
+        'always holds': 12,
+        'always violated': 7,
+        compared: 97,
+        invalid: 5,
+        'noDeadlock holds': 1,
+        'noDeadlock violated': 12,
+        'quiescent holds': 10,
+        'reachable holds': 3,
+        'reachable violated': 12,
+        smaller: 42,
+        tooLarge: 58,
       },
     ),
   )

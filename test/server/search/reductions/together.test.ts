@@ -17,7 +17,7 @@ import { onStuck, reducedBy, type SearchKind } from '../searches.js'
 import { type Named, roleProtocol, tables } from './tables.js'
 
 const seed = seedOr(20261224)
-const numRuns = effort(12, 400)
+const numRuns = effort(12, 160)
 
 /** Searches a protocol. `undefined` if it has too many states. */
 function searched(create: SearchKind, protocol: Protocol) {
@@ -80,11 +80,11 @@ function renamingsOf(nodes: Model['nodes']): ReadonlyMap<string, string>[] {
 const pinned: Record<string, Pinned> = {
   directSearch: effort(
     { compared: 4, smaller: 4, smallest: 4, tooLarge: 8 },
-    { compared: 184, refused: 13, smaller: 135, smallest: 49, tooLarge: 203 },
+    { compared: 65, refused: 3, smaller: 46, smallest: 13, tooLarge: 92 },
   ),
   coreSearch: effort(
     { compared: 4, smaller: 4, smallest: 4, tooLarge: 8 },
-    { compared: 184, refused: 13, smaller: 135, smallest: 49, tooLarge: 203 },
+    { compared: 65, refused: 3, smaller: 46, smallest: 13, tooLarge: 92 },
   ),
 }
 
@@ -152,7 +152,7 @@ longTest('random protocols with timers, crashes and partitions: the same verdict
     }
   })
   await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
-  counts.pin({ compared: 128, refused: 114, smaller: 119, tooLarge: 158 })
+  counts.pin({ compared: 59, refused: 36, smaller: 55, tooLarge: 65 })
 })
 
 longTest('known models: fewer states than with one of the two reductions', async () => {

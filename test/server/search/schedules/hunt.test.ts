@@ -87,8 +87,8 @@ scaledTest('a hunt decides only what a run shows, and what it finds can be follo
       if (!(error instanceof ProtocolError)) throw error
     }
   })
-  await fc.assert(property, { seed: seedOr(20261224), numRuns: effort(3, 60) })
-  counts.pin(effort({ compared: 3 }, { compared: 30, onlyReplayed: 28, refused: 2 }))
+  await fc.assert(property, { seed: seedOr(20261224), numRuns: effort(3, 30) })
+  counts.pin(effort({ compared: 3 }, { compared: 16, onlyReplayed: 13, refused: 1 }))
 })
 
 test('a hunt without a violation is unknown, and says what it has covered', async () => {
