@@ -4,6 +4,7 @@ import type { AnyStateMachine } from 'xstate'
 import type { AnyOf, NodeView, Who } from '../../../protocols/model/index.js'
 import type { Random } from '../../search/index.js'
 import { stateNodes } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import { OptionError } from '../optionError.js'
 import type { VisibleWorld } from '../run/world.js'
 
@@ -12,6 +13,8 @@ type Named = Who<string, never>
 
 export class NodeChooser {
   readonly #nodes: readonly { readonly id: string; readonly role: string }[]
+  /** A workload asks again for each request. */
+  readonly #byName = new Map<string, readonly number[]>()
 
   constructor(
     readonly run: VisibleWorld,
@@ -27,7 +30,7 @@ export class NodeChooser {
    *
    * @throws OptionError if no node, role, place, state or tag has the name
    */
-  nodes(who: Named): number[] {
+  nodes(who: Named): readonly number[] {
     if (typeof who === 'function') {
       const named = (who as (state: object) => string | readonly string[] | undefined)(this.run.view)
       return [named ?? []].flat().flatMap((id) => this.nodes(id))
@@ -37,7 +40,9 @@ export class NodeChooser {
       return all.length > 0 ? [all[this.random.below(all.length)]] : []
     }
     const { names, options } = this.run.setting
-    const byName = names.flatMap((own, number) => (own.includes(who) ? [number] : []))
+    const byName = getOrMake(this.#byName, who, () =>
+      names.flatMap((own, number) => (own.includes(who) ? [number] : [])),
+    )
     return byName.length > 0 || Object.hasOwn(options.places ?? {}, who) ? byName : this.#inState(who)
   }
 
