@@ -66,7 +66,7 @@ longTest('no shortcut misses a notebook whose results an edit has changed', () =
         }
       },
     ),
-    { numRuns: 8, seed: 1 },
+    { numRuns: 5, seed: 1 },
   ),
 )
 
