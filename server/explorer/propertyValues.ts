@@ -80,7 +80,7 @@ function evaluationOf(name: string, property: KnownProperty, model: Model, views
       if (property.kind === 'noUnhandledError') {
         return (state) =>
           isDecisive(state)
-            ? violated(failureIn(model, name, views.of(state.locals, state.network), [])!.text)
+            ? violated(failureIn(model, name, views.of(state.locals, state.network), () => undefined)!.text)
             : holds('No node has stopped with an error that this property forbids.')
       }
       const antecedent = property.implication && new StatePredicate(name, views, property.implication.antecedent)

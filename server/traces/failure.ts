@@ -16,20 +16,20 @@ import { placeOf } from './sourcePlaces.js'
  * The first error in a state that a property does not allow; `undefined` if there is none.
  *
  * @param state view of the state
- * @param failures the most recent failure of each node
+ * @param lastFailureOf by the index of a node. It may repeat the step in a debugger, which an endless one would flood.
  */
 export function failureIn(
   { protocol, nodes }: Pick<Model, 'protocol' | 'nodes'>,
   name: string,
   state: object,
-  failures: readonly (Failure | undefined)[],
+  lastFailureOf: (node: number) => Failure | undefined,
 ): Pick<Trace, 'text' | 'thrownAt' | 'thrownAtText' | 'lacksOnError'> | undefined {
   const property = propertyOf(protocol, name)
   const [node] = failedNodes(state, property?.kind === 'noUnhandledError' ? property.errors?.except : undefined)
   if (!node) return undefined
   if (isEndlessStep(node.error)) return { text: `${node.id} hangs in an endless loop: ${node.error.message}` }
   const number = nodes.findIndex(({ id }) => id === node.id)
-  const { actor, actorId, stack, isAtStart, isRethrown } = failures[number] ?? {}
+  const { actor, actorId, stack, isAtStart, isRethrown } = lastFailureOf(number) ?? {}
   const place = placeOf(stack)
   const what = `${errorText(node.error)}${place ? ` (${place.text})` : ''}`
   const { role } = nodes[number]

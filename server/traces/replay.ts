@@ -236,12 +236,7 @@ export class Replay implements Replayed {
     const mayHaveFailed = trace.purpose === 'violation' && this.#failures.length > 0
     const failure =
       mayHaveFailed &&
-      failureIn(
-        this.model,
-        this.property,
-        this.views.of(locals, network),
-        this.#failures.map((find) => find?.()),
-      )
+      failureIn(this.model, this.property, this.views.of(locals, network), (node) => this.#failures[node]?.())
     if (!failure) return withReason(trace, this, undefined)
     const isAboutErrors = propertyOf(this.model.protocol, this.property)?.kind === 'noUnhandledError'
     const text = isAboutErrors ? failure.text : `${trace.text} ${failure.text}`

@@ -178,7 +178,7 @@ export class Judging {
   #failureText(name: string): string {
     const { setting, memory, state } = this.run
     const model = { protocol: setting.protocol, nodes: memory.model.nodes }
-    return failureIn(model, name, memory.views.of(state, currentMessages), this.failures)!.text
+    return failureIn(model, name, memory.views.of(state, currentMessages), (node) => this.failures[node])!.text
   }
 }
 

@@ -1,5 +1,6 @@
 /** A step that never ends violates `noUnhandledError`, with the run that leads there. */
 import assert from 'node:assert/strict'
+import { Session } from 'node:inspector'
 import { suite, test } from 'node:test'
 import { type AnyStateMachine, assign, createMachine, raise } from 'xstate'
 import { check, protocol } from '../../../server/api.js'
@@ -47,6 +48,13 @@ suite('an endless step is a violation', () => {
       assert.equal(steps.length, length)
     })
   }
+
+  longTest('at the default limit, whose many snapshots no debugger copies', async (context) => {
+    const post = context.mock.method(Session.prototype, 'post')
+    const { text } = await runTo(after({ always: { actions: counting } }, {}))
+    assert.match(text, /^p1 hangs in an endless loop/)
+    assert.ok(post.mock.calls.every((call) => String(call.arguments[0]) !== 'Debugger.setPauseOnExceptions'))
+  })
 
   longTest('that is noticed long before the limit if it returns to a snapshot', async () => {
     const { text } = await runTo(after({ always: { actions: assign({ count: 1 }) } }, { maxIterations: 1e12 }))
