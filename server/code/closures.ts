@@ -48,7 +48,8 @@ export class Closures {
       if (library) inLibraries.set(value, { closure: { ...closure, scopes: [] }, library })
       if (library || referencesOf(value).some(({ name }) => Object.hasOwn(scope, name))) break
     }
-    return closure
+    // Each function has its own copy of our bundle's scope, which is large, and the result lives as long as the check.
+    return { ...closure, scopes: closure.scopes.map((scope) => (isOurBundle(scope) ? ourBundle : scope)) }
   }
 
   #libraryAt(depth: number, value: AnyFunction, { script, scopes }: Closure): Library | undefined {
