@@ -173,7 +173,7 @@ export {
 export { loadingAssumptions, loadingScope, noteLoading, packageFailures, substitutionsOf } from './substitutions.js'
 export { Successors } from './successors.js'
 export { clockOf, firstRange, TickTooLong } from './timers/clock.js'
-export { coarsestTick, type Fitted, greatestCommonDivisor, withTick } from './timers/defaultTick.js'
+export { coarsestTick, type Fitted, withTick } from './timers/defaultTick.js'
 export { clockTimes, driftOf } from './timers/drift.js'
 export { clockLooks, clockReads, currentSources, needsClocks } from './timers/nodeClock.js'
 export { anyTime, computedRange } from './timers/randomDelays.js'

@@ -1,7 +1,7 @@
 /** Tells whether the order of a machine's timers, or the time on its clock, may matter. */
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
-import { greatestCommonDivisor } from '../../semantics/timers/defaultTick.js'
+import { greatestCommonDivisor } from '../../wire/divisors.js'
 import type { Clock, Guard } from '../draft.js'
 import { dependsOnTime } from '../timingText.js'
 import type { PausingActor } from './actors.js'

@@ -20,7 +20,6 @@ import {
   type Displacement,
   displacedView,
   firstRange,
-  greatestCommonDivisor,
   type Model,
   MovableNumbers,
   MovedParts,
@@ -31,6 +30,7 @@ import {
   Views,
 } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
+import { greatestCommonDivisor } from '../../wire/divisors.js'
 import { isTime } from '../../wire/text/times.js'
 import type { Search } from '../search.js'
 import { TableStore } from '../storage/tableStore.js'

@@ -6,7 +6,8 @@ import {
   ProtocolError,
   type Timing,
 } from '../../../protocols/model/index.js'
-import { defaultTick, greatestCommonDivisor, tolerance } from './defaultTick.js'
+import { greatestCommonDivisor } from '../../wire/divisors.js'
+import { defaultTick, tolerance } from './defaultTick.js'
 import { driftOf, type Range, realTimes } from './drift.js'
 import { anyTime, computedRange } from './randomDelays.js'
 import { Ways } from './ways.js'

@@ -2,6 +2,7 @@
 
 import type { Asynchronous, Machines, Protocol, Timing } from '../../../protocols/model/index.js'
 import { withDescendants } from '../../../protocols/model/validation/machineNames.js'
+import { greatestCommonDivisor } from '../../wire/divisors.js'
 import { stateNodes } from '../coverage.js'
 
 /** Tolerance for inexact products such as 100 * 1.1. Without it they would be rounded outward by a whole tick. */
@@ -72,5 +73,3 @@ function knownDelays(protocol: Protocol): number[] {
     .map((delay) => (typeof delay === 'string' && delay.trim() !== '' ? Number(delay) : delay))
     .filter((delay) => Number.isInteger(delay) && (delay as number) > 0) as number[]
 }
-
-export const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : greatestCommonDivisor(b, a % b))

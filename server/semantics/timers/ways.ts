@@ -6,8 +6,9 @@
 
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { getOrMake } from '../../wire/collections.js'
+import { greatestCommonDivisor } from '../../wire/divisors.js'
 import { mayHit } from '../environment/topology.js'
-import { greatestCommonDivisor, tolerance } from './defaultTick.js'
+import { tolerance } from './defaultTick.js'
 import { clockTimes, driftOf, type Range, realTimes } from './drift.js'
 
 export interface Way {

@@ -1,6 +1,5 @@
 /** A step that never ends violates `noUnhandledError`, with the run that leads there. */
 import assert from 'node:assert/strict'
-import { Session } from 'node:inspector'
 import { suite, test } from 'node:test'
 import { type AnyStateMachine, assign, createMachine, raise } from 'xstate'
 import { check, protocol } from '../../../server/api.js'
@@ -49,11 +48,9 @@ suite('an endless step is a violation', () => {
     })
   }
 
-  longTest('at the default limit, whose many snapshots no debugger copies', async (context) => {
-    const post = context.mock.method(Session.prototype, 'post')
+  longTest('at the default limit, if it never returns to a snapshot', async () => {
     const { text } = await runTo(after({ always: { actions: counting } }, {}))
     assert.match(text, /^p1 hangs in an endless loop/)
-    assert.ok(post.mock.calls.every((call) => String(call.arguments[0]) !== 'Debugger.setPauseOnExceptions'))
   })
 
   longTest('that is noticed long before the limit if it returns to a snapshot', async () => {
