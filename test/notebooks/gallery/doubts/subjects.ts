@@ -6,7 +6,7 @@ type Subject = readonly [names: string, protocol: string, states?: number]
 /** By notebook. `parts` is the page of the manual. */
 export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // Survivors: the timeout makes up for a missing `no`. Either of the entries `asked` and `abort` is enough to keep a
-  // restarted coordinator from undoing an abort.
+  // restarted coordinator from undoing an abort. The decision is sent twice, so either broadcast can be left out.
   'atomic-commit': [
     ['crashing', "crashing.with({ faults: { crash: { max: 1 } }, fairness: { restarts: 'weak' } })", 20_000],
   ],
@@ -34,12 +34,14 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
     ['vectors', 'vectors'],
   ],
   // With the conditional write, `hasNewer` only avoids a request. No property asks that old plans are deleted. Each
-  // plan is enacted once, so `mayApply` never compares equal numbers.
-  'dns-plans': [['dns, strict', "dns('Three plans', strict, [1, 2, 3])", 4000]],
+  // plan is enacted once, so applying an equal number changes nothing. No message is lost, so no request needs to be
+  // repeated, and an old refusal only ends a plan that would be refused too.
+  'dns-plans': [['dns, strict', "dns('Three plans', strict, [1, 2, 3])", 60_000]],
   // No instance fails or restarts here, and the balancer always has a target, so mutants of heartbeats, expiry, taking
   // turns and `forget` survive. No property forbids a second answer. An instance that never dequeues exceeds the limit.
   'elastic-tier': [['drained', 'drained.with({ nodes: { customer: { count: 1 } } })', 4000]],
-  // The synchronous monitor never errs, so it never takes a suspicion back. `isDoubtful` is always true here.
+  // The synchronous monitor never errs, so it never takes a suspicion back. `isDoubtful` is always true here, and a
+  // repeated heartbeat does no harm.
   'failure-detector': [['detector', 'detector.with({ timing: kit.synchronous({ delta: 10 }) })']],
   // Survivors: in `thorough`, all hear every vote and decide in the first round, so late votes, empty proposals and
   // later rounds are not tested. `coin` need not terminate, so no server has to announce its decision. A server that
@@ -62,7 +64,8 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
     ['healed', 'healed', 4000],
   ],
   // Workers always read first, which makes `noteWriter` redundant. They never renew, and no property here asks that a
-  // refused worker tries again. The next lease overwrites the owner that `takeBack` clears.
+  // refused worker tries again. The next lease overwrites the owner that `takeBack` clears. Without a duplicate,
+  // `isCurrent` is always true.
   'leases-and-clocks': [
     ['lease', 'lease.with({ timing: kit.synchronous({ delta: 10, drift: 0.2, tick: 2 }) })'],
     ['safe', 'safe'],
@@ -97,7 +100,9 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
       15_000,
     ],
   ],
+  // A later `handOut` makes up for a missing one. Mutants that repeat work reach the limit on states.
   'map-reduce-advanced': [['resumed', 'resumed', 6000]],
+  // The list and the keys are sent twice, and no message is lost here, so either time can be left out.
   partitioning: [['byRing, cluster, few', "cluster('Ring', byRing, 2, 3, few)"]],
   // Survivors: this bank uses only some branches of the centre. Centre 2 always asks, so it does not need the news that
   // centre 1 sends unasked. The block is pending from the start, so answering `blocked` too readily is linearizable.
@@ -127,6 +132,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // There are no heartbeats and no duplicates here.
   'primary-backup': [['failover', 'failover']],
   // With two replicas a quorum is all of them, so neither the round numbers nor the wait for the write-back matter.
+  // Without a duplicate, no answer is counted twice.
   // `writesBack` is always true, which makes `forget` redundant. With one write, equal stamps mean equal values.
   'quorum-store': [['atomic', 'atomic.with({ nodes: { replica: { count: 2 } } })']],
   // Many survivors are real bugs that need a larger instance:
@@ -161,7 +167,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   ],
   // No property limits the work. The two mutants that weaken `mayTryAgain` deal forever, and exceed the limit.
   'round-robin-sum': [['sum', 'sum', 20_000]],
-  // `isOwner` matters only with replicas, which this subject does not have.
+  // `isOwner` matters only with replicas, which this subject does not have. No answer is late or duplicated.
   'scalable-service': [['sharded', 'sharded']],
   // In both plans `sum1` starts over only after its own crash, so `reset` is not needed. A row of 0 changes no total,
   // only `sum1` needs its `total`, and `end` reports a broken stream even if rows do not. Only the second plan tests
