@@ -7,7 +7,7 @@
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
 import { operatorOf, plainName, returnsOf, unwrapped, valueNode } from '../../language/syntax.js'
-import type { Code, Literal } from './code.js'
+import { type Code, isKey, type Literal } from './code.js'
 import { constantDelays, factorOf, isComparedWithNow, isPartOfDelay, momentsAroundNow, valuesAround } from './delays.js'
 import { isRoot, itemOf, keyOf, partOf, pathOf, rootOf, type Scope, separator, variableOf } from './paths.js'
 
@@ -395,7 +395,5 @@ function isCondition(node: ts.Node): boolean {
   const isResult = ts.isReturnStatement(parent) || (ts.isArrowFunction(parent) && parent.body === node)
   const guard = isResult ? ts.findAncestor(parent, ts.isFunctionLike) : undefined
   const property = guard && (ts.isMethodDeclaration(guard) ? guard : guard.parent)
-  const isKey = (at: ts.Node | undefined, key: string) =>
-    !!at && ts.isPropertyAssignment(at) && plainName(at.name) === key
   return isKey(property, 'guard') || isKey(property?.parent?.parent, 'guards')
 }

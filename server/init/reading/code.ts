@@ -127,6 +127,10 @@ export class Code {
   }
 }
 
+/** True for a property of an object literal that has this key. */
+export const isKey = (node: ts.Node | undefined, key: string): boolean =>
+  !!node && ts.isPropertyAssignment(node) && plainName(node.name) === key
+
 export const isName = (text: string): boolean => /^[\p{ID_Start}_$][\p{ID_Continue}$]*$/u.test(text)
 
 /** A value as source text. */

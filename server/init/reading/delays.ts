@@ -2,15 +2,11 @@
 import ts from 'typescript'
 import type { Value } from '../../language/machines/reading/follow.js'
 import { isWrapper, operatorOf, plainName } from '../../language/syntax.js'
-import type { Code } from './code.js'
+import { clockStart } from '../../wire/text/times.js'
+import { type Code, isKey } from './code.js'
 
 /** Stands in for the other timers of a machine that has no constant delay. */
 const usualDelay = 2000
-
-const startOfClocks = 1e12
-
-const isKey = (node: ts.Node | undefined, key: string): boolean =>
-  !!node && ts.isPropertyAssignment(node) && plainName(node.name) === key
 
 /** True for the value of `delay` or of a named delay, and for the result of a function there. */
 function isDelay(node: ts.Node): boolean {
@@ -85,4 +81,4 @@ export function isComparedWithNow(code: Code, value: Value): boolean {
 
 /** A moment soon after the time at which clocks start, and one before it. */
 export const momentsAroundNow = (factor: number): number[] =>
-  [usualDelay, -usualDelay].map((offset) => Math.round((startOfClocks + offset) / factor))
+  [usualDelay, -usualDelay].map((offset) => Math.round((clockStart + offset) / factor))
