@@ -3,6 +3,7 @@ import { type AnyStateMachine, and, assign, or } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { withActions } from '../../../protocols/model/roles/actionNames.js'
 import type { AnyNode } from '../../code/syntax.js'
+import { getOrMake } from '../../wire/collections.js'
 import { type Changes, copyOf, opaque, type Rewrite } from '../code/copy.js'
 import { CodeGraph } from '../code/graph.js'
 import { operators } from './comparisons.js'
@@ -17,6 +18,12 @@ const named = <F extends object>(name: string, action: F): F => Object.definePro
 
 const isNumbered = (action: unknown): action is () => void =>
   typeof action === 'function' && ('resolve' in action || /^(|actions|entry|exit)$/.test(action.name))
+
+/** Plain data, because a check reads all that a probe can reach, and a mutant leads to the whole engine. */
+interface ProbedComparison {
+  readonly operator: string
+  readonly changes: { readonly index: number; readonly becomes: ComparisonMutant['becomes'] }[]
+}
 
 export class Mutator {
   readonly mutants: readonly Mutant[]
@@ -90,20 +97,21 @@ export class Mutator {
     const note = opaque((index: number) => void infected.add(index))
     const rewrites = new Map<AnyNode, Rewrite>()
     const entries = [...this.mutants.entries()]
+    const comparisons: ProbedComparison[] = []
+    const numbers = new Map<AnyNode, number>()
     for (const [index, mutant] of entries) {
       if (mutant.kind === 'durable' || mutant.kind === 'isolation' || mutant.kind === 'call') note(index)
-      if (mutant.kind !== 'comparison' || rewrites.has(mutant.node)) continue
-      const { node } = mutant
-      rewrites.set(node, (print) => ` __probe(${index}, (${print(node.left)}), (${print(node.right)}))`)
+      if (mutant.kind !== 'comparison') continue
+      const { node, becomes } = mutant
+      const number = getOrMake(numbers, node, () => comparisons.push({ operator: node.operator, changes: [] }) - 1)
+      comparisons[number].changes.push({ index, becomes })
+      rewrites.set(node, (print) => ` __probe(${number}, (${print(node.left)}), (${print(node.right)}))`)
     }
-    const comparisons = this.mutants as readonly ComparisonMutant[]
-    const probe = (first: number, a: number, b: number) => {
-      const { node } = comparisons[first]
-      const result = operators[node.operator](a, b)
-      for (let index = first; comparisons[index]?.node === node; index++) {
-        const { becomes } = comparisons[index]
+    const probe = (number: number, a: number, b: number) => {
+      const { operator, changes } = comparisons[number]
+      const result = operators[operator](a, b)
+      for (const { index, becomes } of changes)
         if (result !== (typeof becomes === 'string' ? operators[becomes](a, b) : becomes)) infected.add(index)
-      }
       return result
     }
     // Inner and later sites come first, because a probe moves what is inside it and what follows it.

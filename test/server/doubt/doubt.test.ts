@@ -8,6 +8,7 @@ import { check } from '../../../server/checker/index.js'
 import { Examiner } from '../../../server/doubt/examiner.js'
 import { doubt } from '../../../server/doubt/index.js'
 import { withOnlyFault } from '../../../server/doubt/variations.js'
+import { mayReach } from '../../../server/semantics/outside/reached.js'
 import { textOfReport } from '../../../server/text/index.js'
 import type { DoubtReport } from '../../../server/wire/doubt.js'
 import { longTest, test } from '../../effort.js'
@@ -53,6 +54,13 @@ test('mutants change the machine, but not a property that shares its helper', as
       [Number(line) - 1].slice(Number(column) - 1)
   })
   assert.match(written[1], /^n <= 2/)
+})
+
+test('probes do not lead to the mutants, through which a check would read the whole engine', () => {
+  const tank = tankOf(machine)
+  const { mutator } = new Examiner(tank)
+  const probed = mutator.probed(tank, new Set(), undefined)
+  assert.ok(!mayReach([probed], ({ value }) => mutator.mutants.some((mutant) => mutant === value)))
 })
 
 test('every complete check names the guards that are never false at a transition', async () => {
