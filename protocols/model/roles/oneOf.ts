@@ -49,8 +49,14 @@ export function choicesOf<T>(value: T | OneOf<T>): readonly T[] {
       throw new ProtocolError(
         'oneOf(...) stands for a whole input, and not for a part of it. Write oneOf({ vote: "yes" }, { vote: "no" }) in place of { vote: oneOf("yes", "no") }.',
       )
-    const isData = Array.isArray(part) || (part && Object.getPrototypeOf(part) === Object.prototype)
-    if (isData) for (const { value: inner } of Object.values(Object.getOwnPropertyDescriptors(part))) parts.add(inner)
+    for (const inner of partsOf(part)) if (typeof inner === 'object') parts.add(inner)
   }
   return choices
+}
+
+function partsOf(value: unknown): readonly unknown[] {
+  // The input of each node lists all nodes, and descriptors are slow to make.
+  if (Array.isArray(value)) return value
+  const isPlain = value && Object.getPrototypeOf(value) === Object.prototype
+  return isPlain ? Object.values(Object.getOwnPropertyDescriptors(value)).map((field) => field.value) : []
 }
