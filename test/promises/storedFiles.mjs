@@ -17,6 +17,13 @@ const kit = requireInProject('protocol-notebook')
 const xstate = requireInProject('xstate')
 const run = (...args) => runInProject('node', cli, ...args)
 
+/** Most traces are the same, byte for byte, in several releases. */
+const seen = new Set()
+function isNew(...files) {
+  const texts = JSON.stringify(files.map((each) => fs.readFileSync(each, 'utf8')))
+  return !seen.has(texts) && Boolean(seen.add(texts))
+}
+
 for (const version of releases) {
   fs.cpSync(recordedFile(version, ''), path.join(project, version), { recursive: true })
   const file = (name) => path.join(project, version, name)
@@ -53,6 +60,7 @@ for (const version of releases) {
     const names = fs.readdirSync(file('traces')).filter((name) => !name.endsWith('.trace.json'))
     assert.equal(names.length, 8)
     for (const name of effort(names.slice(0, 1), names)) {
+      if (!isNew(file('ping-pong.protocol.md'), file(`traces/${name}`))) continue
       const { out, errors } = run('validate', '--json', file('ping-pong.protocol.md'), file(`traces/${name}`))
       const [said] = JSON.parse(out).notebooks[0].checks
       assert.equal(said.properties['the log is a behaviour of the model'].verdict, 'holds', name + errors)
