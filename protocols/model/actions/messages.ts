@@ -87,6 +87,22 @@ interface Receiver {
 const lastReceiver = new WeakMap<object, Receiver>()
 lastReceiver.set(lastReceiver, { id: '' })
 
+type Choose = (args: never, params: unknown) => NodeId
+
+/**
+ * Both functions of a `send` get the same arguments. They must agree on the receiver, also if it is chosen at random.
+ * This is no part of their closure: a mutant's copy of that would lead a check to the cache, and on to the engine.
+ */
+function receiverBy(to: Choose, args: Args, params: unknown): NodeId {
+  const last = lastReceiver.get(lastReceiver) as Receiver
+  if (args !== last.args || to !== last.to) {
+    last.id = to(args as never, params)
+    last.args = args
+    last.to = to
+  }
+  return last.id
+}
+
 /**
  * An action that sends a message to one node.
  *
@@ -101,17 +117,8 @@ export function send<
   P extends Params = Params,
   E extends EventObject = never,
 >(to: Expression<C, X, E, NodeId, P>, message: Expression<C, X, E, Sent, P>): KitAction<C, X, P, E> {
-  // Both functions get the same arguments. They must agree on the receiver, also if it is chosen at random.
-  const receiver = (args: Args, params: unknown): NodeId => {
-    if (typeof to !== 'function') return to
-    const last = lastReceiver.get(lastReceiver) as Receiver
-    if (args !== last.args || to !== last.to) {
-      last.id = to(args as never, params as P)
-      last.args = args
-      last.to = to
-    }
-    return last.id
-  }
+  const receiver = (args: Args, params: unknown): NodeId =>
+    typeof to === 'function' ? receiverBy(to as Choose, args, params) : to
   const action = sendTo(
     (args: Args, params: unknown) => peer(args, receiver(args, params)),
     (args: Args, params: unknown) => ({

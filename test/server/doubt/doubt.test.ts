@@ -63,6 +63,14 @@ test('probes do not lead to the mutants, through which a check would read the wh
   assert.ok(!mayReach([probed], ({ value }) => mutator.mutants.some((mutant) => mutant === value)))
 })
 
+test('nor does a mutant lead to the arguments of the latest send', async () => {
+  const tank = tankOf(machineOf({ actions: send(() => 'tank1', { type: 'added' }) }))
+  await check(tank)
+  const { mutator } = new Examiner(tank)
+  const copy = mutator.mutated(tank, undefined, undefined)
+  assert.ok(!mayReach([copy], ({ value }) => Object.hasOwn(value, 'self')))
+})
+
 test('every complete check names the guards that are never false at a transition', async () => {
   const report = await check(tankOf(machine))
   assert.deepEqual(report.vacuity.neverFalse, ['tank: isSane in any state on add'])
