@@ -101,15 +101,21 @@ const subjectParts = (group, prefix, file, subjects) =>
 const compiled = (file) => import(new URL(`../../out/test/${file}`, import.meta.url))
 
 const longEnv = { PROTOCOL_NOTEBOOK_LONG: '1' }
-const isLesson = (file) => folderOf(file) === 'notebooks/gallery/lessons'
-const lessonInitials = ['a-c', 'd-h', 'i-o', 'p-q', 'r', 's-z']
+
+/** The files of these folders are batched by their initials. Scenes thus share a VS Code, which is slow to start. */
+const initialsByFolder = {
+  'notebooks/gallery/lessons': ['a-c', 'd-h', 'i-o', 'p-q', 'r', 's-z'],
+  'editor/scenes': ['a-d', 'e-h', 'i-r', 's-z'],
+}
 
 /** The process that a file's long tests share with others, for the same reason as quick files. */
 function longBatchOf(file) {
-  if (isLesson(file))
-    return `${folderOf(file)}:${lessonInitials.find((range) => path.posix.basename(file)[0] <= range.at(-1))}`
-  // The long tests of the search are too many for one part, and so costly that sharing would save little.
-  return isQuickFile(file) ? /^server\/(?!search)\w+(?=\/)/.exec(nameOf(file))?.[0] : undefined
+  // Its reader has a fresh installation and an empty folder.
+  if (nameOf(file) === 'editor/scenes/tutorial.long') return undefined
+  const initials = initialsByFolder[folderOf(file)]?.find((range) => path.posix.basename(file)[0] <= range.at(-1))
+  if (initials) return `${folderOf(file)}:${initials}`
+  // The long tests of the search are too many for one part.
+  return isQuickFile(file) ? /^server\/(search\/)?\w+(?=\/)/.exec(nameOf(file))?.[0] : undefined
 }
 
 function longBatches(sharing) {
