@@ -107,7 +107,7 @@ const allowed = {
   'server/plots': ['server/wire', 'protocols/model'],
   'server/language': ['server/threads', 'server/wire', 'protocols/model', 'notebooks/format'],
   'server/init': ['server/execution', 'server/language', 'server/wire'],
-  'server/features': [
+  'server/lsp': [
     'server/charts',
     'server/init',
     'server/language',

@@ -72,11 +72,11 @@ export function pathVerdict(
     return { verdict: 'unknown', text }
   }
   if (search.outside > 0) return { verdict: 'unknown', text: beyondBound(search) }
-  return { verdict: 'holds', text: `${promiseText(protocol, name)} ${allVisited(search)}.${assumed}${inTicks}` }
+  return { verdict: 'holds', text: `${guaranteeText(protocol, name)} ${allVisited(search)}.${assumed}${inTicks}` }
 }
 
 /** The sentence that says what a liveness property guarantees if it holds, and under which fairness. */
-export function promiseText(protocol: Protocol, name: string): string {
+export function guaranteeText(protocol: Protocol, name: string): string {
   const property = propertyOf(protocol, name)!
   const fairRuns = property.demand === 'possible' ? '' : fairRunsText(protocol, fairnessFor(protocol, property))
   return `${promises[property.demand!]}${fairRuns && `, as long as ${fairRuns}`}.`

@@ -3,7 +3,7 @@
 export { authorsCode, cellModules, cellScripts } from '../code/scripts.js'
 export { shorterLists } from '../search/index.js'
 export type { OtherMachines, ThreadPool } from './campaign/runner.js'
-export { distantRunner, serveRunner, threadPoolOf } from './campaign/runner.js'
+export { remoteRunner, serveRunner, threadPoolOf } from './campaign/runner.js'
 export type { Result } from './campaign/work.js'
 export { identityOf } from './identity.js'
 export { PacedRuns, pacedOptions } from './paced.js'

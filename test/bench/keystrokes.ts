@@ -32,7 +32,7 @@ import {
   runCells,
   statechartAt,
 } from '../../server/wire/editor/messages.js'
-import { type EditedNotebook, Editor } from '../server/features/editor.js'
+import { type EditedNotebook, Editor } from '../server/lsp/editor.js'
 
 const checkout = resolve(import.meta.dirname, '../../..')
 const [path = resolve(checkout, 'notebooks/gallery/raft.protocol.md'), server] = process.argv.slice(2)

@@ -4,7 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { test } from 'node:test'
 import { firstNotebook } from '../../out/server/wire/editor/firstNotebook.js'
-import { Editor } from '../../out/test/server/features/editor.js'
+import { Editor } from '../../out/test/server/lsp/editor.js'
 import { notebook, Project, problemsIn, tarball } from './toolchains/projects.mjs'
 
 const importsDoor = "import { door } from './door.mjs'\ndoor.id"

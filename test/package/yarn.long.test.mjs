@@ -4,7 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { test } from 'node:test'
 import { cellOutput, runCells, trustChanged } from '../../out/server/wire/editor/messages.js'
-import { Editor } from '../../out/test/server/features/editor.js'
+import { Editor } from '../../out/test/server/lsp/editor.js'
 import { notebook, outsideCli, Project, problemsIn, tarball } from './toolchains/projects.mjs'
 
 const project = new Project('a project', {

@@ -7,7 +7,7 @@ import { ResultStore } from '../../extension/results/resultStore.js'
 import { cellsOfFile } from '../../server/execution/compile/importedNotebook.js'
 import { codeKeys } from '../../server/execution/freshness.js'
 import { longTest, test } from '../effort.js'
-import { Editor } from '../server/features/editor.js'
+import { Editor } from '../server/lsp/editor.js'
 import { recordedFile, recordedJson, releases, releasesSince } from './releases.js'
 
 /** Error code of JSON-RPC. */

@@ -44,7 +44,7 @@ write('offered.json', {
 
 /** Methods that the server handles. It sends the other messages itself. */
 async function requests() {
-  const { Editor } = await load('out/test/server/features/editor.js')
+  const { Editor } = await load('out/test/server/lsp/editor.js')
   const editor = await Editor.start()
   const methods = Object.values(await load('out/server/wire/editor/messages.js')).flatMap((each) => each?.method ?? [])
   const known = []

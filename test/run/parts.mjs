@@ -65,8 +65,7 @@ function partsOf(group, files, partOf) {
 }
 
 /** Loading and warming up the engines takes longer than most quick files, so those of these folders share a process. */
-const sharingFolders =
-  /^(server\/(checker|execution|features|language|search|semantics|terminal)|server|notebooks)(?=\/)/
+const sharingFolders = /^(server\/(checker|execution|language|lsp|search|semantics|terminal)|server|notebooks)(?=\/)/
 
 export function quickParts(quick = files.filter(isQuickFile)) {
   const narrow = (entries) => quickParts(quick.filter((file) => entries.includes(nameOf(file))))[0]

@@ -1,5 +1,5 @@
 /** The workers of a simulation, as the kernel sees them. Each of their threads is a runner, like a local thread. */
-import { distantRunner, type OtherMachines } from '../../simulator/index.js'
+import { type OtherMachines, remoteRunner } from '../../simulator/index.js'
 import { sumOf } from '../../wire/collections.js'
 import type { ThreadStart } from '../kernel/thread.js'
 import type { Coordinator } from './clusterPackage.js'
@@ -60,7 +60,7 @@ export async function simulationWorkers(
 
 /** A runner whose requests go to any worker. The campaign itself repeats those that fail. */
 const runnerOf = (ask: (message: Uint8Array) => Promise<Uint8Array>, report: (error: Error) => void) =>
-  distantRunner(async (task) => {
+  remoteRunner(async (task) => {
     try {
       return await unpacked(await ask(await packed({ ...task, afresh: true })))
     } catch (error) {

@@ -82,15 +82,15 @@ export class Prover implements Expander, Schedule {
     const properties = propertiesOf(search.model.protocol)
     const names = properties.map(([name]) => name)
     const implied = properties.find(([, property]) => isImplied(property))?.[0]
-    yield* this.#orLeave(names, this.#record())
+    yield* this.#tryProving(names, this.#record())
     // A report omits the implied property if it is unknown. So nothing may hold before it is decided.
-    if (implied !== undefined) yield* this.#orLeave(names, this.#decide(implied))
-    for (const name of names) if (name !== implied) yield* this.#orLeave([name], this.#decide(name))
+    if (implied !== undefined) yield* this.#tryProving(names, this.#decide(implied))
+    for (const name of names) if (name !== implied) yield* this.#tryProving([name], this.#decide(name))
     if (task.left.size === 0) this.queue = 0
     else search.stopped = true
   }
 
-  *#orLeave(names: readonly string[], work: Work): Work {
+  *#tryProving(names: readonly string[], work: Work): Work {
     try {
       yield* work
     } catch (error) {

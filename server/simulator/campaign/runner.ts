@@ -98,7 +98,7 @@ type Task =
   /** `afresh`: true if the runs may come in any order, so that each answer must be complete. */
   { readonly run: readonly Plan[]; readonly afresh?: boolean } | { readonly shrink: Shrinking; readonly steps: number }
 
-/** Does the tasks of a {@link distantRunner}. */
+/** Does the tasks of a {@link remoteRunner}. */
 export function serveRunner(protocol: Protocol, options: SimulationOptions): Handler<Task, object> {
   const work = pure(() => new Work(protocol, mergedOptions(protocol, options)))
   return (task) => ('run' in task ? runAll(work, task.run, task.afresh) : finish(work.shrink(task.shrink, task.steps)))
@@ -122,7 +122,7 @@ const finish = <T>(work: Generator<undefined, T>): T =>
   })
 
 /** @param ask sends a task to {@link serveRunner} */
-export const distantRunner = (ask: (task: Task) => Promise<object>): Runner => ({
+export const remoteRunner = (ask: (task: Task) => Promise<object>): Runner => ({
   async run(plans) {
     const results = (await ask({ run: plans })) as PackedResult[]
     return results.map((result) => ({ ...result, histograms: result.histograms.map(HdrHistogram.from) }))
@@ -133,6 +133,6 @@ export const distantRunner = (ask: (task: Task) => Promise<object>): Runner => (
 /** Gives a pool the form of the public option `threadPool`. */
 export const threadPoolOf = (pool: Pool<Task, object>): ThreadPool => ({
   most: pool.maxThreads,
-  start: (count) => pool.start(count).map((ready) => ready.then((thread) => distantRunner((task) => thread.ask(task)))),
+  start: (count) => pool.start(count).map((ready) => ready.then((thread) => remoteRunner((task) => thread.ask(task)))),
   end: () => pool.end(),
 })

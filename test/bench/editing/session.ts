@@ -8,7 +8,7 @@ import { parseNotebook } from '../../../notebooks/format/index.js'
 import { fileAddress } from '../../../server/wire/editor/fileAddress.js'
 import { cellOutput, runCells, testsIn } from '../../../server/wire/editor/messages.js'
 import type { CellOutput } from '../../../server/wire/output.js'
-import { type EditedNotebook, Editor } from '../../server/features/editor.js'
+import { type EditedNotebook, Editor } from '../../server/lsp/editor.js'
 import { cpuSecondsAtRest } from './processes.js'
 
 /** The files of the session. This module runs in out/, where the notebooks are not copied. */

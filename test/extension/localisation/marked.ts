@@ -6,7 +6,7 @@ import { pluralOf } from '../../../server/wire/text/amounts.js'
 import { read } from './manifest.js'
 
 /** Folders with texts that VS Code shows in its language. */
-const shown = ['extension', 'notebooks/renderer', 'server/debugger', 'server/features', 'server/wire']
+const shown = ['extension', 'notebooks/renderer', 'server/debugger', 'server/lsp', 'server/wire']
 
 const sourcesIn = (folder: string): ts.SourceFile[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { cellOutput, cellProgress, runCells } from '../../../server/wire/editor/messages.js'
 import type { CellOutput } from '../../../server/wire/output.js'
-import { Editor } from '../features/editor.js'
+import { Editor } from '../lsp/editor.js'
 import { RedisServer } from './redis.js'
 import { service, simulation, Workers } from './workers.js'
 

@@ -8,7 +8,7 @@ import { cellOutput, runCells } from '../../../server/wire/editor/messages.js'
 import type { CellOutput } from '../../../server/wire/output.js'
 import type { CheckReport } from '../../../server/wire/report.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
-import type { EditedNotebook, Editor } from '../features/editor.js'
+import type { EditedNotebook, Editor } from '../lsp/editor.js'
 
 type Stopped = DebugProtocol.StoppedEvent['body']
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { restartKernel } from '../../../server/wire/editor/messages.js'
-import { type EditedNotebook, Editor } from '../features/editor.js'
+import { type EditedNotebook, Editor } from '../lsp/editor.js'
 import { Client } from './client.js'
 
 const client = `import { setup } from 'xstate'

@@ -12,7 +12,7 @@ import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import { traitsOf } from '../../../wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { number } from '../../../wire/text/amounts.js'
-import { promiseText } from '../../pathVerdict.js'
+import { guaranteeText } from '../../pathVerdict.js'
 import { catchProtocolError, type Proposals, propose, type Rule } from '../attempt.js'
 import { mergeVerdicts } from '../merge.js'
 
@@ -43,7 +43,7 @@ function* decideWithSet(protocol: Protocol, report: CheckReport): Proposals {
   if (!unbounded.statistics.complete || unbounded.statistics.outside > 0) return report
   const known = open.filter((name) => unbounded.properties[name].verdict === 'holds' && !counts.has(name))
   const verdicts = known.map((name) => {
-    const text = `${promiseText(asSet, name)} This is so without \`within\`, too: all ${number(unbounded.statistics.distinct)} states of a network that may repeat messages were visited.`
+    const text = `${guaranteeText(asSet, name)} This is so without \`within\`, too: all ${number(unbounded.statistics.distinct)} states of a network that may repeat messages were visited.`
     return [name, { kind: report.properties[name].kind, verdict: 'holds', text }] as const
   })
   return mergeVerdicts(withAssumptions(report, foundAssumptions(unbounded)), Object.fromEntries(verdicts))

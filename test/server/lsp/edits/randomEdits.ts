@@ -2,7 +2,7 @@
  * Random edits of a notebook. After them, a server that received all edits must give the same answers as a server that
  * has just opened the notebook.
  *
- *     node out/test/server/features/edits/randomEdits.js [EDITS [SEED]]
+ *     node out/test/server/lsp/edits/randomEdits.js [EDITS [SEED]]
  *
  * EDITS: number of edits. Default: 10,000.
  */
