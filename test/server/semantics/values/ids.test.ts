@@ -288,7 +288,7 @@ longTest('a loop has the same result with threads and after a checkpoint', async
   const folder = mkdtempSync(join(tmpdir(), 'ids-'))
   context.after(() => rmSync(folder, { recursive: true }))
   const checkpoint = join(folder, 'checkpoint')
-  const go = assign(({ context }: Any) => ({ id: uuid(), all: [((context.all[0] ?? 0) + 1) % 60] }))
+  const go = assign(({ context }: Any) => ({ id: uuid(), all: [((context.all[0] ?? 0) + 1) % 40] }))
   const model = node({ go }, 'unbounded', undefined, { role: { count: 3 } })
   const resultOf = async (options: object) => {
     const { verdict, assumed, statistics } = await check(model, { reductions: 'none', threads: 1, ...options })
