@@ -1,5 +1,6 @@
 /** Evaluates a cell in this process. Of the cells above it, only the statements that it needs are run. */
 import ts from 'typescript'
+import { authorsCode } from '../../../../server/code/scripts.js'
 import { meansValue, parseCell } from '../../../../server/language/cells.js'
 import { listedBy, originalName, specifierOf } from '../../../../server/language/imports.js'
 import { changedNames } from '../../../../server/language/sideEffects/effects.js'
@@ -25,14 +26,21 @@ export function evaluateCell(above: readonly string[], cell: string, require: Re
   // Each cell is a block within the one above, so that it may declare a name again.
   for (const text of above.toReversed())
     body = [...takeNeeded(statementsOf(text), needed).map(({ code }) => transpile(code)), '{', ...body, '}']
-  return compiled(`(async (require) => {${body.join('\n')}})`, 'lesson.js')(require)
+  return asInKernel(`(async (require) => {${body.join('\n')}})`, 'lesson.js')(require)
 }
 
 /** @returns the exports of a `.ts` file */
 export function evaluateModule(text: string, require: Require): object {
   const exports = {}
-  compiled(`((exports, require) => {${transpile(text)}})`, 'module.js')(exports, require)
+  asInKernel(`((exports, require) => {${transpile(text)}})`, 'module.js')(exports, require)
   return exports
+}
+
+/** A kernel's code is strict, and known to checks, which would otherwise ask the inspector for it. */
+function asInKernel(functionSource: string, fileName: string) {
+  const code = `"use strict";${functionSource}`
+  authorsCode.set(fileName, code)
+  return compiled(code, fileName)
 }
 
 /** Selects the statements that make the `needed` names, and leaves in that set what the cells above must provide. */
