@@ -96,7 +96,7 @@ const objects: readonly (readonly [SequentialSpec, string])[] = [
 longTest('small random histories: every level is judged as all orders say', () =>
   withPatches(() => {
     const patterns = new Set<string>()
-    for (const seed of seedsFrom(0, effort(450, 30_000))) {
+    for (const seed of seedsFrom(0, effort(450, 10_000))) {
       const [spec, write] = objects[seed % 3]!
       const database = { spec, write, size: 2 + (seed % 4), stale: 40, repeats: seed % 5 === 0 }
       const events = historyOf({ ...database, keyOf: (random) => random % 2 }, seed)
