@@ -232,7 +232,7 @@ test('what hangs on an order is judged as with lists: messages, properties, obse
 test('a search that was interrupted goes on as it was, orders kept or forgotten', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-orders-'))
   try {
-    for (const wanted of [counterWith(inSet, 3, 3), electionWith(mereVotes['an object'], 6)] as Protocol[]) {
+    for (const wanted of [counterWith(inSet, 3, 3), electionWith(mereVotes['an object'], 11)] as Protocol[]) {
       const checkpoint = path.join(folder, wanted.name)
       const whole = await check(wanted, { complete: true })
       const part = await check(wanted, { complete: true, checkpoint, seconds: 0.0001 })
