@@ -1,0 +1,24 @@
+/**
+ * Small faults of the engines, each of which can give a wrong verdict. `npm run test:faults` plants them one at a time.
+ *
+ * @typedef {object} Fault
+ * @property {string} file a TypeScript source, from the root of the repository
+ * @property {string} replace text that occurs once in it
+ * @property {string} by
+ * @property {string} trap a file of `npm test` that imports the engines, such as `test/server/checker/from.test.ts`
+ * @property {string} test its test that has to fail, by a wrong verdict and not by a changed count: part of the title
+ */
+import { handlers } from './planted/handlers.mjs'
+import { liveness } from './planted/liveness.mjs'
+import { proofs } from './planted/proofs.mjs'
+import { reductions } from './planted/reductions.mjs'
+import { semantics } from './planted/semantics.mjs'
+
+const areas = { handlers, liveness, proofs, reductions, semantics }
+
+/** @type {Record<string, Fault>} by `AREA/NAME` */
+export const faults = Object.fromEntries(
+  Object.entries(areas).flatMap(([area, rows]) =>
+    Object.entries(rows).map(([name, fault]) => [`${area}/${name}`, fault]),
+  ),
+)

@@ -1,0 +1,2 @@
+/** @type {Record<string, import('../faults.mjs').Fault>} */
+export const liveness = {}
