@@ -1,6 +1,7 @@
 /** Seeds of random trials, and the counts that show what a trial has compared. */
 import assert from 'node:assert/strict'
 import { inspect, isDeepStrictEqual } from 'node:util'
+import fc from 'fast-check'
 
 const { PROTOCOL_NOTEBOOK_SEED } = process.env
 const drawnSeed = PROTOCOL_NOTEBOOK_SEED ? Number(PROTOCOL_NOTEBOOK_SEED) : undefined
@@ -17,13 +18,77 @@ export function seedsFrom(fixed: number, count: number): number[] {
 /** Number of cases by outcome. An outcome that is left out never occurs. */
 export type Pinned = Readonly<Partial<Record<string, number>>>
 
-/** Counts the outcomes of a trial, which would otherwise pass even if it skipped every case. */
-export class Counts {
-  readonly #counts = new Map<string, number>()
+/** The least number of cases of each outcome that matters. */
+export type Minimums = Readonly<Record<string, number>>
 
-  /** The outcome must not depend on time or load. */
+type Seeded<T> = Omit<fc.Parameters<T>, 'numRuns'> & { readonly seed: number }
+
+/**
+ * Counts the outcomes of a trial, which would otherwise pass even if it skipped every case. A random trial takes its
+ * cases from `seeds` or `draw`, which go on until the minimums are met. A trial of a fixed list calls `assertEnough`.
+ */
+export class Counts {
+  readonly #minimums: Minimums
+  readonly #counts = new Map<string, number>()
+  /** Generous, so that only a trial that has all but stopped comparing reaches it. */
+  readonly #maxDraws: number
+  #draws = 0
+
+  constructor(minimums: Minimums = {}) {
+    this.#minimums = minimums
+    this.#maxDraws = 200 + 20 * Math.max(...Object.values(minimums))
+  }
+
   add(outcome: string, count = 1): void {
     if (count > 0) this.#counts.set(outcome, (this.#counts.get(outcome) ?? 0) + count)
+  }
+
+  /** Consecutive seeds, one for each case, until there are enough. Two drawn seeds share no case. */
+  *seeds(fixed: number): Generator<number> {
+    let seed = drawnSeed === undefined ? fixed : drawnSeed * this.#maxDraws
+    while (this.#needsDraw()) yield seed++
+  }
+
+  /** Like `fc.assert`, but runs the property until there are enough cases. */
+  draw<T>(property: fc.IAsyncProperty<T>, parameters: Seeded<T>): Promise<void>
+  draw<T>(property: fc.IProperty<T>, parameters: Seeded<T>): void
+  draw<T>(property: fc.IRawProperty<T>, { seed, ...parameters }: Seeded<T>): Promise<void> | void {
+    let isOver = false
+    const interruption = new fc.PreconditionFailure(true)
+    const untilEnough: fc.IRawProperty<T> = {
+      isAsync: () => property.isAsync(),
+      // Only a new case can end the trial, so that a failure is shrunk to the end.
+      generate: (random, index) => {
+        isOver = !this.#needsDraw()
+        return property.generate(random, index)
+      },
+      run: (value) => (isOver ? interruption : property.run(value)),
+      shrink: (value) => property.shrink(value),
+      runBeforeEach: () => property.runBeforeEach(),
+      runAfterEach: () => property.runAfterEach(),
+    }
+    return fc.assert(untilEnough, { ...parameters, seed, numRuns: Number.POSITIVE_INFINITY })
+  }
+
+  assertEnough(): void {
+    if (this.#missing().length === 0) return
+    const after = this.#draws > 0 ? ` after ${this.#draws} draws` : ''
+    const counted = sourceOf(Object.fromEntries(this.#counts))
+    assert.fail(`The trial has too few cases${after}: ${this.#missing().join(', ')}. It has counted ${counted}.`)
+  }
+
+  #needsDraw(): boolean {
+    if (this.#draws === this.#maxDraws) this.assertEnough()
+    if (this.#missing().length === 0) return false
+    this.#draws++
+    return true
+  }
+
+  #missing(): string[] {
+    return Object.entries(this.#minimums).flatMap(([outcome, minimum]) => {
+      const count = this.#counts.get(outcome) ?? 0
+      return count < minimum ? `${count} of ${minimum} "${outcome}"` : []
+    })
   }
 
   /** Asserts the exact counts of the fixed seed. */

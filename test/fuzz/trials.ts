@@ -11,7 +11,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url))
 const files = fs
   .readdirSync(path.join(root, 'test'), { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.test.ts') && !file.includes('node_modules'))
-  .filter((file) => /\b(seedOr|seedsFrom)\(/.test(fs.readFileSync(path.join(root, 'test', file), 'utf8')))
+  .filter((file) => /\b(seedOr|seedsFrom|counts\.seeds)\(/.test(fs.readFileSync(path.join(root, 'test', file), 'utf8')))
   .map((file) => path.join('out', 'test', file.replace(/ts$/, 'js')))
   .sort()
 
