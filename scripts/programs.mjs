@@ -1,38 +1,57 @@
-/** Installs programs into .programs: from conda-forge if micromamba is on the PATH, otherwise from their makers. */
+/**
+ * Installs programs into .programs, without root: from conda-forge if micromamba is on the PATH, otherwise from their
+ * makers or from Debian's packages.
+ */
 import fs from 'node:fs'
 import path from 'node:path'
-import { run } from './install.mjs'
+import { unpackDebianPackages } from './debianPackages.mjs'
+import { installOnce, run } from './install.mjs'
 import { findOnPath, repository } from './locations.mjs'
 
 /**
- * Installs a program, unless that version is installed.
- * @param {{
- *   name: string,  of conda-forge's package
- *   version: string,
- *   archiveUrl: string,  of the makers' .tar.gz or .zip
- *   platform?: string,  as conda-forge names it, if the program is for another system than this one
- * }} program
- * @returns {string} its folder: a conda environment, or the folder of the archive
+ * @typedef {object} Program
+ * @property {string} name of conda-forge's package
+ * @property {string} version
+ * @property {string} [archiveUrl] of the makers' .tar.gz or .zip
+ * @property {string[]} [debianPackages] if the makers publish no binaries; the system decides their version
+ * @property {string} [platform] as conda-forge names it, if the program is for another system than this one
  */
-export function installProgram({ name, version, archiveUrl, platform }) {
+
+/**
+ * Installs a program, unless that version is installed.
+ * @param {Program} program
+ * @returns {string} its folder: that of the makers' archive, or else one with the programs in `bin`
+ */
+export function installProgram(program) {
+  const { name, version, platform } = program
   const folder = path.join(repository, '.programs', [name, version, platform].filter(Boolean).join('-'))
   const stamp = path.join(folder, '.installed')
-  if (fs.existsSync(stamp)) return folder
+  installOnce(
+    folder,
+    () => fs.existsSync(stamp),
+    () => fs.writeFileSync(stamp, install(program, folder)),
+  )
+  return folder
+}
+
+/** @returns where the program has come from */
+function install({ name, version, archiveUrl, debianPackages, platform }, folder) {
   const hasMicromamba = Boolean(findOnPath('micromamba'))
-  const source = hasMicromamba ? 'conda-forge' : archiveUrl
-  console.log(`Installing ${name} ${version} from ${source} into .programs (once) ...`)
+  const otherSource = archiveUrl ?? "the system's packages"
+  const source = hasMicromamba ? 'conda-forge' : otherSource
+  console.log(`Installing ${name} from ${source} into .programs (once) ...`)
   fs.rmSync(folder, { recursive: true, force: true }) // what an interrupted installation has left
   try {
     if (hasMicromamba) createEnvironment(`${name}==${version}`, folder, platform)
-    else unpack(archiveUrl, folder)
+    else if (archiveUrl) unpack(archiveUrl, folder)
+    else unpackDebianPackages(debianPackages, folder)
   } catch (cause) {
     const advice = hasMicromamba
-      ? 'take micromamba off the PATH to download it from its makers'
+      ? `take micromamba off the PATH to take it from ${otherSource}`
       : 'put micromamba on the PATH to take it from conda-forge'
     throw new Error(`${cause.message}\n${name} could not be installed. Check the network, or ${advice}.`, { cause })
   }
-  fs.writeFileSync(stamp, source)
-  return folder
+  return source
 }
 
 function createEnvironment(specification, folder, platform) {

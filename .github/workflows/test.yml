@@ -28,8 +28,6 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      # The tests install it only if they run as root. The runner has Chrome already.
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server
       - run: npm ci
       - run: npm test
 

@@ -4,10 +4,10 @@
  */
 import fs from 'node:fs'
 import { createRequire } from 'node:module'
-import os from 'node:os'
 import path from 'node:path'
-import { installModules, run } from '../../scripts/install.mjs'
+import { installModules, installOnce, run } from '../../scripts/install.mjs'
 import { findOnPath, repository } from '../../scripts/locations.mjs'
+import { installProgram } from '../../scripts/programs.mjs'
 
 /** Folder of a package of its own, so that only the tests that need Mermaid install it. */
 export const mermaidFolder = path.join(repository, 'test', 'mermaid')
@@ -36,54 +36,30 @@ export function installMermaid() {
 /** Installs Chromium and Playwright. Throws an error that says what to do if that is impossible. */
 export function installBrowser() {
   installModules(import.meta.dirname, 'Playwright into test/host/node_modules (once)')
-  if (findBrowser()) return
-  const isRoot = process.getuid?.() === 0
-  if (!isRoot || !findOnPath('apt-get')) {
-    throw new Error(
-      'No Chromium was found. Install it (Debian: sudo apt-get install chromium), or set CHROMIUM to its file.',
-    )
-  }
-  installDebianPackage('chromium-headless-shell')
-  if (!findBrowser()) throw new Error('apt-get installed Chromium, but it is not on the PATH.')
+  const advice =
+    'No Chromium was found. Install it (Debian: sudo apt-get install chromium), or set CHROMIUM to its file.'
+  installSystemProgram('chromium-headless-shell', findBrowser, advice)
 }
-
-/** Installs the Redis server between the machines of a cluster. @returns its file */
-export const installRedis = () => installCommand('redis-server')
-
-/** Installs the SAT solver that confirms our proofs. @returns its file */
-export const installCadical = () => installCommand('cadical')
 
 /** Installs Wine, which runs programs for Windows. @returns its file */
-export const installWine = () => installCommand('wine')
+export const installWine = () =>
+  installSystemProgram(
+    'wine',
+    () => findOnPath('wine'),
+    'No Wine was found. Install it (Debian: sudo apt-get install wine).',
+  )
 
-/** @param name of the command, and of its Debian package */
-function installCommand(name) {
-  const found = findOnPath(name)
-  if (found) return found
-  if (process.getuid?.() !== 0 || !findOnPath('apt-get')) {
-    throw new Error(`No ${name} is on the PATH. Install it (Debian: sudo apt-get install ${name}).`)
-  }
-  installDebianPackage(name)
-  return findOnPath(name)
-}
+const programsOf = (name, version, debianPackages) =>
+  path.join(installProgram({ name, version, debianPackages }), 'bin')
+
+/** Installs the Redis that `redis()` imitates, and that a cluster uses as its queue. @returns the folder of its programs */
+export const installRedis = () => programsOf('redis-server', '7.0.12', ['redis-server', 'redis-tools'])
 
 /** Installs PostgreSQL. @returns the folder of its programs */
-export function installPostgres() {
-  const find = () => findOnPath('initdb') ?? debianInitdb()
-  if (!find()) {
-    if (process.getuid?.() !== 0 || !findOnPath('apt-get'))
-      throw new Error('No initdb is on the PATH. Install PostgreSQL (Debian: sudo apt-get install postgresql).')
-    installDebianPackage('postgresql')
-  }
-  return path.dirname(fs.realpathSync(find()))
-}
+export const installPostgres = () => programsOf('postgresql', '15.18', ['^postgresql-[0-9]+$'])
 
-/** Debian keeps the server's programs off the PATH. */
-function debianInitdb() {
-  const folder = '/usr/lib/postgresql'
-  const versions = fs.existsSync(folder) ? fs.readdirSync(folder) : []
-  return versions.map((version) => path.join(folder, version, 'bin', 'initdb')).find(fs.existsSync)
-}
+/** Installs the SAT solver that confirms our proofs. @returns its file */
+export const installCadical = () => path.join(programsOf('cadical', '2.1.3', ['cadical']), 'cadical')
 
 /** Installs the clients of PostgreSQL and Redis, and the ORMs. @returns a `require` for them */
 export const installClients = () => createRequire(path.join(clientsFolder(), 'package.json'))
@@ -94,12 +70,18 @@ export function clientsFolder() {
   return folder
 }
 
-/** Tests that run at the same time install one after the other, because apt-get refuses to run twice. */
-function installDebianPackage(name) {
-  console.error(`Installing ${name} with apt-get ...`)
-  const lock = path.join(os.tmpdir(), 'protocol-notebook-apt.lock')
-  // In the run level of a single user, a package starts no service.
-  const env = { DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' }
-  run('flock', [lock, 'apt-get', 'update', '-qq'], repository, env)
-  run('flock', [lock, 'apt-get', 'install', '-y', '-qq', '--no-install-recommends', name], repository, env)
+/**
+ * Finds a program that needs too much of the system to go into .programs. Only root can install it.
+ * @returns its file
+ */
+function installSystemProgram(debianPackage, find, advice) {
+  installOnce('apt-get', find, () => {
+    if (process.getuid?.() !== 0 || !findOnPath('apt-get')) throw new Error(advice)
+    console.log(`Installing ${debianPackage} with apt-get ...`)
+    // In the run level of a single user, a package starts no service.
+    const env = { DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' }
+    run('apt-get', ['update', '-qq'], repository, env)
+    run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', debianPackage], repository, env)
+  })
+  return find()
 }

@@ -1,7 +1,7 @@
-/** Wine, with Node.js for Windows in it. `node wine.mjs` installs both. */
+/** Wine, with Node.js for Windows in it. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { run } from '../../scripts/install.mjs'
+import { installOnce, run } from '../../scripts/install.mjs'
 import { repository } from '../../scripts/locations.mjs'
 import { installProgram } from '../../scripts/programs.mjs'
 import { installWine } from './install.mjs'
@@ -25,17 +25,12 @@ const wineVariables = {
 const stamp = path.join(prefix, `.installed-${version}`)
 
 /**
- * @param {string} folder becomes a prefix with the installed drives. So each test has a server of Wine of its own, whose
- * CPU time counts as the test's
+ * @param {string} folder becomes a prefix with the installed drives. So each test has a server of Wine of its own
  * @returns the command that starts Node.js for Windows, and its environment variables
  */
 export function nodeUnderWine(folder) {
   const wine = installWine()
-  if (!fs.existsSync(stamp)) {
-    fs.mkdirSync(path.dirname(prefix), { recursive: true })
-    // Tests that run at the same time must not both install. Wine's server would inherit an open lock.
-    run('flock', ['--close', `${prefix}.lock`, process.execPath, import.meta.filename], repository)
-  }
+  installOnce(prefix, () => fs.existsSync(stamp), install)
   for (const name of ['system.reg', 'user.reg', 'userdef.reg', '.update-timestamp'])
     fs.copyFileSync(path.join(prefix, name), path.join(folder, name))
   for (const name of ['dosdevices', 'drive_c']) fs.symlinkSync(path.join(prefix, name), path.join(folder, name))
@@ -52,5 +47,3 @@ function install() {
   fs.cpSync(node, path.join(prefix, 'drive_c', 'Program Files', 'nodejs'), { recursive: true })
   fs.writeFileSync(stamp, '')
 }
-
-if (process.argv[1] === import.meta.filename && !fs.existsSync(stamp)) install()

@@ -5,7 +5,10 @@
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import Mocha from 'mocha'
+import { installBrowser } from '../host/install.mjs'
 import { tell } from './command.mjs'
+
+installBrowser()
 
 const options = { grep: { type: 'string', default: '' } }
 const { values, positionals: files } = parseArgs({ options, allowPositionals: true })

@@ -9,6 +9,7 @@ import { downloadAndUnzipVSCode, resolveCliPathFromVSCodeExecutablePath, runTest
 import spawn from 'cross-spawn'
 import { isLong } from '../../out/test/effort.js'
 import { repository, scratchFolder } from '../../scripts/locations.mjs'
+import { installBrowser } from '../host/install.mjs'
 import { tell } from './command.mjs'
 
 const [name, vsix, pattern = ''] = process.argv.slice(2)
@@ -56,7 +57,9 @@ function fillWorkspace(workspace) {
 
 async function findExecutable() {
   const chosen = process.env.PROTOCOL_NOTEBOOK_VSCODE
-  return chosen === 'download' ? downloadAndUnzipVSCode('stable') : (chosen ?? browserVSCode)
+  if (chosen) return chosen === 'download' ? downloadAndUnzipVSCode('stable') : chosen
+  installBrowser()
+  return browserVSCode
 }
 
 function install(executable, vsix, args) {

@@ -7,20 +7,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 
-const installer = fileURLToPath(new URL('../../../../test/host/redis.mjs', import.meta.url))
+const { installRedis } = await import(new URL('../../../../test/host/install.mjs', import.meta.url).href)
 
-let program: string | undefined
-
-function installed(): string {
-  const { stdout, status } = spawnSync(process.execPath, [installer], {
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
-  if (status !== 0) throw new Error('There is no Redis server: see above.')
-  return stdout.trim().split('\n').at(-1) as string
-}
+const program = (name: string): string => join(installRedis(), name)
 
 /** Polls until the probe returns something truthy. */
 export async function until<T>(probe: () => T): Promise<NonNullable<T>> {
@@ -52,8 +42,9 @@ export class RedisServer {
 
   async start(): Promise<void> {
     const options = ['--port', '0', '--unixsocket', this.address, '--dir', this.#folder, '--save', '']
-    program ??= installed()
-    const server = spawn(program, [...options, '--appendonly', 'yes', ...this.options], { stdio: 'ignore' })
+    const server = spawn(program('redis-server'), [...options, '--appendonly', 'yes', ...this.options], {
+      stdio: 'ignore',
+    })
     this.#process = server
     await until(() => existsSync(this.address) || server.exitCode !== null)
     if (server.exitCode !== null) throw new Error(`Redis has exited with code ${server.exitCode}.`)
@@ -61,7 +52,8 @@ export class RedisServer {
 
   /** Runs a command as the default user. @returns the reply, with one line for each item */
   call(...command: (string | number)[]): string {
-    return spawnSync('redis-cli', ['-s', this.address, ...command.map(String)], { encoding: 'utf8' }).stdout.trim()
+    const args = ['-s', this.address, ...command.map(String)]
+    return spawnSync(program('redis-cli'), args, { encoding: 'utf8' }).stdout.trim()
   }
 
   /** Makes the server hang with its connections open, as a cut network does. */
