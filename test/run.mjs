@@ -2,7 +2,6 @@
 import fs from 'node:fs'
 import { vsixFile } from '../scripts/vsix.mjs'
 import { parseCommandLine, selectParts } from './run/commandLine.mjs'
-import { costliestFirst, recordCosts } from './run/costs.mjs'
 import { openJournal } from './run/journal.mjs'
 import { setUp, suites } from './run/parts.mjs'
 import { runPart, runParts } from './run/schedule.mjs'
@@ -12,31 +11,29 @@ const options = parseCommandLine(process.argv.slice(2))
 const results = []
 
 async function run(part) {
-  const result = await runPart(part, options.record)
+  const result = await runPart(part)
   results.push(result)
-  if (options.record && result.failed === 0) recordCosts(part, result)
   return result
 }
 
 async function build() {
-  const isQuick = options.suite === 'quick'
-  if (!isQuick) fs.rmSync(vsixFile(), { force: true }) // so that no old package is tested
-  const steps = isQuick ? [setUp.compile, setUp.bundle] : [setUp.compile, setUp.package, setUp.programs]
+  const needsPackage = ['short', 'long'].includes(options.suite)
+  if (needsPackage) fs.rmSync(vsixFile(), { force: true }) // so that no old package is tested
+  const steps = needsPackage ? [setUp.compile, setUp.package, setUp.programs] : [setUp.compile, setUp.bundle]
   await Promise.all(steps.map(run))
 }
 
 async function runLong(parts) {
   const journal = openJournal()
   const open = options.resume ? parts.filter((part) => !journal.hasPassed(part)) : parts
-  const chosen = options.minutes ? journal.mostOverdue(open, options.minutes * 60 * options.jobs) : open
-  console.log(`Running ${chosen.length} of ${parts.length} parts.`)
-  await runParts(chosen, options.jobs, async (part) => journal.write(part, await run(part)))
+  console.log(`Running ${open.length} of ${parts.length} parts.`)
+  await runParts(open, options.jobs, async (part) => journal.write(part, await run(part)))
 }
 
 if (options.build) await build()
 if (isGreen(results)) {
-  const parts = costliestFirst(selectParts(await suites[options.suite](), options.names))
-  if (options.isLong) await runLong(parts)
+  const parts = selectParts(await suites[options.suite](), options.names)
+  if (options.suite === 'long') await runLong(parts)
   else await runParts(parts, options.jobs, run)
 }
 console.log(summarise(results, process.uptime()))

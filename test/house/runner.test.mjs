@@ -18,7 +18,7 @@ function folderFor(context) {
 }
 
 test('the last line names a retry, and a second retry fails the run', () => {
-  const results = (...retried) => [{ passed: 5, failed: 0, retried }]
+  const results = (...retried) => [{ name: 'scenes', passed: 5, failed: 0, seconds: 1, retried }]
   const lastLine = (...retried) =>
     summarise(results(...retried), 1)
       .split('\n')
@@ -27,6 +27,11 @@ test('the last line names a retry, and a second retry fails the run', () => {
   assert.equal(lastLine('typing'), '5 passed, 0 failed (retried: typing)')
   assert.equal(lastLine('typing', 'raft'), '4 passed, 1 failed (retried: typing; raft)')
   assert.equal(isGreen(results('typing', 'raft')), false)
+})
+
+test('a run ends with its slowest parts and its time', () => {
+  const results = [2, 30].map((seconds) => ({ name: `part${seconds}`, passed: 1, failed: 0, seconds, retried: [] }))
+  assert.match(summarise(results, 31), /30 s {2}part30\n +2 s {2}part2\nIn 31 s:\n2 passed, 0 failed$/)
 })
 
 for (const [what, code] of [
@@ -47,25 +52,12 @@ for (const [what, code] of [
 
 test('a stopped run resumes with the parts that have not passed, until a source changes', async (context) => {
   const root = folderFor(context)
-  const git = (...args) => execFileSync('git', args, { cwd: root, stdio: 'ignore' })
-  git('init')
-  git(
-    '-c',
-    'user.name=test',
-    '-c',
-    'user.email=test@example.com',
-    'commit',
-    '--allow-empty',
-    '--no-gpg-sign',
-    '-m',
-    'Begin',
-  )
-  fs.mkdirSync(path.join(root, 'test'))
+  execFileSync('git', ['init'], { cwd: root, stdio: 'ignore' })
+  fs.writeFileSync(path.join(root, '.gitignore'), 'artifacts/')
   const parts = selectParts(await suites.long(), ['gallery']).slice(0, 3)
-  openJournal(root).write(parts[0], { failed: 0, seconds: 1 })
-  openJournal(root).write(parts[1], { failed: 1, seconds: 1 })
+  openJournal(root).write(parts[0], { failed: 0 })
+  openJournal(root).write(parts[1], { failed: 1 })
   assert.deepEqual(parts.map(openJournal(root).hasPassed), [true, false, false])
-  assert.deepEqual(openJournal(root).mostOverdue(parts, 0.01), [parts[1]])
   fs.writeFileSync(path.join(root, 'new.ts'), '')
   assert.deepEqual(parts.map(openJournal(root).hasPassed), [false, false, false])
 })

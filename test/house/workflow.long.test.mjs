@@ -15,11 +15,14 @@ function installActionlint() {
   return ['bin/actionlint', 'actionlint'].map((name) => path.join(folder, name)).find(fs.existsSync)
 }
 
-test("actionlint accepts the project's workflow, and the tutorial's", () => {
+test("actionlint accepts the project's workflows, and the tutorial's", () => {
   const actionlint = installActionlint()
   const read = (file) => fs.readFileSync(path.join(repository, file), 'utf8')
   const [, ofTutorial] = /```yaml\n(.*?)```/s.exec(read('docs/tutorial.md'))
-  for (const input of [read('.github/workflows/test.yml'), ofTutorial]) {
+  const own = fs
+    .readdirSync(path.join(repository, '.github/workflows'))
+    .map((name) => read(`.github/workflows/${name}`))
+  for (const input of [...own, ofTutorial]) {
     const { status, stdout, stderr } = spawnSync(actionlint, ['-'], { input, encoding: 'utf8' })
     assert.equal(status, 0, stdout + stderr)
   }

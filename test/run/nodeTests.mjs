@@ -20,12 +20,11 @@ if (!sources[0].startsWith('test/package/')) {
 }
 
 const file = isBatch ? writeBatch(sources) : compiledFile(sources[0])
-const counts = { passed: 0, failed: 0, durationsMs: sources.map(() => 1) }
+const counts = { passed: 0, failed: 0 }
 const unfinished = new Set(isBatch ? sources : [])
 const events = run({ files: [file], timeout: timeoutMs })
 events.on('test:pass', ({ name, details, skip, todo }) => {
   unfinished.delete(name)
-  if (sources.includes(name)) counts.durationsMs[sources.indexOf(name)] += details.duration_ms
   // Node.js reports a file without tests as a test that is named after it.
   if (details.type !== 'suite' && path.resolve(name) !== file && !skip && !todo) counts.passed++
 })

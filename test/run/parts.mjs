@@ -3,8 +3,7 @@
  *
  * @typedef {object} Part a command that can run beside others
  * @property {string} name
- * @property {'setUp' | 'quick' | 'slow' | 'windows' | 'long' | 'wine' | undefined} group the budget that pays for it
- * @property {string[]} entries its names in test/times.json: one for each test file
+ * @property {string[]} entries the names that select it: one for each test file
  * @property {string[]} command
  * @property {Record<string, string>} [env]
  * @property {boolean} [hasWindow]
@@ -15,9 +14,10 @@ import path from 'node:path'
 import { globSync } from 'glob'
 import { repository } from '../../scripts/locations.mjs'
 import { vsixFile } from '../../scripts/vsix.mjs'
+import { faults } from '../faults/faults.mjs'
 import { optimisingLater } from './command.mjs'
 
-const step = (name, ...command) => ({ name, group: 'setUp', entries: [name], command, env: optimisingLater })
+const step = (name, ...command) => ({ name, entries: [name], command, env: optimisingLater })
 const tool = ['node', 'scripts/tools/run.mjs']
 
 export const setUp = {
@@ -25,7 +25,7 @@ export const setUp = {
   compile: step('compile', ...tool, 'tsc', '-b', '--checkers', '1'),
   package: step('vsix', 'npm', 'run', '--silent', 'package'),
   programs: step('programs', 'node', 'test/host/setUp.mjs'),
-  bundle: { ...step('bundle', 'npm', 'run', '--silent', 'build'), group: undefined },
+  bundle: step('bundle', 'npm', 'run', '--silent', 'build'),
 }
 
 const style = step('lint:style', ...tool, 'biome', 'ci', '--error-on-warnings', '--colors=off')
@@ -57,10 +57,10 @@ function commandFor(files) {
 }
 
 /** @returns {Part[]} a part for each name that `partOf` gives to the files */
-function partsOf(group, files, partOf) {
+function partsOf(files, partOf) {
   return [...new Set(files.map(partOf))].map((name) => {
     const own = files.filter((file) => partOf(file) === name)
-    return { name, group, entries: own.map(nameOf), command: commandFor(own), hasWindow: hasWindow(own[0]) }
+    return { name, entries: own.map(nameOf), command: commandFor(own), hasWindow: hasWindow(own[0]) }
   })
 }
 
@@ -69,32 +69,32 @@ const sharingFolders = /^(server\/(checker|execution|language|lsp|search|semanti
 
 export function quickParts(quick = files.filter(isQuickFile)) {
   const narrow = (entries) => quickParts(quick.filter((file) => entries.includes(nameOf(file))))[0]
-  const parts = partsOf('quick', quick, (file) => sharingFolders.exec(nameOf(file))?.[0] ?? 'others')
+  const parts = partsOf(quick, (file) => sharingFolders.exec(nameOf(file))?.[0] ?? 'others')
   return parts.map((part) => ({ ...part, narrow }))
 }
 
 function shortParts() {
   const costly = files.filter((file) => !isQuickFile(file) && !isLongFile(file))
   const slow = costly.filter((file) => !hasWindow(file))
-  const windows = partsOf('windows', costly.filter(hasWindow), folderOf)
-  return [style, imports, unused, ...quickParts(), ...partsOf('slow', slow, nameOf), ...windows]
+  const windows = partsOf(costly.filter(hasWindow), folderOf)
+  // The large batches come first, so that no core idles at the end.
+  return [...quickParts(), imports, style, unused, ...partsOf(slow, nameOf), ...windows]
 }
 
 /** code-server and Redis have no build for Windows. There `npm test` uses the package and the language server alone. */
 const shortPartsOnWindows = () => [
   ...[style, imports, unused, ...quickParts()],
   ...partsOf(
-    undefined,
     files.filter((file) => folderOf(file) === 'windows'),
     nameOf,
   ),
 ]
 
 /** Runs a test file once for each subject, such as a notebook. */
-const subjectParts = (group, prefix, file, subjects) =>
+const subjectParts = (prefix, file, subjects) =>
   subjects.map((subject) => {
     const name = `${prefix}:${subject}`
-    return { name, group, entries: [name], command: commandFor([file]), env: { PROTOCOL_NOTEBOOK_SUBJECT: subject } }
+    return { name, entries: [name], command: commandFor([file]), env: { PROTOCOL_NOTEBOOK_SUBJECT: subject } }
   })
 
 const compiled = (file) => import(new URL(`../../out/test/${file}`, import.meta.url))
@@ -119,7 +119,7 @@ function longBatchOf(file) {
 
 function longBatches(sharing) {
   const narrow = (entries) => longBatches(sharing.filter((file) => entries.includes(nameOf(file))))[0]
-  const parts = partsOf('long', sharing, longBatchOf)
+  const parts = partsOf(sharing, longBatchOf)
   // The journal must not take some files of a part for all of them.
   const select = (part, entries) =>
     entries.length === part.entries.length ? part : { ...narrow(entries), name: entries.join(' ') }
@@ -133,27 +133,29 @@ async function longParts() {
   const large = originals.filter((name) => !small.includes(name))
   // The tests inside VS Code start as one suite.
   const long = files.filter((file) => (hasLongTests(file) && !longBatchOf(file)) || folderOf(file) === 'editor/trusted')
-  const parts = partsOf('long', long, (file) => (isInEditor(file) ? folderOf(file) : nameOf(file)))
+  const parts = partsOf(long, (file) => (isInEditor(file) ? folderOf(file) : nameOf(file)))
   const batches = quickParts().map(({ name }) => name)
-  const onWindows = subjectParts('long', 'windows', 'test/windows/quick.mjs', batches)
-  const single = [...parts, ...subjectParts('long', 'gallery', galleryRuns, large), ...onWindows].map((part) => ({
+  const onWindows = subjectParts('windows', 'test/windows/quick.mjs', batches)
+  const single = [...parts, ...subjectParts('gallery', galleryRuns, large), ...onWindows].map((part) => ({
     ...part,
-    group: /^windows[/:]/.test(part.name) ? 'wine' : 'long',
     entries: [part.name],
     env: { ...part.env, ...longEnv },
   }))
-  return [...single, ...longBatches(files.filter((file) => hasLongTests(file) && longBatchOf(file)))]
+  const batched = longBatches(files.filter((file) => hasLongTests(file) && longBatchOf(file)))
+  return [...batched, ...(await doubtParts()), ...single]
 }
 
 async function doubtParts() {
   const { subjects } = await compiled('notebooks/gallery/doubts/subjects.js')
-  return subjectParts(undefined, 'doubts', 'test/notebooks/gallery/doubts/run.ts', Object.keys(subjects))
+  return subjectParts('doubts', 'test/notebooks/gallery/doubts/run.ts', Object.keys(subjects))
 }
+
+const faultParts = () => Object.keys(faults).map((name) => step(name, 'node', 'test/faults/plant.mjs', name))
 
 /** @type {Record<string, () => Part[] | Promise<Part[]>>} */
 export const suites = {
   quick: () => [style, ...quickParts()],
   short: process.platform === 'win32' ? shortPartsOnWindows : shortParts,
   long: longParts,
-  doubts: doubtParts,
+  faults: faultParts,
 }

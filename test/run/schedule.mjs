@@ -1,6 +1,5 @@
 /** Runs the parts of a suite in parallel. */
 import { runCommand } from './command.mjs'
-import { startCpuMeter } from './cpuTime.mjs'
 
 /**
  * Parts with a window run one after the other, in the first job.
@@ -17,12 +16,11 @@ export async function runParts(parts, jobs, run) {
 }
 
 /** Prints the part's output in one piece when it has ended. */
-export async function runPart({ name, command, env }, measuresCpu) {
+export async function runPart({ name, command, env }) {
   console.log(`── ${name} begins`)
   const begin = performance.now()
-  const meter = measuresCpu ? startCpuMeter() : undefined
-  const told = await runCommand(command, { ...env, ...meter?.env })
+  const told = await runCommand(command, env)
   const seconds = (performance.now() - begin) / 1000
   console.log(`\n── ${name} ${told.failed === 0 ? 'passed' : 'failed'} in ${seconds.toFixed(1)} s\n${told.output}`)
-  return { name, retried: [], ...told, seconds, cpuSeconds: meter?.stop() }
+  return { name, retried: [], ...told, seconds }
 }
