@@ -13,6 +13,7 @@ import { RedisServer } from '../../out/test/server/cluster/redis.js'
 import { repository } from '../../scripts/locations.mjs'
 import { cli, file, files, project, run } from './project.mjs'
 import { testSecondStarts } from './secondStart.mjs'
+import '../promises/handedOutLabs.mjs'
 import '../promises/notebookCheckpoints.mjs'
 import '../promises/storedFiles.mjs'
 

@@ -45,7 +45,7 @@ for (const release of releases) {
   )
 
   for (const name of Object.keys(resultsOf('package'))) {
-    const declare = ['plain', 'symmetry'].includes(name) && release === releases.at(-1) ? test : longTest
+    const declare = ['plain', 'symmetry'].includes(name) ? test : longTest
     declare(`${release}: a notebook resumes the ${name} checkpoint of the package`, () =>
       assertResumes('package', name),
     )

@@ -4,7 +4,7 @@ import fs from 'node:fs'
 import { longTest, test } from '../effort.js'
 import { apiLosses } from './apiLosses.js'
 import { offers, writtenOffer } from './offered.js'
-import { recordedText, releases } from './releases.js'
+import { recordedText, releases, releasesSince } from './releases.js'
 
 const read = (file: string): string => fs.readFileSync(file, 'utf8')
 
@@ -36,6 +36,13 @@ for (const version of releases) {
   testIfLatest(`${version}: all names and fields of the API are there, and take what they took`, () => {
     const report = 'protocol-notebook.api.md'
     assert.deepEqual(apiLosses(then(report), read(writtenOffer(report))), [])
+  })
+}
+
+for (const version of releasesSince('0.4.0-a9834776')) {
+  test(`${version}: all names and fields of the drivers are there, and take what they took`, () => {
+    const report = 'drivers.api.md'
+    assert.deepEqual(apiLosses(recordedText(version, report), read(writtenOffer(report))), [])
   })
 }
 

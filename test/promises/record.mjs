@@ -1,7 +1,7 @@
 /**
  * Records what a release offers and stores, for the tests in this folder: `node test/promises/record.mjs CLONE`. The
  * release has to be built in that clone (`npm run compile && npm run build`). The folder is named after its version and commit.
- * `recordCheckpoints.mjs` has to follow, for the builds `development` and `package`.
+ * `recordLabs.mjs` has to follow, and `recordCheckpoints.mjs` for the builds `development` and `package`.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import fs from 'node:fs'

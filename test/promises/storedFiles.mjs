@@ -8,6 +8,7 @@ import { gunzipSync } from 'node:zlib'
 import { effort, isLong, longTest, scaledTest, test } from '../../out/test/effort.js'
 import { recordedFile, recordedJson, releases } from '../../out/test/promises/releases.js'
 import { cli, project, run as runInProject } from '../package/project.mjs'
+import { fieldsMissing } from './fieldsMissing.mjs'
 import { askClerk } from './fixtures/clerk.mjs'
 import { bumpyRide, courier, punctual } from './fixtures/courier.mjs'
 import { resultOf } from './fixtures/parcels.mjs'
@@ -151,20 +152,3 @@ for (const version of releases) {
 }
 
 const missing = (known, now) => known.filter((name) => !now.includes(name))
-
-/**
- * Paths of the fields that a document had and a later one lacks, or has with a value of another type. Keys that are
- * names of a protocol count too.
- */
-function fieldsMissing(then, now, at = '') {
-  if (Array.isArray(then)) {
-    if (!Array.isArray(now)) return [at]
-    // lists may differ in length, so only their first items are compared
-    return then.length > 0 && now.length > 0 ? fieldsMissing(then[0], now[0], `${at}[0]`) : []
-  }
-  if (typeof then !== 'object' || then === null) return typeof now === typeof then ? [] : [at]
-  if (typeof now !== 'object' || now === null) return [at]
-  return Object.entries(then).flatMap(([key, value]) =>
-    key in now ? fieldsMissing(value, now[key], `${at}.${key}`) : [`${at}.${key}`],
-  )
-}
