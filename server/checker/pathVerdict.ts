@@ -11,7 +11,7 @@ import type { PropertyReport } from '../wire/report.js'
 import { listed } from '../wire/text/amounts.js'
 import { distanceText } from '../wire/trace/reason.js'
 import { fairnessAssumptions, fairRunsText } from './fairnessText.js'
-import { allVisited, boundsOf, givenSteps, roundingText, stoppedAt, trappedText } from './sentences.js'
+import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedText } from './sentences.js'
 
 /**
  * @param unknown reason why nothing is known if no violation was found; `undefined` if all states were explored */
@@ -35,7 +35,7 @@ export function pathVerdict(
   const inTicks = clock && demand === 'possible' ? ` This assumes that ${assumptionText({ kind: 'wholeTicks' })}.` : ''
   const trap = traps.get(name)
   if (trap) {
-    const text = `${trappedText(search, trap.stem, isUncut())}, ${consequences[demand](name)}.`
+    const text = `${trappedText(search, trap, isUncut())}, ${consequences[demand](name)}.`
     const trace = trapTraceOf(search, name, trap, text, search.shortest && isUncut())
     const length = trace.steps.length > 0 ? distanceText(trace) : ''
     const note = ' A way that needs a fault does not count.'
@@ -43,18 +43,18 @@ export function pathVerdict(
   }
   const violation = violations.find(({ property }) => property === name)
   if (violation) {
-    const stem = givenSteps(search) + violation.stem.length - 1
+    const hasStem = hasGivenSteps(search) || violation.stem.length > 1
     const repeated = violation.loop.length
     const lead = repeated
       ? `The last ${repeated === 1 ? 'step repeats' : `${repeated} steps repeat`} for ever`
-      : `${stem ? 'In the last state' : 'In the initial state'} nothing more needs to happen`
+      : `${hasStem ? 'In the last state' : 'In the initial state'} nothing more needs to happen`
     const text = `${lead}, and ${consequences[demand](name)}.`
     const fair = repeated && fairRuns ? ` This run is fair: ${fairRuns}.` : ''
     const overload = violation.loop.some(({ action }) => isRejection(action))
       ? " A full queue rejects messages for ever; `fairness: { rejections: 'finite' }` assumes that none does."
       : ''
     const trace = lassoTraceOf(search, violation, text, search.shortest && isUncut())
-    const length = stem ? distanceText(trace) : ''
+    const length = hasStem ? distanceText(trace) : ''
     return {
       verdict: 'violated',
       text: `${text}${fair}${length}${overload}${roundingText(search)}${assumed}`,

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../protocols/model/index.js'
-import { propertyOf, type ReplayableStates, whyViolated } from '../properties/index.js'
-import { type Finding, type Search, unprepared } from '../search/index.js'
+import { prefixRunsByEnd, propertyOf, type ReplayableStates, whyViolated } from '../properties/index.js'
+import { type DeadEnd, type Finding, type Search, unprepared } from '../search/index.js'
 import { prefixOf, vectorsAfter, vectorsOf } from '../semantics/index.js'
 import type { MinimalRun } from '../traces/index.js'
 import type { Restriction } from '../wire/report.js'
@@ -68,15 +68,16 @@ const visitedBy = ({ reductions, model }: Search, s: '' | 's'): string =>
         ? `state${s} that \`from\` leads to`
         : `reachable state${s}`
 
-/** Number of steps with which every trace of a search begins. */
-export const givenSteps = ({ model }: Pick<Search, 'model'>): number => model.prefixRuns?.[0].actions.length ?? 0
+/** Does every trace of a search begin with given steps? */
+export const hasGivenSteps = ({ model }: Pick<Search, 'model'>): boolean => Boolean(prefixOf(model.protocol)?.steps)
 
 /** Number of steps of a trace that a search has found. */
 export const searchedSteps = ({ steps, given = 0 }: Trace): number => steps.length - given
 
-/** @param stem the states from the start of the search to the first one from which there is no way back */
-export function trappedText(search: Search, stem: readonly number[], isExact = true): string {
-  const steps = givenSteps(search) + stem.length - 1
+/** Says when a run reaches the first state from which there is no way back. */
+export function trappedText(search: Search, { stem, least }: DeadEnd['run'], isExact = true): string {
+  const given = prefixRunsByEnd(search).get((least?.states ?? stem)[0])?.actions.length ?? 0
+  const steps = given + stem.length - 1
   // The run may have been trapped before the search began.
   return steps === 0 ? 'From the start' : `After step ${steps}${isExact && stem.length > 1 ? '' : ' at the latest'}`
 }
@@ -85,7 +86,7 @@ export function trappedText(search: Search, stem: readonly number[], isExact = t
 export function sentenceOf(search: ReplayableStates, finding: Finding, run?: MinimalRun): string {
   const { property: name, state } = finding
   const { decidedBy, isGoal, judges, decisive } = propertyOf(search.model.protocol, name)!
-  const isInitial = search.states.predecessor(state) < 0 && givenSteps(search) === 0
+  const isInitial = search.states.predecessor(state) < 0 && !hasGivenSteps(search)
   const place = isInitial ? 'initial state' : 'last state'
   switch (decidedBy) {
     case 'state':

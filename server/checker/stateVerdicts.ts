@@ -77,7 +77,7 @@ export function deadEndVerdict(
 
 function deadEndText(search: Search, { node, state, cannotFinish, run }: DeadEnd): string {
   const { id } = search.model.nodes[node]
-  const when = trappedText(search, run.stem)
+  const when = trappedText(search, run)
   if (cannotFinish) return `${when}, ${id} is in \`${pathOf(state)}\` and can never reach a final state.`
   const exits = exitsOf(state)
   const why =

@@ -15,6 +15,7 @@ import {
 } from '../semantics/index.js'
 import { Replay } from '../traces/index.js'
 import type { Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
+import { Debts } from './debts.js'
 import { keyOf, keyOfStart } from './likeTrace.js'
 
 export type GivenRun = Pick<Trace, 'initial' | 'steps'>
@@ -33,24 +34,26 @@ const fit = { action: 1, effect: 2 }
 /** Number of steps of a run that the model takes with the same effects; -1 if it has no such initial state. */
 export function stepsInCommon(model: Model, run: GivenRun): number {
   const space = new StateSpace(model)
+  const debts = new Debts(space)
   let branches = best(startsFor(space, run), fit.effect)
   if (branches.length === 0) return -1
   const messages = messagesIn(run)
   for (const [index, step] of run.steps.entries()) {
-    branches = best(nextFor(space, branches, step, messages), fit.effect)
+    branches = debts.distinct(best(nextFor(space, branches, step, messages), fit.effect))
     if (branches.length === 0) return index
   }
   return run.steps.length
 }
 
 /**
- * The runs of a model that stand for the given ones, one for each state in which they end.
+ * The runs of a model that stand for the given ones, one for each state and the debts with which they end.
  *
  * @param tickMs the tick of the given runs, which the model may divide
  * @throws ProtocolError if there is none, or if one leaves `within`
  */
 export function runsLike(model: Model, runs: readonly GivenRun[], tickMs: number | undefined): PrefixRun[] {
   const space = new StateSpace(model)
+  const debts = new Debts(space)
   const parts = tickMs && model.clock ? Math.round(tickMs / model.clock.tick) : 1
   const ends = runs.flatMap((run) => {
     const messages = messagesIn(run)
@@ -59,13 +62,14 @@ export function runsLike(model: Model, runs: readonly GivenRun[], tickMs: number
       for (let part = step.action.type === 'tick' ? parts : 1; part > 0; part--) {
         const next = nextFor(space, branches, step, messages)
         // Only the last part of a tick ends with the given clocks.
-        branches = best(part > 1 ? next.map((each) => ({ ...each, score: Math.sign(each.score) })) : next, fit.action)
+        const scored = part > 1 ? next.map((each) => ({ ...each, score: Math.sign(each.score) })) : next
+        branches = debts.distinct(best(scored, fit.action))
         assertInside(space, branches, `Step ${index + 1} of \`from\``, step)
       }
     }
     return branches
   })
-  return distinct(ends).map((branch) => prefixRunOf(space, branch))
+  return debts.distinct(ends).map((branch) => prefixRunOf(space, branch, debts))
 }
 
 function assertInside(space: StateSpace, branches: readonly Branch[], name: string, { text }: TraceStep): void {
@@ -78,14 +82,14 @@ function assertInside(space: StateSpace, branches: readonly Branch[], name: stri
   }
 }
 
-function prefixRunOf(space: StateSpace, { states, actions }: Branch): PrefixRun {
+function prefixRunOf(space: StateSpace, { states, actions }: Branch, debts: Debts): PrefixRun {
   const { successors } = space
   const pairs = states.map((state) => {
     space.load(state)
     return copyOf(successors)
   })
   const { start } = successors.initialiseAt(() => isSameState(successors, pairs[0]))
-  return { start, actions, states: pairs }
+  return { start, actions, states: pairs, owes: (property) => debts.owes(states, property) }
 }
 
 interface Scored {
@@ -93,12 +97,9 @@ interface Scored {
   readonly score: number
 }
 
-const distinct = (branches: readonly Branch[]): Branch[] =>
-  [...new Map(branches.toReversed().map((each) => [each.states.at(-1), each])).values()].reverse()
-
 function best(all: readonly Scored[], minScore: number): Branch[] {
   const top = all.reduce((max, { score }) => Math.max(max, score), minScore)
-  return distinct(all.flatMap(({ branch, score }) => (score === top ? branch : [])))
+  return all.flatMap(({ branch, score }) => (score === top ? branch : []))
 }
 
 const withMessages = (known: Branch['messages'], sent: readonly TraceMessage[]): Branch['messages'] =>

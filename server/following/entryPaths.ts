@@ -13,6 +13,7 @@ import {
   type Model,
   type Step,
 } from '../semantics/index.js'
+import { groupBy } from '../wire/collections.js'
 import { nodeOf } from '../wire/text/steps.js'
 import { fitsAction, fitsChoices, fitsMessage, fitsState, kindOf } from './fits.js'
 import type { HiddenSteps } from './hiddenSteps.js'
@@ -63,14 +64,19 @@ export class EntryPaths {
 
   /** The paths from `state` that match a log entry, one for each distinct end state. */
   of(state: number, entry: RunStep): Path[] {
-    const found = new Map<number, Path>()
+    return [...groupBy(this.all(state, entry), (path) => path.at(-1)?.end).values()].map(([first]) => first)
+  }
+
+  /** As {@link of}, but with each action that leads to an end state, because a `step` property can tell them apart. */
+  all(state: number, entry: RunStep): Path[] {
+    const found: Path[] = []
     if ('seen' in entry) {
       this.states.load(state)
       return this.#fitsNode(entry, -1) ? [[]] : []
     }
     this.#taken(state, entry, found, [])
     if (this.hidden.losesEarlier && this.#mayDeliver(entry)) this.#afterLosses(state, entry, found)
-    return found.size > 0 ? [...found.values()] : this.#afterWrite(state, entry)
+    return found.length > 0 ? found : this.#afterWrite(state, entry)
   }
 
   /** A run need not mention the writes that complete in the middle of a step. */
@@ -87,7 +93,7 @@ export class EntryPaths {
     this.expand(state, node, (action) => {
       if (action.kind === ActionKind.timer) write = { action, end: this.states.add(state), isEntry: false }
     })
-    return write ? this.of(write.end, entry).map((path) => [write!, ...path]) : []
+    return write ? this.all(write.end, entry).map((path) => [write!, ...path]) : []
   }
 
   /** The hidden steps that are possible in a state. */
@@ -164,7 +170,7 @@ export class EntryPaths {
   }
 
   /** @param before hidden steps that lead to the state */
-  #taken(state: number, entry: RunStep, found: Map<number, Path>, before: Path, sender?: number): void {
+  #taken(state: number, entry: RunStep, found: Path[], before: Path, sender?: number): void {
     const node = this.#nodeWith(entry)
     const arrives = 'deliver' in entry || 'duplicate' in entry
     const expand = (receive: Receive) =>
@@ -172,8 +178,7 @@ export class EntryPaths {
     expand((action, was, acting, step) => {
       if (sender !== undefined && !this.#isDeliveryFrom(sender, action)) return
       if (!this.#fits(entry, action, was) || !fitsChoices(entry, step) || !this.#fitsNode(entry, acting)) return
-      const end = this.states.add(state)
-      if (!found.has(end)) found.set(end, [...before, { action, end, isEntry: true }])
+      found.push([...before, { action, end: this.states.add(state), isEntry: true }])
     })
   }
 
@@ -181,7 +186,7 @@ export class EntryPaths {
    * For FIFO networks: drops the messages queued ahead of the entry's message, then delivers it. Only the queue from
    * that message's sender matters.
    */
-  #afterLosses(state: number, entry: RunStep, found: Map<number, Path>): void {
+  #afterLosses(state: number, entry: RunStep, found: Path[]): void {
     const node = this.#nodeWith(entry)
     if (node === undefined) return
     const { envelopes, nodes } = this.model

@@ -125,7 +125,7 @@ export class Followed {
     const entry = this.entries[this.count].step
     const found = new Map<number, number>()
     for (const before of this.#now) {
-      for (const path of this.paths.of(this.#places[before].state, entry)) {
+      for (const path of this.paths.all(this.#places[before].state, entry)) {
         const known = found.get(path.at(-1)?.end ?? this.#places[before].state)
         if (known !== undefined) {
           if (this.#places[before].detours <= this.#places[known].detours)

@@ -3,11 +3,12 @@ import { createHash } from 'node:crypto'
 import { type Protocol, ProtocolError, type RunStep } from '../../protocols/model/index.js'
 import { type Fields, listOf, whole } from '../../protocols/model/validation/shape.js'
 import { propertiesOf, type StateSpace } from '../properties/index.js'
-import { Model, otherNumberings, type Prefixed, pure, withTick } from '../semantics/index.js'
+import { type CodedAction, Model, otherNumberings, type Prefixed, pure, withTick } from '../semantics/index.js'
 import { Replay } from '../traces/index.js'
 import { isRepeatable, type Trace } from '../wire/trace/trace.js'
 import { type GivenRun, runsLike, stepsInCommon } from './alongTrace.js'
-import { Followed } from './followed.js'
+import { Debts, remembers } from './debts.js'
+import { Followed, type FollowedRun } from './followed.js'
 import { hiddenStepsOf } from './hiddenSteps.js'
 import { keyOfStart, keyOfStep } from './likeTrace.js'
 import { faultOf, runStep, writtenStepText } from './writtenSteps.js'
@@ -51,7 +52,10 @@ function givenRuns(declared: Protocol, { from, tick }: From): Given | undefined 
   const protocol = withTick(declared, 'steps' in from ? from.tick : tick)
   const runsIn = (model: Model) => ('steps' in from ? asRun(model, from) : runsOfSteps(model, from))
   return pure(() => {
-    const bare = { ...protocol, properties: {}, within: undefined }
+    // Runs that these properties tell apart must not be taken for one. A trace is only one run.
+    const kept = 'steps' in from ? [] : propertiesOf(protocol).filter(([, property]) => remembers(property))
+    const properties = Object.fromEntries(kept.map(([name]) => [name, protocol.properties[name]]))
+    const bare = { ...protocol, properties, within: undefined }
     const modelOf = (variant: Protocol) => new Model(variant, undefined, undefined, true)
     const first = modelOf(bare)
     const runs = runsIn(first)
@@ -120,7 +124,10 @@ function runsOfSteps(model: Model, steps: readonly RunStep[]): GivenRun[] | stri
   for (const _ of followed.follow(entries.length));
   if (followed.full) return 'The steps of `from` fit too many runs. Add `chosen`, `state` or `context` to them.'
   if (followed.count === steps.length)
-    return followed.ends.map((end) => replayed(followed.states, followed.runTo(end)).run)
+    return fittingRuns(followed).map(({ states, actions }) => {
+      const steps = actions.map((action, index) => ({ from: states[index], action }))
+      return replayed(followed.states, { start: states[0], steps }).run
+    })
   const possible = followed.possible(undefined).slice(0, maxListedSteps)
   const texts = possible.map(
     ({ at, from, action }) => replayed(followed.states, followed.run(at)).replay.step(from, action).text,
@@ -129,7 +136,29 @@ function runsOfSteps(model: Model, steps: readonly RunStep[]): GivenRun[] | stri
   return `Step ${followed.count + 1} of \`from\` cannot happen: ${writtenStepText(steps[followed.count])}. ${instead}`
 }
 
-function replayed(states: StateSpace, { start, steps }: ReturnType<Followed['run']>) {
+interface FittingRun {
+  /** The state before each action, and the last state. */
+  readonly states: readonly number[]
+  readonly actions: readonly CodedAction[]
+}
+
+/** One run for each state and the debts with which the entries may end. `Followed` tells only the states apart. */
+function fittingRuns({ states: space, paths, entries }: Followed): FittingRun[] {
+  const debts = new Debts(space)
+  let runs: FittingRun[] = space.initial.map((start) => ({ states: [start], actions: [] }))
+  for (const { step } of entries) {
+    const longer = runs.flatMap(({ states, actions }) =>
+      paths.of(states.at(-1)!, step).map((path) => ({
+        states: [...states, ...path.map(({ end }) => end)],
+        actions: [...actions, ...path.map(({ action }) => action)],
+      })),
+    )
+    runs = debts.distinct(longer)
+  }
+  return runs
+}
+
+function replayed(states: StateSpace, { start, steps }: Pick<FollowedRun, 'start' | 'steps'>) {
   const replay = new Replay(states, '')
   const initial = replay.initial(start)
   return { replay, run: { initial, steps: steps.map(({ from, action }) => replay.step(from, action)) } }

@@ -21,6 +21,7 @@ export {
   whyViolated,
 } from './known.js'
 export { noValue, StatePredicate, StateValue } from './predicates.js'
+export { isOwedAtStart, prefixRunsByEnd } from './prefixRuns.js'
 export { raisedBy, sentBy } from './raised.js'
 export { RefinementJudge } from './refinements.js'
 export { StateSpace } from './stateSpace.js'

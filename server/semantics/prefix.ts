@@ -13,6 +13,8 @@ export interface PrefixRun {
   readonly actions: readonly { readonly kind: number; readonly a: number; readonly b: number }[]
   /** The state before each action, and the last state. */
   readonly states: readonly VectorPair[]
+  /** Does it end before the predicate that an `eventually` or a `leadsTo` asks for has come true? */
+  owes(property: string): boolean
 }
 
 /** @typeParam Model each has numbers of its own, so it follows the steps itself */

@@ -5,7 +5,13 @@
  */
 
 import { type Action, ProtocolError } from '../../protocols/model/index.js'
-import { judgedHistory, propertyOf, type ReplayableStates, type TraceObservation } from '../properties/index.js'
+import {
+  judgedHistory,
+  prefixRunsByEnd,
+  propertyOf,
+  type ReplayableStates,
+  type TraceObservation,
+} from '../properties/index.js'
 import {
   ContentOrder,
   type FairViolation,
@@ -250,14 +256,15 @@ export class Replay implements Replayed {
 
   /** @param state number of the initial state in which the trace begins, or in which its prefix ends */
   initial(state = 0): Trace['initial'] {
-    const { localStates } = this.model
+    const { localStates, prefixRuns } = this.model
     const successors = new Successors(this.model)
     const stored = vectorsOf(this.search, state)
-    const found = successors.initialiseAt(
-      () => areEqual(successors.configuration, stored.locals) && areEqual(successors.network, stored.network),
-    )
-    const prefix = this.model.prefixRuns?.[found.start]
-    const { start, steps } = { ...found, ...prefix }
+    const prefix = prefixRunsByEnd(this.search, this.property).get(state)
+    const { start, steps } = prefix
+      ? { start: prefix.start, steps: successors.initialise(prefixRuns!.indexOf(prefix)) }
+      : successors.initialiseAt(
+          () => areEqual(successors.configuration, stored.locals) && areEqual(successors.network, stored.network),
+        )
     const load = (index: number) => prefix && copyInto(this.search.successors, prefix.states[index])
     load(0)
     const first = loadedVectors(this.search)

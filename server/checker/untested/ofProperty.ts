@@ -4,8 +4,8 @@ import { otherNames } from '../../../protocols/model/fairness.js'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import { sourceOf } from '../../code/functions.js'
 import { isObject } from '../../code/objects.js'
-import { fairnessFor, type KnownProperty } from '../../properties/index.js'
-import { type CheckOptions, isOwedAtStart, type Search } from '../../search/index.js'
+import { fairnessFor, isOwedAtStart, type KnownProperty } from '../../properties/index.js'
+import type { CheckOptions, Search } from '../../search/index.js'
 import { childViews, type Model, mayHit, membersReadBy, pure, treeOf } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
 import { getOrMake } from '../../wire/collections.js'
@@ -123,7 +123,7 @@ function unseenStates(property: string, model: Model): Untested[] {
 
 function trueAtStart(name: string, property: KnownProperty & { kind: 'eventually' }, search: Search): Untested[] {
   const { states, successors, judge, model } = search
-  if (!pure(() => isOwedAtStart(model, name, property))) return [{ kind: 'trueInPrefix' }]
+  if (!pure(() => isOwedAtStart(model, name))) return [{ kind: 'trueInPrefix' }]
   const test = judge.predicate(name, property.predicate)
   for (let state = 0; state < states.size && search.isInitial(state); state++) {
     search.load(state)

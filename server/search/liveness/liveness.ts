@@ -4,11 +4,12 @@ import type { Fairness } from '../../../protocols/model/index.js'
 import {
   fairnessFor,
   type KnownProperty,
+  prefixRunsByEnd,
   propertiesOf,
   type StatePredicate,
   type StateValue,
 } from '../../properties/index.js'
-import { ActionKind, type CodedAction, copyOf, isRejection } from '../../semantics/index.js'
+import { ActionKind, type CodedAction, copyOf, isRejection, type PrefixRun } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import type { Search } from '../search.js'
 import { type DeadEnds, findDeadEnds } from './deadEnds.js'
@@ -17,7 +18,6 @@ import { FairPaths } from './fairPaths.js'
 import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'
 import type { Lasso } from './lasso.js'
 import { type LeastStem, LeastStems } from './leastStem.js'
-import { isOwedAtStart } from './owed.js'
 import { Shifts } from './shifts.js'
 import { StateGraph } from './stateGraph.js'
 import { findTrap, type RunToTrap } from './traps.js'
@@ -135,16 +135,17 @@ const forbiddenPaths = (search: Search): ForbiddenPath[] =>
     if (property.decidedBy === 'observations' && observer < 0) return []
     const holds = (predicate: (state: never) => boolean) => testOf(search, search.judge.predicate(name, predicate))
     const numberOf = (value: (state: never) => unknown) => numberIn(search, search.judge.value(name, value))
-    let isOwed: boolean | undefined
-    const forbidden = forbiddenBy(
-      property,
-      holds,
-      numberOf,
-      testsOf(search, observer),
-      (state) => search.isInitial(state) && (isOwed ??= isOwedAtStart(search.model, name, property)),
-    )
+    const isOwed = owedFromStart(search, name, property)
+    const forbidden = forbiddenBy(property, holds, numberOf, testsOf(search, observer), isOwed)
     return [[name, forbidden, fairnessFor(search.model.protocol, property)]]
   })
+
+/** Tests whether a run begins in a state, or its prefix ends there, with the predicate of the property owed. */
+function owedFromStart(search: Search, name: string, { demand }: KnownProperty): StateTest {
+  if (!search.model.prefixRuns) return (state) => demand === 'once' && search.isInitial(state)
+  let runs: ReadonlyMap<number, PrefixRun> | undefined
+  return (state) => (runs ??= prefixRunsByEnd(search, name)).get(state)?.owes(name) ?? false
+}
 
 /** Adapts a function of the state to take a state number. @param known its value, if the configuration decides it */
 function byNumber<T>(search: Search, of: Evaluated<T>, known: (configuration: number) => T | undefined) {

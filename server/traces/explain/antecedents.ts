@@ -4,8 +4,8 @@
  */
 
 import type { Property } from '../../../protocols/model/index.js'
-import { type KnownProperty, propertiesOf } from '../../properties/index.js'
-import { isOwedAtStart, type Search } from '../../search/index.js'
+import { isOwedAtStart, type KnownProperty, propertiesOf } from '../../properties/index.js'
+import type { Search } from '../../search/index.js'
 import { now, pure } from '../../semantics/index.js'
 import type { ExplainedExpression } from '../../wire/trace/explanation.js'
 import { type Instrumented, instrumentedOf, type ValueReporter } from './instrumented.js'
@@ -36,7 +36,7 @@ export function neverTrueConditions(search: Search, from = 0, among?: readonly I
   return pure(() =>
     propertiesOf(search.model.protocol).flatMap(([property, declared]) =>
       // What the steps of `from` leave owed is judged, although its condition was true only among them.
-      (declared.demand === 'each' && isOwedAtStart(search.model, property, declared) ? [] : conditionsOf(declared))
+      (declared.demand === 'each' && isOwedAtStart(search.model, property) ? [] : conditionsOf(declared))
         .filter(({ text }) => among?.some((each) => each.property === property && each.text === text) ?? true)
         .flatMap(({ text, condition }) =>
           isNeverTrue(search, property, condition, from, end) ? [{ property, text }] : [],
