@@ -15,6 +15,9 @@ export function agree(values: readonly unknown[]): boolean {
   return values.every((value) => isSame(values[0], finished(value)))
 }
 
+/** A private method holds nothing. */
+const usesPrivateField = /\bthis\.#(?![\w$]+\s*\()/
+
 const privacy = new WeakMap<object, boolean>()
 
 function hasPrivateFields(prototype: object | null): boolean {
@@ -22,7 +25,7 @@ function hasPrivateFields(prototype: object | null): boolean {
   if (!privacy.has(prototype))
     privacy.set(
       prototype,
-      /\bthis\.#/.test(String(prototype.constructor)) || hasPrivateFields(Object.getPrototypeOf(prototype)),
+      usesPrivateField.test(String(prototype.constructor)) || hasPrivateFields(Object.getPrototypeOf(prototype)),
     )
   return privacy.get(prototype) as boolean
 }

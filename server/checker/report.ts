@@ -17,7 +17,7 @@ import {
   secondsOf,
   unprepared,
 } from '../search/index.js'
-import { columnFaults, columnUsesOf, prefixOf, pure, reachOf, refuseColumns, requireReach } from '../semantics/index.js'
+import { columnFaults, columnUsesOf, judgeReach, prefixOf, pure, reachOf } from '../semantics/index.js'
 import { isMinimal, machinesOf, neverTrueConditions, placeIn, traceOf } from '../traces/index.js'
 import { assuming, assumptionText } from '../wire/assumptions.js'
 import type { Growing } from '../wire/estimate.js'
@@ -77,8 +77,7 @@ export function reportOf(
   // A mutant may lack the very statement that sets a column.
   const columns = options.untilViolation ? [] : columnFaults(columnUsesOf(model.nodes), protocol)
   const hasAllRows = complete || Boolean(search.schedule.proved?.size)
-  if (hasAllRows) refuseColumns(columns)
-  if (complete) requireReach(reachOf(model.nodes))
+  const earlyThrows = complete ? judgeReach(reachOf(model.nodes)) : []
   const limits = ofSearch.length === 0 ? limitsMet(search, options, ended.paths) : ofSearch
   const bound = counts.outside > 0 ? ' within the declared bound' : ''
   const since = prefixOf(protocol) ? ' from the last given state on' : ''
@@ -140,6 +139,7 @@ export function reportOf(
   // The bound on children has its own record, and only if some state was excluded.
   const assumed = { ...protocol, within: unprepared(protocol).within }
   const warnings = [
+    ...earlyThrows,
     ...columns.flatMap(({ message, stack, needsAllRows }) =>
       needsAllRows && !hasAllRows ? [] : message + placeIn(stack),
     ),

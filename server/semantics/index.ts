@@ -94,11 +94,10 @@ export {
   columnUsesOf,
   keyOfUse,
   type PlacedUse,
-  refuseColumns,
 } from './handlers/columns.js'
 export { membersReadBy } from './handlers/memberReads.js'
 export { inTask } from './handlers/microtasks.js'
-export { alwaysThrowing, furthest, type Reach, reachOf, requireReach, throwingInputs } from './handlers/reach.js'
+export { alwaysThrowing, furthest, judgeReach, type Reach, reachOf, throwingInputs } from './handlers/reach.js'
 export { stacksOf } from './handlers/runtime.js'
 export { areEqual, grown, imul, mix, mixPair, textHashes } from './interning/hash.js'
 export { NumberSet } from './interning/numberSet.js'

@@ -57,6 +57,8 @@ export type Untested =
   | { readonly kind: 'prefix'; readonly steps: number }
   /** A monitor waits for an observation that no node makes. */
   | { readonly kind: 'unseenObservation'; readonly name: string }
+  /** The monitor reads `from`, and gets the id of the node in place of this observation's own field. */
+  | { readonly kind: 'replacedSender'; readonly name: string }
   /** In a `fifo` network, a message that is kept holds up those behind it. */
   | { readonly kind: 'blockedLinks' }
   /** The property asks for a state that no node ever enters. */
@@ -131,8 +133,8 @@ export type Untested =
   | { readonly kind: 'plainCollections'; readonly role: string }
   /** A method of a service leaves work for later, whose changes of the state are lost. */
   | { readonly kind: 'lateChanges'; readonly role: string }
-  /** A statement uses a column that no row ever has. It is optional, or misspelt. */
-  | { readonly kind: 'unknownColumn'; readonly name: string }
+  /** A statement uses a column that no row ever has. With `isMisused`, rows have it, but in another spelling or type. */
+  | { readonly kind: 'unknownColumn'; readonly name: string; readonly isMisused?: true }
   /** `oneOf` has got a single list, which is the only input of the role. */
   | { readonly kind: 'listAsInput'; readonly role: string }
   /** A service gives a handler an instance of this class itself, and no copy. */
@@ -151,13 +153,13 @@ export type Untested =
   | { readonly kind: 'otherClient'; readonly name: string }
   /** A method reads the clock and waits, but no timer wakes it. */
   | { readonly kind: 'timedWaits'; readonly name: string }
-  /** A handler or a method names a global that does not exist, and may catch that error. */
+  /** A handler or a method names a global or a member of a client that does not exist, and may go on without it. */
   | { readonly kind: 'missingGlobals'; readonly name: string }
   /** An array has had a hole, which `every` and `forEach` would skip. */
   | { readonly kind: 'filledHoles' }
   /** With one payload of this input, every run of a handler throws before its first call. */
   | { readonly kind: 'throwingInput'; readonly name: string }
-  /** A column of a `rowStore` reads as `undefined` where PostgreSQL gives `null`, or keeps dates inside JSON. */
+  /** A column of a `rowStore` reads as `undefined` where PostgreSQL gives `null`, or keeps what PostgreSQL converts. */
   | { readonly kind: 'undeclaredColumn'; readonly name: string }
   /** A handler runs only at its start, so its first call never reaches the service `name` after a restart of that. */
   | { readonly kind: 'earlyStart'; readonly role: string; readonly name: string }
@@ -231,6 +233,7 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   prefix: { isPartial: true, note: ({ steps }) => l10n.t('only from step {0} of the given run', String(steps)) },
   trueAtStart: { note: () => l10n.t('true from the start') },
   unseenObservation: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is never observed', name) },
+  replacedSender: { note: ({ name }) => l10n.t('“{0}” loses its field “from”', name) },
   blockedLinks: { isPartial: true, note: () => l10n.t('a kept message blocks its link') },
   unenteredState: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is never entered', name) },
   unchangedKey: { isPartial: true, note: ({ name }) => l10n.t('“{0}” never changes', name) },
@@ -274,7 +277,10 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   fixedGetters: { note: ({ name }) => l10n.t('the getter “{0}” keeps its first value', name) },
   plainCollections: { note: () => l10n.t('a collection keeps only its items') },
   lateChanges: { note: ({ role }) => l10n.t('what a method of {0} changes later is lost', role) },
-  unknownColumn: { note: ({ name }) => l10n.t('no row has the column “{0}”', name) },
+  unknownColumn: {
+    note: ({ name, isMisused }) =>
+      isMisused ? l10n.t('a statement may misuse the column “{0}”', name) : l10n.t('no row has the column “{0}”', name),
+  },
   listAsInput: { note: ({ role }) => l10n.t('the only input of {0} is a list', role) },
   sharedInstances: { isPartial: true, note: ({ name }) => l10n.t('a call does not copy “{0}”', name) },
   overlappingRounds: { isPartial: true, note: ({ role }) => l10n.t('at most two rounds of {0} overlap', role) },

@@ -157,7 +157,10 @@ function refuseMember(key: string): never {
 }
 
 const onlyMembers: ProxyHandler<StoreCall> = {
-  get: (self, key) => (typeof key === 'string' && !(key in self) ? refuseMember(key) : Reflect.get(self, key)),
+  get: function trap(self, key): unknown {
+    if (typeof key !== 'string' || key in self) return Reflect.get(self, key)
+    return asyncRuntime().missingMember('this', key, trap, () => refuseMember(key))
+  },
   set: (_, key) => refuseMember(String(key)),
 }
 
@@ -165,14 +168,9 @@ type Method = (...args: never) => unknown
 
 const mentions = (method: Method, member: keyof ServiceCall): boolean => String(method).includes(member)
 
-/** A machine puts its data into the fields of a message, which the method would not get. */
-function refuseFields(request: CallEvent, method: Method): void {
-  const field = Object.keys(request).find((key) => !/^(type|from|args|\$.*)$/.test(key))
-  if (field === undefined) return
-  const advice = `A method gets only the list \`args\`, as in { type: '${request.type}', args: [${field}] }.`
-  const error = new Error(`the call "${request.type}" has the field "${field}", but no arguments. ${advice}`)
-  throw refusal(asyncRuntime().blame(error, method))
-}
+/** A machine puts its data into the fields of a message, but a method gets only the list `args`. */
+const hasFieldsForArgs = (request: CallEvent): boolean =>
+  !request.args && Object.keys(request).some((key) => !/^(type|from|args|\$.*)$/.test(key))
 
 /** Runs a method on a copy of the state. @returns no `end` if it has to wait, and nothing if it is undone */
 function runMethod<State extends object>(
@@ -184,7 +182,7 @@ function runMethod<State extends object>(
 ): { readonly state: State; readonly timerActions: readonly unknown[]; readonly end?: Settlement } | undefined {
   const { type, args = [], from = 'outside', $call } = request
   const { assume, attempt, blame, clockReads, copy } = asyncRuntime()
-  if (!request.args && methods[type].length > 1) refuseFields(request, methods[type])
+  if (methods[type].length > 1 && hasFieldsForArgs(request)) assume({ kind: 'missingGlobals', names: [`${type}.args`] })
   const state = (store?.copy ?? copy)(before)
   let waits = false
   let isUndone = false

@@ -163,7 +163,7 @@ function client({ get, set, del, incr, incrBy, pExpire, compareAndSet }: Stubs<t
     validateKeys(keys)
     return del(...keys)
   }
-  return strict('a keyValueStore', { get, set, del: delAll, incr, incrBy, pExpire, compareAndSet }, signatures)
+  return strict('keyValueStore', { get, set, del: delAll, incr, incrBy, pExpire, compareAndSet }, signatures)
 }
 
 /**

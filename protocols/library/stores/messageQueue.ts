@@ -180,10 +180,10 @@ function client(stubs: Stubs<ReturnType<typeof methodsWith>>, run: number) {
       ack: () => stubs.ack(found),
       changeVisibility: (ms) => stubs.changeVisibility(found, ms),
     }
-    return strict('a message of a queue', message, messageSignatures)
+    return strict('message', message, messageSignatures)
   }
   const queue = { send: stubs.send, receive: () => take('receive'), poll: () => take('poll') }
-  return strict('a messageQueue', queue, clientSignatures)
+  return strict('messageQueue', queue, clientSignatures)
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Makes a store refuse what it does not model. Otherwise the call would do nothing, or throw into a `catch`. */
 import { isRefused, stalling } from '../../model/refusal.js'
+import { asyncRuntime } from '../../model/roles/asyncRuntime.js'
 import { type Shape, shown } from '../../model/validation/shape.js'
 import { refuse } from './store.js'
 
@@ -25,13 +26,10 @@ export function validateArguments(method: string, signature: Signature, args: re
 export const withoutIndex = (args: unknown[]): unknown[] =>
   args.length === 3 && typeof args[1] === 'number' && Array.isArray(args[2]) ? args.slice(0, 1) : args
 
-/** Keys that `await`, `JSON.stringify`, lodash and test runners look for in any object. */
-const probedKeys = ['then', 'toJSON', 'length', 'nodeType', 'asymmetricMatch', '$$typeof']
-
 /**
- * An object that refuses to be asked for a member that it lacks.
+ * An object that refuses the use of a member that it lacks.
  *
- * @param owner such as `a rowStore`
+ * @param owner such as `rowStore`
  * @param signatures of those members that are methods
  */
 export function strict<Members extends object>(
@@ -42,19 +40,21 @@ export function strict<Members extends object>(
   const checked = { ...members } as Record<string, (...args: unknown[]) => unknown>
   for (const [name, signature] of Object.entries(signatures as Record<string, Signature>)) {
     const method = checked[name]
+    const { length } = Object.keys(signature)
     checked[name] = (...given) => {
       if (isRefused()) return stalling()
       const args = withoutIndex(given)
-      validateArguments(name, signature, args)
-      return method(...args.slice(0, Object.keys(signature).length))
+      const isPassedOn = args.length > length && asyncRuntime().isCallback(checked[name])
+      validateArguments(name, signature, isPassedOn ? args.slice(0, length) : args)
+      return method(...args.slice(0, length))
     }
   }
   return new Proxy(checked as Members, {
-    get(target, key) {
-      if (typeof key !== 'string' || key in target || probedKeys.includes(key)) return Reflect.get(target, key)
-      return isRefused()
-        ? stalling()
-        : refuse(`${owner} has no "${key}". It has only ${Object.keys(target).join(', ')}.`)
+    get: function trap(target, key): unknown {
+      if (typeof key !== 'string' || key in target) return Reflect.get(target, key)
+      return asyncRuntime().missingMember(owner, key, trap, () =>
+        refuse(`the ${owner} has no "${key}". It has only ${Object.keys(target).join(', ')}.`),
+      )
     },
   })
 }

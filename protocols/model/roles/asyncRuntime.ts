@@ -38,7 +38,7 @@ export interface Execution {
   readonly handler: Handler
   /** By the names of the services. */
   readonly clients: Readonly<Record<string, unknown>>
-  /** The same as the function gets them: they refuse a member that they lack. */
+  /** The same as the function gets them: they notice a member that they lack. */
   readonly checkedClients: Readonly<Record<string, unknown>>
   /** Set if places are wanted. It gives the user's frames that have led to the running code, even in an earlier tick. */
   readonly lines?: { frames(): string } | undefined
@@ -79,7 +79,7 @@ type Approximation =
   | { kind: 'replyOrder'; names: string[] }
   | { kind: 'expiredReceipts' }
   | { kind: 'extraAborts' | 'overlappingRounds' | 'separateSubqueries' | 'separatePools' }
-  | { kind: 'timedWaits' | 'sortedRows' | 'ignoredSettings'; names: string[] }
+  | { kind: 'missingGlobals' | 'timedWaits' | 'sortedRows' | 'ignoredSettings'; names: string[] }
   | { kind: 'queueDuplicates' | 'emptyPolls'; max: number }
   | { kind: 'optionalColumns' | 'mixedColumns' | 'richColumns'; names: string[] }
 
@@ -90,8 +90,11 @@ export type ValueType = 'null' | 'string' | 'numeral' | 'date as text' | 'number
 export interface ColumnUse {
   readonly store: string
   readonly table: string
-  /** `compares` includes sorting and adding. A unique key and a test for null only `names` a column. */
-  readonly use: 'initial' | 'row' | 'sets' | 'compares' | 'names'
+  /**
+   * `compares` includes sorting and adding. A unique key and a test for null only `names` a column. A statement `wraps`
+   * a value if that may be the syntax of Prisma, such as `{ decrement: 1 }`.
+   */
+  readonly use: 'initial' | 'row' | 'sets' | 'compares' | 'names' | 'wraps'
   readonly types: Readonly<Record<string, ValueType>>
   /** The columns that the filter of a statement compares, which `sets` these. */
   readonly compared?: readonly string[]
@@ -127,6 +130,16 @@ export interface AsyncRuntime {
   execution(): Execution | undefined
   /** The nodes to which the running node has a connection. */
   connected(): readonly string[]
+  /**
+   * What the running code gets for a member that a client lacks: `undefined`, which the report names. If that would
+   * throw, as in a call, this refuses it.
+   *
+   * @param path name of the client
+   * @param trap the function that is asked for the member
+   */
+  missingMember(path: string, key: string, trap: (...args: never) => unknown, refuse: () => never): unknown
+  /** Has a built-in called the running method, as in `.then(message.ack)`? */
+  isCallback(method: (...args: never) => unknown): boolean
   /** Makes an error point to a function that is no longer on the stack. */
   blame(error: Error, culprit: (...args: never) => unknown): Error
   /** Notes for the report that the running step relies on an approximation. */

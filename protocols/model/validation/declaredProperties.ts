@@ -27,7 +27,7 @@ export function declaredProperties(
   const kinds = Object.entries(propertyKinds).map(([kind, make]) => [kind, strict(kind, make)])
   const properties = (definition.properties?.(Object.fromEntries(kinds)) ?? {}) as Record<string, Property<never>>
   for (const [name, property] of Object.entries(properties)) validateProperty(definition, name, property)
-  const operator = definition.properties && operatorBetweenProperties(codeOf(definition.properties))
+  const operator = definition.properties && operatorBetweenProperties(codeOf(definition.properties), properties)
   if (operator)
     fail(
       `two properties are joined with ${operator}, so only one of them would be checked. Give each a name of its own, or join the conditions in one function.`,
@@ -42,10 +42,13 @@ const codeOf = (value: object): string =>
 const kindName = `(?:[\\w$]+\\.)?\\b(?:${Object.keys(propertyKinds).join('|')})`
 
 /** A property is an object, so `always(a) && always(b)` is only its second operand, and with `||` only its first. */
-function operatorBetweenProperties(source: string): string | undefined {
+function operatorBetweenProperties(source: string, properties: object): string | undefined {
   const matches = [...source.matchAll(new RegExp(`\\)\\s*(&&|\\|\\|)\\s*${kindName}\\(`, 'g'))]
   // A predicate may call a function of its own that has the name of a kind.
-  const isValue = (start: string) => new RegExp(`[\\w'"\\]]:\\s*${kindName}$`).test(start)
+  const isValue = (start: string): boolean => {
+    const key = new RegExp(`(?:([\\p{L}\\d_$]+)|['"\\]]):\\s*${kindName}$`, 'u').exec(start)
+    return key !== null && (key[1] === undefined || Object.hasOwn(properties, key[1]))
+  }
   return matches.find(({ index }) => isValue(source.slice(0, openingOf(source, index))))?.[1]
 }
 

@@ -24,6 +24,6 @@ export function untestedIn(
     ...untestedOf(name, property, search, options),
     ...(around ??= untestedAround(search, options, impossible)),
     ...ofServices,
-    ...columns.flatMap(({ unknown }) => (unknown ? ({ kind: 'unknownColumn', name: unknown } as const) : [])),
+    ...columns.map(({ untested }) => untested),
   ]
 }

@@ -1,7 +1,7 @@
 /** What the stand-ins for the world, and the handlers and services of a protocol, leave untested. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { alwaysThrowing, lossIn, type Model, mayHit, throwingInputs } from '../../semantics/index.js'
+import { alwaysThrowing, lossIn, type Model, mayHit, reachOf, throwingInputs } from '../../semantics/index.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
 
@@ -57,6 +57,9 @@ export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: read
 
 export const untestedByServices = ({ nodes, protocol, values }: Model): Untested[] => [
   ...alwaysThrowing(nodes).map((role) => ({ kind: 'throwingHandler', role }) as const),
+  ...Object.entries(reachOf(nodes)).flatMap(([role, reach]): Untested[] =>
+    reach === true ? [] : [{ kind: 'idleHandler', roles: [role] }],
+  ),
   ...throwingInputs(nodes).map((name) => ({ kind: 'throwingInput', name }) as const),
   ...Object.keys(protocol.nodes).flatMap((role) => untestedByDeclaration(protocol, role)),
   ...[

@@ -26,10 +26,11 @@ export function withUntested(protocol: Protocol, report: CheckReport, sharedVari
       ...acceptedBy(property),
       ...slipsIn(property),
       ...unseenEffects(property, report.assumed ?? []),
+      ...replacedSenders(name, report),
     ]
     warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
     // A witness shows what it has tested.
-    const untested = known.trace ? (known.untested ?? []) : [...own, ...ofAll, ...ofStandIns]
+    const untested = known.trace ? (known.untested ?? []) : withoutRepeats([...own, ...ofAll, ...ofStandIns])
     if (untested.length > 0) properties[name] = { ...known, ...untestedFields(untested) }
   }
   warnings.push(...[...ofAll, ...ofStandIns].flatMap((each) => warningOf(each, '') ?? []))
@@ -37,8 +38,19 @@ export function withUntested(protocol: Protocol, report: CheckReport, sharedVari
   return { ...report, properties, ...(all.length > 0 && { warnings: all }) }
 }
 
+const withoutRepeats = (all: readonly Untested[]): Untested[] => [
+  ...new Map(all.map((each) => [JSON.stringify(each), each])).values(),
+]
+
 const prefixIn = ({ assumed = [] }: CheckReport): Untested[] =>
   assumed.flatMap((each) => (each.kind === 'from' ? { kind: 'prefix', steps: each.steps } : []))
+
+const replacedSenders = (property: string, { assumed = [] }: CheckReport): Untested[] =>
+  assumed.flatMap((each) =>
+    each.kind === 'replacedSender' && each.role === `monitor "${property}"`
+      ? each.names.map((name) => ({ kind: each.kind, name }))
+      : [],
+  )
 
 function acceptedBy(property: KnownProperty): Untested[] {
   if (property.kind === 'noUnhandledError') {
@@ -68,6 +80,8 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `${property} judges the results of operations, and no run has one. Record each operation with \`invoke\` and \`respond\`, and check that a client gets its answer.`
     case 'noViolation':
       return `The monitor of ${property} has no state with the tag \`violation\`. Add \`tags: 'violation'\` to its bad state.`
+    case 'replacedSender':
+      return `\`${untested.name}\` has a field \`from\`, but the monitor of ${property} gets the id of the emitting node there. If it needs that field, give it another name.`
     case 'noQuiescence':
       return `${property} is about states in which nothing can happen, and a timer or an input is always possible. To say what must come about, use \`stabilizes\`.`
     case 'timelock':

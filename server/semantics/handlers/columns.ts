@@ -4,20 +4,20 @@ import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import type { ColumnUse, ValueType } from '../../../protocols/model/roles/asyncRuntime.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import { getOrMake, groupBy } from '../../wire/collections.js'
-import { errorAt } from '../machine/machineError.js'
+import type { Untested } from '../../wire/untested.js'
 import type { Substitutions } from '../substitutions.js'
 import { membersReadBy } from './memberReads.js'
 
 /** Data that may pass between threads. `stack` is that of the first statement with this use, or empty. */
 export type PlacedUse = ColumnUse & { readonly stack: string }
 
+/** A likely slip. A right program may do the same, so it is never refused. */
 export interface ColumnFault {
   readonly message: string
   readonly stack: string
-  /** Could a row that has not been met show that all is well? Otherwise a sample of the runs is enough to refuse it. */
+  /** Could a row that has not been met show that all is well? Otherwise a sample of the runs is enough to warn of it. */
   readonly needsAllRows: boolean
-  /** A column that no row has, as `table.column`. It may be optional, so it is not refused. */
-  readonly unknown?: string
+  readonly untested: Untested
 }
 
 /** By the records of a node, which last as long as its model. */
@@ -39,12 +39,6 @@ export const columnFaults = (uses: readonly PlacedUse[], protocol: Protocol): Co
   [...groupBy(uses, ({ store, table }) => `${store} ${table}`).values()]
     .flatMap((ofTable) => new TableUses(ofTable, protocol).faults())
     .sort((one, other) => Number(one.needsAllRows) - Number(other.needsAllRows))
-
-/** @throws ProtocolError at the statement of the first fault that is surely a slip */
-export function refuseColumns(faults: readonly ColumnFault[]): void {
-  const fault = faults.find(({ unknown }) => !unknown)
-  if (fault) throw errorAt(fault.message, fault.stack)
-}
 
 const plain = (name: string): string => name.replaceAll('_', '').toLowerCase()
 
@@ -91,7 +85,9 @@ class TableUses {
   /** In a table that stays empty, no name makes a difference. */
   faults(): ColumnFault[] {
     if (this.#all('initial', 'row').length === 0) return []
-    return this.#columns(this.uses).flatMap((column) => this.#nameFault(column) ?? this.#typeFault(column) ?? [])
+    return this.#columns(this.uses).flatMap(
+      (column) => this.#wrapperFault(column) ?? this.#nameFault(column) ?? this.#typeFault(column) ?? [],
+    )
   }
 
   #all(...kinds: ColumnUse['use'][]): PlacedUse[] {
@@ -120,7 +116,9 @@ class TableUses {
       const meant = alike.find((other) => !this.#isOwnColumn(column, other, given.includes(other)))
       if (!meant) return undefined
       const message = `A statement sets ${this.#name}.${column}; did you mean "${meant}"? If it is a column of its own, ${declareIt}.`
-      return { message, stack: this.#of(column, 'sets')[0]?.stack ?? '', needsAllRows: false }
+      // One letter also tells `sentAt` from `sendAt`.
+      const untested = plain(meant) === plain(column) ? this.#misused(column) : this.#undeclared(column)
+      return { message, stack: this.#of(column, 'sets')[0]?.stack ?? '', needsAllRows: false, untested }
     }
     const meant = alike.find((other) => given.includes(other))
     // A test for null is true of a column that is never set, as `deletedAt` is if nothing deletes.
@@ -129,8 +127,8 @@ class TableUses {
     const message =
       `No row of ${this.#name} ever has the column "${column}"${meant ? `; did you mean "${meant}"?` : '.'} Its rows ` +
       `have ${given.join(', ')}. If it is optional, give it to an initial row as null, or ${declareIt}.`
-    const isSlip = meant !== undefined && plain(meant) === plain(column)
-    return { message, stack: use.stack, needsAllRows: !meant, ...(!isSlip && { unknown: `${this.#name}.${column}` }) }
+    const untested = { kind: 'unknownColumn', name: `${this.#name}.${column}` } as const
+    return { message, stack: use.stack, needsAllRows: !meant, untested }
   }
 
   /** Is a column that statements set more than a slip for one with a similar name? */
@@ -150,27 +148,46 @@ class TableUses {
     return [...new Set(this.#of(column, ...kinds).map(({ types }) => types[column]))].filter((type) => type !== 'null')
   }
 
+  #wrapperFault(column: string): ColumnFault | undefined {
+    const [use] = this.#of(column, 'wraps')
+    if (!use) return undefined
+    const message =
+      `A statement sets ${this.#name}.${column} to an object that looks like the syntax of Prisma, but the store takes ` +
+      `it as a value. Pass the columns with their new values, or { increment: -1 }. If it is a value, ${declareIt} as 'json'.`
+    return { message, stack: use.stack, needsAllRows: false, untested: this.#misused(column) }
+  }
+
   #typeFault(column: string): ColumnFault | undefined {
     // Only an id gets into a row without a statement that sets it. An increment makes a number of anything.
     const held = this.#typesOf(column, 'initial', 'sets', ...(column === 'id' ? (['row'] as const) : []))
     const initial = this.#typesOf(column, 'initial')
-    const fault = (use: PlacedUse, does: string, needsAllRows: boolean): ColumnFault => {
+    const fault = (use: PlacedUse, does: string, needsAllRows: boolean, untested: Untested): ColumnFault => {
       const type = use.types[column]
       const others = held.filter((each) => each !== type).map((each) => typeTexts[each])
       const message =
         `${this.#name}.${column} holds ${others.sort().join(' or ')}, but a statement ${does} ${typeTexts[type]}. ` +
-        `Convert the value. If the column takes both, ${declareIt} as 'json'.`
-      return { message, stack: use.stack, needsAllRows }
+        `The store takes that as it is. Convert the value, or ${declareIt}.`
+      return { message, stack: use.stack, needsAllRows, untested }
     }
     // PostgreSQL would convert such a value, whereas a column of mixed types keeps it.
     const pair = convertible.find((types) => held.length === 2 && types.every((type) => held.includes(type)))
     const stray = pair?.findLast((type) => !initial.includes(type))
     const setter = this.#of(column, 'sets').find(({ types }) => types[column] === stray)
-    if (setter) return fault(setter, 'sets it to', false)
+    // Then the store itself may miss a row, or let a duplicate in.
+    const isSearched = column === 'id' || this.#of(column, 'compares', 'names').length > 0
+    if (setter) return fault(setter, 'sets it to', false, isSearched ? this.#misused(column) : this.#undeclared(column))
     const comparison = this.#of(column, 'compares').find(
       ({ types: { [column]: type } }) =>
         type !== 'null' && held.length > 0 && !held.some((each) => areComparable(each, type)),
     )
-    return comparison && fault(comparison, 'uses it with', true)
+    return comparison && fault(comparison, 'uses it with', true, this.#misused(column))
+  }
+
+  #misused(column: string): Untested {
+    return { kind: 'unknownColumn', name: `${this.#name}.${column}`, isMisused: true }
+  }
+
+  #undeclared(column: string): Untested {
+    return { kind: 'undeclaredColumn', name: `${this.#name}.${column}` }
   }
 }

@@ -1,15 +1,26 @@
 /**
- * Refuses a member that the client of a service lacks. The real client may well have it. Here it would be `undefined`,
- * and the handler might catch the `TypeError` of calling it, or leave the call out.
+ * Notices a member that the client of a service lacks. The real client may well have it. Calling it is refused, because
+ * the handler might catch the `TypeError`. Code that only looks for it gets `undefined`, and the report says so.
  */
 import { types } from 'node:util'
 import { isRefused, stalling } from '../../../protocols/model/refusal.js'
-import { isFunction } from '../../code/functions.js'
+import { type AnyFunction, isFunction } from '../../code/functions.js'
 import { isObject, isPlainObject, itemsOf } from '../../code/objects.js'
+import { sourcesOfNode } from '../timers/nodeClock.js'
 import { ImpureError } from '../values/purity.js'
+import { needsMember } from './callSites.js'
 
 /** Members that `await`, `JSON.stringify`, lodash and test runners look for in any object. */
 const probes = /^(?:then|toJSON|length|nodeType|asymmetricMatch|\$\$typeof)$/
+
+/** @see AsyncRuntime.missingMember */
+export function missingMember(path: string, key: string, trap: AnyFunction, refuse: () => never): unknown {
+  if (probes.test(key)) return undefined
+  if (isRefused()) return stalling()
+  if (needsMember(key, trap)) refuse()
+  sourcesOfNode()?.substitutions.note({ kind: 'missingGlobals', names: [`${path}.${key}`] })
+  return undefined
+}
 
 const originals = new WeakMap<object, object>()
 
@@ -38,15 +49,15 @@ export function withKnownMembers<T>(client: T, path: string): T {
 export function viewOf<T extends object>(original: T, path: string): T {
   const parts = new Map<unknown, unknown>()
   const view = new Proxy(original, {
-    get(_, key) {
+    get: function trap(_, key): unknown {
       const part: unknown = Reflect.get(original, key)
       if (typeof key === 'symbol' || key === 'constructor' || key === 'prototype') return part
-      if (part === undefined && !(key in original) && !probes.test(key) && !isFunction(original)) {
-        if (isRefused()) return stalling()
-        throw new ImpureError(
-          `the service has no "${path}.${key}". Add it to the methods of the service, or to its option \`client\`.`,
-        )
-      }
+      if (part === undefined && !(key in original) && !isFunction(original))
+        return missingMember(path, key, trap, () => {
+          throw new ImpureError(
+            `the service has no "${path}.${key}". Add it to the methods of the service, or to its option \`client\`.`,
+          )
+        })
       // A Proxy must return a frozen member as it is.
       if (!isObject(part) || Object.getOwnPropertyDescriptor(original, key)?.writable === false) return part
       if (!parts.has(part)) parts.set(part, withKnownMembers(part, `${path}.${key}`))

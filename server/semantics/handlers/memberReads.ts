@@ -3,8 +3,14 @@ import { nodesIn } from '../../code/functions.js'
 import { type AnyNode, memberOf, nameOf } from '../../code/syntax.js'
 import { ClientSearch } from '../outside/realClients.js'
 
-const namesReadBy = (node: AnyNode): string[] =>
-  node.type === 'ObjectPattern' ? node.properties.map(nameOf) : [memberOf(node)]
+/** As in `Array.from`. */
+const isOfGlobalClass = (node: AnyNode): boolean =>
+  node.type === 'MemberExpression' && /^[A-Z]/.test(nameOf(node.object)) && nameOf(node.object) in globalThis
+
+function namesReadBy(node: AnyNode): string[] {
+  if (node.type === 'ObjectPattern') return node.properties.map(nameOf)
+  return isOfGlobalClass(node) ? [] : [memberOf(node)]
+}
 
 /** It looks at all functions of the user that the roots lead to. */
 export function membersReadBy(roots: readonly unknown[]): Set<string> {

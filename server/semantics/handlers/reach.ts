@@ -75,11 +75,19 @@ export const reachOf = (nodes: Nodes): Reach =>
     })
     .reduce(furthest, {})
 
-/** @throws ProtocolError with the error of a role's runs, if each of them has thrown before its first call */
-export function requireReach(reach: Reach): void {
-  for (const [role, thrown] of Object.entries(reach)) {
-    if (thrown === true) continue
-    const text = `Every run of ${role} throws before its first call of a service, so nothing after that is tested`
-    throw errorAt(`${text}: ${thrown.message}`, thrown.stack, thrown.message)
-  }
+/**
+ * One role may be meant to fail at once, as a caller without permission is.
+ *
+ * @returns a warning for each role whose runs all throw before their first call
+ * @throws ProtocolError with such an error, if no role gets further
+ */
+export function judgeReach(reach: Reach): string[] {
+  const early = Object.entries(reach).filter((entry): entry is [string, EarlyThrow] => entry[1] !== true)
+  const texts = early.map(
+    ([role, { message }]) =>
+      `Every run of ${role} throws before its first call of a service, so nothing after that is tested: ${message}`,
+  )
+  if (early.length === 0 || Object.values(reach).includes(true)) return texts
+  const [[, { stack, message }]] = early
+  throw errorAt(texts[0], stack, message)
 }

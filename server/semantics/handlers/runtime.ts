@@ -17,10 +17,12 @@ import { clockReads, hasClock, nodeClock, sourcesOfNode } from '../timers/nodeCl
 import { itemsIn } from '../values/items.js'
 import { ImpureError } from '../values/purity.js'
 import type { Sources } from '../values/sources.js'
+import { isCallback } from './callSites.js'
 import { ClientState } from './clientState.js'
 import { noteColumns } from './columns.js'
 import { constantsIn, copy, equalsStored, isMistake } from './data.js'
 import { currentExecution, isReplaying } from './host.js'
+import { missingMember } from './knownMembers.js'
 import { KnownReplays } from './knownReplays.js'
 import { Lines } from './lines.js'
 import { requireTasks } from './microtasks.js'
@@ -145,6 +147,8 @@ const runtime: AsyncRuntime = {
   isInUserCode: () => isReplaying() || isInMethod(),
   execution: currentExecution,
   inspectState,
+  missingMember,
+  isCallback,
   blame: (error, culprit) => Object.assign(error, { stack: error + stackAt(positionIn(culprit)) }),
   copy,
   unordered: (set) => [...itemsIn(set)] as never,

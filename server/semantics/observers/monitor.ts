@@ -1,5 +1,5 @@
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
-import { type MonitorInput, type NodeId, ProtocolError } from '../../../protocols/model/index.js'
+import type { MonitorInput, NodeId } from '../../../protocols/model/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import { type Coverage, stateNodes } from '../coverage.js'
 import { isAskedFor, isSkipped } from '../effects/skipped.js'
@@ -56,9 +56,7 @@ export class Monitor implements Observer {
     }
     const from = this.ids[node]
     if ('from' in observation && observation.from !== from && this.#readsSender(observation.type))
-      throw new ProtocolError(
-        `${from} emits "${observation.type}" with a field \`from\`, but ${this.#machine.name} gets the id of the node there. Give the field another name.`,
-      )
+      this.#machine.substitutions.note({ kind: 'replacedSender', names: [observation.type] })
     const event = this.values.of({ ...observation, from }).value as EventObject
     const occasion = `on "${observation.type}" from ${from}`
     const after = this.#machine.step(snapshot, event, occasion)

@@ -1,5 +1,6 @@
 /** What an object holds, read without running its code. */
 import { AsyncLocalStorage } from 'node:async_hooks'
+import { Stream } from 'node:stream'
 import { inspect, types } from 'node:util'
 import { type AnyFunction, isFunction } from '../../code/functions.js'
 import { ownKeysOf } from '../../code/objects.js'
@@ -15,12 +16,17 @@ const isOfMachine = (value: object): boolean =>
   (Object.hasOwn(value, 'implementations') && Object.hasOwn(value, 'root')) ||
   (Object.hasOwn(value, 'machine') && Object.hasOwn(value, 'transitions') && Object.hasOwn(value, 'config'))
 
+/** `process.stdout` or `process.stderr`. Reading these would make them. */
+const isStandardOutput = (value: object): boolean =>
+  value instanceof Stream && [1, 2].includes(Object.getOwnPropertyDescriptor(value, 'fd')?.value)
+
 /** Skips objects that the engine or the host changes by itself, and that lead to everything. */
 export const isWalked = (value: object): boolean =>
   !Object.hasOwn(value, engineName) &&
   !isOfMachine(value) &&
   !types.isModuleNamespaceObject(value) &&
   !(value instanceof AsyncLocalStorage) &&
+  !isStandardOutput(value) &&
   // A timer is linked to all others, and a CommonJS module to all modules.
   !Object.hasOwn(value, '_idleNext') &&
   !(Object.hasOwn(value, 'exports') && Object.hasOwn(value, 'children')) &&

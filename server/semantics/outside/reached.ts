@@ -25,7 +25,7 @@ import {
 import { perCheck } from '../../code/perCheck.js'
 import { untrapped } from '../../code/readOnly.js'
 import { inspect, isStandIn, originals } from '../../code/standIns.js'
-import { type AnyNode, memberOf } from '../../code/syntax.js'
+import { type AnyNode, memberOf, nameOf } from '../../code/syntax.js'
 import { walk } from '../../code/walk.js'
 import { getOrMake } from '../../wire/collections.js'
 import { rowOf } from '../../wire/globals.js'
@@ -34,7 +34,7 @@ import { itemsHeldBy } from '../values/items.js'
 import { capturesThis, receiversOf } from './arrows.js'
 import { clientPackageOf, OrmParts } from './clientPackages.js'
 import { classWith } from './contents.js'
-import { innerScopes, type Maker, makerOf, needsItsOwner, parentsIn } from './uses.js'
+import { destructured, innerScopes, type Maker, makerOf, needsItsOwner, parentsIn } from './uses.js'
 
 /** The limit on functions is for those of packages and of Node.js. The user's own are all read. */
 const max = { functions: 500, values: 200_000 }
@@ -212,10 +212,17 @@ function readCode(value: AnyFunction, closures: Closures): Omit<Reached, 'value'
   const globals: Reference[] = []
   for (const reference of referencesOf(value)) {
     const scope = scopeWith(reference.name, scopes)
-    if (scope) variables.push(partUsed(scope[reference.name], reference, value))
+    if (scope) variables.push(...partsUsed(scope[reference.name], reference, value))
     else if (!isTrusted) globals.push(reference)
   }
   return { closure, maker, variables, globals }
+}
+
+/** Of `const { round } = prices`, too, only `round` is used. */
+function partsUsed(held: unknown, reference: Reference, user: AnyFunction): Variable[] {
+  const whole = { name: reference.name, value: held }
+  const parts = destructured(reference.node, user)?.map((member) => memberUsed(whole, nameOf(member)))
+  return parts?.every((part) => part !== undefined) ? parts : [partUsed(held, reference, user)]
 }
 
 function partUsed(held: unknown, { name, member, node }: Reference, user: AnyFunction): Variable {

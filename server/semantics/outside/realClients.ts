@@ -11,7 +11,7 @@ import { type AnyFunction, isFunction, isNative, nodesIn, referencesOf, sourceOf
 import { internalsOf, privateFieldsOf, privateMethodsOf, variablesOf } from '../../code/inspector.js'
 import { hasBuiltinMethods, isObject, isPlainObject, neverRuns } from '../../code/objects.js'
 import { isStandIn } from '../../code/standIns.js'
-import { type AnyNode, memberOf, memoize, targetsOf } from '../../code/syntax.js'
+import { type AnyNode, descendantsOf, memberOf, memoize, nameOf, targetsOf } from '../../code/syntax.js'
 import { skipSuspects } from '../effects/suspects.js'
 import { channelKindOf } from '../effects/worldGuard.js'
 import { hidesState } from '../values/instances/classes.js'
@@ -19,7 +19,7 @@ import { ImpureError } from '../values/purity.js'
 import { capturesThis, receiversOf } from './arrows.js'
 import { OrmParts, realClientPackageOf } from './clientPackages.js'
 import { accessorsOf, classWith, contentsOf, isWalked, prototypesOf } from './contents.js'
-import { globalsNamedBy, makerOf, type Origin, parentsIn, pointingTo, type Use, usesOf } from './uses.js'
+import { destructured, globalsNamedBy, makerOf, type Origin, parentsIn, pointingTo, type Use, usesOf } from './uses.js'
 
 export interface RealClient {
   readonly origin: Origin
@@ -181,11 +181,13 @@ export class ClientSearch {
     // As in `client ??= new Redis()`, the function may make the client itself, and keep it.
     const kept = run.find(({ node }) => replaced.has(node))
     for (const use of run) {
-      const origin = { variable: nameOf(use), user }
+      const origin = { variable: variableOf(use), user }
       const holder = way.holder ?? (kept && { variable: kept.variable, user })
       const isIgnored = way.isIgnored || ignore.includes(use.variable)
       const isGlobalObject = use.variable === 'globalThis' || use.variable === 'global'
-      const values = isGlobalObject ? globalsNamedBy(user, uses) : use.values.map((each) => partUsed(each, use, user))
+      const values = isGlobalObject
+        ? globalsNamedBy(user, uses)
+        : use.values.flatMap((each) => partsUsed(each, use, user))
       for (const value of values) this.#follow(value, { origin, holder, isIgnored })
       if (written.has(use.node)) this.#followReaders(use, { origin, holder: way.holder ?? origin, isIgnored })
     }
@@ -261,8 +263,21 @@ function partUsed(value: unknown, { node, values }: Use, user: AnyFunction): unk
   return part
 }
 
+/** The same for `const { prices, taxes } = app`, unless the function writes to one of these, as to a queue. */
+function partsUsed(value: unknown, use: Use, user: AnyFunction): unknown[] {
+  const members = use.values.length === 1 ? destructured(use.node, user) : undefined
+  const isData = isObject(value) && !types.isProxy(value) && isPlainObject(value) && !hasState(value)
+  if (!members || !isData) return [partUsed(value, use, user)]
+  const written = [...targetsIn(user).written].map((node) => node && nameOf(node))
+  const isWritten = members
+    .flatMap((member) => descendantsOf(member))
+    .some((node) => nameOf(node) && written.includes(nameOf(node)))
+  const parts = members.map((member) => Object.getOwnPropertyDescriptor(value, nameOf(member)))
+  return isWritten || parts.some((part) => part?.get) ? [value] : parts.map((part) => part?.value)
+}
+
 /** A compiler calls a default import `db_1.default`. */
-function nameOf({ variable, node }: Use): string {
+function variableOf({ variable, node }: Use): string {
   const module = variable === 'default' && node?.type === 'MemberExpression' && node.object
   return module && module.type === 'Identifier' ? module.name.replace(/(_[cm]?[jt]s)?_\d+$/, '') : variable
 }

@@ -198,6 +198,14 @@ export const parentsIn = memoize(
     new Map(nodesIn(user).flatMap((parent) => childrenOf(parent).map((child) => [child, parent] as const))),
 )
 
+/** The members that `const { a, b } = node` takes. `undefined` for any other use, which may need all of them. */
+export function destructured(node: AnyNode | undefined, user: AnyFunction): AnyNode[] | undefined {
+  const parent = node && parentsIn(user).get(node)
+  if (parent?.type !== 'VariableDeclarator' || parent.init !== node || parent.id.type !== 'ObjectPattern')
+    return undefined
+  return parent.id.properties.every(nameOf) ? parent.id.properties : undefined
+}
+
 /**
  * What a `require` or an `import()` inside a function gives. A file that `require` has not loaded yet is loaded now,
  * because its first state would otherwise be lost.

@@ -6,7 +6,7 @@
 import os from 'node:os'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../properties/index.js'
-import { columnFaults, now, pure, refuseColumns, requireReach } from '../../semantics/index.js'
+import { columnFaults, judgeReach, now, pure } from '../../semantics/index.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../../wire/simulation/simulation.js'
 import { OptionError } from '../optionError.js'
 import { reportOf } from '../report.js'
@@ -68,12 +68,11 @@ export class Campaign {
     this.#guidance = guided ? new Guidance(protocol, options) : undefined
   }
 
-  /** Refuses handlers that cannot have tested what their author meant. */
+  /** Names handlers that may not have tested what their author meant. */
   #judgeHandlers(): void {
     const { columns, early, reach, warnings } = this.#tally
     const faults = columnFaults([...columns.values()], this.#work.setting.protocol)
-    if (early === 0) refuseColumns(faults.filter(({ needsAllRows }) => !needsAllRows))
-    if (early === 0) requireReach(reach)
+    if (early === 0) for (const message of judgeReach(reach)) warnings.add(message)
     for (const { message } of faults) warnings.add(message)
   }
 

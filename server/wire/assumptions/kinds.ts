@@ -119,6 +119,7 @@ export type Assumption =
   | { kind: 'sharedInstances'; role: string; names: string[] }
   | { kind: 'timedWaits'; role: string; names: string[] }
   | { kind: 'missingGlobals'; role: string; names: string[] }
+  | { kind: 'replacedSender'; role: string; names: string[] }
   | { kind: 'sortedRows'; role: string; names: string[] }
   | { kind: 'overlappingRounds'; role: string }
   | { kind: 'separateSubqueries'; role: string }

@@ -198,8 +198,13 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   },
   missingGlobals: {
     isFound: true,
+    text: ({ role, names }) => `${role} would do the same if ${quoted(names)} were defined (add what is missing)`,
+    brief: () => false,
+  },
+  replacedSender: {
+    isFound: true,
     text: ({ role, names }) =>
-      `no \`catch\` in ${role} hides that ${quoted(names)} is not defined here (declare or import it)`,
+      `${role} does not need the field \`from\` of ${quoted(names)}, where it gets the id of the emitting node (give the field another name)`,
     brief: () => false,
   },
   overlappingRounds: {

@@ -102,9 +102,11 @@ test('an imported client is bound to a service', async () => {
   const buy = async () => (await client.items.read()) > 0 && sell()
   assert.equal((await selling(buy)).properties.inStock.verdict, 'violated')
   await assert.rejects(
-    selling(async () => Object(client).close?.()),
+    selling(async () => Object(client).close()),
     /the service has no "db.close"/,
   )
+  const closing = await selling(async () => Object(client).close?.() ?? buy())
+  assert.ok(closing.assumed?.some((each) => each.kind === 'missingGlobals' && each.names.includes('db.close')))
   await assert.rejects(selling(buy, {}), /the client of a service that it lacks/)
   assert.throws(() => sell(), /works only in a handler/)
 })

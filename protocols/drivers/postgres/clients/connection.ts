@@ -36,7 +36,7 @@ export function postgresClient(statements: Statements, server: Server, run: numb
       ...(Object.keys(settings).length > 0 && { settings }),
     })
   }
-  return strict('the client of postgres(), which the packages pg and postgres use,', { connect })
+  return strict('client of postgres()', { connect })
 }
 
 export interface Reply extends Result {

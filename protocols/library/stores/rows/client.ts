@@ -119,7 +119,7 @@ function tableOf(schema: Schema, execute: Execute): RowTable<Row> {
     },
     delete: (where) => run('delete', { where }, where),
   }
-  return strict('a table', methods, tableSignatures)
+  return strict('table', methods, tableSignatures)
 }
 
 /** One transaction on a connection of its own, which sends one statement at a time. */
@@ -182,7 +182,7 @@ export function makeClient(schemas: readonly Schema[], server: Server, run: numb
   const transaction: RowClient<unknown>['transaction'] = async (work, options = {}) => {
     const { execute, end } = open(options.isolation ?? 'read committed')
     try {
-      const result = await work(strict('a transaction', tablesOn(execute)))
+      const result = await work(strict('transaction', tablesOn(execute)))
       await end('commit')
       return result
     } catch (error) {
@@ -195,5 +195,5 @@ export function makeClient(schemas: readonly Schema[], server: Server, run: numb
     transaction,
     nextval: server.nextval,
   }
-  return strict('a rowStore', client, clientSignatures)
+  return strict('rowStore', client, clientSignatures)
 }

@@ -64,7 +64,7 @@ export const filterShape: Shape<Columns> = (where, path, fail) => {
   if (!isComparison(where))
     fail(`${path} is ${shown(where)}; it must be a filter, such as { id: 1 } or { total: { gt: 0 } }.`)
   for (const [column, test] of Object.entries(where)) {
-    if (/^(AND|OR|NOT|\$\w+)$/.test(column))
+    if (/^(AND|OR|NOT|\$(and|or|nor|not))$/.test(column))
       fail(`a filter has no ${column}. A row must pass the tests of all its columns.`)
     const comparisons = isComparison(test) ? test : {}
     const unknown = Object.keys(comparisons).find((name) => !Object.hasOwn(operators, name))
@@ -84,16 +84,10 @@ export const rowShape: Shape<Columns> = (row, path, fail) => {
     fail(`${path}.id is ${shown(row.id)}; it must be a string or a number.`)
 }
 
-/** Operators of Prisma. A column would take such an object as its value. */
-const otherOperators = ['decrement', 'multiply', 'divide', 'set', 'push']
-
 export const changesShape: Shape<Columns> = (changes, path, fail) => {
   rowShape(changes, path, fail)
   for (const [column, value] of Object.entries(changes)) {
-    const keys = isComparison(value) ? Object.keys(value) : []
-    if (keys.length === 1 && otherOperators.includes(keys[0]))
-      fail(`"${keys[0]}" is no change. Give the new value of "${column}", or add to it, as in { increment: -1 }.`)
-    if (isIncrement(value) && (keys.length > 1 || !/^-?\d[\d.e+-]*$/.test(String(value.increment))))
+    if (isIncrement(value) && (Object.keys(value).length > 1 || !/^-?\d[\d.e+-]*$/.test(String(value.increment))))
       fail(`the change of "${column}" must be { increment: amount }, with a number as the amount.`)
   }
 }

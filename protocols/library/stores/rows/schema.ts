@@ -53,9 +53,18 @@ const operandsOf = (test: unknown): unknown[] =>
     ? Object.entries(test).flatMap(([operator, operand]) => (operator === 'in' ? [...(operand as [])] : [operand]))
     : [test]
 
+/** In Prisma, `{ push: true }` appends to a list. It may as well be the value of a JSON column. */
+const mayBeOperator = (value: unknown): boolean =>
+  isComparison(value) && /^(decrement|multiply|divide|set|push)$/.test(Object.keys(value).join())
+
+/** Without a time zone, the instant would depend on the settings of the server. */
+const isInstant = (text: string): boolean =>
+  /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,3})?(Z|[+-]\d\d:\d\d)$/.test(text) && !Number.isNaN(Date.parse(text))
+
 /** What a driver may turn an operand into: it sends text, which the server reads as the type of the column. */
 function readingsOf(operand: unknown): unknown[] {
   const text = typeOf(operand) === 'json' ? '' : String(operand)
+  if (isInstant(text)) return [new Date(text)]
   if (!isNumeral(text)) return []
   return [Number(text), ...(text.includes('.') ? [] : [BigInt(text)]), text]
 }
@@ -86,11 +95,12 @@ export class Schema {
       this.#note('compares', [[column, 0]])
     }
     for (const values of [given(row), changes].filter(({ length }) => length > 0)) {
-      for (const [column, value] of values) this.#require(column, [value], fail)
-      this.#refuseWrapper(values, fail)
+      for (const [column, value] of values) this.#require(column, [value, ...readingsOf(value)], fail)
+      if (this.#mayWrapColumns(values)) this.#note('wraps', values)
       const compared = Object.keys(where).filter((column) => where[column] !== null)
       this.#note('sets', values, compared)
     }
+    for (const change of changes) if (mayBeOperator(change[1])) this.#note('wraps', [change])
     if (row && isNull(row.id)) this.#require('id', [1], () => fail('the row needs an id, which is no number here.'))
   }
 
@@ -107,8 +117,10 @@ export class Schema {
     if (!this.table.declared) this.#noteGuesses(query, known)
     if (query.limit && !query.orderBy && rows.length > query.limit)
       asyncRuntime().assume({ kind: 'sortedRows', names: [this.table.name] })
-    if (!query.where) return query
-    const tests = Object.entries(query.where).map(([column, test]) => {
+    const { where, row, set } = query
+    const written = { ...query, ...(row && { row: this.#written(row) }), ...(set && { set: this.#written(set) }) }
+    if (!where) return written
+    const tests = Object.entries(where).map(([column, test]) => {
       const convert = (operand: unknown) => this.#convert(column, operand, known)
       if (!isComparison(test)) return [column, convert(test)]
       const comparisons = Object.entries(test).map(([operator, operand]) => [
@@ -117,7 +129,7 @@ export class Schema {
       ])
       return [column, Object.fromEntries(comparisons)]
     })
-    return { ...query, where: Object.fromEntries(tests) }
+    return { ...written, where: Object.fromEntries(tests) }
   }
 
   /** The row as a driver returns it: a declared column that it lacks is `null`, and JSON has no dates or sets. */
@@ -157,6 +169,12 @@ export class Schema {
     }
   }
 
+  /** Only a declared type says what a value becomes. */
+  #written(values: Columns): Columns {
+    const converted = Object.entries(values).map(([column, value]) => [column, this.#convert(column, value, [])])
+    return Object.fromEntries(converted)
+  }
+
   #convert(column: string, operand: unknown, rows: readonly Columns[]): unknown {
     const declared = this.table.declared?.[column]
     const values = rows.map((row) => row[column]).filter((value) => !isNull(value))
@@ -181,12 +199,10 @@ export class Schema {
   }
 
   /** Prisma takes the columns in `{ data: { ... } }`. */
-  #refuseWrapper([[column, value], ...others]: readonly (readonly [string, unknown])[], fail: Fail): void {
-    const { name, declared, initialRows } = this.table
-    if (declared || column !== 'data' || others.length > 0 || !isComparison(value)) return
-    const isKnown = (key: string) => initialRows.some((row) => Object.hasOwn(row, key))
+  #mayWrapColumns([[column, value], ...others]: readonly (readonly [string, unknown])[]): boolean {
+    if (column !== 'data' || others.length > 0 || !isComparison(value)) return false
+    const isKnown = (key: string) => this.table.initialRows.some((row) => Object.hasOwn(row, key))
     const keys = Object.keys(value).filter((key) => key !== 'id')
-    if (!isKnown('data') && keys.length > 0 && keys.every(isKnown))
-      fail(`no row of ${name} has the column "data". Leave it out, and pass the columns themselves.`)
+    return !isKnown('data') && keys.length > 0 && keys.every(isKnown)
   }
 }

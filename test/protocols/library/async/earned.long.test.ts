@@ -102,6 +102,16 @@ test('the line of a verdict names what the declaration keeps a handler from doin
     [serving(counter), { faults: { crash }, network: { order: 'fifo', connections: {} } }, 'earlyStart'],
     [serving(waiting, twice), { timing }, 'timedWaits'],
     [serving(counter, logging), {}, 'missingGlobals'],
+    [serving(counter, (db) => db.lock?.() ?? db.go()), {}, 'missingGlobals'],
+    [
+      serving(counter, ({ go, undo }) =>
+        go()
+          .then(() => undo())
+          .catch(() => {}),
+      ),
+      {},
+      'missingGlobals',
+    ],
     [serving(service({ n: 0, acks: new Array(2) }, { go: (state) => ++state.n })), {}, 'filledHoles'],
   ]
   for (const [model, changes, kind] of cases) assert.ok((await untestedOf(model.with(changes))).includes(kind), kind)
@@ -132,7 +142,7 @@ test('a timer knows who has set it, a message needs `args`, and `send` is refuse
   assert.equal((await check(serving(leasing))).verdict, 'violated')
   const keyed = service({ n: 0 }, { go: (_state, key: string) => key })
   const inputs = { db: [{ event: { type: 'go', key: 'a' }, max: 1 }] }
-  await assert.rejects(check(serving(keyed).with({ inputs } as never)), /the field "key", but no arguments/)
+  assert.ok((await untestedOf(serving(keyed).with({ inputs } as never))).includes('missingGlobals'))
   const go = async () => void send('db1', { type: 'go' })
   for (const model of [
     serving(counter, go),

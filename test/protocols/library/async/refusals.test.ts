@@ -99,7 +99,7 @@ test('a member that a service or its client lacks is refused', async () => {
     /has no "db\.decr"/,
   )
   await assert.rejects(
-    calling((db) => db.close?.(), shaped),
+    calling((db) => db.close(), shaped),
     /has no "db\.close"/,
   )
   await assert.rejects(
@@ -139,12 +139,16 @@ test('if every run throws before its first call, a check and a simulation fail w
   await assert.rejects(simulate(model, { runs: 3 }), failure)
 })
 
-longTest('one run that gets further is enough, but each role needs one', async () => {
+longTest('one run that gets further is enough, and a role without one takes the tick', async () => {
   await assert.rejects(doubt(untested()), /REGION is not set/)
   const sometimes = counting((db) => (choose(true, false) ? increment(db) : unconfigured()))
   assert.equal((await check(sometimes, { complete: true })).warnings, undefined)
   const beside = (machine: unknown) => counting(increment).with({ nodes: { other: { machine } } } as never)
-  await assert.rejects(check(beside(fromAsync({ db }, unconfigured, { atStart: true }))), /Every run of other throws/)
+  const failing = beside(fromAsync({ db }, unconfigured, { atStart: true }))
+  const { properties, warnings } = await check(failing)
+  assert.ok(Object.values(properties).some(({ mayBeVacuous }) => mayBeVacuous))
+  for (const said of [warnings, (await simulate(failing, { runs: 2 })).warnings])
+    assert.match(String(said), /Every run of other throws.*: REGION is not set/)
   // Without services, it stands for a system that always fails.
   assert.equal((await check(beside(fromAsync({}, unconfigured, { atStart: true })))).verdict, 'holds')
 })

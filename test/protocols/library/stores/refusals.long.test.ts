@@ -43,39 +43,24 @@ async function gives(store: AnyStore, cases: [Use, unknown][]): Promise<void> {
 }
 
 test('a row store refuses what it does not model', async () => {
-  const order = async (db: Parameters<Use>[0]) => (await db.orders.insert({ status: 'new' })) && db.orders
   await refuses(shop, [
     [(db) => db.items.update({ id: { equals: 1 } }, { stock: 0 }), /"equals" is no comparison/],
-    [(db) => db.item.get(1), /a rowStore has no "item". It has only items, orders/],
-    [(db) => db.items.findMany(), /a table has no "findMany"/],
-    [(db) => db.transaction((tx: { nextval: Use }) => tx.nextval('a')), /a transaction has no "nextval"/],
+    [(db) => db.item.get(1), /the rowStore has no "item". It has only items, orders/],
+    [(db) => db.items.findMany(), /the table has no "findMany"/],
+    [(db) => db.transaction((tx: { nextval: Use }) => tx.nextval('a')), /the transaction has no "nextval"/],
     [(db) => db.transaction([]), /work is an empty list/],
     [(db) => db.nextval(), /sequence is missing/],
     [(db) => db.items.get({ id: 1 }), /id is an object/],
-    [(db) => db.items.get('one'), /items.id holds a number, but a statement uses it with a string/],
     [(db) => db.items.get(Number('one')), /gets NaN/],
-    [(db) => db.items.select({ due: { lt: '2020-01-01' } }), /items.due holds a date, but .* a date as text/],
-    [(db) => db.items.select({ id: [1] }), /an object or a list/],
     [(db) => db.items.select({ id: { in: 1 } }), /id.in is 1/],
     [(db) => db.items.select({ id: { not: { in: [1] } } }), /not the comparison "in"/],
     [(db) => db.items.select({ OR: [] }), /has no OR/],
     [(db) => db.items.delete({ stock: undefined }), /with undefined/],
     [(db) => db.items.delete({}, { limit: 1 }), /argument 2 is an object/],
     [(db) => db.items.update({}, { id: 3 }), /id of a row cannot change/],
-    [(db) => db.items.update({}, { stock: { decrement: 1 } }), /"decrement" is no change/],
     [(db) => db.items.update({}, { stock: { increment: undefined } }), /a number as the amount/],
-    [(db) => db.items.update({}, { due: { increment: 1 } }), /items.due holds a date/],
-    [(db) => db.items.update({}, { stock: '0' }), /items.stock holds a number, but .* sets it to a number as text/],
-    [(db) => db.items.update({ stock: 1 }, { stock: '0' }), /a number as text/],
-    [(db) => db.items.update({ stok: null }, { stok: 0 }), /did you mean "stock"/],
-    [(db) => db.items.insert({ Stock: 0 }), /did you mean "stock"/],
-    [(db) => db.items.update({}, { stok: 0 }), /did you mean "stock"/],
-    [(db) => db.items.update({}, { data: { stock: 0 } }), /the column "data"/],
     [(db) => db.items.insert([{ stock: 1 }]), /row is a list/],
     [(db) => db.items.insert({ id: null }), /row.id is null/],
-    [async (db) => (await order(db)).select({ Status: 'new' }), /did you mean "status"/],
-    [async (db) => (await order(db)).select({ status: true }), /orders.status holds a string/],
-    [async (db) => (await order(db)).update({}, { statsu: 'paid' }), /did you mean "status"/],
   ])
   assert.throws(() => rowStore({ rows: [{ id: 1 }, { id: 1 }] }), /the same id/)
   const users = [{ id: 1, email: 'a' }]
@@ -104,9 +89,42 @@ test('a column that no row ever has takes the tick from a verdict', async () => 
   }
 })
 
+test('a likely slip in a column is a warning, and the line of the verdict names the column', async () => {
+  const order = async (db: Parameters<Use>[0]) => (await db.orders.insert({ status: 'new' })) && db.orders
+  const withoutTick: [Use, RegExp][] = [
+    [(db) => db.items.get('one'), /items.id holds a number, but a statement uses it with a string/],
+    [(db) => db.items.select({ due: { lt: '2020-01-01' } }), /items.due holds a date, but .* a date as text/],
+    [(db) => db.items.select({ id: [1] }), /an object or a list/],
+    [(db) => db.items.update({}, { stock: { decrement: 1 } }), /items.stock to .* the syntax of Prisma/],
+    [(db) => db.items.update({}, { data: { stock: 0 } }), /items.data to .* the syntax of Prisma/],
+    [(db) => db.items.update({}, { due: { increment: 1 } }), /items.due holds a date/],
+    [(db) => db.items.update({ stock: 1 }, { stock: '0' }), /a number as text/],
+    [(db) => db.items.insert({ id: '1' }), /a number as text/],
+    [(db) => db.items.insert({ Stock: 0 }), /did you mean "stock"/],
+    [async (db) => (await order(db)).select({ Status: 'new' }), /did you mean "status"/],
+    [async (db) => (await order(db)).select({ status: true }), /orders.status holds a string/],
+  ]
+  const withNote: [Use, RegExp][] = [
+    [(db) => db.items.update({}, { stock: '0' }), /items.stock holds a number, but .* sets it to a number as text/],
+    [(db) => db.items.update({ stok: null }, { stok: 0 }), /did you mean "stock"/],
+    [(db) => db.items.update({}, { stok: 0 }), /did you mean "stock"/],
+    [async (db) => (await order(db)).update({}, { statsu: 'paid' }), /did you mean "status"/],
+  ]
+  for (const [use, warning] of [...withoutTick, ...withNote]) {
+    const { properties, warnings } = await check(
+      catching(shop, use).with({ properties: ({ always }) => ({ up: always(({ api }) => api[0].up) }) }),
+    )
+    const hasTick = withNote.some(([each]) => each === use)
+    assert.equal(!properties.up.mayBeVacuous, hasTick, String(use))
+    assert.ok(properties.up.untested?.some(({ kind }) => kind === (hasTick ? 'undeclaredColumn' : 'unknownColumn')))
+    assert.match(String(warnings), warning)
+  }
+})
+
 test('a row store converts operands, and takes optional columns', async () => {
   await gives(shop, [
     [async (db) => (await db.items.get('1')).stock, 1],
+    [async (db) => (await db.items.select({ due: { lt: '1970-01-01T00:00:00.001Z' } })).length, 1],
     [async (db) => (await db.items.select({ id: { in: ['1'] }, name: 7 })).length, 1],
     [async (db) => (await db.orders.select({ status: 'new' }, { orderBy: 'total' })).length, 0],
     [async (db) => (await db.orders.insert({})).id + (await db.nextval('orders_id_seq')), 3],
@@ -118,8 +136,8 @@ test('a row store converts operands, and takes optional columns', async () => {
   const guessed = await outcomeOf(shop, claim)
   assert.ok(guessed.result === 2 && guessed.kinds.includes('optionalColumns'))
 
-  type Tables = { items: { id: number; owner?: string; note?: unknown } }
-  const columns = { items: { owner: 'string', note: 'json' } } as const
+  type Tables = { items: { id: number; owner?: string; note?: unknown; price?: number; due?: Date } }
+  const columns = { items: { owner: 'string', note: 'json', price: 'number', due: 'date' } } as const
   const declared = rowStore<Tables>({ items: [{ id: 1, note: 1 }] }, { columns }) as AnyStore
   const known = await outcomeOf(declared, claim)
   assert.ok(known.result === 2 && !known.kinds.includes('optionalColumns'))
@@ -127,11 +145,15 @@ test('a row store converts operands, and takes optional columns', async () => {
   await gives(declared, [
     [async ({ items }) => (await items.get(1)).owner, null],
     [async ({ items }) => (await items.insert({})).owner, null],
+    [async ({ items }) => (await items.insert({ owner: 1 })).owner, '1'],
+    [async ({ items }) => (await items.update({}, { price: '7.50' }))[0].price, 7.5],
+    [async ({ items }) => (await items.update({}, { due: '1970-01-01T01:00:00+01:00' }))[0].due.getTime(), 0],
+    [async ({ items }) => (await items.update({}, { note: { push: true } }))[0].note.push, true],
     [async ({ items }) => (await items.update({}, { note: [new Date(0)] }))[0].note[0], '1970-01-01T00:00:00.000Z'],
   ])
   await refuses(declared, [
     [(db) => db.items.insert({ colour: 'red' }), /items has no column "colour"/],
-    [(db) => db.items.insert({ owner: 1 }), /items.owner has the type string/],
+    [(db) => db.items.insert({ owner: true }), /items.owner has the type string/],
   ])
 })
 
@@ -162,15 +184,15 @@ test('a row store takes the optional columns and mixed types that some run gives
   await gives(mixed as AnyStore, [[({ items }) => count({ value: { in: [1, '2'] } })(items), 2]])
 })
 
-test('the refusal of a column points to its statement, and a search that ends early warns', async () => {
+test('the refusal of a column points to its statement, and an undeclared one gets a warning', async () => {
   async function sellOut(db: Parameters<Use>[0]) {
     await db.items.update({}, { stok: 0 })
   }
   const declared = rowStore({ items: [{ id: 1, stock: 1 }] }, { columns: { items: { stock: 'number' } } }) as AnyStore
-  for (const store of [shop, declared]) {
-    await assert.rejects(check(catching(store, sellOut)), { stack: /at sellOut/ })
-    await assert.rejects(simulate(catching(store, sellOut), { runs: 2 }), { stack: /at sellOut/ })
-  }
+  await assert.rejects(check(catching(declared, sellOut)), { stack: /at sellOut/ })
+  await assert.rejects(simulate(catching(declared, sellOut), { runs: 2 }), { stack: /at sellOut/ })
+  assert.match(String((await check(catching(shop, sellOut))).warnings), /did you mean "stock"/)
+  assert.match(String((await simulate(catching(shop, sellOut), { runs: 2 })).warnings), /did you mean "stock"/)
   const ending = catching(shop, sellOut).with({
     properties: ({ always }) => ({
       same: always(({ store }) => !('stok' in Object(store[0].context).tables.items[0])),
@@ -209,7 +231,7 @@ test('a queue refuses what it does not model', async () => {
   await refuses(queue, [
     [(jobs) => jobs.send('job', { delayMs: 10 }), /argument 2/],
     [(jobs) => jobs.receive({ max: 10 }), /argument 1/],
-    [async (jobs) => (await jobs.receive()).nack(), /a message of a queue has no "nack"/],
+    [async (jobs) => (await jobs.receive()).nack(), /the message has no "nack"/],
     [async (jobs) => (await jobs.receive()).changeVisibility('10'), /ms is "10"/],
   ])
   await gives(queue, [

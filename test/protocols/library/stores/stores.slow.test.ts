@@ -63,7 +63,7 @@ test('a network on which a transaction would stay open is refused', () => {
 test('no catch swallows a missing method', async () => {
   const decrement = async (cache: object) => Object(cache).decr('key')
   const swallowing = using(keyValueStore(), (cache) => decrement(cache).catch(() => {}))
-  await assert.rejects(check(swallowing), /a keyValueStore has no "decr"/)
+  await assert.rejects(check(swallowing), /the keyValueStore has no "decr"/)
 })
 
 test('a poll may miss a visible message', async () => {

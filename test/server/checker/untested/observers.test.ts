@@ -84,7 +84,7 @@ test('operations that begin with their nodes get no tick, and one that is retrie
   assert.match(twice, /^✓ .* · the first operations always overlap/)
 })
 
-test('a monitor that never changes is named, and one that would lose a field is refused', async () => {
+test('a monitor that never changes is named, and one that loses a field has no tick', async () => {
   const watching = (emitted: object, paid: object) => {
     const watcher = createMachine({
       initial: 'fine',
@@ -95,7 +95,10 @@ test('a monitor that never changes is named, and one that would lose a field is 
   }
   const fromFrozen = { guard: ({ event }: { event: { from: string } }) => event.from === 'frozen', target: 'bad' }
   assert.match((await watching({}, fromFrozen))[0], /^✓ .* · its machine never changes$/)
-  await assert.rejects(watching({ from: 'frozen' }, fromFrozen), /with a field `from`/)
+  assert.match(
+    (await watching({ from: 'frozen' }, fromFrozen))[0],
+    /^[^✓].*may test nothing.*“paid” loses its field “from”/,
+  )
 })
 
 test('a map refuses operations that it would judge wrongly', async () => {
