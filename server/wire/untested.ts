@@ -89,6 +89,8 @@ export type Untested =
   | { readonly kind: 'freshContext'; readonly name: string }
   /** A skipped action would send this event later. Only the declared inputs stand for it, with their fields and limits. */
   | { readonly kind: 'laterEvents'; readonly name: string }
+  /** A skipped action would change this object, and a step or a property reads a part of it. */
+  | { readonly kind: 'skippedChanges'; readonly name: string }
   /** A module is missing or throws as it loads, so the actions that use it are skipped. */
   | { readonly kind: 'missingModules'; readonly name: string }
   /** A delay is too long for `setTimeout`, which then does not wait at all. */
@@ -233,6 +235,7 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   prefix: { isPartial: true, note: ({ steps }) => l10n.t('only from step {0} of the given run', String(steps)) },
   trueAtStart: { note: () => l10n.t('true from the start') },
   unseenObservation: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is never observed', name) },
+  skippedChanges: { note: ({ name }) => l10n.t('changes of “{0}” are skipped', name) },
   replacedSender: { note: ({ name }) => l10n.t('“{0}” loses its field “from”', name) },
   blockedLinks: { isPartial: true, note: () => l10n.t('a kept message blocks its link') },
   unenteredState: { isPartial: true, note: ({ name }) => l10n.t('“{0}” is never entered', name) },

@@ -22,6 +22,7 @@ const quickTwins = [
   'an acknowledgement as a callback',
   'a predicate with a destructured `util`',
   'a monitor of passed-on events',
+  'a counter beside a setting that a property reads',
   'a role that is always turned away',
 ]
 

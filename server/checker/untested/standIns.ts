@@ -42,6 +42,7 @@ export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: read
       case 'richColumns':
         return each.names.map((name) => ({ kind: 'undeclaredColumn', name }))
       case 'laterEvents':
+      case 'skippedChanges':
       case 'missingModules':
       case 'timedWaits':
       case 'missingGlobals':

@@ -98,6 +98,8 @@ function warningOf(untested: Untested, property: string): string | undefined {
       return `${property} has come true in the steps of \`from\`, so it demands nothing later. Use \`leadsTo\` or \`stabilizes\`.`
     case 'sharedVariable':
       return `Steps change and read \`${untested.name}\`, which is no part of a state, so each run sees what the search wrote in other runs. Unless it only caches a pure function, keep it in a context, or in a node of its own.`
+    case 'skippedChanges':
+      return `A skipped action would change \`${untested.name}\`, which a step or a property reads. If they read what it changes, keep that in a context, with \`assign\`. Otherwise set the action to \`null\` in \`effects\`.`
     case 'oneError':
       return `The promise \`${untested.name}\` only rejects with a made-up \`Error\`, and a guarded \`onError\` is never taken. List the errors that matter in its \`rejects\`.`
     case 'freshContext':

@@ -42,10 +42,14 @@ export const modeOf = (protocol: Protocol): Mode => ('simulationOf' in protocol 
 
 /** What an action with side effects returns, so that the step records it. */
 export class Skip {
-  /** @param laterEvents types of the inputs that stand for what the action would send later */
+  /**
+   * @param laterEvents types of the inputs that stand for what the action would send later
+   * @param changed name of an object that it would change, and of which a step or a property may read the same part
+   */
   constructor(
     readonly observation: Skipped,
     readonly laterEvents: string[] = [],
+    readonly changed?: string,
   ) {}
 }
 
@@ -203,7 +207,7 @@ export class EffectRules {
       if (feedback) throw this.#unclear(name, touches, feedback, 'assign({ ... })')
       perform(action, name, info, params)
       // Record it all the same: monitors must observe what they would in a check.
-      return new Skip({ ...skipped(name, params), ran: true })
+      return new Skip({ ...skipped(name, params), ran: true }, [], this.#heldInContext(own!, new Set(), info, enqueued))
     }
     if (sends) throw this.#unclear(name, touches, sendsEvent, "raise({ type: '...' })")
     const laterEvents = [...reading.laterEvents].sort()
@@ -212,11 +216,10 @@ export class EffectRules {
     if (reading.fails) throw this.#unclear(name, touches, 'throw an error', '({ context }) => assert(...)')
     const shared = this.#shared(reading, changedClients, info, enqueued)
     if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
-    const judged = this.#judged(reading)
-    if (judged) throw this.#unclear(name, touches, `change ${judged}, which a property reads`, 'assign({ ... })')
     this.#dryRuns.run(action, reading, isEnqueued, info, params)
     this.reasons.set(name, reason)
-    return new Skip(skipped(name, params), laterEvents)
+    const changed = this.#heldInContext(reading, changedClients, info, enqueued) ?? this.#judged(reading)
+    return new Skip(skipped(name, params), laterEvents, changed)
   }
 
   /** Refuses a skipped action unless inputs stand for the events that it would send later. */
@@ -310,13 +313,7 @@ export class EffectRules {
    *
    * @param enqueued source of the action, if it is made by other code of the machine
    */
-  #shared(
-    { written, writers }: Reading,
-    clients: ReadonlySet<string>,
-    info: Info,
-    enqueued?: string,
-  ): string | undefined {
-    const isBuiltin = (action: AnyFunction): boolean => 'resolve' in action
+  #shared({ written }: Reading, clients: ReadonlySet<string>, info: Info, enqueued?: string): string | undefined {
     const matters = (action: AnyFunction) => isBuiltin(action) || affectsStep(this.#readings.of(action, info))
     for (const each of written) {
       const { state, words } = this.#readBy('variables', matters, enqueued)
@@ -324,10 +321,20 @@ export class EffectRules {
       const name = global && words.has(global[1]) ? global[0] : state.get(each)
       if (name !== undefined) return name
     }
+    // Ignore plain actions: one that refers to a client is usually a side effect itself.
+    return [...clients].find((key) => this.#readBy('clients', isBuiltin, enqueued).words.has(key)) ?? this.#fed(written)
+  }
+
+  /** A key of the context that steps mention, and that may hold what the action changes. It may as well hold a copy. */
+  #heldInContext(
+    { written, writers }: Reading,
+    clients: ReadonlySet<string>,
+    info: Info,
+    enqueued?: string,
+  ): string | undefined {
     const keys = [...clients, ...[...written, ...writers].flatMap((each) => this.#keysHolding(each, info))]
-    // Ignore plain actions that do not send: one that refers to a client is usually a side effect itself.
     const sends = (action: AnyFunction) => isBuiltin(action) || onlySends(this.#readings.of(action, info))
-    return keys.find((key) => this.#readBy('clients', sends, enqueued).words.has(key)) ?? this.#fed(written)
+    return keys.find((key) => this.#readBy('senders', sends, enqueued).words.has(key))
   }
 
   /** The keys of the context that began as this outside object. Plain data is copied, so only its name shows that. */
@@ -383,6 +390,8 @@ function affectsStep({ touches, sends, laterEvents, changesContext, asserts, use
   const acts = [...uses.values()].some(({ how, path }) => how === 'assigns' || path.at(-1) === 'send')
   return touches === undefined && (sends || laterEvents.size > 0 || changesContext || asserts || acts)
 }
+
+const isBuiltin = (action: AnyFunction): boolean => 'resolve' in action
 
 const onlySends = ({ touches, sends }: Reading): boolean => touches === undefined && sends
 

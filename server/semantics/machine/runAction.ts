@@ -33,6 +33,7 @@ export function runAction(
     if (rules.role !== undefined) observed.push(result.observation)
     substitutions.note({ kind: 'skippedActions', names: [skippedName(result.observation)] })
     if (result.laterEvents.length > 0) substitutions.note({ kind: 'laterEvents', names: result.laterEvents })
+    if (result.changed) substitutions.note({ kind: 'skippedChanges', names: [result.changed] })
   } else if (result instanceof Promise) {
     result.catch(() => {}) // The promise is refused below, so its own error does not matter.
     throw new ImpureError(

@@ -90,6 +90,7 @@ export type Assumption =
   | { kind: 'skippedActions'; role: string; names: string[] }
   | { kind: 'actorBodies'; role: string; names: string[]; behaviour: ActorBehaviour }
   | { kind: 'laterEvents'; role: string; names: string[] }
+  | { kind: 'skippedChanges'; role: string; names: string[] }
   | { kind: 'idCounters'; role: string; names: string[] }
   | { kind: 'browserStorage'; role: string }
   | { kind: 'blankPage'; role: string; names: string[] }

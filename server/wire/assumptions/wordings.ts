@@ -131,6 +131,12 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
     text: ({ role, names }) => `skipped actions of ${role} send ${quoted(names)} only as its inputs do`,
     brief: () => false,
   },
+  skippedChanges: {
+    isFound: true,
+    isStandIn: true,
+    text: ({ role, names }) => `nothing reads what skipped actions of ${role} would change in ${quoted(names)}`,
+    brief: () => false,
+  },
   actorBodies: {
     isFound: true,
     text: ({ role, names, behaviour }) =>

@@ -5,6 +5,7 @@ import { test } from 'node:test'
 import { assign, createMachine, enqueueActions, fromTransition, sendTo, spawnChild } from 'xstate'
 import { protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
+import type { CheckReport } from '../../../../server/wire/report.js'
 import { type Any, checked, type Plain, skippedBy } from './doing.js'
 
 let isOpen = false
@@ -53,6 +54,16 @@ const refused: Record<string, Parameters<typeof machineOf>> = {
   'a listener changes it': [() => bus.emit('open'), { guard: () => isOpen }],
   'a reducer reads it': [open, tell, { invoke: { id: 'child', src: fromTransition(() => isOpen, false) } }],
   'the input of a child reads it': [open, { actions: spawnChild(createMachine({}), { input: () => isOpen }) }],
+  'it is global': [() => delete process.env.IS_OPEN, { guard: () => 'IS_OPEN' in process.env }],
+}
+for (const [name, parts] of Object.entries(refused)) {
+  test(`refused if ${name}`, () => assert.rejects(checked(machineOf(...parts)), /which the machine reads/))
+}
+
+const hasSkippedChanges = ({ assumed = [] }: CheckReport): boolean =>
+  assumed.some(({ kind }) => kind === 'skippedChanges')
+
+const doubtful: Record<string, Parameters<typeof machineOf>> = {
   'it is read through the context': [() => cart.add(1), hasItems, shopping],
   'it is data that the context began with': [
     () => visits.push(1),
@@ -64,10 +75,9 @@ const refused: Record<string, Parameters<typeof machineOf>> = {
     { actions: ({ context, self }: Any) => context.cart.size > 0 && self.send({ type: 'ping' }) },
     shopping,
   ],
-  'it is global': [() => delete process.env.IS_OPEN, { guard: () => 'IS_OPEN' in process.env }],
 }
-for (const [name, parts] of Object.entries(refused)) {
-  test(`refused if ${name}`, () => assert.rejects(checked(machineOf(...parts)), /which the machine reads/))
+for (const [name, parts] of Object.entries(doubtful)) {
+  test(`named if ${name}`, async () => assert.ok(hasSkippedChanges(await checked(machineOf(...parts)))))
 }
 
 const skipped: Record<string, Parameters<typeof machineOf>> = {
@@ -79,7 +89,7 @@ for (const [name, parts] of Object.entries(skipped)) {
   test(`skipped if ${name}`, async () => assert.notDeepEqual(skippedBy(await checked(machineOf(...parts))), []))
 }
 
-test('refused if a property reads it', async () => {
+test('no tick if a property reads it', async () => {
   const checkedWith = (isRight: () => boolean) =>
     check(
       protocol({
@@ -88,11 +98,11 @@ test('refused if a property reads it', async () => {
         properties: ({ always }) => ({ right: always(({ p }) => p[0].up, isRight) }),
       }),
     )
-  await assert.rejects(
-    checkedWith(() => session.visits.length === 0),
-    /change session, which a property reads/,
-  )
-  assert.deepEqual(skippedBy(await checkedWith(() => !isOpen)), ['entry'])
+  const { properties, warnings } = await checkedWith(() => session.visits.length === 0)
+  assert.ok(properties.right.mayBeVacuous && properties.right.untested?.some(({ kind }) => kind === 'skippedChanges'))
+  assert.match(String(warnings), /would change `session`/)
+  const unrelated = await checkedWith(() => !isOpen)
+  assert.deepEqual([skippedBy(unrelated), hasSkippedChanges(unrelated)], [['entry'], false])
 })
 
 test('refused if it gets a client of the context as a parameter', async () => {
