@@ -13,6 +13,7 @@ const db = await postgres({
   schema: `
     create table job (id serial primary key, claims int not null default 0);
     create table event (id int generated always as identity, token uuid default gen_random_uuid(), at timestamptz default now());
+    create table task (job int references job);
     create table audited (id int);
     create function audit() returns trigger language plpgsql as $$ begin delete from job; return new; end $$;
     create trigger audit after insert on audited for each row execute function audit();
@@ -60,7 +61,7 @@ longTest('SKIP LOCKED ends that race, and the report says how its subquery runs'
   assert.ok(assumed.includes('separateSubqueries'))
 })
 
-longTest('others meet the lock of a single statement, and overtake its number', async () => {
+test('others meet the lock of a single statement, and overtake its number', async () => {
   const update = 'update job set claims = 1 where id = 1 returning 0'
   const skipping = await twice((node) =>
     one(node === 'api1' ? update : 'select id from job where id = 1 for update skip locked'),
@@ -71,7 +72,7 @@ longTest('others meet the lock of a single statement, and overtake its number', 
   assert.deepEqual(first.ends, ['3 3', '3 4'])
 })
 
-longTest('write skew needs serializable, also through a view and a function', async () => {
+test('write skew needs serializable, also through a view and a function', async () => {
   const leave = (level: string, count: string) => (node: string) =>
     inTransaction(async (client) => {
       if (Number(await one(count, client)) < 2) return 'stays'
@@ -82,7 +83,7 @@ longTest('write skew needs serializable, also through a view and a function', as
     assert.deepEqual((await twice(leave('serializable', count))).ends, ['40001 leaves', 'leaves stays'])
 })
 
-longTest('a wait ends with its timeout, and a transaction may be read-only', async () => {
+test('a wait ends with its timeout, and a transaction may be read-only', async () => {
   const locking = () =>
     inTransaction(async (client) => {
       await client.query("set local lock_timeout = '1s'")
@@ -93,8 +94,53 @@ longTest('a wait ends with its timeout, and a transaction may be read-only', asy
   assert.deepEqual((await endsOf(running(db, writing))).ends, ['25006'])
 })
 
+/** Two nodes each run a transaction. Its result is that of its statements. @param statements of `api1`, or of both */
+function race(title: string, level: string, statements: string[], ends: string[], others = statements): void {
+  const run = (node: string) =>
+    inTransaction(async (client) => {
+      const results: unknown[] = []
+      for (const text of node === 'api1' ? statements : others) results.push(await one(text, client))
+      return results.filter((each) => each !== 'none').join('')
+    }, level)
+  test(title, async () => assert.deepEqual((await twice(run)).ends, ends))
+}
+
+const read = 'select claims from job where id = 1'
+const add = 'update job set claims = claims + 1 where id = 1 returning claims'
+
+race('each statement sees the latest commit', 'read committed', [read, read], ['00 1', '01 1', '1 11'], [add])
+race('all statements see one snapshot', 'repeatable read', [read, read], ['00 1', '1 11'], [add])
+race('an update that has waited sees the new row', 'read committed', [add], ['1 2'])
+race('a lock on a changed row fails', 'repeatable read', [`${read} for update`], ['0 1', '1 1', '1 40001'], [add])
+race(
+  'shared locks admit each other, but no update',
+  'read committed',
+  [`${read} for share`, add],
+  ['01 12', '01 40P01'],
+)
+race(
+  'updates lock their rows in any order',
+  'read committed',
+  ['update job set claims = 1 returning 1'],
+  ['1 1', '1 40P01'],
+)
+race('an insert waits for an equal key', 'read committed', ['insert into job values (3) returning id'], ['23505 3'])
+race(
+  'an advisory lock lasts until the commit',
+  'read committed',
+  ['select pg_try_advisory_xact_lock(1)'],
+  ['false true', 'true true'],
+)
+race('a savepoint takes a write back', 'read committed', ['savepoint s', add, 'rollback to s', read], [' 10'], [])
+race(
+  'a child locks its parent',
+  'read committed',
+  ["insert into task values (1) returning 'child'"],
+  ['23503 child', '23503 gone'],
+  ["delete from job where id = 1 returning 'gone'"],
+)
+
 longTest('a lost connection or a crash rolls back, and a failed commit may have happened', async () => {
-  const add = 'update job set claims = claims + 1 where id = 1 returning claims'
   const adding = () => inTransaction((client) => one(add, client).then(() => one(add, client)))
   const retrying = () => adding().catch(adding)
   const failing = running(db, retrying, { failures: { max: 1 } })

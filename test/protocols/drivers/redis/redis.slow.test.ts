@@ -19,20 +19,37 @@ test('WATCH prevents a lost update', async () => {
   assert.deepEqual(await endsOf(running(() => increment(shared), { count: 2 })), ['1 2', '1 aborted'])
 })
 
-longTest('WATCH protects a connection of its own, but not one that is shared', async () => {
+test('WATCH protects a connection of its own, but not one that is shared', async () => {
   const twice = (client: () => Client) =>
     running(async () => (await Promise.all([increment(client()), increment(client())])).sort().join(' '))
   assert.deepEqual(await endsOf(twice(() => shared.duplicate())), ['1 2', '1 aborted'])
   assert.deepEqual(await endsOf(twice(() => shared)), ['1 1'])
 })
 
-longTest('a pipeline keeps its order, but only a transaction or a script is atomic', async () => {
+test('a pipeline keeps its order, but only a transaction or a script is atomic', async () => {
   const counting = (begin: 'pipeline' | 'multi') =>
     running(async () => (await shared[begin]().incr('n').incr('n').exec()).flat().join(''), { count: 2 })
   assert.deepEqual(await endsOf(counting('pipeline')), ['12 34', '13 24', '14 23'])
   assert.deepEqual(await endsOf(counting('multi')), ['12 34'])
   const script = "redis.call('set', KEYS[1], (redis.call('get', KEYS[1]) or 0) + 1); return redis.call('get', KEYS[1])"
   assert.deepEqual(await endsOf(running(() => shared.eval(script, 1, 'n'), { count: 2 })), ['1 2'])
+})
+
+test('WATCH notices that a key has expired, and ends with EXEC', async () => {
+  const run = async () => {
+    await shared.set('key', 'there', 'PX', 6)
+    await shared.watch('key')
+    const first = await shared.multi().exec()
+    await shared.set('key', 'again')
+    return `${Boolean(first)} ${Boolean(await shared.multi().exec())} ${await shared.get('key')}`
+  }
+  assert.deepEqual(await endsOf(running(run)), ['false true again', 'true true again'])
+})
+
+test('the members of a set come in any order, and any of them is popped', async () => {
+  const after = (ask: () => Promise<unknown>) => running(() => shared.sadd('set', 'x', 'y').then(ask).then(String))
+  assert.deepEqual(await endsOf(after(() => shared.smembers('set'))), ['x,y', 'y,x'])
+  assert.deepEqual(await endsOf(after(() => shared.spop('set'))), ['x', 'y'])
 })
 
 const leftAfter = (ms: number) =>
