@@ -1,6 +1,7 @@
 /**
  * `from` only takes runs away, and keeps all that begin with its steps. So it shows no new violation, hides none whose
- * trace begins with these steps, and a simulation from there stays among the states that the check sees.
+ * trace begins with these steps, and a simulation from there stays among the states that the check sees. Steps that fit
+ * several runs stand for each of them, with its own past.
  */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
@@ -17,8 +18,10 @@ import { fromJson } from '../reference/replay.js'
 import { assertReplays } from './counterexamples.js'
 import { searchOptions } from './neutralOptions.js'
 import { protocolSpec } from './random/drawProtocols.js'
+import type { Claim, PropertySpec } from './random/properties.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
 import { forSimulation } from './runsAreRuns.js'
+import { ambiguousSteps } from './support/ambiguousSteps.js'
 import { resumed } from './support/checkpoints.js'
 import { assertNothingHidden, checked, deniesRun, type Law, pick, unlessRefused } from './support/law.js'
 import { aimedAt, loopFinders, missingFrom, watched } from './support/probes.js'
@@ -105,9 +108,44 @@ async function simulated(drawn: ProtocolSpec, choice: number): Promise<string | 
   return 'a simulation'
 }
 
+/** Properties that ask whether a run has passed a state: one is owed for ever if it has, the other if it has not. */
+const aboutPast = (summary: string): PropertySpec[] => {
+  const passes: Claim = { not: false, of: 'summary', among: [summary] }
+  const never: Claim = { not: false, of: 'summary', among: [] }
+  return [
+    { kind: 'leadsTo', claim: passes, other: never },
+    { kind: 'eventually', claim: passes, other: never },
+  ]
+}
+
+async function fromSeveralRuns(drawn: ProtocolSpec, choice: number): Promise<string | undefined> {
+  const ambiguous = await unlessRefused(() => inTask(() => ambiguousSteps(drawn, choice)))
+  if (!ambiguous) return undefined
+  const { steps, runs, apart } = ambiguous
+  const own = drawn.properties.filter(({ kind }) => kind !== 'noUnreachableState')
+  const spec = { ...drawn, properties: [...own, ...aboutPast(apart[(choice >> 4) % apart.length]!)] }
+  const report = await checked(protocolOf(spec), { from: steps })
+  if (!report) return undefined
+  for (const from of runs) {
+    const ofOne = await checked(protocolOf(spec), { from })
+    if (ofOne) assertNothingHidden(ofOne, report, `from ${JSON.stringify(steps)}, which fit this run`)
+  }
+  // A run that has only borrowed the debt of another one does not violate the property.
+  for (const [name, { kind, trace }] of Object.entries(report.properties)) {
+    if (!trace || (kind !== 'leadsTo' && kind !== 'eventually')) continue
+    const again = await checked(protocolOf(spec), { from: trace, only: [name] })
+    if (again) assertNothingHidden(report, again, 'from the end of its own counterexample', (each) => each === name)
+  }
+  return 'several runs'
+}
+
 export const from: Law = {
   protocols: fc
     .tuple(protocolSpec, fc.constantFrom(...loopFinders))
     .map(([spec, finder]) => ({ ...spec, properties: [...spec.properties, finder] })),
-  verify: ({ spec, choice }) => (choice % 4 === 0 ? simulated(spec, choice >> 2) : fromOwnTrace(spec, choice >> 2)),
+  async verify({ spec, choice }) {
+    const ofOneRun = await (choice % 4 === 0 ? simulated : fromOwnTrace)(spec, choice >> 2)
+    const ofSeveral = await fromSeveralRuns(spec, choice >> 2)
+    return ofOneRun && ofSeveral ? `${ofOneRun}, and ${ofSeveral}` : ofOneRun
+  },
 }
