@@ -116,12 +116,13 @@ export const combinations: Record<string, readonly [fc.Arbitrary<ProtocolSpec>, 
   ],
 }
 
-export async function tryCombination(name: string, numRuns: number): Promise<Counts> {
+export async function tryCombination(name: string, compared: number): Promise<void> {
   const [specs, compare] = combinations[name]!
-  const counts = new Counts()
-  for (const [index, spec] of fc.sample(specs, { seed: 1, numRuns, unbiased: true }).entries()) {
-    const outcome = outcomeOf(async () => ((await compare(spec, index)) ? 'compared' : undefined))
+  const counts = new Counts({ compared })
+  let index = 0
+  const property = fc.asyncProperty(specs, async (spec) => {
+    const outcome = outcomeOf(async () => ((await compare(spec, index++)) ? 'compared' : undefined))
     counts.add(await outcome.catch(({ stack }) => assert.fail(`${stack}\n${literal(spec, '')}`)))
-  }
-  return counts
+  })
+  await counts.draw(property, { seed: 1, unbiased: true, endOnFailure: true, includeErrorInReport: true })
 }

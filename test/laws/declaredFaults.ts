@@ -31,7 +31,7 @@ function declared({ network, faults, membership, capacity }: ProtocolSpec): [fau
 export const declaredFaults: Law = {
   protocols: protocolSpec.filter((spec) => declared(spec).length > 0),
   async verify({ spec: given }) {
-    const spec = { ...given, within: undefined, timers: undefined, growing: given.growing && { keys: ['data'] } }
+    const spec = { ...given, growing: given.growing && { keys: ['data'] } }
     const faults = declared(spec)
     const properties = ({ step }: PropertyKinds<AnyView>) =>
       Object.fromEntries(faults.map(([fault, shows]) => [fault, step((_before, _after, action) => !shows(action))]))

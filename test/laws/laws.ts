@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { mostTries } from '../../server/search/relative/invariance.js'
 import { maxWalked } from '../../server/semantics/values/identity/constants.js'
 import { literal } from '../fuzz/source.js'
+import { Counts, type Minimums } from '../seeded.js'
 import { bounds } from './bounds.js'
 import { counterexamples } from './counterexamples.js'
 import { declaredFaults } from './declaredFaults.js'
@@ -12,9 +13,9 @@ import { fairness } from './fairness.js'
 import { from } from './from.js'
 import { lessBehaviour } from './lessBehaviour.js'
 import { macroSteps } from './macroSteps.js'
-import { messageSets } from './messageSets.js'
+import { messageSets, onlyProofs } from './messageSets.js'
 import { moreBehaviour } from './moreBehaviour.js'
-import { neutralOptions } from './neutralOptions.js'
+import { neutralOptions, timeLimited } from './neutralOptions.js'
 import { handlerSpec, storeSpec, variedBy, withHandlers, withSyncs } from './random/drawProtocols.js'
 import { silentWays } from './random/writes.js'
 import { remembered } from './remembered.js'
@@ -68,7 +69,7 @@ export const seedOfApplications = 8
 export const seedOfWrites = 3
 
 /** This seed, and every tenth after it, has machines that sync several times in a step. */
-const seedOfSyncs = 1
+export const seedOfSyncs = 1
 
 /** This seed, and every twentieth after it, has the properties that are about all states of the machines. */
 export const seedOfDeadEnds = 10
@@ -89,8 +90,14 @@ export const withSurroundings = (seed: number, spec: Trial['spec']): Trial['spec
   ...(seed % 10 === seedOfWrites && { writes: silentWays[JSON.stringify(spec.roles).length % silentWays.length] }),
 })
 
-export async function tryLaw(name: LawName, seed: number, protocols = laws[name].perSeed): Promise<Outcome> {
-  const { law } = laws[name]
+/** Outcomes that do not count as `compared`. */
+const inconclusive = ['refused', 'skipped', timeLimited, onlyProofs]
+
+/** @param minimums of the protocols that are `drawn`, of those that are `compared`, or of any outcome of the law */
+export async function tryLaw(name: LawName, seed: number, minimums?: Minimums): Promise<Outcome> {
+  const { law, perSeed } = laws[name]
+  const counts = new Counts(minimums ?? { drawn: perSeed })
+  let protocols = 0
   const outcomes: Record<string, number> = {}
   let broken: { trial: Trial; error: unknown; since: number } | undefined
   const drawn =
@@ -106,7 +113,12 @@ export async function tryLaw(name: LawName, seed: number, protocols = laws[name]
     if (broken && Date.now() - broken.since > shrinkingMs) return
     try {
       const what = await outcomeOf(() => law.verify(trial))
-      if (!broken) outcomes[what] = (outcomes[what] ?? 0) + 1
+      if (broken) return
+      protocols++
+      outcomes[what] = (outcomes[what] ?? 0) + 1
+      counts.add('drawn')
+      counts.add(what)
+      if (!inconclusive.includes(what)) counts.add('compared')
     } catch (error) {
       broken = { trial, error, since: broken?.since ?? Date.now() }
       throw error
@@ -114,8 +126,10 @@ export async function tryLaw(name: LawName, seed: number, protocols = laws[name]
   })
   // Each law gets other protocols for a seed. A fixed factor keeps them when a law is added.
   const own = seed * 10 + Object.keys(laws).indexOf(name)
-  const { numRuns } = await fc.check(property, { seed: own, numRuns: protocols, unbiased: true })
-  return { protocols: numRuns, outcomes, ...(broken && { broken: reportOf(name, seed, broken) }) }
+  await counts.draw(property, { seed: own, unbiased: true }).catch((error) => {
+    if (!broken) throw error
+  })
+  return { protocols, outcomes, ...(broken && { broken: reportOf(name, seed, broken) }) }
 }
 
 const reportOf = (name: LawName, seed: number, { trial, error }: { trial: Trial; error: unknown }): string =>

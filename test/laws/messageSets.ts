@@ -15,7 +15,7 @@ import { assertNothingHidden, checked, type Law, unlessRefused } from './support
 
 const states = 400
 
-/** This outcome is pinned by itself, so that neither search can hide that the other compares nothing. */
+/** This outcome is counted by itself, so that neither search can hide that the other compares nothing. */
 export const onlyProofs = 'only proofs'
 
 function compareConfigurations(declared: Protocol, spec: ProtocolSpec, choice: number): string | undefined {

@@ -1,5 +1,6 @@
 /** What the tests of all laws share: their form, a small check, and the comparison of verdicts. */
 import assert from 'node:assert/strict'
+import { isDeepStrictEqual } from 'node:util'
 import type fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../server/checker/index.js'
@@ -57,8 +58,13 @@ export const deniesRun = (report: PropertyReport): boolean => report.verdict !==
 export const isBoundedHolds = ({ assumed }: CheckReport, name: string): boolean =>
   assumed!.some((each) => each.kind === 'messageBound' && each.properties.includes(name))
 
-/** With drift, times are rounded outward to ticks. The verdict then warns that its run may not be real. */
-const isRounded = ({ text }: PropertyReport): boolean => text.includes(' rounded ')
+/** The assumptions of a check that decide how it rounds times. */
+const roundingOf = ({ assumed }: CheckReport) => assumed!.filter(({ kind }) => ['timing', 'finerTick'].includes(kind))
+
+/** With drift, times are rounded outward to ticks. Such a run may not be real, so another rounding may refute it. */
+const mayBeRoundedAway = (name: string, first: CheckReport, second: CheckReport): boolean =>
+  first.properties[name]!.text.includes('Times are rounded') &&
+  !isDeepStrictEqual(roundingOf(first), roundingOf(second))
 
 /**
  * Asserts that the second check denies no run that the first one has shown.
@@ -72,7 +78,7 @@ export function assertNothingHidden(
   concerns: (name: string) => boolean = () => true,
 ): number {
   const names = Object.keys(first.properties).filter(
-    (name) => name in second.properties && concerns(name) && !isRounded(first.properties[name]!),
+    (name) => name in second.properties && concerns(name) && !mayBeRoundedAway(name, first, second),
   )
   const pairs = names.map((name) => [name, first.properties[name]!, second.properties[name]!] as const)
   for (const [name, shown, later] of pairs) {

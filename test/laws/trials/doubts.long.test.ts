@@ -1,4 +1,4 @@
 /** The law of doubts, which makes a hundred checks of each protocol. */
 import { testLaw } from './testLaw.js'
 
-testLaw('doubts', 4, { compared: 4 })
+testLaw('doubts', { compared: 10 })

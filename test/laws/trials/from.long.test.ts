@@ -1,4 +1,4 @@
 /** The law of the option `from`. */
 import { testLaw } from './testLaw.js'
 
-testLaw('from', 8, { compared: 6, skipped: 2 }, 4)
+testLaw('from', { compared: 9 }, 4)

@@ -1,0 +1,45 @@
+/** What `npm test` tries of each law. The type of the table demands a row for every law. */
+import {
+  type LawName,
+  seedOfApplications,
+  seedOfBrowsers,
+  seedOfDeadEnds,
+  seedOfHandlers,
+  seedOfStores,
+  seedOfSyncs,
+  seedOfWrites,
+} from '../laws.js'
+import { testLaw } from './testLaw.js'
+
+/** The test file that runs a law. There are several, so that they can run side by side. */
+type File = 'laws' | 'runs' | 'searches'
+
+/** This seed has connections and endless crashes. */
+const seedOfConnections = 2
+
+/** The number of protocols to compare, by seed. */
+const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
+  moreBehaviour: ['laws', { 0: 6, [seedOfSyncs]: 3, [seedOfHandlers]: 3, [seedOfBrowsers]: 3, [seedOfDeadEnds]: 3 }],
+  declaredFaults: ['laws', { 0: 12, [seedOfConnections]: 3, [seedOfHandlers]: 3 }],
+  lessBehaviour: ['laws', { 5: 6 }],
+  doubts: ['laws', { 0: 1, [seedOfHandlers]: 3 }],
+  runsAreRuns: ['runs', { 0: 12, [seedOfWrites]: 4, [seedOfHandlers]: 3, [seedOfApplications]: 3, [seedOfStores]: 3 }],
+  counterexamples: [
+    'runs',
+    { 0: 8, [seedOfConnections]: 3, [seedOfWrites]: 2, [seedOfHandlers]: 3, [seedOfStores]: 2 },
+  ],
+  fairness: ['runs', { 0: 13, [seedOfHandlers]: 2 }],
+  from: ['runs', { 0: 5, [seedOfHandlers]: 3 }],
+  neutralOptions: ['searches', { 0: 15, [seedOfHandlers]: 3, [seedOfDeadEnds]: 3 }],
+  remembered: ['searches', { 0: 5, [seedOfHandlers]: 3 }],
+  messageSets: ['searches', { 0: 12, [seedOfHandlers]: 3 }],
+  bounds: ['searches', { 0: 6, [seedOfHandlers]: 2 }],
+  macroSteps: ['searches', { 0: 19, [seedOfSyncs]: 3, [seedOfHandlers]: 3 }],
+}
+
+export function testLawsOf(wanted: File): void {
+  for (const [name, [file, bySeed]] of Object.entries(shortTrials)) {
+    if (file !== wanted) continue
+    for (const [seed, compared] of Object.entries(bySeed)) testLaw(name as LawName, { compared }, Number(seed))
+  }
+}
