@@ -1,6 +1,6 @@
 /** Seeds of random trials, and the counts that show what a trial has compared. */
 import assert from 'node:assert/strict'
-import { inspect, isDeepStrictEqual } from 'node:util'
+import { inspect } from 'node:util'
 import fc from 'fast-check'
 
 const { PROTOCOL_NOTEBOOK_SEED } = process.env
@@ -14,9 +14,6 @@ export function seedsFrom(fixed: number, count: number): number[] {
   const first = drawnSeed === undefined ? fixed : drawnSeed * count
   return Array.from({ length: count }, (_, index) => first + index)
 }
-
-/** Number of cases by outcome. An outcome that is left out never occurs. */
-export type Pinned = Readonly<Partial<Record<string, number>>>
 
 /** The least number of cases of each outcome that matters. */
 export type Minimums = Readonly<Record<string, number>>
@@ -34,13 +31,15 @@ export class Counts {
   readonly #maxDraws: number
   #draws = 0
 
-  constructor(minimums: Minimums = {}) {
+  constructor(minimums: Minimums) {
+    const largest = Math.max(...Object.values(minimums))
+    assert.ok(largest > 0, 'A trial has to compare something.')
     this.#minimums = minimums
-    this.#maxDraws = 200 + 20 * Math.max(...Object.values(minimums))
+    this.#maxDraws = 200 + 20 * largest
   }
 
   add(outcome: string, count = 1): void {
-    if (count > 0) this.#counts.set(outcome, (this.#counts.get(outcome) ?? 0) + count)
+    this.#counts.set(outcome, (this.#counts.get(outcome) ?? 0) + count)
   }
 
   /** Consecutive seeds, one for each case, until there are enough. Two drawn seeds share no case. */
@@ -73,7 +72,7 @@ export class Counts {
   assertEnough(): void {
     if (this.#missing().length === 0) return
     const after = this.#draws > 0 ? ` after ${this.#draws} draws` : ''
-    const counted = sourceOf(Object.fromEntries(this.#counts))
+    const counted = inspect(Object.fromEntries(this.#counts), { breakLength: Number.POSITIVE_INFINITY })
     assert.fail(`The trial has too few cases${after}: ${this.#missing().join(', ')}. It has counted ${counted}.`)
   }
 
@@ -90,17 +89,4 @@ export class Counts {
       return count < minimum ? `${count} of ${minimum} "${outcome}"` : []
     })
   }
-
-  /** Asserts the exact counts of the fixed seed. */
-  pin(expected: Pinned): void {
-    const actual = Object.fromEntries([...this.#counts].sort())
-    if (drawnSeed !== undefined) return
-    assert.ok(this.#counts.size > 0, 'The trial has counted nothing. Give it more cases.')
-    if (isDeepStrictEqual(actual, expected)) return
-    assert.fail(
-      `The counts are no longer ${sourceOf(expected)}. If the trial still compares enough, pin these:\n${sourceOf(actual)}`,
-    )
-  }
 }
-
-const sourceOf = (counts: Pinned) => inspect(counts, { breakLength: Number.POSITIVE_INFINITY })

@@ -32,6 +32,10 @@ test('a trial that compares too little fails, and says what it has counted', () 
   assert.throws(() => new Counts({ compared: 1 }).assertEnough(), /too few cases: 0 of 1 "compared"/)
 })
 
+test('a trial that demands nothing is refused', () => {
+  assert.throws(() => new Counts({}), /has to compare something/)
+})
+
 test('a failure in the last case is reported, and shrunk', () => {
   const counts = new Counts({ compared: 1 })
   const property = fc.property(fc.nat(), (number) => {

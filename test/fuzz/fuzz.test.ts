@@ -9,12 +9,12 @@ import { sourceOf } from './source.js'
 const seeds = effort([5], [5, 8, 11, 12])
 
 scaledTest('the checker and the reference agree on random protocols of every kind', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(5, 99) })
   for (const seed of seeds) {
     const { tally, disagreement } = await trySeed(seed, effort(5, 25))
     counts.add('compared', tally.protocols - tally.refused)
     counts.add('refused', tally.refused)
     if (disagreement) throw new Error(sourceOf(disagreement.smallest, seed), { cause: disagreement.error })
   }
-  counts.pin(effort({ compared: 5 }, { compared: 99, refused: 1 }))
+  counts.assertEnough()
 })

@@ -4,7 +4,7 @@ import { queue } from '../../protocols/library/index.js'
 import { exponential, seconds, workload } from '../../protocols/model/index.js'
 import { check } from '../../server/checker/index.js'
 import { simulate } from '../../server/simulator/index.js'
-import { effort, longTest, test } from '../effort.js'
+import { effort, scaledTest, test } from '../effort.js'
 import { type Ask, lateCopy } from '../models/lateCopy.js'
 
 const read = (server: string): Ask => ({ type: 'read', server })
@@ -41,7 +41,7 @@ test('a client that asks both servers may read the old value after the new one',
   ])
 })
 
-longTest('a simulation judges the same promises', async () => {
+scaledTest('a simulation judges the same promises', async () => {
   const { properties } = await simulate(lateCopy(all), {
     duration: seconds(effort(4, 20)),
     network: { latency: exponential(10), links: [{ from: 'server1', to: 'server2', latency: exponential(200) }] },

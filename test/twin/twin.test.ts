@@ -9,8 +9,8 @@ import { seedsFrom } from '../seeded.js'
 import { families, statecharts } from './seeds.js'
 
 for (const [machines, kind, generator] of [
-  [effort(70, 800), 'statecharts', statecharts],
-  [effort(8, 150), 'machines with actors', families],
+  [effort(160, 2000), 'statecharts', statecharts],
+  [effort(32, 500), 'machines with actors', families],
 ] as const) {
   scaledTest(`${machines} random ${kind} do here what they do in XState`, async () => {
     const seeds = seedsFrom(1, machines)

@@ -134,7 +134,7 @@ longTest('a long answer comes in pages, and each of its traces can be explained'
   await ask('explain_protocol_trace', { trace: pages[0].checks[0].violated[0].trace })
 })
 
-longTest('an assistant walks through a protocol step by step', async () => {
+test('an assistant walks through a protocol step by step', async () => {
   const { next, nodes } = await ask('follow_protocol_run', {})
   assert.equal(nodes.queue1, 'up {added: [], waiting: []}')
   const { step } = next.find(({ leadsTo }: { readonly leadsTo: string }) => leadsTo.startsWith('queue1 is given add'))
@@ -184,7 +184,7 @@ test('a question that cannot be answered gets a message with what to do', async 
   assert.match(await refusal('explain_protocol_trace', { trace: 't999' }), /^There is no trace "t999"; the latest are /)
 })
 
-longTest('a long check reports its progress, and ends with the assistant, as the server does', async () => {
+test('a long check reports its progress, and ends with the assistant, as the server does', async () => {
   const ended = new Promise<void>((resolve) => {
     client.onclose = resolve
   })

@@ -14,18 +14,16 @@ import { search } from '../../reference/search.js'
 import { Counts, seedOr } from '../../seeded.js'
 
 const seed = seedOr(20261121)
-const numRuns = effort(9, 60)
 /** Limit on the states of a protocol that the reference searches. */
 const states = 100
 
 scaledTest('the checker agrees with the reference on random protocols', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(7, 145) })
   const property = fc.asyncProperty(protocolSpec, fc.constantFrom(2, 3, 4), async (spec, inFlight) => {
     const expected = await agree(protocolOf(spec), inFlight, states)
     counts.add(expected ? 'compared' : 'refused')
   })
-  await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
-  counts.pin(effort({ compared: 7, refused: 2 }, { compared: 57, refused: 3 }))
+  await counts.draw(property, { seed, verbose: fc.VerbosityLevel.None })
 })
 
 /** Its machines treat a break like the message `b`. */
@@ -45,19 +43,18 @@ const crashing = (spec: ProtocolSpec, choice: number): ProtocolSpec => ({
 const losing = (spec: ProtocolSpec, choice: number): ProtocolSpec => withCrashLoss(crashing(spec, choice))
 
 const faulty = [
-  ['connections', withConnections, 60, { compared: 57, refused: 3 }],
-  ['endless crashes', crashing, 25, { compared: 23, refused: 2 }],
-  ['crashes that lose messages', losing, 25, { compared: 23, refused: 2 }],
+  ['connections', withConnections, 57],
+  ['endless crashes', crashing, 23],
+  ['crashes that lose messages', losing, 23],
 ] as const
 
-for (const [name, vary, numRuns, pinned] of faulty) {
+for (const [name, vary, compared] of faulty) {
   longTest(`the checker agrees with the reference on ${name}`, async () => {
-    const counts = new Counts()
+    const counts = new Counts({ compared })
     const property = fc.asyncProperty(protocolSpec, fc.nat(59), async (spec, choice) => {
       counts.add((await agree(protocolOf(vary(spec, choice)), 4, states)) ? 'compared' : 'refused')
     })
-    await fc.assert(property, { seed, numRuns, endOnFailure: true })
-    counts.pin(pinned)
+    await counts.draw(property, { seed, endOnFailure: true })
   })
 }
 
@@ -80,5 +77,5 @@ scaledTest('a limit of states keeps so many, and what it finds is true', async (
       else if (!report.statistics.complete) assert.equal(verdict, 'unknown', kind)
     }
   })
-  await fc.assert(property, { seed, numRuns: Math.ceil(numRuns / 3) })
+  await fc.assert(property, { seed, numRuns: effort(3, 50) })
 })

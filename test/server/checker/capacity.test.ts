@@ -130,7 +130,7 @@ const crowd = (jobs: readonly number[], capacity: Capacity, order: 'unordered' |
   }) as unknown as Protocol
 
 scaledTest('a queue turns away what it does in some order in which the messages may arrive', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(3, 12), full: effort(3, 12) })
   const property = fc.asyncProperty(
     fc.constantFrom([1, 2], [2, 2], [1, 3], [1, 1, 2]),
     fc.record({
@@ -146,6 +146,5 @@ scaledTest('a queue turns away what it does in some order in which the messages 
       if (expected?.answer.properties['nothing is lost']?.verdict === 'violated') counts.add('full')
     },
   )
-  await fc.assert(property, { seed: seedOr(5), numRuns: effort(3, 12) })
-  counts.pin(effort({ compared: 3, full: 3 }, { compared: 12, full: 12 }))
+  await counts.draw(property, { seed: seedOr(5) })
 })

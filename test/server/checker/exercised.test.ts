@@ -82,8 +82,8 @@ function countedByHand(protocol: Protocol): Map<string, number> {
 }
 
 scaledTest('each transition is counted once for each local state and what came to it there', () => {
-  const counts = new Counts()
-  fc.assert(
+  const counts = new Counts({ compared: effort(4, 20) })
+  counts.draw(
     fc.property(protocolSpec, (spec) => {
       // The walk ignores `within` and the local states that ticks make, so the protocol has neither.
       // A history in which more and more operations never end takes minutes, and counts no transition.
@@ -97,7 +97,6 @@ scaledTest('each transition is counted once for each local state and what came t
       assert.deepEqual(new Map([...taken].sort()), new Map([...pure(() => countedByHand(protocol))].sort()))
       counts.add('compared')
     }),
-    { seed: seedOr(1), numRuns: effort(4, 40), endOnFailure: true },
+    { seed: seedOr(1), endOnFailure: true },
   )
-  counts.pin(effort({ compared: 4 }, { compared: 20, skipped: 9, withStorage: 11 }))
 })

@@ -16,7 +16,7 @@ import { Counts, seedOr } from '../../seeded.js'
 scaledTest(
   'depth-first visits the same states, comes to the same verdicts, and its traces can be followed',
   async () => {
-    const counts = new Counts()
+    const counts = new Counts({ compared: effort(2, 37), onlyReplayed: effort(2, 39) })
     const property = fc.asyncProperty(protocolSpec, async (spec) => {
       const protocol = protocolOf(spec)
       const options = { inFlight: 3, states: 400, complete: true } as const
@@ -41,13 +41,12 @@ scaledTest(
         counts.add('refused')
       }
     })
-    await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(5, 80) })
-    counts.pin(effort({ compared: 2, onlyReplayed: 2, refused: 1 }, { compared: 37, onlyReplayed: 39, refused: 4 }))
+    await counts.draw(property, { seed: seedOr(20261121) })
   },
 )
 
 scaledTest('a walk never says that something holds, and what it finds can be followed', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(1, 17), onlyReplayed: effort(1, 21) })
   const property = fc.asyncProperty(
     protocolSpec,
     fc.constantFrom('random' as const, 'priority' as const),
@@ -69,8 +68,7 @@ scaledTest('a walk never says that something holds, and what it finds can be fol
       }
     },
   )
-  await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(3, 40) })
-  counts.pin(effort({ compared: 1, onlyReplayed: 1, refused: 1 }, { compared: 17, onlyReplayed: 21, refused: 2 }))
+  await counts.draw(property, { seed: seedOr(20261121) })
 })
 
 test('walks see the last philosopher eat, on the same way for the same seed', async () => {

@@ -11,7 +11,7 @@ import { conforms } from '../../../server/conformance/replayRun.js'
 import { unnoticed } from '../../../server/following/hiddenSteps.js'
 import type { SystemLog } from '../../../server/wire/log.js'
 import type { JsonValue } from '../../../server/wire/trace/trace.js'
-import { effort, longTest, test, trials } from '../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../effort.js'
 import { client, server } from '../../models/retry.js'
 import { successors } from '../../reference/actions.js'
 import { initialStates } from '../../reference/initialStates.js'
@@ -94,8 +94,8 @@ async function grown(of: Protocol, { entries, file }: SystemLog, how: 'hosts' | 
 /** Limit on the combinations of a state and the entries so far that the slow search may try. */
 const most = 300
 
-longTest('random protocols: the verdict on a log is that of trying everything', async () => {
-  const counts = new Counts()
+scaledTest('random protocols: the verdict on a log is that of trying everything', async () => {
+  const counts = new Counts({ holds: effort(4, 19), violated: effort(1, 5) })
   const tampered = fc.record({ at: fc.nat(), n: fc.nat(2), drop: fc.boolean(), really: fc.nat(3).map(Boolean) })
   const property = fc.asyncProperty(
     protocolSpec,
@@ -150,8 +150,7 @@ longTest('random protocols: the verdict on a log is that of trying everything', 
       }
     },
   )
-  await fc.assert(property, { numRuns: trials(25), seed: seedOr(5) })
-  counts.pin(effort({ holds: 4, violated: 1 }, { holds: 19, tooLarge: 1, violated: 5 }))
+  await counts.draw(property, { seed: seedOr(5) })
 })
 
 const jobs = protocol({

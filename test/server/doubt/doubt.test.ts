@@ -87,7 +87,7 @@ longTest('`expect` notices a new survivor, and a name that is out of date', asyn
   assert.deepEqual(stale.stale, [withoutRoom])
 })
 
-longTest('a bound that hides a mutant, or a real mistake, is named', async () => {
+test('a bound that hides a mutant, or a real mistake, is named', async () => {
   const options = { ...mutantsOnly, wider: true }
   const { mutants } = await doubt(tankOf(machine, 2), options)
   assert.deepEqual(
@@ -105,7 +105,7 @@ longTest('a bound that hides a mutant, or a real mistake, is named', async () =>
   )
 })
 
-longTest('the actions of an initial transition are left out', async () => {
+test('the actions of an initial transition are left out', async () => {
   const drain = assign({ n: -1 })
   const drained = machineOf(
     { actions: 'increment' },
@@ -114,7 +114,7 @@ longTest('the actions of an initial transition are left out', async () => {
   assert.equal(outcomes(await doubt(tankOf(drained), mutantsOnly))['tank: initial without assign n'], 'killed')
 })
 
-longTest('the budgets of joins and leaves are raised', async () => {
+test('the budgets of joins and leaves are raised', async () => {
   const tap = createMachine({ entry: send('tank1', { type: 'add' }) })
   const fed = tankOf(machineOf({ actions: 'increment' })).with({
     nodes: { tap: { machine: tap } },
@@ -190,7 +190,7 @@ longTest('a fault that the declared ones bury in states is found alone, with the
   assert.equal(faults.find(({ name }) => name === 'one duplicated message')!.outcome, 'breaks')
 })
 
-longTest('a sync() and a durable key are left out, and one run kills both', async () => {
+test('a sync() and a durable key are left out, and one run kills both', async () => {
   const stored = tankOf(machineOf({ actions: ['increment', sync()] }), 1).with({
     nodes: { tank: { durable: ['n'] } },
     faults: { crash: { max: 1 }, storage: { sync: 'explicit' } },
@@ -202,7 +202,7 @@ longTest('a sync() and a durable key are left out, and one run kills both', asyn
   assert.equal(report.statistics.replayed, 1)
 })
 
-longTest('members of an `or` are forced false, also in a child machine', async () => {
+test('members of an `or` are forced false, also in a child machine', async () => {
   const child = machineOf({}, { always: { guard: or(['hasRoom', () => false]), actions: 'increment' } })
   const all = outcomes(
     await doubt(
@@ -257,7 +257,7 @@ test('mutants neither run effects nor fill the caches of the original', async ()
   assert.deepEqual(cache, { 0: true, 1: true })
 })
 
-longTest('what an interruption cuts is undecided, and a check that fails is refused', async () => {
+test('what an interruption cuts is undecided, and a check that fails is refused', async () => {
   const report = await doubt(tankOf(machine), { ...mutantsOnly, ...stoppedAfterCheck() })
   assert.deepEqual(new Set(Object.values(outcomes(report))), new Set(['undecided']))
   assert.deepEqual([report.statistics.isCut, report.asExpected], [true, false])
@@ -274,7 +274,7 @@ longTest('`expect` does not accept a mutant whose search was broken off', async 
   assert.equal((await doubt(tank, { ...mutantsOnly, ...stoppedAfterCheck(), expect })).asExpected, false)
 })
 
-longTest('mutants leave a cache alone that is nested, passed on, renamed or reached through `this`', async () => {
+test('mutants leave a cache alone that is nested, passed on, renamed or reached through `this`', async () => {
   type Cache = Record<number, number>
   const [nested, passed, renamed] = [{ inner: {} as Cache }, {} as Cache, { inner: {} as Cache }]
   const put = (cache: Cache, n: number) => (cache[n] ??= n)
@@ -328,7 +328,7 @@ longTest('a mutant is killed by its own bug, but not by what the checker cannot 
   }
 })
 
-longTest('an action that `effects` or `timers` names is left out at one site, and the names stay valid', async () => {
+test('an action that `effects` or `timers` names is left out at one site, and the names stay valid', async () => {
   const pour = () => {}
   const entry = raise({ type: 'idle' }, { id: 'pause', delay: 5 })
   const tank = tankOf(machineOf({ actions: [pour, pour] }, { entry, exit: 'spill' })).with({
@@ -373,7 +373,7 @@ longTest('a bound is widened however it is written', async () => {
   }
 })
 
-longTest('an action that runs only beyond the bound is tried there', async () => {
+test('an action that runs only beyond the bound is tried there', async () => {
   const tank = tankOf(
     machineOf([{ guard: 'hasRoom', actions: 'increment' }, { actions: [assign({ n: 0 }), 'increment'] }]),
     2,
@@ -390,7 +390,7 @@ test('a guard is not placed in another machine that has the same keys', () => {
   assert.equal(lineOf(second), lineOf(first) + 1)
 })
 
-longTest('an attempt without the bound on messages keeps the other bounds', async () => {
+test('an attempt without the bound on messages keeps the other bounds', async () => {
   const tap = createMachine({ on: { open: { actions: [1, 2, 3].map(() => send('tank1', { type: 'add' })) } } })
   const outcomeWithin = async (most: number) => {
     const fed = tankOf(machineOf({ actions: 'increment' })).with({

@@ -3,6 +3,6 @@ import { test } from 'node:test'
 import { passes, workloads } from './drivenWorkload.js'
 
 for (const workload of workloads) {
-  test(`${workload}: a right node passes on 5 seeds`, () =>
-    passes(workload, { runs: 5, delays: { work: 500, pause: 10 } }))
+  test(`${workload}: a right node passes on 10 seeds`, () =>
+    passes(workload, { runs: 10, delays: { work: 500, pause: 10 } }))
 }

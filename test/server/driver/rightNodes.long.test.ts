@@ -3,5 +3,5 @@ import { test } from 'node:test'
 import { passes, workloads } from './drivenWorkload.js'
 
 for (const workload of workloads) {
-  test(`${workload}: a right node passes`, () => passes(workload, { runs: 1 }))
+  test(`${workload}: a right node passes`, () => passes(workload, { runs: 5 }))
 }

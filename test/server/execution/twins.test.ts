@@ -15,7 +15,7 @@ import {
   type SubExpression,
   type ValueReporter,
 } from '../../../server/traces/explain/instrumented.js'
-import { effort, longTest, test, trials } from '../../effort.js'
+import { effort, scaledTest, test, trials } from '../../effort.js'
 
 /** Argument of the functions. */
 interface State {
@@ -157,7 +157,7 @@ function isLarge(x: { n: number }): boolean { return x.n > 2 }
 `
 const inText = `const double = (x) => x * 2; const isLarge = (x) => x.n > 2;`
 
-longTest('a twin returns the value of its function, and reports the value of each part', () => {
+scaledTest('a twin returns the value of its function, and reports the value of each part', () => {
   const counts = { compared: 0, skipped: 0 }
   fc.assert(
     fc.property(

@@ -6,7 +6,7 @@ import { branchRows } from '../../../notebooks/renderer/explore/branches/branchR
 import { oneOf, type Property, type Protocol, protocol } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { Walk } from '../../../server/explorer/walk.js'
-import { effort, longTest, test, trials } from '../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../effort.js'
 import { client, server } from '../../models/retry.js'
 import { successors } from '../../reference/actions.js'
 import { keyOfState } from '../../reference/globalState.js'
@@ -17,8 +17,8 @@ import { Counts, seedOr } from '../../seeded.js'
 
 const distinct = (values: Iterable<unknown>): number => new Set(values).size
 
-longTest('the possible actions of a random walk are those of the reference', () => {
-  const counts = new Counts()
+scaledTest('the possible actions of a random walk are those of the reference', () => {
+  const counts = new Counts({ compared: effort(9, 39) })
   const property = fc.property(protocolSpec, fc.array(fc.nat(), { maxLength: 6 }), (spec, choices) => {
     const declared = protocolOf({ ...spec, within: undefined }) as unknown as Protocol
     const walk = new Walk(declared)
@@ -49,12 +49,11 @@ longTest('the possible actions of a random walk are those of the reference', () 
     assert.equal(again.follow(trace), trace.steps.length)
     assert.deepEqual(again.trace(), trace)
   })
-  fc.assert(property, { seed: seedOr(20261121), numRuns: trials(20) })
-  counts.pin(effort({ ambiguous: 8, compared: 9 }, { ambiguous: 14, compared: 39 }))
+  counts.draw(property, { seed: seedOr(20261121) })
 })
 
 longTest('the path to a condition is as short as that of the reference', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: 4 })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const all = protocolOf({ ...spec, within: undefined }) as unknown as Protocol
     const claims = Object.entries<Property<never>>(all.properties).filter(([, { kind }]) => kind === 'reachable')
@@ -70,8 +69,7 @@ longTest('the path to a condition is as short as that of the reference', async (
       counts.add('compared')
     }
   })
-  await fc.assert(property, { seed: seedOr(20261121), numRuns: 25 })
-  counts.pin({ compared: 1, tooLarge: 15 })
+  await counts.draw(property, { seed: seedOr(20261121) })
 })
 
 const request = protocol({

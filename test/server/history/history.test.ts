@@ -13,13 +13,13 @@ import {
   UnjudgedOperations,
 } from '../../../server/history/index.js'
 import { CanonicalValues, Sequential } from '../../../server/semantics/index.js'
-import { effort, scaledTest, test, trials } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
 import { Counts, seedOr } from '../../seeded.js'
 import { hasOrder, randomHistory } from './randomHistory.js'
 
 scaledTest('random histories: the same verdict as all orders, an order that fits, a conflict that is one', () => {
-  const counts = new Counts()
-  fc.assert(
+  const counts = new Counts({ holds: effort(443, 2147), violated: effort(357, 1853) })
+  counts.draw(
     fc.property(randomHistory, ({ spec, events }) => {
       const operations = operationsOf(events)
       const report = checkHistory(spec, events)
@@ -69,9 +69,8 @@ scaledTest('random histories: the same verdict as all orders, an order that fits
       for (const result of spec.keyOf ? [] : [...possibleResults, ...operations.map(({ result }) => result)])
         assert.equal(hasOrder(spec, withResult(result)), isListed(result), 'just these results were possible')
     }),
-    { seed: seedOr(1), numRuns: trials(4000) },
+    { seed: seedOr(1) },
   )
-  counts.pin(effort({ holds: 443, violated: 357 }, { holds: 2147, violated: 1853 }))
 })
 
 /** Does the specification explain operations in this order? An operation without a response may have any result. */

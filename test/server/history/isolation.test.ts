@@ -4,7 +4,7 @@ import { kvMap, listMap } from '../../../protocols/library/index.js'
 import type { IsolationLevel, Outcome, SequentialSpec } from '../../../protocols/model/index.js'
 import { failedOperationsOf, type HistoryEvent, operationsOf, violationOf } from '../../../server/history/index.js'
 import { CanonicalValues, sequentialOf, withPatches } from '../../../server/semantics/index.js'
-import { effort, longTest, test } from '../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../effort.js'
 import { keeps } from '../../reference/judging/promises.js'
 import { seedsFrom } from '../../seeded.js'
 
@@ -93,10 +93,10 @@ const objects: readonly (readonly [SequentialSpec, string])[] = [
   [sortedLists, 'append'],
 ]
 
-longTest('small random histories: every level is judged as all orders say', () =>
+scaledTest('small random histories: every level is judged as all orders say', () =>
   withPatches(() => {
     const patterns = new Set<string>()
-    for (const seed of seedsFrom(0, effort(450, 10_000))) {
+    for (const seed of seedsFrom(0, effort(450, 30_000))) {
       const [spec, write] = objects[seed % 3]!
       const database = { spec, write, size: 2 + (seed % 4), stale: 40, repeats: seed % 5 === 0 }
       const events = historyOf({ ...database, keyOf: (random) => random % 2 }, seed)

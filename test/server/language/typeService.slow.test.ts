@@ -7,7 +7,7 @@ import type { CellProblem } from '../../../server/language/questions.js'
 import { startTypeService, type TypeService } from '../../../server/language/types/typeServiceThread.js'
 import { fileAddress } from '../../../server/wire/editor/fileAddress.js'
 import { typeService } from '../../bundles.js'
-import { longTest, test } from '../../effort.js'
+import { longTest, scaledTest, test } from '../../effort.js'
 import { render, textOf } from './carets.js'
 import { tryMutatedGallery } from './slips/mutatedGallery.js'
 import { fixtures, raft, server } from './typeErrors.js'
@@ -319,4 +319,4 @@ longTest('a thread that dies is started again, a few times', async () => {
   await dying.dispose()
 })
 
-longTest('a slip in the gallery gets one error, at its line, with advice', () => tryMutatedGallery(types))
+scaledTest('a slip in the gallery gets one error, at its line, with advice', () => tryMutatedGallery(types))

@@ -194,8 +194,8 @@ function twoWays({ does, isFifo, faults, relation }: World) {
 }
 
 scaledTest('random nodes are judged as if each message said what happened before it', async () => {
-  const counts = new Counts()
-  await fc.assert(
+  const counts = new Counts({ holds: effort(8, 83), violated: effort(2, 37) })
+  await counts.draw(
     fc.asyncProperty(world, async (drawn) => {
       const { told, open } = twoWays(drawn)
       const limits = { states: 4000 }
@@ -206,9 +206,8 @@ scaledTest('random nodes are judged as if each message said what happened before
       assert.equal(a.trace?.steps.length, b.trace?.steps.length)
       counts.add(a.verdict)
     }),
-    { seed: seedOr(20261223), numRuns: effort(10, 120) },
+    { seed: seedOr(20261223) },
   )
-  counts.pin(effort({ holds: 8, violated: 2 }, { holds: 83, violated: 37 }))
 })
 
 test('a check refuses protocols in which it cannot know what happened before', async () => {

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { kvMap } from '../../../protocols/library/index.js'
 import { disagreementOf, type HistoryEvent, operationsOf } from '../../../server/history/index.js'
 import { Agreements, CanonicalValues, Sequential } from '../../../server/semantics/index.js'
-import { effort, scaledTest, trials } from '../../effort.js'
+import { effort, scaledTest } from '../../effort.js'
 import { agreeInTheEnd } from '../../reference/judging/promises.js'
 import { Counts, seedOr } from '../../seeded.js'
 
@@ -35,8 +35,8 @@ function after(histories: Agreements, start: number, events: readonly HistoryEve
 scaledTest(
   'random runs: mistakes stop if and only if one order of the writes explains the answers that are repeated',
   () => {
-    const counts = new Counts()
-    fc.assert(
+    const counts = new Counts({ agree: effort(26, 133), disagree: effort(174, 867) })
+    counts.draw(
       fc.property(run, ({ writes, reads }) => {
         const first = writes.flatMap(({ process, key, value, isAnswered }): HistoryEvent[] => [
           { process, type: 'invoke', operation: { type: 'put', key, value } },
@@ -69,8 +69,7 @@ scaledTest(
         assert.equal(found === undefined, expected, 'when it is over')
         for (const { process } of found?.conflict ?? []) assert.ok(found?.text.includes(process))
       }),
-      { numRuns: trials(1000), seed: seedOr(1) },
+      { seed: seedOr(1) },
     )
-    counts.pin(effort({ agree: 26, disagree: 174 }, { agree: 133, disagree: 867 }))
   },
 )

@@ -6,7 +6,7 @@ import { type Protocol, protocol, sync } from '../../../protocols/model/index.js
 import { check } from '../../../server/checker/check.js'
 import { FastPath } from '../../../server/semantics/locals/fastPath.js'
 import { LocalStepper } from '../../../server/semantics/machine/localStep.js'
-import { effort, scaledTest, test, trials } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
 import { paxos } from '../../models/paxos.js'
 import { agree } from '../../reference/agreement.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
@@ -24,13 +24,12 @@ const alone = (machine: AnyStateMachine, ...types: string[]) =>
   } as never) as Protocol
 
 scaledTest('a check that follows code paths agrees with the reference on random protocols', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(2, 9) })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const expected = await agree(protocolOf(spec), 3, 100)
     counts.add(expected ? 'compared' : 'refused')
   })
-  await fc.assert(property, { seed: seedOr(20261225), numRuns: trials(10) })
-  counts.pin(effort({ compared: 2 }, { compared: 9, refused: 1 }))
+  await counts.draw(property, { seed: seedOr(20261225) })
 })
 
 test('XState takes few steps of Paxos, whose machines see orders', async (context) => {

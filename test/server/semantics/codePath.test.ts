@@ -19,7 +19,7 @@ import { clockOfNode, protocol, reply, send } from '../../../protocols/model/ind
 import { check } from '../../../server/checker/index.js'
 import { LocalStepper, prepareMachine } from '../../../server/semantics/index.js'
 import { follow, recordCodePath } from '../../../server/semantics/machine/codePaths/codePath.js'
-import { effort, scaledTest, test, trials } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
 import { search } from '../../reference/search.js'
 import { Counts, seedOr } from '../../seeded.js'
 
@@ -87,7 +87,7 @@ const implementations = {
 }
 
 scaledTest('who follows a code path does what XState does, or does not say', () => {
-  const counts = new Counts()
+  const counts = new Counts({ followed: effort(67, 311), left: effort(26, 137), unsaid: effort(27, 152) })
   const machine = prepareMachine(createMachine(config as never, implementations as never) as AnyStateMachine)
   const nodes = { node: ['node1'], peer: ['peer2'] }
   const stepper = new LocalStepper(machine, { id: 'node1', peers: [], nodes }, ['node1', 'peer2'])
@@ -120,8 +120,7 @@ scaledTest('who follows a code path does what XState does, or does not say', () 
     },
   )
   assert.equal(initial.value, 'one')
-  fc.assert(property, { seed: seedOr(20261122), numRuns: trials(600) })
-  counts.pin(effort({ followed: 67, left: 26, unsaid: 27 }, { followed: 311, left: 137, unsaid: 152 }))
+  counts.draw(property, { seed: seedOr(20261122) })
 })
 
 test('a code path is followed only if it enqueues the same timers', async () => {

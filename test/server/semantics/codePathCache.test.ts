@@ -126,7 +126,7 @@ test('a machine that counts goes through XState a few times, not at each step', 
 })
 
 scaledTest('a step on a counter that has counted for long is the one that XState does', () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(108, 589) })
   const counter = setup({ types: { context: {} as Record<string, unknown>, events: {} as EventObject } }).createMachine(
     {
       context: { n: 0, last: 'none', list: [] },
@@ -165,7 +165,7 @@ scaledTest('a step on a counter that has counted for long is the one that XState
     return next
   })
   const types = fc.constantFrom('tick', 'tick', 'same', 'again', 'sign', 'more', 'list', 'word', 'symbol')
-  fc.assert(
+  counts.draw(
     fc.property(fc.array(types, { maxLength: 30 }), (events) => {
       let [one, other] = counted
       for (const type of events) {
@@ -186,13 +186,12 @@ scaledTest('a step on a counter that has counted for long is the one that XState
         assert.deepEqual([own.a, own.b], [fresh.a, fresh.b])
       }
     }),
-    { seed: seedOr(1), numRuns: trials(150) },
+    { seed: seedOr(1) },
   )
-  counts.pin(effort({ compared: 108, refused: 26 }, { compared: 589, refused: 82 }))
 })
 
 scaledTest('guards and assignments of a counter do what XState does, whatever the keys are called', () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(1600, 8000) })
   type Context = Record<string, number | string | null | number[]>
   const odd = '"}; throw 1 //\n\u2028'
   const of = (value: unknown) => value as number
@@ -234,7 +233,7 @@ scaledTest('guards and assignments of a counter do what XState does, whatever th
     }
   }
   const types = fc.constantFrom(...counter.events)
-  fc.assert(
+  counts.draw(
     fc.property(fc.array(types, { minLength: 150, maxLength: 150 }), (events) => {
       const [known, plain] = [new Model(declared), new Model(declared)]
       known.localStates.codePaths = new CodePathCache()
@@ -258,9 +257,8 @@ scaledTest('guards and assignments of a counter do what XState does, whatever th
         )
       }
     }),
-    { seed: seedOr(1), numRuns: trials(20) },
+    { seed: seedOr(1) },
   )
-  counts.pin(effort({ compared: 1600 }, { compared: 8000 }))
 })
 
 test('a counter reads the time of its own step', () => {
@@ -298,7 +296,7 @@ test('a counter that begins to use hidden state late is noticed', () => {
 })
 
 scaledTest('a counter that also sends, emits and ignores does what XState does, which hardly runs', () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(341, 1866) })
   type Heard = { type: string; from: string; n: number }
   const adds = assign<{ n: number }, Heard, undefined, Heard, never>({ n: ({ context }) => context.n + 1 })
   const server = setup({ types: { context: {} as { n: number }, events: {} as Heard } }).createMachine({
@@ -348,7 +346,7 @@ scaledTest('a counter that also sends, emits and ignores does what XState does, 
   const type = fc.constantFrom('same', 'echo', 'order', 'all', 'rare', 'maybe', 'faulty', 'turn', 'unknown')
   const messages = fc.array(fc.tuple(fc.constantFrom(1, 2), fc.record({ type, n: fc.nat(4) })), { maxLength: 40 })
   const texts = ({ envelopes }: Model, { sent }: Step) => sent.map((each) => JSON.stringify(envelopes.all[each].sent))
-  fc.assert(
+  counts.draw(
     fc.property(messages, (all) => {
       let [one, other] = counted
       for (const [from, message] of all) {
@@ -366,9 +364,8 @@ scaledTest('a counter that also sends, emits and ignores does what XState does, 
         other = second.next
       }
     }),
-    { seed: seedOr(1), numRuns: trials(400) },
+    { seed: seedOr(1) },
   )
-  counts.pin(effort({ compared: 341, refused: 4 }, { compared: 1866, refused: 37 }))
 })
 
 test('an eventless transition repeats while it enqueues a change, although it did not in an earlier step', () => {

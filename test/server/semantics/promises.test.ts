@@ -69,8 +69,21 @@ const order: readonly [stronger: WeakPromise | 'linearizable', weaker: WeakPromi
 const promises = [...new Set(order.map(([, weaker]) => weaker))]
 
 scaledTest('random histories: each promise is judged as all orders say, and stronger ones imply weaker ones', () => {
-  const counts = new Counts()
-  fc.assert(
+  const counts = new Counts({
+    'causallyConsistent false': effort(35, 154),
+    'causallyConsistent true': effort(265, 1346),
+    'causallyConsistent, not sequentiallyConsistent': effort(1, 5),
+    'monotonicReads false': effort(16, 58),
+    'monotonicReads true': effort(284, 1442),
+    'monotonicReads, not causallyConsistent': effort(19, 96),
+    'readYourWrites false': effort(28, 117),
+    'readYourWrites true': effort(272, 1383),
+    'readYourWrites, not causallyConsistent': effort(7, 37),
+    'sequentiallyConsistent false': effort(36, 159),
+    'sequentiallyConsistent true': effort(264, 1341),
+    'sequentiallyConsistent, not linearizable': effort(30, 133),
+  })
+  counts.draw(
     fc.property(readsAndWrites, ({ spec, events }) => {
       const operations = operationsOf(events)
       const kept = new Map<string, boolean>([['linearizable', isLinearizable(spec, operations)]])
@@ -87,39 +100,7 @@ scaledTest('random histories: each promise is judged as all orders say, and stro
         if (kept.get(weaker) && !kept.get(stronger)) counts.add(`${weaker}, not ${stronger}`)
       }
     }),
-    { numRuns: trials(1500), seed: seedOr(1) },
-  )
-  counts.pin(
-    effort(
-      {
-        'causallyConsistent false': 35,
-        'causallyConsistent true': 265,
-        'causallyConsistent, not sequentiallyConsistent': 1,
-        'monotonicReads false': 16,
-        'monotonicReads true': 284,
-        'monotonicReads, not causallyConsistent': 19,
-        'readYourWrites false': 28,
-        'readYourWrites true': 272,
-        'readYourWrites, not causallyConsistent': 7,
-        'sequentiallyConsistent false': 36,
-        'sequentiallyConsistent true': 264,
-        'sequentiallyConsistent, not linearizable': 30,
-      },
-      {
-        'causallyConsistent false': 154,
-        'causallyConsistent true': 1346,
-        'causallyConsistent, not sequentiallyConsistent': 5,
-        'monotonicReads false': 58,
-        'monotonicReads true': 1442,
-        'monotonicReads, not causallyConsistent': 96,
-        'readYourWrites false': 117,
-        'readYourWrites true': 1383,
-        'readYourWrites, not causallyConsistent': 37,
-        'sequentiallyConsistent false': 159,
-        'sequentiallyConsistent true': 1341,
-        'sequentiallyConsistent, not linearizable': 133,
-      },
-    ),
+    { seed: seedOr(1) },
   )
 })
 

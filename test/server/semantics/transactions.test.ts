@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { kvMap } from '../../../protocols/library/index.js'
 import { type HistoryEvent, operationsOf, violationOf } from '../../../server/history/index.js'
 import { CanonicalValues, Histories, sequentialOf, unexplained } from '../../../server/semantics/index.js'
-import { effort, scaledTest, test, trials } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
 import { keeps } from '../../reference/judging/promises.js'
 import { Counts, seedOr } from '../../seeded.js'
 
@@ -40,8 +40,13 @@ const randomTransactions = fc
   ])
 
 scaledTest('random transactions: judged as all orders of begins and commits say', () => {
-  const counts = new Counts()
-  fc.assert(
+  const counts = new Counts({
+    'false,false,false': effort(86, 428),
+    'false,false,true': effort(15, 86),
+    'false,true,true': effort(5, 11),
+    'true,true,true': effort(54, 275),
+  })
+  counts.draw(
     fc.property(randomTransactions, (events) => {
       const operations = operationsOf(events)
       const kept = promises.map((promise) => {
@@ -60,13 +65,7 @@ scaledTest('random transactions: judged as all orders of begins and commits say'
       assert.ok(!kept[0] || kept[1], 'serializable implies snapshot isolation')
       counts.add(`${kept}`)
     }),
-    { numRuns: trials(800), seed: seedOr(3) },
-  )
-  counts.pin(
-    effort(
-      { 'false,false,false': 86, 'false,false,true': 15, 'false,true,true': 5, 'true,true,true': 54 },
-      { 'false,false,false': 428, 'false,false,true': 86, 'false,true,true': 11, 'true,true,true': 275 },
-    ),
+    { seed: seedOr(3) },
   )
 })
 

@@ -116,7 +116,7 @@ longTest('a run reports every ten seconds that it goes on, also if its output is
   assert.match(errors, /^slow\.protocol\.md:8: running for \d+ s\n$/)
 })
 
-longTest('--traces: every trace is a file, in each format', async (context) => {
+test('--traces: every trace is a file, in each format', async (context) => {
   const { write, run, folder } = workspace(context)
   write('good.protocol.md', pingPong, asExpected)
   const { code, out, errors } = await run('run', '--traces', 'traces', '--format', 'mermaid,itf', 'good.protocol.md')
@@ -357,7 +357,7 @@ longTest('--watch: notebooks run again when they or an imported file change, unt
   assert.equal(statSync(join(folder, 'one 2')).mtimeMs, written)
 })
 
-longTest('the JSON document contains everything that the text shows', async (context) => {
+test('the JSON document contains everything that the text shows', async (context) => {
   const { write, json } = workspace(context)
   write('both.protocol.md', pingPong, asExpected)
   write('throws.protocol.md', 'throw new TypeError("no")')

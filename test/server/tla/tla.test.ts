@@ -12,7 +12,7 @@ import { assign, createMachine } from 'xstate'
 import { anyNode, protocol as declare, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import { type TlaModule, tlaOf } from '../../../server/tla/index.js'
-import { effort, longTest, test, trials } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
 import { diningPhilosophers } from '../../models/diningPhilosophers.js'
 import { twoPhaseCommit } from '../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
@@ -80,8 +80,8 @@ for (const protocol of [diningPhilosophers(3), twoPhaseCommit(3)] as unknown as 
   test(`the module of "${protocol.name}" agrees with the checker`, () => compare(protocol, tlaOf(protocol)))
 }
 
-longTest('the modules of random protocols agree with the checker', async () => {
-  const counts = new Counts()
+scaledTest('the modules of random protocols agree with the checker', async () => {
+  const counts = new Counts({ compared: effort(4, 17) })
   let compared = 0
   const property = fc.asyncProperty(protocolSpec, async (drawn) => {
     const spec = compared % 3 === 0 ? withChoices(drawn) : drawn
@@ -98,11 +98,10 @@ longTest('the modules of random protocols agree with the checker', async () => {
       return counts.add('refused')
     }
     compared++
+    counts.add('compared')
     await compare(protocol, module)
   })
-  await fc.assert(property, { seed: seedOr(1224), numRuns: trials(30), verbose: fc.VerbosityLevel.None })
-  counts.add('compared', compared)
-  counts.pin(effort({ compared: 4, refused: 2 }, { compared: 17, refused: 13 }))
+  await counts.draw(property, { seed: seedOr(1224), verbose: fc.VerbosityLevel.None })
 })
 
 test('the events of an input with anyNode share one budget', async () => {

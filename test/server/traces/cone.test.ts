@@ -15,7 +15,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { check } from '../../../server/checker/check.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
-import { effort, longTest, test } from '../../effort.js'
+import { effort, scaledTest, test } from '../../effort.js'
 import type { RandomContext } from '../../reference/random/randomActions.js'
 import { protocolOf, protocolSpec } from '../../reference/random/randomProtocol.js'
 import { replay } from '../../reference/replay.js'
@@ -172,10 +172,10 @@ test('the shortest trace has nothing to leave out', async () => {
   )
 })
 
-longTest(
+scaledTest(
   'on random protocols the cone is closed under happens-before, and by itself a run that shows the same',
   async () => {
-    const counts = new Counts()
+    const counts = new Counts({ compared: effort(10, 38), foldedSteps: effort(6, 12), timeLimited: effort(6, 41) })
     const property = fc.asyncProperty(
       protocolSpec,
       fc.constantFrom('random', 'priority', 'depth-first', 'depth-first', 'depth-first'),
@@ -213,13 +213,7 @@ longTest(
         }
       },
     )
-    await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(16, 80) })
-    counts.pin(
-      effort(
-        { compared: 10, foldedSteps: 6, timeLimited: 6 },
-        { compared: 38, foldedSteps: 12, refused: 1, timeLimited: 41 },
-      ),
-    )
+    await counts.draw(property, { seed: seedOr(20261121) })
   },
 )
 

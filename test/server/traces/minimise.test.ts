@@ -74,7 +74,7 @@ const isFault = ({ type }: Action | TraceAction) =>
 const actorOf = (action: Action | TraceAction): string | undefined => ('node' in action ? action.node : undefined)
 
 scaledTest('no run as short has fewer faults, or as many and fewer nodes', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(2, 26), withFaults: effort(2, 11) })
   const property = fc.asyncProperty(protocolSpec, fc.constantFrom(2, 3), async (spec, inFlight) => {
     const protocol = protocolOf(spec)
     const report = await check(protocol, { inFlight, states: 300 }).catch(() => undefined)
@@ -93,12 +93,11 @@ scaledTest('no run as short has fewer faults, or as many and fewer nodes', async
       if (least.faults > 0) counts.add('withFaults')
     }
   })
-  await fc.assert(property, { seed: seedOr(3), numRuns: effort(16, 120) })
-  counts.pin(effort({ compared: 2, withFaults: 2 }, { compared: 26, refused: 2, withFaults: 11 }))
+  await counts.draw(property, { seed: seedOr(3) })
 })
 
 longTest('no stem of a lasso as short has fewer faults, or as many and fewer nodes', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: 8, withFaults: 3 })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const kinds = ['leadsTo', 'eventually', 'stabilizes', 'infinitelyOften'] as const
     const properties = spec.properties.map((each, index) => ({ ...each, kind: kinds[index % kinds.length]! }))
@@ -120,8 +119,7 @@ longTest('no stem of a lasso as short has fewer faults, or as many and fewer nod
       if (least!.faults > 0) counts.add('withFaults')
     }
   })
-  await fc.assert(property, { seed: seedOr(4), numRuns: 50 })
-  counts.pin({ compared: 8, refused: 2, skipped: 43, withFaults: 3 })
+  await counts.draw(property, { seed: seedOr(4) })
 })
 
 const costOf = (actions: readonly (Action | TraceAction)[]): Cost => ({

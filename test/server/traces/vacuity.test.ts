@@ -137,7 +137,7 @@ const conditions: ((view: AnyView) => boolean)[] = [
 ]
 
 scaledTest('on random protocols, the conditions reported as never true are those of the reference', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ neverTrue: effort(3, 17), sometimesTrue: effort(1, 8) })
   const property = fc.asyncProperty(protocolSpec, fc.nat(4), async (spec, n) => {
     const random = protocolOf(spec)
     const isAsked = conditions[n]!
@@ -155,13 +155,7 @@ scaledTest('on random protocols, the conditions reported as never true are those
       counts.add('refused')
     }
   })
-  await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(8, 60) })
-  counts.pin(
-    effort(
-      { neverTrue: 3, refused: 1, sometimesTrue: 1, tooLarge: 3 },
-      { neverTrue: 17, refused: 3, sometimesTrue: 8, tooLarge: 32 },
-    ),
-  )
+  await counts.draw(property, { seed: seedOr(20261121) })
 })
 
 test('messages are listed by name, not in the order in which a search meets them', async () => {

@@ -94,21 +94,18 @@ function storiesInHandler(run: RandomFunction): Promise<Story[]> {
   return inTask(() => continuations({ history: [] }))
 }
 
-scaledTest('each order of results gives the calls and the outcome of plain Node.js', async (context) => {
-  const asked = Number(process.env.PROTOCOL_NOTEBOOK_FUNCTIONS)
-  const counts = new Counts()
-  let orders = 0
-  for (const seed of seedsFrom(1, asked || effort(20, 1000))) {
+scaledTest('each order of results gives the calls and the outcome of plain Node.js', async () => {
+  const functions = Number(process.env.PROTOCOL_NOTEBOOK_FUNCTIONS) || effort(20, 1000)
+  const counts = new Counts({ functions, orders: effort(84, 3118) })
+  for (const seed of counts.seeds(1)) {
     const source = drawSource(seed)
     const run = compile(source)
     const expected = await storiesInNode(run)
     const actual = await storiesInHandler(run)
     assert.equal(JSON.stringify(actual), JSON.stringify(expected), `seed ${seed}: ${source}`)
-    orders += expected.length
+    counts.add('functions')
+    counts.add('orders', expected.length)
   }
-  counts.add('orders', orders)
-  if (asked) context.diagnostic(`${asked} functions, ${orders} orders`)
-  else counts.pin(effort({ orders: 84 }, { orders: 3118 }))
 })
 
 longTest('a check finds exactly the outcomes of plain Node.js', async () => {

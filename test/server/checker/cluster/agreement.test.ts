@@ -4,12 +4,12 @@ import type { TestContext } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../../server/checker/index.js'
-import { effort, longTest, test } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { boundedCharges } from '../../../models/boundedCharges.js'
 import { paxos } from '../../../models/paxos.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { replay } from '../../../reference/replay.js'
-import { Counts, seedsFrom } from '../../../seeded.js'
+import { Counts } from '../../../seeded.js'
 import { assertSame, NearMachines } from './nearMachines.js'
 import { compareOn } from './randomProtocols.js'
 
@@ -46,10 +46,9 @@ longTest('Paxos is linearizable', async (context) => {
   assert.equal((await agree(context, paxos(3, 2))).verdict, 'holds')
 })
 
-longTest('random protocols, with workers that lose and repeat tasks', async () => {
-  const counts = new Counts()
-  for (const seed of seedsFrom(1, effort(4, 10))) counts.add((await compareOn(seed)) ? 'compared' : 'refused')
-  counts.pin(effort({ compared: 3, refused: 1 }, { compared: 9, refused: 1 }))
+scaledTest('random protocols, with workers that lose and repeat tasks', async () => {
+  const counts = new Counts({ compared: effort(3, 18) })
+  for (const seed of counts.seeds(1)) counts.add((await compareOn(seed)) ? 'compared' : 'refused')
 })
 
 longTest('sentences about steps leave out those beyond the limit on the depth', async () => {

@@ -22,7 +22,7 @@ async function interrupted(context: TestContext, options: CheckOptions = {}): Pr
   return machines
 }
 
-longTest('an interrupted check goes on from its last completed level, and leaves nothing behind', async (context) => {
+test('an interrupted check goes on from its last completed level, and leaves nothing behind', async (context) => {
   const machines = await interrupted(context)
   const levels = new Set<number>()
   const report = await machines.check(commit, {}, { before: ({ parcels }) => levels.add(parcels.length + 1) })

@@ -6,7 +6,7 @@ import { type Message, type Protocol, ProtocolError, protocol, reply, send } fro
 import { check } from '../../../../server/checker/check.js'
 import { frontier } from '../../../../server/checker/frontier/frontier.js'
 import { frontierText } from '../../../../server/text/index.js'
-import { effort, longTest, test, trials } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { replay } from '../../../reference/replay.js'
 import { Counts, seedOr } from '../../../seeded.js'
@@ -167,8 +167,8 @@ async function everyPoint(random: Protocol, limits: { readonly inFlight: number;
   return points
 }
 
-longTest('agrees with a check of each combination on random protocols', async () => {
-  const counts = new Counts()
+scaledTest('agrees with a check of each combination on random protocols', async () => {
+  const counts = new Counts({ compared: effort(1, 9), verdicts: effort(4, 172) })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const random = protocolOf(spec)
     if (Object.keys(random.properties).length === 0) return counts.add('noProperties')
@@ -202,8 +202,5 @@ longTest('agrees with a check of each combination on random protocols', async ()
       }
     }
   })
-  await fc.assert(property, { seed: seedOr(20261121), numRuns: trials(15) })
-  counts.pin(
-    effort({ compared: 1, refused: 2, verdicts: 4 }, { compared: 9, noProperties: 2, refused: 4, verdicts: 172 }),
-  )
+  await counts.draw(property, { seed: seedOr(20261121) })
 })

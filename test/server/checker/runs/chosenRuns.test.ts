@@ -10,7 +10,7 @@ import type { CheckReport } from '../../../../server/wire/report.js'
 import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { replay } from '../../../reference/replay.js'
-import { Counts, seedsFrom } from '../../../seeded.js'
+import { Counts } from '../../../seeded.js'
 import { NearMachines } from '../cluster/nearMachines.js'
 import { compareOn } from '../cluster/randomProtocols.js'
 import { compareChosenOn } from './chosenInThreads.js'
@@ -48,21 +48,19 @@ function assertReal(checked: object, { properties }: CheckReport): void {
 }
 
 scaledTest('random protocols, in threads and with a compact table', async () => {
-  const counts = new Counts()
-  for (const seed of seedsFrom(1, effort(2, 12))) {
+  const counts = new Counts({ compared: effort(2, 11), runs: effort(4, 26) })
+  for (const seed of counts.seeds(1)) {
     const runs = await compareChosenOn(seed)
     if (runs === undefined) counts.add('refused')
     else counts.add(runs > 0 ? 'compared' : 'skipped')
     counts.add('runs', runs ?? 0)
   }
-  counts.pin(effort({ compared: 2, runs: 4 }, { compared: 11, refused: 1, runs: 26 }))
 })
 
 longTest('random protocols, on a cluster whose workers lose and repeat tasks', async (context) => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: 5 })
   minimisingAtMost(context, 0)
-  for (const seed of seedsFrom(1, 6)) counts.add((await compareOn(seed, withFarProperties)) ? 'compared' : 'refused')
-  counts.pin({ compared: 5, refused: 1 })
+  for (const seed of counts.seeds(1)) counts.add((await compareOn(seed, withFarProperties)) ? 'compared' : 'refused')
 })
 
 longTest('threads and checkpoints do not change a run', async (context) => {

@@ -159,14 +159,13 @@ test('budgets are validated, and name their variant', () => {
 })
 
 scaledTest('the checker agrees with the reference on random protocols with budgets of timers', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(4, 59) })
   const property = fc.asyncProperty(protocolSpec, fc.nat(2), async (spec, max) => {
     const declared = protocolOf(spec)
     const expected = await agree(declared.with({ timers: budgetsFor(declared.nodes, { max }) }), 3, 60)
     counts.add(expected ? 'compared' : 'refused')
   })
-  await fc.assert(property, { seed: seedOr(1), numRuns: effort(4, 60), endOnFailure: true })
-  counts.pin(effort({ compared: 4 }, { compared: 59, refused: 1 }))
+  await counts.draw(property, { seed: seedOr(1), endOnFailure: true })
 })
 
 test("a budget that names a child's timer without the child gets a warning", async () => {

@@ -11,7 +11,7 @@ import { readLog } from '../../../../server/exchange/logs/readLog.js'
 import { tracesOfReport } from '../../../../server/wire/outputTraces.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
-import { effort, longTest, test, trials } from '../../../effort.js'
+import { effort, scaledTest, test, trials } from '../../../effort.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { request } from '../traces.js'
 
@@ -49,7 +49,7 @@ test('every trace of a check is the same run again, in every format that is read
   assert.equal(await roundTrips(request as unknown as Protocol, report), 12)
 })
 
-longTest('so are traces of random protocols', async () => {
+scaledTest('so are traces of random protocols', async () => {
   const counts = { roundTrips: 0, refusedProtocols: 0 }
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     try {

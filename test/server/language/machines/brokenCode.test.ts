@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import type { CellSource } from '../../../../server/language/cells.js'
 import { indexMachines, type MachineIndex, ParsedTexts } from '../../../../server/language/machines/machineIndex.js'
-import { longTest, scaledTest, trials } from '../../../effort.js'
+import { scaledTest, trials } from '../../../effort.js'
 import { cellsOf, gallery } from './gallery.js'
 import { placesIn } from './indexTexts.js'
 
@@ -35,7 +35,7 @@ const broken = fc
     return cells
   })
 
-longTest('broken code: never an exception, and every place lies in its text', () => {
+scaledTest('broken code: never an exception, and every place lies in its text', () => {
   fc.assert(
     fc.property(broken, (cells) => {
       const texts = new Map(cells.map(({ id, text }) => [id, text]))

@@ -14,7 +14,8 @@ import { lineAt } from './underlined.js'
 for (const kind of ['missing bracket', 'missing comma'] as const) {
   test(`a ${kind} is reported at its line`, () => {
     const mutants = cellsOf('two-generals').flatMap((cell) => mutantsOf(cell, kind))
-    const counts = new Counts()
+    // In `f(g(a, {` ... `})`, the syntax does not tell at which end the bracket is missing.
+    const counts = new Counts({ atItsLine: kind === 'missing comma' ? 20 : 18 })
     for (const at of new Random(1).shuffled(mutants.length).slice(0, 20)) {
       const { text, change, firstLine, lastLine } = mutants[at]
       const fault = syntaxFaultOf(parseCell(mutants[at]))!
@@ -22,8 +23,7 @@ for (const kind of ['missing bracket', 'missing comma'] as const) {
       const line = lineAt(text, fault.start)
       counts.add(firstLine <= line && line <= lastLine ? 'atItsLine' : 'elsewhere')
     }
-    // In `f(g(a, {` ... `})`, the syntax does not tell at which end the bracket is missing.
-    counts.pin(kind === 'missing comma' ? { atItsLine: 20 } : { atItsLine: 18, elsewhere: 2 })
+    counts.assertEnough()
   })
 }
 

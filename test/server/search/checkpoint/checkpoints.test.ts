@@ -19,7 +19,7 @@ import { model, result } from './keptCheck.js'
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-checkpoint-'))
 after(() => fs.rmSync(folder, { recursive: true, force: true }))
 
-longTest('a search that its time ends goes on where it was, in one thread and in several', async () => {
+test('a search that its time ends goes on where it was, in one thread and in several', async () => {
   const whole = result(await check(model()))
   for (const threads of [1, 3]) {
     const checkpoint = path.join(folder, `limited-${threads}`)

@@ -11,7 +11,7 @@ import { SearchDriver } from '../../../../server/search/driver.js'
 import { Random } from '../../../../server/search/index.js'
 import { now } from '../../../../server/semantics/index.js'
 import { reportText } from '../../../../server/text/index.js'
-import { effort, longTest, test } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { result } from './keptCheck.js'
 
@@ -97,7 +97,7 @@ test('a file that cannot be deleted costs a warning', async () => {
   assert.deepEqual(filesBeside(checkpoint), ['search'])
 })
 
-longTest('a flipped bit, a block of zeros, a cut or a tail is refused, and the file stays', async () => {
+scaledTest('a flipped bit, a block of zeros, a cut or a tail is refused, and the file stays', async () => {
   const checkpoint = newFile()
   await check(large, { checkpoint, seconds: 0, threads: 1 })
   const whole = fs.readFileSync(checkpoint)
@@ -109,7 +109,7 @@ longTest('a flipped bit, a block of zeros, a cut or a tail is refused, and the f
     yield flipped(whole.length - 1, 0)
     for (let bit = 0; bit < 8; bit++) yield flipped(whole.indexOf('"version":') + 10, bit)
     yield Buffer.from(whole).fill('7', whole.indexOf('"version":') + 10, whole.indexOf('"version":') + 11)
-    for (let count = effort(5, 150); count > 0; count--) {
+    for (let count = effort(5, 300); count > 0; count--) {
       for (const at of [random.below(1000), random.below(whole.length)]) {
         yield flipped(at, random.below(8))
         yield whole.subarray(0, at)

@@ -12,10 +12,10 @@ import type { SearchOptions } from '../../../../server/search/plan.js'
 import { SavesTooLittle } from '../../../../server/search/reductions/refusal.js'
 import { DatesMatter } from '../../../../server/search/relative/invariance.js'
 import { ForgottenOrders, now, OrderMatters, pure } from '../../../../server/semantics/index.js'
-import { effort, longTest, scaledTest } from '../../../effort.js'
+import { effort, scaledTest } from '../../../effort.js'
 import { protocolSpec } from '../../../laws/random/drawProtocols.js'
 import { protocolOf } from '../../../laws/random/protocols.js'
-import { Counts, type Pinned, seedsFrom } from '../../../seeded.js'
+import { Counts } from '../../../seeded.js'
 import { roleProtocol, tableProtocol, tables } from '../reductions/tables.js'
 import { randomClocks } from '../relative/randomClocks.js'
 
@@ -67,24 +67,12 @@ const cases: Record<string, readonly [fc.Arbitrary<Protocol>, SearchOptions]> = 
   'both reductions': [ofRoles, { reductions: { symmetry: true, partialOrder: true } }],
 }
 
-const pinned: Record<string, Pinned> = {
-  'the direct expander': effort({ compared: 1 }, { compared: 6, refused: 1, tooSmall: 3 }),
-  clocks: effort({ compared: 1 }, { compared: 6 }),
-  'fingerprints, depth-first': effort({ compared: 1 }, { compared: 6, refused: 1, tooSmall: 3 }),
-  symmetry: effort({ compared: 1 }, { compared: 6, refused: 7, tooSmall: 3 }),
-  'symmetry in the direct expander': effort({ compared: 1 }, { compared: 6, refused: 7, tooSmall: 3 }),
-  'partial order': { compared: 6, tooSmall: 5 },
-  'both reductions': effort({ compared: 1 }, { compared: 6, refused: 4, tooSmall: 10 }),
-}
-
 for (const [name, [protocols, wanted]] of Object.entries(cases)) {
-  // The case with both reductions covers partial order, too.
-  ;(name === 'partial order' ? longTest : scaledTest)(name, async () => {
-    const counts = new Counts()
+  scaledTest(name, async () => {
+    const counts = new Counts({ compared: effort(1, 12) })
     const options = { ...wanted, states: 200, inFlight: 5, complete: true }
-    let left = effort(1, 6)
     // With both reductions, the first protocol meets shapes that a thread has cached in the image.
-    for (const seed of seedsFrom(name === 'both reductions' ? 42 : 1, 1000)) {
+    for (const seed of counts.seeds(name === 'both reductions' ? 42 : 1)) {
       const [protocol] = fc.sample(protocols, { seed, numRuns: 1, unbiased: true })
       const whole = await outcome(protocol!, options, []).catch((error) => {
         if (![ProtocolError, OrderMatters, DatesMatter, SavesTooLittle].some((kind) => error instanceof kind))
@@ -97,8 +85,6 @@ for (const [name, [protocols, wanted]] of Object.entries(cases)) {
       const stops = [whole.distinct / 4, whole.distinct / 1.5]
       assert.deepEqual(await outcome(protocol!, options, stops).catch(String), whole, `seed ${seed}`)
       counts.add('compared')
-      if (--left === 0) break
     }
-    counts.pin(pinned[name])
   })
 }

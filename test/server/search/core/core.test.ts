@@ -90,8 +90,8 @@ const limits: fc.Arbitrary<Limits> = fc.record(
 )
 
 scaledTest('on random protocols the core does what plain TypeScript does', () => {
-  const counts = new Counts()
-  fc.assert(
+  const counts = new Counts({ compared: effort(13, 145), resumed: effort(0, 4) })
+  counts.draw(
     fc.property(protocolSpec, limits, fc.boolean(), fc.boolean(), (spec, limits, complete, early) => {
       const protocol = protocolOf(spec)
       const bounded = { states: 1500, ...limits }
@@ -108,9 +108,8 @@ scaledTest('on random protocols the core does what plain TypeScript does', () =>
         counts.add('resumed')
       }
     }),
-    { seed: seedOr(20261121), numRuns: effort(15, 75) },
+    { seed: seedOr(20261121) },
   )
-  counts.pin(effort({ compared: 13, refused: 2 }, { compared: 72, refused: 3, resumed: 4 }))
 })
 
 longTest('with vectors of several leaves and tables that grow', () => {

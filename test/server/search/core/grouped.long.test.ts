@@ -91,7 +91,7 @@ const expected = outcome(plain)
 
 const last = expected.states.length
 
-for (const threads of [1, 3]) {
+for (const threads of [1, 2, 3]) {
   test(`grouped, never grouped, and grouped until there are too many, ${threads} threads`, async () => {
     const never = await run(threads, 2)
     assert.deepEqual(never.outcome, expected)

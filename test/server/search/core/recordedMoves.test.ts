@@ -7,7 +7,7 @@ import { coreSearch, directSearch } from '../../../../server/search/assemble.js'
 import { StateGraph } from '../../../../server/search/liveness/stateGraph.js'
 import type { Search } from '../../../../server/search/search.js'
 import { Model, now, pure } from '../../../../server/semantics/index.js'
-import { effort, longTest, scaledTest } from '../../../effort.js'
+import { effort, scaledTest } from '../../../effort.js'
 import { ask, service } from '../../../models/service.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { Counts, seedOr } from '../../../seeded.js'
@@ -48,8 +48,8 @@ for (const [name, variant] of Object.entries(variants)) {
   })
 }
 
-longTest('edges from recorded moves have the targets and labels of computed ones', () => {
-  const counts = new Counts()
+scaledTest('edges from recorded moves have the targets and labels of computed ones', () => {
+  const counts = new Counts({ compared: effort(8, 100) })
   const fairness = { deliveries: 'strong', inputs: 'weak', restarts: 'weak', heals: 'weak' } as const
   const edgesOf = (graph: StateGraph, state: number) => {
     const count = graph.expand(state)
@@ -69,15 +69,14 @@ longTest('edges from recorded moves have the targets and labels of computed ones
       return { targets, owed: named(owed), settled: settled.map(named) }
     })
   }
-  fc.assert(
+  counts.draw(
     fc.property(protocolSpec, (spec) => {
       let search: Search
       try {
         search = finished(pure(() => coreSearch(new Model(protocolOf(spec)), { states: 300, complete: true })))
       } catch (error) {
         if (!(error instanceof ProtocolError)) throw error
-        counts.add('refused')
-        return fc.pre(false)
+        return counts.add('refused')
       }
       const recorded = new StateGraph(search, fairness, undefined, true)
       search.expander.recordedEdges = undefined
@@ -85,7 +84,6 @@ longTest('edges from recorded moves have the targets and labels of computed ones
       pure(() => assert.deepEqual(allOf(recorded), allOf(computed)))
       counts.add('compared')
     }),
-    { seed: seedOr(20261227), numRuns: effort(8, 100) },
+    { seed: seedOr(20261227) },
   )
-  counts.pin(effort({ compared: 8 }, { compared: 100, refused: 2 }))
 })

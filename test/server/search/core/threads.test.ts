@@ -106,7 +106,7 @@ const limits: fc.Arbitrary<Limits> = fc.record(
 )
 
 scaledTest('on random protocols', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(3, 36) })
   const property = fc.asyncProperty(
     protocolSpec,
     limits,
@@ -130,8 +130,7 @@ scaledTest('on random protocols', async () => {
       counts.add('compared')
     },
   )
-  await fc.assert(property, { seed: seedOr(20261121), numRuns: effort(4, 40) })
-  counts.pin(effort({ compared: 3, refused: 1 }, { compared: 36, refused: 2, tooLarge: 2 }))
+  await counts.draw(property, { seed: seedOr(20261121) })
 })
 
 longTest('a search that is ended by what it was asked', async () => {

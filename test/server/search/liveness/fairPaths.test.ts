@@ -44,8 +44,8 @@ function hasShorterLoop({ graph, forbidden }: Case, lasso: Lasso): boolean {
 }
 
 scaledTest('no fair loop from where the path begins to repeat is shorter', () => {
-  const counts = new Counts()
-  fc.assert(
+  const counts = new Counts({ compared: effort(205, 1018), longLoops: effort(20, 71) })
+  counts.draw(
     fc.property(randomCase, (found) => {
       const lasso = lassoOf(found)
       if (!lasso || lasso.loop.length > 6) return counts.add('skipped')
@@ -54,9 +54,8 @@ scaledTest('no fair loop from where the path begins to repeat is shorter', () =>
       if (lasso.loop.length > 2) counts.add('longLoops')
       assert.ok(!hasShorterLoop(found, lasso), 'a shorter loop is fair')
     }),
-    { seed, numRuns: numRuns / 2 },
+    { seed },
   )
-  counts.pin(effort({ compared: 205, longLoops: 20, skipped: 295 }, { compared: 1018, longLoops: 71, skipped: 1482 }))
 })
 
 /**

@@ -103,12 +103,11 @@ test('with a period, rounds with a rotating leader close a loop', async () => {
 })
 
 longTest('the checker finds the traps that the reference finds', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ holds: 38, violated: 6 })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const properties = spec.properties.map((each) => ({ ...each, kind: 'alwaysPossible' as const }))
     const expected = await agree(protocolOf({ ...spec, properties }), 3, 100)
     for (const { verdict } of Object.values(expected?.answer.properties ?? {})) counts.add(verdict)
   })
-  await fc.assert(property, { seed: seedOr(1), numRuns: 40, endOnFailure: true })
-  counts.pin({ holds: 38, unknown: 40, violated: 6 })
+  await counts.draw(property, { seed: seedOr(1), endOnFailure: true })
 })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { estimateOf } from '../../../../server/search/progress.js'
 import { estimateText } from '../../../../server/wire/estimate.js'
-import { effort, scaledTest, test, trials } from '../../../effort.js'
+import { effort, scaledTest, test } from '../../../effort.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 /** First state of each level, for levels of these sizes. */
@@ -22,8 +22,8 @@ const bell = (peak: number, middle: number, width: number) =>
   Array.from({ length: 2 * middle }, (_, level) => Math.ceil(peak * Math.exp(-(((level - middle) / width) ** 2))))
 
 scaledTest('of a bell whose growth slows the rest lies in the range, once there is one', () => {
-  const counts = new Counts()
-  fc.assert(
+  const counts = new Counts({ compared: effort(35, 153) })
+  counts.draw(
     fc.property(
       fc.integer({ min: 1e4, max: 1e7 }),
       fc.integer({ min: 12, max: 40 }),
@@ -46,11 +46,10 @@ scaledTest('of a bell whose growth slows the rest lies in the range, once there 
         )
       },
     ),
-    { seed: seedOr(1), numRuns: trials(300) },
+    { seed: seedOr(1) },
   )
   const halfway = estimateOf(startsOf(bell(1e6, 20, 8).slice(0, 20)), 0, 1000)
   assert.ok(halfway?.states, 'there is a range')
-  counts.pin(effort({ compared: 35, noRange: 25 }, { compared: 153, noRange: 147 }))
 })
 
 test('nothing is said of levels that grow ever faster, or of too few', () => {

@@ -18,7 +18,7 @@ test('majorities are proved to intersect, and smaller groups are found not to', 
   assert.deepEqual(outcomesOf(election(4, hasty)), ['found', 'found', 'found'])
 })
 
-longTest('a bound that relates nodes hides no run, and no run leaves it', () => {
+test('a bound that relates nodes hides no run, and no run leaves it', () => {
   // While the others are at their start, a leader is outside this bound.
   const followed = election(4, hasty).with({
     within: (state) => leadersIn(state) <= state.node.filter((each) => each.matches('follower')).length,

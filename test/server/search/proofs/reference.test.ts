@@ -34,7 +34,7 @@ function partsReachedBy(seed: number): readonly string[] {
 }
 
 scaledTest('proofs admit the configurations of the search of all states, and give its verdicts', (context) => {
-  const seeds = seedsFrom(1, Number(process.env.PROTOCOL_NOTEBOOK_PROOFS ?? effort(10, 1000)))
+  const seeds = seedsFrom(1, Number(process.env.PROTOCOL_NOTEBOOK_PROOFS ?? effort(10, 2000)))
   const tally: Record<string, number> = {}
   for (const part of seeds.flatMap(partsReachedBy)) tally[part] = (tally[part] ?? 0) + 1
   context.diagnostic(JSON.stringify(tally))

@@ -5,7 +5,7 @@ import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol, send } from '../../../../protocols/model/index.js'
 import { directSearch } from '../../../../server/search/assemble.js'
 import { pure } from '../../../../server/semantics/index.js'
-import { Counts, seedsFrom } from '../../../seeded.js'
+import { Counts } from '../../../seeded.js'
 import { drawnTables } from './drawnTables.js'
 import { outcomeOf, outcomesOf, searchedProofs } from './searchedProofs.js'
 
@@ -56,8 +56,8 @@ const restrictions = [
 ]
 
 test('in restricted models, the runs of the search of all states are found, and no others', () => {
-  const counts = new Counts()
-  for (const seed of seedsFrom(1, 60)) {
+  const counts = new Counts({ found: 50, proved: 66 })
+  for (const seed of counts.seeds(1)) {
     const declared: Protocol = drawnTables(seed).with(restrictions[seed % restrictions.length] as never)
     pure(() => {
       const prover = searchedProofs(declared)
@@ -66,10 +66,10 @@ test('in restricted models, the runs of the search of all states are found, and 
       for (const name of Object.keys(declared.properties)) {
         const outcome = outcomeOf(prover, name)
         const hasRun = all.findings.some(({ property }) => property === name)
-        if (hasRun || !all.cutByStates) assert.notEqual(outcome, hasRun ? 'proved' : 'found', `seed ${seed}: ${name}`)
-        counts.add(outcome === 'left' && hasRun ? 'missed' : outcome)
+        if (hasRun) assert.equal(outcome, 'found', `seed ${seed}: ${name}`)
+        else if (!all.cutByStates) assert.notEqual(outcome, 'found', `seed ${seed}: ${name}`)
+        counts.add(outcome)
       }
     })
   }
-  counts.pin({ found: 50, left: 8, proved: 66 })
 })

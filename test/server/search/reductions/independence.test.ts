@@ -6,12 +6,11 @@ import { coreSearch, directSearch } from '../../../../server/search/assemble.js'
 import { SavesTooLittle } from '../../../../server/search/reductions/refusal.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { effort, longTest, scaledTest } from '../../../effort.js'
-import { Counts, seedOr } from '../../../seeded.js'
+import { Counts, type Minimums, seedOr } from '../../../seeded.js'
 import { onStuck, reducedBy, type SearchKind } from '../searches.js'
 import { type Tables, tableProtocol, tables } from './tables.js'
 
 const seed = seedOr(20261224)
-const numRuns = effort(12, 150)
 
 /** Searches a protocol. `undefined` if it has too many states. */
 function searched(create: SearchKind, spec: Tables) {
@@ -45,9 +44,7 @@ function textOf({ nodes, localStates, mailboxes, envelopes }: Model, configurati
 }
 
 scaledTest('small random protocols: the same findings and the same stuck states', () => {
-  compare(tables).pin(
-    effort({ compared: 7, smaller: 6, tooLarge: 5 }, { compared: 94, refused: 1, smaller: 56, tooLarge: 55 }),
-  )
+  compare(tables, effort({ compared: 7, smaller: 6 }, { compared: 202, smaller: 114 }))
 })
 
 longTest('the same for machines that count, whose sets come from the links of a fifo network', () => {
@@ -55,11 +52,11 @@ longTest('the same for machines that count, whose sets come from the links of a 
     const machines = spec.machines.map((machine) => ({ ...machine, counts: true }))
     return { ...spec, order: 'fifo', machines }
   })
-  compare(counting).pin({ compared: 86, smaller: 41, tooLarge: 64 })
+  compare(counting, { compared: 184, smaller: 81 })
 })
 
-function compare(specs: fc.Arbitrary<Tables>) {
-  const counts = new Counts()
+function compare(specs: fc.Arbitrary<Tables>, minimums: Minimums): void {
+  const counts = new Counts(minimums)
   const seen = { plain: 0, reduced: 0 }
   const property = fc.property(specs, (spec) => {
     const full = searched(directSearch, spec)
@@ -73,9 +70,8 @@ function compare(specs: fc.Arbitrary<Tables>) {
     if (reduced.states < full.states) counts.add('smaller')
     seen.reduced += reduced.states
   })
-  fc.assert(property, { seed, numRuns, includeErrorInReport: true })
+  counts.draw(property, { seed, includeErrorInReport: true })
   assert.ok(seen.reduced < 1.1 * seen.plain, `the core leaves ${seen.reduced} states, the plain search ${seen.plain}`)
-  return counts
 }
 
 /** Result of a reduced search, which must agree with the full one. `undefined` if the reduction saves too little. */

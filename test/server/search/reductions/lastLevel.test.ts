@@ -6,13 +6,12 @@ import { type PropertyKinds, type Protocol, protocol, type View } from '../../..
 import { check } from '../../../../server/checker/check.js'
 import type { CheckOptions } from '../../../../server/search/options.js'
 import { ReductionRefused } from '../../../../server/search/reductions/refusal.js'
-import { effort, longTest, test, trials } from '../../../effort.js'
+import { effort, scaledTest, test } from '../../../effort.js'
 import { replay } from '../../../reference/replay.js'
 import { Counts, seedOr } from '../../../seeded.js'
 import { type Named, roleProtocol, tables } from './tables.js'
 
 const seed = seedOr(20261226)
-const numRuns = trials(40)
 const symmetry = { symmetry: true } as const
 
 test('a violation is reported if it comes before an asymmetry in the same level', async () => {
@@ -108,10 +107,10 @@ test('a run whose steps real nodes do not take is refused with the reason', asyn
     replay(declared, found.finished!.trace!)
 })
 
-longTest(
+scaledTest(
   'random protocols that name a node are refused, or have the verdicts of all states up to any depth',
   async () => {
-    const counts = new Counts()
+    const counts = new Counts({ compared: effort(4, 26) })
     const named = fc.constantFrom<Named>('receiver', 'facts')
     const property = fc.asyncProperty(tables, named, fc.integer({ min: 1, max: 6 }), async (spec, names, depth) => {
       // The reference, which replays the traces, has no crashes in the middle of a step.
@@ -130,7 +129,6 @@ longTest(
         counts.add(verdict === 'unknown' ? 'undecided' : 'compared')
       }
     })
-    await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
-    counts.pin(effort({ compared: 4, refused: 3, undecided: 11 }, { compared: 26, refused: 11, undecided: 44 }))
+    await counts.draw(property, { seed, endOnFailure: true, includeErrorInReport: true })
   },
 )

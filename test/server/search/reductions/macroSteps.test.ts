@@ -12,7 +12,7 @@ import { kafka } from '../../../models/designs/kafka.js'
 import { lwt } from '../../../models/designs/scylla.js'
 import { slate } from '../../../models/designs/slateDb.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
-import { Counts, type Pinned, seedsFrom } from '../../../seeded.js'
+import { Counts } from '../../../seeded.js'
 import { compareMacroSteps } from './macroSearches.js'
 import { drawProtocol } from './macroTables.js'
 import { traps } from './macroTraps.js'
@@ -36,27 +36,20 @@ const withProperties = (protocol: unknown, properties: object) => ({
 const verdictsOf = ({ properties }: CheckReport) =>
   Object.fromEntries(Object.entries(properties).map(([name, { verdict }]) => [name, verdict]))
 
-/** `MACRO_PROTOCOLS=24500` tries as many as a change to the reductions deserves. */
+/** `MACRO_PROTOCOLS=20000` compares as many as a change to the reductions deserves. */
 scaledTest('random protocols have the verdicts, and reach the values, of the search of all states', async () => {
-  const asked = Number(process.env.MACRO_PROTOCOLS)
-  const seeds = seedsFrom(0, asked || effort(6, 600))
-  const counts = new Counts()
-  // What a check has read of functions stays in memory until it ends.
-  for (let from = 0; from < seeds.length; from += 250) {
-    await asOneCheck(async () => {
-      for (const seed of seeds.slice(from, from + 250)) {
-        const compare = () => pure(() => compareMacroSteps(drawProtocol(seed), 1500))
-        counts.add((await inTask(compare).catch((cause) => assert.fail(`Seed ${seed}: ${cause.stack}`))) ?? 'too large')
-      }
-    })
+  const counts = new Counts({
+    compared: Number(process.env.MACRO_PROTOCOLS) || effort(60, 500),
+    'fewer states': effort(45, 395),
+    'several rounds': effort(5, 44),
+  })
+  for (const seed of counts.seeds(0)) {
+    const compare = () => inTask(() => pure(() => compareMacroSteps(drawProtocol(seed), 1500)))
+    // What a check has read of functions stays in memory until it ends.
+    const outcome = await asOneCheck(compare).catch((cause) => assert.fail(`Seed ${seed}: ${cause.stack}`))
+    counts.add(outcome ?? 'too large')
+    if (outcome) counts.add('compared')
   }
-  if (!asked)
-    counts.pin(
-      effort<Pinned>(
-        { 'fewer states': 4, 'several rounds': 1, 'too large': 1 },
-        { 'as many states': 60, 'fewer states': 395, 'several rounds': 44, 'too large': 101 },
-      ),
-    )
 })
 
 longTest('so do protocols that need one of the rarer conditions', async () => {

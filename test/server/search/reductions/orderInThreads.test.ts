@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { Components } from '../../../../server/search/core/components.js'
-import { effort, longTest, scaledTest, trials } from '../../../effort.js'
+import { effort, longTest, scaledTest } from '../../../effort.js'
 import { shardedTickets } from '../../../models/shardedTickets.js'
 import { replay } from '../../../reference/replay.js'
 import { Counts, seedOr } from '../../../seeded.js'
@@ -11,11 +11,10 @@ import { searchedReduced } from './reducedSearches.js'
 import { tableProtocol, tables } from './tables.js'
 
 const seed = seedOr(20261225)
-const numRuns = trials(12)
 const reductions = { partialOrder: true }
 
 scaledTest('random protocols have the same result in two threads as in one', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(2, 11) })
   const property = fc.asyncProperty(tables, fc.boolean(), async (spec, complete) => {
     const declared = tableProtocol(spec)
     const wanted = { reductions, limits: { inFlight: 5, depth: 8 }, complete }
@@ -23,8 +22,7 @@ scaledTest('random protocols have the same result in two threads as in one', asy
     assert.deepEqual(await searchedReduced(declared, { ...wanted, threads: 2 }), alone)
     counts.add(typeof alone === 'string' ? 'refused' : 'compared')
   })
-  await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
-  counts.pin(effort({ compared: 2, refused: 1 }, { compared: 11, refused: 1 }))
+  await counts.draw(property, { seed, endOnFailure: true, includeErrorInReport: true })
 })
 
 longTest('wide levels are sampled in samples, and keys are repacked meanwhile', async (t) => {

@@ -21,7 +21,7 @@ import { coreSearch, directSearch } from '../../../../server/search/assemble.js'
 import { ReductionRefused } from '../../../../server/search/reductions/refusal.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { raft } from '../../../bench/raft.js'
-import { effort, longTest, test } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { ballot } from '../../../models/ballot.js'
 import { changRoberts } from '../../../models/changRoberts.js'
 import { dolevKlaweRodeh } from '../../../models/dolevKlaweRodeh.js'
@@ -35,11 +35,21 @@ import { Counts, seedOr } from '../../../seeded.js'
 import { onStuck, reducedBy, type SearchKind } from '../searches.js'
 
 const seed = seedOr(20261121)
-const numRuns = effort(16, 160)
 const most = 3000
 
-longTest('random protocols: the same verdicts and the same stuck states, real runs, no more states', async () => {
-  const counts = new Counts()
+scaledTest('random protocols: the same verdicts and the same stuck states, real runs, no more states', async () => {
+  const counts = new Counts({
+    compared: effort(11, 209),
+    'always holds': effort(0, 27),
+    'always violated': effort(1, 13),
+    'noDeadlock holds': effort(0, 3),
+    'noDeadlock violated': effort(1, 23),
+    'quiescent holds': effort(0, 24),
+    'quiescent violated': effort(0, 1),
+    'reachable holds': effort(0, 4),
+    'reachable violated': effort(2, 20),
+    smaller: effort(3, 87),
+  })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const declared = protocolOf(reorderable(spec))
     const full = await check(declared, { complete: true, states: most, inFlight: 4 }).catch(() => undefined)
@@ -63,33 +73,7 @@ longTest('random protocols: the same verdicts and the same stuck states, real ru
     const stuck = (create: SearchKind) => [...stuckStates(declared, create)].sort()
     assert.deepEqual(stuck(reducedBy(coreSearch, { partialOrder: true })), stuck(directSearch))
   })
-  await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
-  counts.pin(
-    effort(
-      {
-        'always violated': 1,
-        compared: 11,
-        invalid: 2,
-        'noDeadlock violated': 1,
-        'reachable violated': 2,
-        smaller: 3,
-        tooLarge: 3,
-      },
-      {
-        'always holds': 12,
-        'always violated': 7,
-        compared: 97,
-        invalid: 5,
-        'noDeadlock holds': 1,
-        'noDeadlock violated': 12,
-        'quiescent holds': 10,
-        'reachable holds': 3,
-        'reachable violated': 12,
-        smaller: 42,
-        tooLarge: 58,
-      },
-    ),
-  )
+  await counts.draw(property, { seed, verbose: fc.VerbosityLevel.None })
 })
 
 /** Texts of all states in which nothing can happen. */

@@ -20,7 +20,7 @@ import {
 } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { ReductionRefused } from '../../../../server/search/reductions/refusal.js'
-import { effort, longTest, test } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { interchangeable } from '../../../reference/reducible.js'
@@ -29,7 +29,6 @@ import { Counts, seedOr } from '../../../seeded.js'
 import { orbitsOf } from './orbits.js'
 
 const seed = seedOr(20261121)
-const numRuns = effort(12, 150)
 
 for (const [index, orbits] of [12, 34, 80, 166, 314, 553, 920].entries()) {
   test(`two-phase commit, ${index + 1} resource managers: ${orbits} orbits`, async () => {
@@ -49,8 +48,8 @@ for (const [index, orbits] of [12, 34, 80, 166, 314, 553, 920].entries()) {
   })
 }
 
-longTest('random protocols: as many orbits as brute force finds, the same verdicts, real runs', async () => {
-  const counts = new Counts()
+scaledTest('random protocols: as many orbits as brute force finds, the same verdicts, real runs', async () => {
+  const counts = new Counts({ compared: effort(3, 26), smaller: effort(3, 23) })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const declared = protocolOf(interchangeable(spec))
     const states = 300
@@ -75,13 +74,7 @@ longTest('random protocols: as many orbits as brute force finds, the same verdic
       if (trace) replay(declared, trace)
     }
   })
-  await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
-  counts.pin(
-    effort(
-      { compared: 3, refused: 2, skipped: 7, smaller: 3 },
-      { compared: 26, refused: 36, skipped: 88, smaller: 23 },
-    ),
-  )
+  await counts.draw(property, { seed, verbose: fc.VerbosityLevel.None })
 })
 
 interface Ring {
@@ -154,7 +147,7 @@ const refused = (declared: Protocol, why: RegExp) =>
   })
 
 longTest('of interchangeable nodes one is followed, and all are counted', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: 10 })
   const sizeOf = async (declared: Protocol) => {
     const { statistics } = await check(declared, { complete: true, reductions: { symmetry: true }, states: 300 })
     const { distinct, generated, depth, complete } = statistics
@@ -178,8 +171,7 @@ longTest('of interchangeable nodes one is followed, and all are counted', async 
       counts.add('refused')
     }
   })
-  await fc.assert(property, { seed, numRuns: Math.ceil(numRuns / 3) })
-  counts.pin({ compared: 10, refused: 27, tooLarge: 13 })
+  await counts.draw(property, { seed })
 })
 
 test('ids as names are renamed in lists, values and queues', async () => {

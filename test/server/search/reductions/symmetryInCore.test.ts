@@ -9,7 +9,7 @@ import { Components } from '../../../../server/search/core/components.js'
 import type { Limits } from '../../../../server/search/limits.js'
 import { now, pure } from '../../../../server/semantics/index.js'
 import { raft } from '../../../bench/raft.js'
-import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { follower } from '../../../models/followers.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
@@ -20,7 +20,6 @@ import { inAnyOrder, searchedReduced } from './reducedSearches.js'
 import { roleProtocol, tables } from './tables.js'
 
 const seed = seedOr(20261226)
-const numRuns = trials(12)
 const symmetry = { symmetry: true } as const
 const both = { symmetry: true, partialOrder: true } as const
 
@@ -45,18 +44,17 @@ async function assertAsPlain(declared: Protocol, limits: Limits = {}) {
 }
 
 scaledTest('random protocols have the orbits of the plain search, in one thread and in three', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(1, 5) })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const declared = protocolOf(interchangeable({ ...spec, condition: undefined }))
     const result = await assertAsPlain(declared, { inFlight: 4, depth: 5 })
     counts.add(result ? 'compared' : 'refused')
   })
-  await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
-  counts.pin(effort({ compared: 1, refused: 2 }, { compared: 5, refused: 7 }))
+  await counts.draw(property, { seed, endOnFailure: true, includeErrorInReport: true })
 })
 
 longTest('with partial order, random protocols have the same result in two threads as in one', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: 12 })
   const property = fc.asyncProperty(tables, fc.boolean(), async (spec, complete) => {
     const declared = roleProtocol(spec, undefined)
     const wanted = { reductions: both, limits: { inFlight: 5, depth: 8 }, complete }
@@ -64,8 +62,7 @@ longTest('with partial order, random protocols have the same result in two threa
     assert.deepEqual(await searchedReduced(declared, { ...wanted, threads: 2 }), alone)
     counts.add(typeof alone === 'string' ? 'refused' : 'compared')
   })
-  await fc.assert(property, { seed, numRuns, endOnFailure: true, includeErrorInReport: true })
-  counts.pin({ compared: 12 })
+  await counts.draw(property, { seed, endOnFailure: true, includeErrorInReport: true })
 })
 
 longTest('Raft has the same orbits while keys are repacked piece by piece', async (t) => {

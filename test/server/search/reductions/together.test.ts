@@ -12,12 +12,11 @@ import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
 import { interchangeable, reorderable } from '../../../reference/reducible.js'
 import { replay } from '../../../reference/replay.js'
-import { Counts, type Pinned, seedOr } from '../../../seeded.js'
+import { Counts, seedOr } from '../../../seeded.js'
 import { onStuck, reducedBy, type SearchKind } from '../searches.js'
 import { type Named, roleProtocol, tables } from './tables.js'
 
 const seed = seedOr(20261224)
-const numRuns = effort(12, 160)
 
 /** Searches a protocol. `undefined` if it has too many states. */
 function searched(create: SearchKind, protocol: Protocol) {
@@ -77,23 +76,12 @@ function renamingsOf(nodes: Model['nodes']): ReadonlyMap<string, string>[] {
   )
 }
 
-const pinned: Record<string, Pinned> = {
-  directSearch: effort(
-    { compared: 4, smaller: 4, smallest: 4, tooLarge: 8 },
-    { compared: 65, refused: 3, smaller: 46, smallest: 13, tooLarge: 92 },
-  ),
-  coreSearch: effort(
-    { compared: 4, smaller: 4, smallest: 4, tooLarge: 8 },
-    { compared: 65, refused: 3, smaller: 46, smallest: 13, tooLarge: 92 },
-  ),
-}
-
 for (const engine of [directSearch, coreSearch]) {
   const Both = reducedBy(engine, { symmetry: true, partialOrder: true })
   scaledTest(
     `${engine.name}, small random protocols with equal nodes: the same findings and the same stuck states`,
     () => {
-      const counts = new Counts()
+      const counts = new Counts({ compared: effort(4, 184), smaller: effort(4, 135), smallest: effort(4, 49) })
       const named = fc.constantFrom<(Named | undefined)[]>(
         undefined,
         undefined,
@@ -123,8 +111,7 @@ for (const engine of [directSearch, coreSearch]) {
         assert.deepEqual(both.stuck, full.stuck)
         assert.equal(both.isCut, full.isCut)
       })
-      fc.assert(property, { seed, numRuns, includeErrorInReport: true })
-      counts.pin(pinned[engine.name])
+      counts.draw(property, { seed, includeErrorInReport: true })
     },
   )
 }
@@ -132,7 +119,7 @@ for (const engine of [directSearch, coreSearch]) {
 const both = { symmetry: true, partialOrder: true } as const
 
 longTest('random protocols with timers, crashes and partitions: the same verdicts, real runs', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: 128, smaller: 119 })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const declared = protocolOf(interchangeable(reorderable(spec)))
     const full = await check(declared, { complete: true, states: 3000, inFlight: 4 }).catch(() => undefined)
@@ -151,8 +138,7 @@ longTest('random protocols with timers, crashes and partitions: the same verdict
       if (trace) replay(declared, trace)
     }
   })
-  await fc.assert(property, { seed, numRuns, verbose: fc.VerbosityLevel.None })
-  counts.pin({ compared: 59, refused: 36, smaller: 55, tooLarge: 65 })
+  await counts.draw(property, { seed, verbose: fc.VerbosityLevel.None })
 })
 
 longTest('known models: fewer states than with one of the two reductions', async () => {

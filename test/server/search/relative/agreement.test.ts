@@ -3,19 +3,17 @@ import assert from 'node:assert/strict'
 import { partiallySynchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { clockStart } from '../../../../server/wire/text/times.js'
-import { effort, longTest, scaledTest, trials } from '../../../effort.js'
+import { longTest, scaledTest, trials } from '../../../effort.js'
 import { agree } from '../../../reference/agreement.js'
 import { checkInOwnTicks } from '../../../reference/time/ownTicks.js'
 import { Counts, seedsFrom } from '../../../seeded.js'
 import { randomClocks } from './randomClocks.js'
 
-/** A few of them have every kind of timing. */
-const seeds = seedsFrom(3, trials(3))
 const end = clockStart + 60
 
 scaledTest('the checker finds the same states and verdicts as the reference', async () => {
-  const counts = new Counts()
-  for (const seed of seeds) {
+  const counts = new Counts({ compared: trials(3) })
+  for (const seed of counts.seeds(3)) {
     const found = randomClocks(seed, 10 * (seed % 3), seed % 5 === 0 ? 0.1 : 0)
     // The bound is a date, so states with different dates stay apart.
     const bounded = found.with({
@@ -26,11 +24,10 @@ scaledTest('the checker finds the same states and verdicts as the reference', as
     const expected = await agree(bounded as never, 3, 400)
     counts.add(expected ? 'compared' : 'refused')
   }
-  counts.pin(effort({ compared: 1 }, { compared: 3 }))
 })
 
 longTest('states that differ only in their date have the same future', async () => {
-  for (const seed of seeds) {
+  for (const seed of seedsFrom(3, trials(3))) {
     const found = randomClocks(seed, 10 * (seed % 3))
     const dated = await check(found.with({ within: ({ one: [one] }) => one.clock < clockStart + 10_000 }), {
       depth: 12,

@@ -68,7 +68,7 @@ for (const order of ['hunt', 'random', 'priority'] as const) {
 }
 
 scaledTest('a hunt decides only what a run shows, and what it finds can be followed', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(3, 30), onlyReplayed: effort(1, 28) })
   const property = fc.asyncProperty(protocolSpec, fc.nat(), async (spec, seed) => {
     const protocol = protocolOf(spec)
     const level = await unlessRefused(() => check(protocol, { inFlight: 3, states: 400, complete: true }))
@@ -87,8 +87,7 @@ scaledTest('a hunt decides only what a run shows, and what it finds can be follo
       if (!(error instanceof ProtocolError)) throw error
     }
   })
-  await fc.assert(property, { seed: seedOr(20261224), numRuns: effort(3, 30) })
-  counts.pin(effort({ compared: 3 }, { compared: 16, onlyReplayed: 13, refused: 1 }))
+  await counts.draw(property, { seed: seedOr(20261224) })
 })
 
 test('a hunt without a violation is unknown, and says what it has covered', async () => {

@@ -15,7 +15,7 @@ import { RecordFiles } from '../../../../server/search/storage/recordFiles.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { frontierText } from '../../../../server/text/frontier.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
-import { effort, longTest, test, trials } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { counters, ranks } from '../../../models/counters.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
@@ -100,8 +100,8 @@ for (const [name, protocol, mostCombinations, isExact] of [
   })
 }
 
-longTest('on random protocols', async () => {
-  const counts = new Counts()
+scaledTest('on random protocols', async () => {
+  const counts = new Counts({ compared: effort(3, 14) })
   const run = fc.record({ threads: fc.integer({ min: 1, max: 3 }), from: fc.constantFrom(0, 20, 1200) })
   const property = fc.asyncProperty(protocolSpec, run, async (spec, run) => {
     const protocol = protocolOf(spec)
@@ -113,8 +113,7 @@ longTest('on random protocols', async () => {
     const expected = plainOutcome(protocol, limits)
     assert.deepEqual(await searchedCompactly(protocol, { ...run, limits }, outcome), expected)
   })
-  await fc.assert(property, { seed: seedOr(20261225), numRuns: trials(15) })
-  counts.pin(effort({ compared: 3 }, { compared: 14, refused: 1 }))
+  await counts.draw(property, { seed: seedOr(20261225) })
 })
 
 longTest('each step is judged, also if a bounded search has forgotten the configuration before it', async () => {

@@ -12,7 +12,7 @@ import { reportText } from '../../../../server/text/index.js'
 import { plainLayout } from '../../../../server/text/style.js'
 import type { CheckReport, CheckStatistics, PropertyReport } from '../../../../server/wire/report.js'
 import { raft } from '../../../bench/raft.js'
-import { effort, longTest, test, trials } from '../../../effort.js'
+import { effort, longTest, scaledTest, test } from '../../../effort.js'
 import { alternatingBit as model } from '../../../models/alternatingBit.js'
 import { paxos } from '../../../models/paxos.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
@@ -127,8 +127,8 @@ test('fingerprints are refused together with what needs states', async () => {
 /** Limits of the checks of random protocols. */
 const limits = { inFlight: 3, states: 400 }
 
-longTest('on random protocols: the same counts and violations, with runs that the reference can follow', async () => {
-  const counts = new Counts()
+scaledTest('on random protocols: the same counts and violations, with runs that the reference can follow', async () => {
+  const counts = new Counts({ compared: effort(4, 23) })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     const random = protocolOf(spec)
     const exact: CheckReport | Error = await check(random, { ...limits, complete: true }).catch((error) => error)
@@ -156,12 +156,11 @@ longTest('on random protocols: the same counts and violations, with runs that th
       }
     }
   })
-  await fc.assert(property, { seed: seedOr(20261121), numRuns: trials(25) })
-  counts.pin(effort({ compared: 4, refused: 1 }, { compared: 23, refused: 2 }))
+  await counts.draw(property, { seed: seedOr(20261121) })
 })
 
 longTest('on random protocols: a table that moves to disk on the way ends like an exact one', async () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: 18 })
   const property = fc.asyncProperty(protocolSpec, fc.integer({ min: 0, max: 3 }), async (spec, slices) => {
     const random = protocolOf(spec)
     const exact: CheckReport | undefined = await check(random, { ...limits, complete: true }).catch(() => undefined)
@@ -201,6 +200,5 @@ longTest('on random protocols: a table that moves to disk on the way ends like a
     }
     search.store.files.close()
   })
-  await fc.assert(property, { seed: seedOr(20261121), numRuns: 20 })
-  counts.pin({ compared: 18, refused: 2 })
+  await counts.draw(property, { seed: seedOr(20261121) })
 })

@@ -111,7 +111,7 @@ test('code that computes with the numbers gets fresh ones', async () => {
   assert.equal((await check(polling(counting))).properties.fresh!.verdict, 'violated')
 })
 
-longTest('code that has begun to compute with the numbers since the last check gets fresh ones', async () => {
+test('code that has begun to compute with the numbers since the last check gets fresh ones', async () => {
   let turnOf = (event: AnyEventObject): number => event.turn
   const server = createMachine({
     on: { ask: { actions: reply(({ event }) => ({ type: 'told', turn: turnOf(event) })) } },

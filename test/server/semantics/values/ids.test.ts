@@ -272,7 +272,7 @@ test('the searches of a loop get only the time that is left', () => {
   assert.equal((value as Attempt).options.seconds, 3)
 })
 
-longTest('cover, conforms and a TLA+ module say that they reuse ids', async () => {
+test('cover, conforms and a TLA+ module say that they reuse ids', async () => {
   const model = node({ go: keep(uuid) }, 'unbounded')
   const reports = [await cover(model), await conforms(model, [{ input: 'go', at: 'p1' }])]
   for (const text of [tlaOf(model).text, ...reports.map(({ assumptions }) => String(assumptions))])
@@ -321,7 +321,7 @@ test('an id that only a timer holds is not reused', async () => {
   assert.equal((await check(node(actions, 2, ({ all }) => !all[1] || all[0] !== all[1], { inputs }))).verdict, 'holds')
 })
 
-longTest('a loop that computes with ids is unknown, and the advice names them', async () => {
+test('a loop that computes with ids is unknown, and the advice names them', async () => {
   for (const make of [() => hash(uuid()), () => Math.random()]) {
     const model = node({ go: keep(make) }, 'unbounded', undefined, { role: { random: 'distinct' } })
     const { verdict, limits } = await check(model, { states: 20 })

@@ -15,7 +15,7 @@ import {
   patchProcess,
   pure,
 } from '../../../../server/semantics/index.js'
-import { effort, scaledTest, test, trials } from '../../../effort.js'
+import { effort, scaledTest, test } from '../../../effort.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 type Items = Set<string>
@@ -67,13 +67,13 @@ const outcomeOf = (run: () => unknown): string => {
 }
 
 scaledTest('what comes of a Set hangs on its order, or is said to, wherever it does', () => {
-  const counts = new Counts()
+  const counts = new Counts({ compared: effort(141, 667), orderMatters: effort(57, 324) })
   const program = fc.record({
     size: fc.nat(4),
     steps: fc.array(fc.constantFrom(...Object.keys(changes)), { maxLength: 3 }),
     end: fc.constantFrom(...Object.keys(ends)),
   })
-  fc.assert(
+  counts.draw(
     fc.property(program, ({ size, steps, end }) => {
       const run = (items: Items) => ends[end]!(steps.reduce((at, step) => changes[step]!(at), items))
       const items = ['a', 'b', 'c', 'd'].slice(0, size)
@@ -97,9 +97,8 @@ scaledTest('what comes of a Set hangs on its order, or is said to, wherever it d
         }
       }
     }),
-    { seed: seedOr(1), numRuns: trials(1000) },
+    { seed: seedOr(1) },
   )
-  counts.pin(effort({ compared: 141, orderMatters: 57, refused: 2 }, { compared: 667, orderMatters: 324, refused: 9 }))
 })
 
 test('the keys of an object are watched once they have come in another order', () => {

@@ -66,7 +66,7 @@ longTest('no shortcut misses a notebook whose results an edit has changed', () =
         }
       },
     ),
-    { numRuns: 5, seed: 1 },
+    { numRuns: 15, seed: 1 },
   ),
 )
 
@@ -110,6 +110,6 @@ scaledTest('--grep finds what the whole notebook finds', () =>
         project.remove()
       }
     }),
-    { numRuns: effort(1, 10), seed: 1 },
+    { numRuns: effort(1, 20), seed: 1 },
   ),
 )
