@@ -105,7 +105,10 @@ export class DirectExpander implements Expander, SuccessorSink {
     const isInside =
       search.admitsConfiguration(state, configuration) ??
       (store.hasSelected() || search.admitsNetwork(state, configuration))
-    if (!isInside) search.outside++
+    if (!isInside) {
+      search.outside++
+      for (const each of search.reducers) each.verifyCut?.(state)
+    }
     const exceeded = isInside && this.#limitsNetwork && exceededLimit(search, state.network)
     if (exceeded) search.cuts[exceeded.counter]++
     return isInside && !exceeded

@@ -108,6 +108,8 @@ export interface Reduction {
   verifyState?(state: VectorPair, number: number): void
   /** Called before a step is judged. @returns `false` if the answer depends on the messages in flight */
   verifyStep?(before: VectorPair, action: CodedAction, after: VectorPair): boolean
+  /** Called for a successor that `within` excludes, unless the core has computed it. */
+  verifyCut?(state: VectorPair): void
   /** Called after each slice of the search, even one that has failed. */
   verifySlice?(depth: number): void
   /** Called for a state that `within` is asked about. */

@@ -54,7 +54,7 @@ class WatchedViews extends RoleViews {
 }
 
 export class Invariance {
-  readonly #tried = { steps: 0, functions: 0 }
+  readonly #tried = { steps: 0, functions: 0, stepsAndCuts: 0 }
   /** Number of transitions since {@link mostTries}. */
   #skipped = 0
   readonly #relative: Relative
@@ -218,6 +218,37 @@ export class Invariance {
     }
   }
 
+  /**
+   * Yields all shifts for a new kind of transition or cut. These take no turns and have a count of their own, so that
+   * they do not change the shifts of {@link #tries}.
+   */
+  *#triesIfNew(kindOf: () => string, own: readonly number[], now: number): Iterable<Displacement> {
+    if (this.#tried.stepsAndCuts >= mostTries.functions) return
+    const kind = kindOf()
+    if (this.#kinds.has(kind)) return
+    this.#kinds.add(kind)
+    for (const by of this.#others.every(this.#others.waysOf(own, now))) {
+      this.#tried.stepsAndCuts++
+      yield by
+    }
+  }
+
+  /** Text of the nodes of a state, with times, growing numbers and node ids erased. */
+  #erasedNodes({ configuration }: VectorPair): string {
+    return this.model.nodes.map((_, node) => this.#erased(configuration[node])).join()
+  }
+
+  /** Verifies that `within` also excludes the shifted forms of a state. @throws DatesMatter, or ProtocolError */
+  compareCut(state: VectorPair): void {
+    const within = this.model.protocol.within!
+    const own = this.#relative.parts.ofState(state)
+    const valuesAt = (by: Displacement, numbers: MovableNumbers) => [
+      this.#valueOf('within', () => Boolean(within(displacedView(this.#viewOf(state), numbers, by) as never))),
+    ]
+    const displacements = this.#triesIfNew(() => `cut ${this.#erasedNodes(state)}`, own, this.#relative.now(state))
+    this.#compareValues([['within']], own, valuesAt(unmoved, this.#numbers), valuesAt, displacements)
+  }
+
   #compareFunctions(state: VectorPair, number: number): void {
     this.#views.forget()
     const view = this.#viewOf(state)
@@ -277,10 +308,13 @@ export class Invariance {
     }
     const { parts } = this.#relative
     const own = [...new Set([...parts.ofState(before), ...parts.ofState(after)])]
-    const ways = this.#others.waysOf(own, this.#relative.now(before))
+    const now = this.#relative.now(before)
+    const ways = this.#others.waysOf(own, now)
     const expected = valuesAt(unmoved, this.#numbers)
     this.#tried.functions += some.functions
-    this.#compareValues(this.#occasions.transitions, own, expected, valuesAt, this.#others.some(some.functions, ways))
+    const kind = () => `${this.#erasedNodes(before)} ${action.type} ${this.#erasedNodes(after)}`
+    for (const displacements of [this.#others.some(some.functions, ways), this.#triesIfNew(kind, own, now)])
+      this.#compareValues(this.#occasions.transitions, own, expected, valuesAt, displacements)
   }
 
   /**

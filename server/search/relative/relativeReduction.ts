@@ -56,6 +56,10 @@ export class RelativeReduction implements Reduction, SuccessorSink {
     return true
   }
 
+  verifyCut(state: VectorPair): void {
+    this.#invariance.compareCut(state)
+  }
+
   expand(_state: number, sink: SuccessorSink): boolean {
     const { model, successors } = this.search
     if (model.observers.all.length === 0 && model.protocol.growing?.apart === undefined) return false
