@@ -20,7 +20,11 @@ export interface Comparison {
 }
 
 /** Runs all rounds. */
-function searchedInMacroSteps(model: Model, { symmetry, patience }: Comparison, states: number): Search {
+export function searchedInMacroSteps(
+  model: Model,
+  { symmetry, patience }: Pick<Comparison, 'symmetry' | 'patience'>,
+  states: number,
+): Search {
   const options = { macroSteps: new MacroTask(true), complete: true, states, reductions: { symmetry } }
   const usual = [scouting.patience, laziness.maxPlaces]
   scouting.patience = patience

@@ -15,7 +15,6 @@ import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { Counts } from '../../../seeded.js'
 import { compareMacroSteps } from './macroSearches.js'
 import { drawProtocol } from './macroTables.js'
-import { traps } from './macroTraps.js'
 
 /** A check in which macro steps begin at once, and their runs are not replaced by shortest ones. */
 async function checkEarly(protocol: unknown, options: CheckOptions = {}): Promise<CheckReport> {
@@ -49,14 +48,6 @@ scaledTest('random protocols have the verdicts, and reach the values, of the sea
     const outcome = await asOneCheck(compare).catch((cause) => assert.fail(`Seed ${seed}: ${cause.stack}`))
     counts.add(outcome ?? 'too large')
     if (outcome) counts.add('compared')
-  }
-})
-
-longTest('so do protocols that need one of the rarer conditions', async () => {
-  for (const [name, comparison] of Object.entries(traps)) {
-    const compare = () => pure(() => compareMacroSteps(comparison, 1500))
-    const outcome = await inTask(compare).catch((cause) => assert.fail(`${name}: ${cause.stack}`))
-    assert.match(outcome!, /states|rounds/, name)
   }
 })
 

@@ -1,0 +1,111 @@
+/** Faults in the merging of states that differ only in their date, or in the size of numbers that only grow. */
+const relativeTraps = 'test/server/search/relative/relativeTraps.test.ts'
+
+/** @type {Record<string, import('../../faults.mjs').Fault>} */
+export const relative = {
+  timersUnprobed: {
+    file: 'server/search/relative/occasions.ts',
+    replace: 'to !== undefined || held !== undefined ||',
+    by: 'to === undefined || held !== undefined ||',
+    trap: relativeTraps,
+    test: 'a timer reads the size',
+  },
+  inputsUnprobed: {
+    file: 'server/search/relative/occasions.ts',
+    replace: 'role === nodes[node].role &&',
+    by: 'role !== nodes[node].role &&',
+    trap: relativeTraps,
+    test: 'an input reads the size',
+  },
+  deliveriesUnprobed: {
+    file: 'server/search/relative/occasions.ts',
+    replace: 'if (!localStates.ignores(local, each))',
+    by: 'if (each !== content)',
+    trap: relativeTraps,
+    test: 'a delivery reads the size',
+  },
+  restartsUnprobed: {
+    file: 'server/search/relative/occasions.ts',
+    replace: "visit('restart', -1)",
+    by: '',
+    trap: relativeTraps,
+    test: 'a restart reads the size',
+  },
+  apartTooNarrow: {
+    file: 'server/semantics/displacement/relative.ts',
+    replace: 'most - least <= apart',
+    by: 'most - least < apart',
+    trap: relativeTraps,
+    test: 'as far apart as declared',
+  },
+  gapClosedEntirely: {
+    file: 'server/semantics/timers/relativeTimes.ts',
+    replace: 'this.#whole(gap - this.horizon)',
+    by: 'this.#whole(gap)',
+    trap: relativeTraps,
+    test: 'exactly the horizon',
+  },
+  constantInputsAllowed: {
+    file: 'server/search/relative/invariance.ts',
+    replace: ', ...inputs.map(({ event }) => event)]',
+    by: ']',
+    trap: relativeTraps,
+    test: 'an input holds a growing number',
+  },
+  predicatesUnprobed: {
+    file: 'server/search/relative/occasions.ts',
+    replace: "property.kind !== 'step') found",
+    by: "property.kind === 'reachable') found",
+    trap: relativeTraps,
+    test: 'an invariant reads the size',
+  },
+  stepPropertiesUnprobed: {
+    file: 'server/search/relative/invariance.ts',
+    replace: 'this.#occasions.transitions.length === 0',
+    by: 'this.#occasions.transitions.length <= 1',
+    trap: relativeTraps,
+    test: 'a step property reads the size',
+  },
+  conditionsUnprobed: {
+    file: 'server/search/relative/occasions.ts',
+    replace: '(when ? [[event.type, when] as const] : [])',
+    by: '[]',
+    trap: relativeTraps,
+    test: 'the condition of an input reads the size',
+  },
+  cutsUnprobed: {
+    file: 'server/search/relative/relativeReduction.ts',
+    replace: 'this.#invariance.compareCut(state)',
+    by: '',
+    trap: relativeTraps,
+    test: 'the bound admits a state by the size',
+  },
+  monitorsUnprobed: {
+    file: 'server/search/relative/relativeReduction.ts',
+    replace: 'if (step?.observations) this.#invariance.compareObservers(this.#before, step.observations)',
+    by: '',
+    trap: relativeTraps,
+    test: 'a monitor reads the size',
+  },
+  periodIgnored: {
+    file: 'server/semantics/displacement/relative.ts',
+    replace: 'period === 1 ? least - 1 : period * Math.floor((least - 1) / period)',
+    by: 'least - 1',
+    trap: relativeTraps,
+    test: 'different remainders in the period',
+  },
+  clockReadsUnprobed: {
+    file: 'server/search/relative/invariance.ts',
+    replace: ' && clockReads() === reads',
+    by: '',
+    trap: relativeTraps,
+    test: 'a timer reads the date',
+  },
+  agesUnprobed: {
+    file: 'server/search/relative/otherNumbers.ts',
+    replace: 'return { together, ages }',
+    by: 'return { together, ages: [] }',
+    trap: relativeTraps,
+    test: 'an age beyond the horizon',
+  },
+}
