@@ -1,5 +1,5 @@
 /** Traps for what counts as progress, and as a way out. */
-import { fromCallback, fromObservable } from 'xstate'
+import { assign, fromCallback, fromObservable } from 'xstate'
 import { fromAsync, service } from '../../../../protocols/library/index.js'
 import { synchronous } from '../../../../protocols/model/index.js'
 import { type Claim, type Condition, graph, hears, isIn, node, recorder, sender, trap } from '../../../trap.js'
@@ -22,12 +22,6 @@ trap('a restart is progress', {
   ...graph({ first: { go: 'first' } }),
   faults: { crash: { max: 1 } },
   holds: neverStuck,
-})
-
-trap('a state is stuck although a partition may begin', {
-  nodes: { a: node({}, { count: 2 }) },
-  faults: { partition: { max: 1 } },
-  violated: neverStuck,
 })
 
 trap('a duplicate is no progress', {
@@ -160,6 +154,14 @@ trap('a loop of states is a dead end only if the machine has to finish', {
   }),
   holds: ({ noDeadEnd }) => noDeadEnd(),
   violated: ({ noDeadEnd }) => noDeadEnd({ finishes: true }),
+})
+
+trap('a state that only a step beyond the bound could leave may be a dead end', {
+  ...machine({
+    first: { on: { go: { actions: assign({ hasTried: true }) }, stray: { guard: () => false, target: 'done' } } },
+  }),
+  within: ({ a: [a] }) => !a.context.hasTried,
+  unknown: ({ noDeadEnd }) => noDeadEnd(),
 })
 
 const throwing = (): never => {

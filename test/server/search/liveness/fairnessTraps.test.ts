@@ -206,7 +206,7 @@ trap('each loop is judged by what its own states owe', {
     first: { turn: 'second', leave: 'done' },
     second: { turn: 'first' },
     done: { turn: 'last', leave: 'end' },
-    last: { turn: 'done', leave: 'end' },
+    last: { turn: 'done' },
     end: {},
   }),
   violated: ends({ inputs: 'weak' }),

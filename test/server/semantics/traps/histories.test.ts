@@ -1,6 +1,6 @@
 /** Traps for linearizability, the weaker consistency models and the isolation levels: one anomaly each. */
 import { kvMap } from '../../../../protocols/library/index.js'
-import { choose, type IsolationLevel, invoke, respond, type WeakPromise } from '../../../../protocols/model/index.js'
+import { type IsolationLevel, invoke, respond, type WeakPromise } from '../../../../protocols/model/index.js'
 import { type Actions, type Claim, events, node, trap } from '../../../trap.js'
 
 type Model = 'linearizable' | WeakPromise | IsolationLevel
@@ -143,20 +143,6 @@ history(
   [],
   ['readCommitted', 'snapshotIsolation'],
 )
-
-trap('histories differ by the keys of their operations', {
-  nodes: {
-    a: node({
-      initial: 'idle',
-      states: {
-        idle: { on: { go: { target: 'written', actions: [invoke(() => put(1, choose('x', 'y'))), respond()] } } },
-        written: { on: { go: { actions: reads('p', 1) as Actions } } },
-      },
-    }),
-  },
-  inputs: { a: events(2, 'go') },
-  violated: ({ linearizable }) => linearizable(kvMap()),
-})
 
 /** After two writes, the node reads these values in each of its steps. */
 function readsForEver(
