@@ -1,3 +1,4 @@
+import { defer, unwind } from './cleanups.js'
 import { about } from './errorSubject.js'
 
 /**
@@ -39,6 +40,10 @@ export function heedingRefusals<T>(work: () => T): T {
   const outer = noted.first
   noted.first = undefined
   noted.depth++
+  const level = defer(() => {
+    noted.first = outer
+    noted.depth--
+  })
   try {
     const result = work()
     if (noted.first) throw noted.first
@@ -46,8 +51,7 @@ export function heedingRefusals<T>(work: () => T): T {
   } catch (error) {
     throw noted.first ?? error
   } finally {
-    noted.first = outer
-    noted.depth--
+    unwind(level)
   }
 }
 

@@ -51,7 +51,7 @@ async function noMachines(): Promise<undefined> {
 
 /** Does the same as {@link check}, with helpers. */
 export async function checkWith<R extends Machines, P extends string>(
-  helpers: Partial<Helpers> & Pick<SearchOptions, 'untilViolation'>,
+  helpers: Partial<Helpers> & Pick<SearchOptions, 'untilViolation'> & Pick<Attempt, 'isSpeculative'>,
   protocol: Protocol<R, P>,
   given: CheckOptions<NoInfer<P>>,
 ): Promise<CheckReport<P>> {
@@ -67,12 +67,12 @@ export async function checkWith<R extends Machines, P extends string>(
   let cluster: Cluster | undefined
   let connecting: Promise<Cluster | undefined> | undefined
   const machines = async () => (cluster = await (connecting ??= (helpers.machines ?? noMachines)()))
-  const { warnings = new Set<string>(), untilViolation } = helpers
+  const { warnings = new Set<string>(), untilViolation, isSpeculative } = helpers
   for (const warning of ignoredByCheck(given)) warnings.add(warning)
   let checked: CheckReport
   let sharedVariables: readonly string[] = []
   try {
-    const asked = firstAttempt(declared, { ...options, untilViolation })
+    const asked = { ...firstAttempt(declared, { ...options, untilViolation }), isSpeculative }
     const loop = new AttemptLoop({ ...helpers, machines, warnings })
     const run = async () => {
       const outsideState = untilViolation ? undefined : watchMachines(declared)

@@ -1,8 +1,9 @@
 /** For a `noUnhandledError` with a list `except`: on which value each error rests, and the entry that accepts it. */
+
 import { ProtocolError } from '../../protocols/model/index.js'
 import { endlessStepName, errorEntry } from '../../protocols/model/roles/failedNodes.js'
 import { propertyOf } from '../properties/index.js'
-import { type Model, outcomesOf, outcomeValue, type Step } from '../semantics/index.js'
+import { type Model, outcomesOf, outcomeValue, type Step, tryBriefly } from '../semantics/index.js'
 import type { PropertyReport } from '../wire/report.js'
 import { fromJson, toJson } from '../wire/text/json.js'
 import { codeText } from '../wire/text/values.js'
@@ -30,7 +31,7 @@ export function withCauses(model: Model, name: string, report: PropertyReport): 
     node?.status === 'error' && isAcceptable(node.error) ? errorEntry(fromJson(node.error ?? null)) : [],
   )
   const [trace, ...otherTraces] = traces.map((each) => {
-    const cause = each.lacksOnError ? undefined : causeOf(model, each)
+    const cause = each.lacksOnError ? undefined : tryBriefly(() => causeOf(model, each))
     return cause ? { ...each, reason: `${each.reason ?? each.text} ${cause}` } : each
   })
   const exceptions = [...new Set(entries)].filter((entry) => !except.includes(entry))

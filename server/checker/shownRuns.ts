@@ -8,7 +8,7 @@ import {
   type ShownRun,
   secondsOf,
 } from '../search/index.js'
-import { now } from '../semantics/index.js'
+import { now, TimedOut } from '../semantics/index.js'
 import { Minimiser } from '../traces/index.js'
 
 /**
@@ -24,7 +24,7 @@ export async function shownRuns(driver: SearchDriver): Promise<ReadonlyMap<strin
     } catch (error) {
       // A machine or predicate can fail in a state beyond the violation that the search never reached.
       // That is no fault of the check.
-      if (!(error instanceof ProtocolError || isOutOfMemory(error))) throw error
+      if (error instanceof TimedOut || !(error instanceof ProtocolError || isOutOfMemory(error))) throw error
     }
   }
   const most = secondsOf(search, options)

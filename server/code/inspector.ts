@@ -1,6 +1,7 @@
 /** Closures, private members and scripts. Only V8 knows them, so they are read as a debugger does. */
 import { type Debugger, url as debuggerUrl, type Runtime, Session } from 'node:inspector'
 import { runInThisContext } from 'node:vm'
+import { defer, unwind } from '../../protocols/model/cleanups.js'
 import type { AnyFunction } from './functions.js'
 import { globalScopes } from './standIns.js'
 
@@ -212,12 +213,13 @@ function withRemote<T>(object: object, work: (session: Session, id: string | und
 
 function withObjectId<T>(session: Session, object: object, work: (objectId: string | undefined) => T): T {
   Reflect.set(mainGlobal, hook, object)
+  const level = defer(() => Reflect.deleteProperty(mainGlobal, hook))
   try {
     return work(
       post<Runtime.EvaluateReturnType>(session, 'Runtime.evaluate', { expression: hookExpression }).result.objectId,
     )
   } finally {
-    Reflect.deleteProperty(mainGlobal, hook)
+    unwind(level)
   }
 }
 
@@ -227,11 +229,14 @@ let shared: { session?: Session } | undefined
 export function inOneSession<T>(work: () => T): T {
   if (shared) return work()
   shared = {}
+  const level = defer(() => {
+    shared?.session?.disconnect()
+    shared = undefined
+  })
   try {
     return work()
   } finally {
-    shared.session?.disconnect()
-    shared = undefined
+    unwind(level)
   }
 }
 
@@ -244,10 +249,11 @@ function connected(): Session {
 /** The end of a session releases its objects, and turns its debugger off. */
 function withSession<T>(work: (session: Session) => T): T {
   const session = connected()
+  const level = defer(() => session.disconnect())
   try {
     return work(session)
   } finally {
-    session.disconnect()
+    unwind(level)
   }
 }
 

@@ -3,6 +3,7 @@
 import { fileURLToPath } from 'node:url'
 import { Script } from 'node:vm'
 import { type AnyNode, parse } from 'acorn'
+import { defer, unwind } from '../../protocols/model/cleanups.js'
 import { type AnyFunction, sourceOf, syntaxOf } from './functions.js'
 import { closureOf, sourceOfScript, urlOf } from './inspector.js'
 import { childrenOf } from './syntax.js'
@@ -87,12 +88,15 @@ export function callersOf(entry: AnyFunction, count: number): readonly NodeJS.Ca
   const holder: { stack?: NodeJS.CallSite[] } = {}
   Error.prepareStackTrace = (_, sites) => sites
   Error.stackTraceLimit = count
+  const level = defer(() => {
+    Error.prepareStackTrace = prepareStackTrace
+    Error.stackTraceLimit = stackTraceLimit
+  })
   try {
     Error.captureStackTrace(holder, entry)
     return Array.isArray(holder.stack) ? holder.stack : []
   } finally {
-    Error.prepareStackTrace = prepareStackTrace
-    Error.stackTraceLimit = stackTraceLimit
+    unwind(level)
   }
 }
 

@@ -1,8 +1,9 @@
 /** Checks one changed protocol at a time. Tasks and results are plain data, so that any thread can take them. */
+
 import { type Protocol, ProtocolError, type RunStep } from '../../protocols/model/index.js'
 import { type CheckOptions, checkWith } from '../checker/index.js'
 import { Followed, hiddenStepsOf } from '../following/index.js'
-import { ImpureError, inTask, Model, now, pure, showsBug } from '../semantics/index.js'
+import { ImpureError, inTask, Model, now, pure, showsBug, tryBriefly } from '../semantics/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckReport } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
@@ -144,8 +145,9 @@ export class Examiner {
           : mutator.mutated(original, mutant, tick)
     const property = await inTask(() => replayed(protocol, options.only, runs))
     if (property !== undefined) return { outcome: 'violated', property, text: `"${property}" is violated.` }
+    // The leash is not in classes, packages or the original machines, which may rely on the declared faults.
     const { trace, ...result } = resultOf(
-      await checkWith({ untilViolation: true }, protocol, {
+      await checkWith({ untilViolation: true, isSpeculative: true }, protocol, {
         ...options,
         ...this.watching,
       }),
@@ -164,7 +166,7 @@ const isRefusal = (error: unknown): boolean => error instanceof ProtocolError ||
 function replayed(protocol: Protocol, names: readonly string[], runs: NonNullable<Task['runs']>): string | undefined {
   if (runs.length === 0 || protocol.growing) return undefined
   try {
-    return firstViolated(protocol, names, runs)
+    return tryBriefly(() => firstViolated(protocol, names, runs))
   } catch (error) {
     // The error may lie beyond the bound, so the search decides.
     if (isRefusal(error)) return undefined

@@ -3,7 +3,20 @@
 import os from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { type ForgottenOrders, inTask, Model, now, pause, pure, Slices, slice, withCodeOf } from '../semantics/index.js'
+import {
+  type ForgottenOrders,
+  inTask,
+  Model,
+  now,
+  pause,
+  pure,
+  type SliceRunner,
+  Slices,
+  slice,
+  TimedOut,
+  unlimited,
+  withCodeOf,
+} from '../semantics/index.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckProgress } from '../wire/report.js'
 import { searchOf } from './assemble.js'
@@ -51,6 +64,7 @@ export class SearchDriver {
     readonly options: SearchOptions,
     readonly started: number,
     advisor: Advisor | undefined,
+    readonly runSlice: SliceRunner,
   ) {
     this.search = searchOf(model, options, plan)
     const mayReuseCalls =
@@ -71,6 +85,7 @@ export class SearchDriver {
    * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined`: it ignores none
    * @param datesMatter see {@link DatesMatter}
    * @param started moment at which the check began
+   * @param runSlice if it times out, the search is lost: nothing may read its tables
    */
   static async begin(
     protocol: Protocol,
@@ -79,12 +94,13 @@ export class SearchDriver {
     datesMatter: boolean,
     started: number,
     advisor?: Advisor,
+    runSlice = unlimited,
   ): Promise<SearchDriver> {
     const searched = options.milestones ? withCodeOf(protocol, options.milestones) : protocol
     const model = pure(() => new Model(searched, undefined, forgotten))
     model.datesMatter = datesMatter
     const driver = await inTask(() =>
-      pure(() => new SearchDriver(model, planOf(model, options), options, started, advisor)),
+      pure(() => new SearchDriver(model, planOf(model, options), options, started, advisor, runSlice)),
     )
     driver.#earlierSeconds = await driver.checkpoint?.load().catch((error) => {
       driver.close()
@@ -160,6 +176,7 @@ export class SearchDriver {
     work: Iterator<T, void>,
     stage: (lastYielded: T | undefined) => CheckProgress['stage'],
     isOver = () => false,
+    runSlice = this.runSlice,
   ): Promise<'seconds' | 'cancelled' | undefined> {
     let ended: 'seconds' | 'cancelled' | undefined
     let last: IteratorResult<T, void> | undefined
@@ -173,7 +190,7 @@ export class SearchDriver {
       if (isOver()) ended = 'seconds'
       else if (this.options.signal?.aborted) ended = 'cancelled'
       else this.progress.report(this.search, () => stage(last?.value as T))
-    })
+    }, runSlice)
     await slices.run(untilEnded())
     return ended
   }
@@ -297,7 +314,8 @@ export class SearchDriver {
       try {
         // After a slice that left the search inconsistent, the next one ends as soon as it is consistent. Otherwise it
         // might never be so between two slices.
-        const hasEnded = await inTask(() => pure(() => search.run(now, now() + slice, !search.isConsistent)))
+        const explore = () => search.run(now, now() + slice, !search.isConsistent)
+        const hasEnded = await inTask(() => pure(() => this.runSlice(explore)))
         assertPrepared(search.model)
         if (this.#callLoops?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['manyCalls'])
         if (hasEnded) return undefined
@@ -306,6 +324,7 @@ export class SearchDriver {
       } catch (error) {
         if (isOutOfMemory(error)) return 'exhausted'
         if (error instanceof NextRound) return 'next round'
+        if (error instanceof TimedOut) throw error
         // Restart for a new incident first: the error may lie beyond the bound on children, or an unhandled error.
         if (error instanceof ProtocolError) assertPrepared(search.model)
         throw error

@@ -159,7 +159,8 @@ export {
   withMessages,
   withNodes,
 } from './reads.js'
-export { now, pause, Slices, slice } from './realTime.js'
+export { pause, type SliceRunner, Slices, unlimited } from './realTime.js'
+export { Speculation } from './speculation.js'
 export { StateFunction } from './stateFunction.js'
 export {
   loadedVectors,
@@ -171,6 +172,7 @@ export {
 } from './stateSpace.js'
 export { loadingAssumptions, loadingScope, noteLoading, packageFailures, substitutionsOf } from './substitutions.js'
 export { Successors } from './successors.js'
+export { now, slice, TimedOut, tryBriefly, withTimeout } from './timeouts.js'
 export { clockOf, firstRange, TickTooLong } from './timers/clock.js'
 export { coarsestTick, type Fitted, withTick } from './timers/defaultTick.js'
 export { clockTimes, driftOf } from './timers/drift.js'
@@ -195,6 +197,7 @@ export {
   BlockedEffect,
   guardedSetUp,
   ImpureError,
+  isPure,
   patchProcess,
   pure,
   refuseStep,

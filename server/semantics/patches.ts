@@ -3,6 +3,8 @@
  * something needs them. User code runs in {@link withPatches}, which is all that soundness needs. Long work also holds
  * the patches, only to save installing them for each slice.
  */
+
+import { defer, unwind } from '../../protocols/model/cleanups.js'
 import { asOneCheck } from '../code/perCheck.js'
 import { originals } from '../code/standIns.js'
 import { namedImport, type Slot } from './namedImports.js'
@@ -120,10 +122,11 @@ export const isPatched = (): boolean => isInside
 export function withPatches<T>(work: () => T): T {
   if (isInside) return work()
   const leave = enterPatches()
+  const level = defer(leave)
   try {
     return work()
   } finally {
-    leave()
+    unwind(level)
   }
 }
 

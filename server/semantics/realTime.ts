@@ -3,24 +3,28 @@
  * These are the originals.
  */
 import { inTask } from './handlers/microtasks.js'
+import { now, slice } from './timeouts.js'
 import { pure } from './values/purity.js'
 
-/** The present moment, in milliseconds. The argument tells these calls from the user's: see values/keptSources.ts. */
-export const now: () => number = Function.prototype.bind.call(performance.now, performance, 'engine')
 const later = setImmediate
 
 /** Lets the process handle other events, such as an abort. */
 export const pause = (): Promise<void> => new Promise((resolve) => void later(resolve))
 
-/** Time between two pauses of long work, in milliseconds. */
-export const slice = 40
+/** Runs one slice of work: with a time limit, or without. See `Speculation`. */
+export type SliceRunner = <T>(work: () => T) => T
+
+export const unlimited: SliceRunner = (work) => work()
 
 /** Does long work in slices of real time, with a pause after each. Several pieces of work can share the slices. */
 export class Slices {
   #end = now() + slice
 
   /** @param between called after each pause; if it throws, the work ends with this error */
-  constructor(readonly between: () => void = () => {}) {}
+  constructor(
+    readonly between: () => void = () => {},
+    readonly runSlice = unlimited,
+  ) {}
 
   /**
    * Does the work in an environment without clock and randomness.
@@ -28,20 +32,19 @@ export class Slices {
    * @param work advances by one step each time `next` is called
    */
   async run<T>(work: Iterator<unknown, T>): Promise<T> {
+    const untilPause = () => {
+      for (;;) {
+        const step = work.next()
+        if (step.done || now() >= this.#end) return step
+      }
+    }
     for (;;) {
       if (now() >= this.#end) {
         await pause()
         this.between()
         this.#end = now() + slice
       }
-      const last = await inTask(() =>
-        pure(() => {
-          for (;;) {
-            const step = work.next()
-            if (step.done || now() >= this.#end) return step
-          }
-        }),
-      )
+      const last = await inTask(() => pure(() => this.runSlice(untilPause)))
       if (last.done) return last.value
     }
   }

@@ -9,6 +9,7 @@
 
 import { types } from 'node:util'
 import { promiseHooks } from 'node:v8'
+import { defer, unwind } from '../../protocols/model/cleanups.js'
 import { sinceLastCheck } from '../code/perCheck.js'
 import { getOrMake } from '../wire/collections.js'
 import { visitReached } from './outside/reached.js'
@@ -159,10 +160,11 @@ export class StateFunction<Outcome> {
       hasPromised = true
     })
     let outcome: Outcome
+    const level = defer(() => stop())
     try {
       outcome = this.#outcome(args)
     } finally {
-      stop()
+      unwind(level)
     }
     // Other code may create promises too, such as `console.log`.
     if (hasPromised && (this.#usesAsync ??= usesAsync(this.run)))

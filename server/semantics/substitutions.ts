@@ -1,4 +1,6 @@
 /** Whatever replaces or skips a part of a node's code notes that here when it is used, and the report shows it. */
+
+import { defer, unwind } from '../../protocols/model/cleanups.js'
 import type { Protocol } from '../../protocols/model/index.js'
 import { browserTestsIn } from '../code/browserTests.js'
 import { perCheck } from '../code/perCheck.js'
@@ -32,10 +34,13 @@ export class Substitutions {
   /** Runs a step of a trace. What it uses is reported, however late the search came to it. */
   runShown<T>(step: () => T): T {
     this.#isShown = true
+    const level = defer(() => {
+      this.#isShown = false
+    })
     try {
       return step()
     } finally {
-      this.#isShown = false
+      unwind(level)
     }
   }
 

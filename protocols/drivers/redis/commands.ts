@@ -7,6 +7,7 @@ import {
   resolveCompatibilityProfile,
   WrongNumberOfArgumentsError,
 } from 'js-redis-server/core'
+import { defer, unwind } from '../../model/cleanups.js'
 import { refuse } from '../driver.js'
 import { bytesOf, type Reply } from './values.js'
 
@@ -41,11 +42,14 @@ export function withSources<T>(now: number, random: () => number, work: () => T)
   const outer = { Date, random: Math.random }
   globalThis.Date = { now: () => now } as DateConstructor
   Math.random = random
+  const level = defer(() => {
+    globalThis.Date = outer.Date
+    Math.random = outer.random
+  })
   try {
     return work()
   } finally {
-    globalThis.Date = outer.Date
-    Math.random = outer.random
+    unwind(level)
   }
 }
 

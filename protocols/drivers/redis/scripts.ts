@@ -1,7 +1,9 @@
 /** Runs scripts in lua-redis-wasm, which is the Lua 5.1 of Redis with its libraries, in WebAssembly. */
+
 import { createHash } from 'node:crypto'
 import { type LuaEngine, load, type ReplyValue } from 'lua-redis-wasm'
 import { refuse } from '../driver.js'
+import { sharedEngine } from '../sharedEngine.js'
 import { type Command, dataCommands, refuseCommand } from './commands.js'
 import { bytesOf, isError, type Reply, textOf } from './values.js'
 
@@ -28,6 +30,7 @@ const prologue = `
 /** All explored runs share one interpreter, in which these would keep state. */
 const stateful = /\bmath\.random|\bredis\.setresp|\bcjson\.(en|de)code_\w+/
 
+const guarded = sharedEngine('Lua')
 let engine: LuaEngine | undefined
 let loading: Promise<void> | undefined
 let callOfScript: (args: Buffer[]) => ReplyValue
@@ -59,7 +62,7 @@ export function runScript(script: string, [count, ...args]: Command, run: (comma
   }
   const bytes = args.map(bytesOf)
   const keys = bytes.splice(0, Number(count))
-  const result = (engine as LuaEngine).evalWithArgs(bytesOf(prologue + script), keys, bytes)
+  const result = guarded(() => (engine as LuaEngine).evalWithArgs(bytesOf(prologue + script), keys, bytes))
   if (thrown.length > 0) throw thrown[0]
   return fromLua(result, script)
 }

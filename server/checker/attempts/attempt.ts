@@ -1,7 +1,7 @@
 /** An attempt is one search, as plain data. Rules propose attempts, and only the loop runs them. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { Heir, Search, SearchOptions, ShortHorizon } from '../../search/index.js'
-import type { OrderRead } from '../../semantics/index.js'
+import { type OrderRead, TimedOut } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { Orders } from '../cluster/tasks.js'
 import type { Evidence } from './evidence.js'
@@ -21,6 +21,8 @@ export interface Attempt {
   readonly evidence: Evidence
   /** Set if it belongs to a check that takes turns with the asked one. The attempts that follow it share this. */
   readonly share?: Share
+  /** May it, or an attempt that it follows up, run the user's code in states that no run reaches? */
+  readonly isSpeculative?: boolean
 }
 
 /** What a search takes for granted in order to merge states, until a step disproves it. */
@@ -39,6 +41,8 @@ export type Proposal = Pick<Attempt, 'purpose'> & Partial<Omit<Attempt, 'premise
 /** A short search that has no report and no rules. Its proposer reads what it has found. */
 export interface Probe {
   readonly bytes: number
+  /** As for an attempt. If its code does not end, `TimedOut` is thrown into the rule. */
+  readonly isSpeculative?: boolean
   run(): Iterable<unknown>
 }
 
@@ -85,6 +89,16 @@ export function* catchProtocolError<Result>(proposals: Proposals<Result>): Propo
     return yield* proposals
   } catch (error) {
     if (error instanceof ProtocolError) return error
+    throw error
+  }
+}
+
+/** @returns `undefined` if a speculative search or probe is dropped, because the user's code does not end */
+export function* unlessTimedOut<Result>(proposals: Proposals<Result>): Proposals<Result | undefined> {
+  try {
+    return yield* proposals
+  } catch (error) {
+    if (error instanceof TimedOut) return undefined
     throw error
   }
 }

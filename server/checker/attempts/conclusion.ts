@@ -7,7 +7,7 @@ import {
   Liveness,
   type SearchDriver,
 } from '../../search/index.js'
-import { clockOf, inTask, isLoosened, pure, Slices } from '../../semantics/index.js'
+import { clockOf, inTask, isLoosened, pure, type SliceRunner, Slices } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport } from '../../wire/report.js'
@@ -20,12 +20,16 @@ import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
 import { exhaustive, noteUntested } from './merge.js'
 
-/** @returns `isFinished`: is nothing left that another check could continue? */
+/**
+ * @param speculate runs a slice of a probe, with a time limit
+ * @returns `isFinished`: is nothing left that another check could continue?
+ */
 export async function concludeSearch(
   driver: SearchDriver,
   ended: Ended | undefined,
   attempt: Attempt,
   advisor: SizeAdvisor,
+  speculate: SliceRunner,
 ) {
   const { search, options } = driver
   if (!ended) await inTask(() => pure(() => auditSearch(search)))
@@ -43,7 +47,7 @@ export async function concludeSearch(
   const runs = isUnseen || isLoosened(attempt.protocol) ? new Map() : await shownRuns(driver)
   const early = { search: ended, paths: cut, ...advice, isDiskFull: search.store.files.folder.isFull }
   const found = await inTask(() => reportOf(search, liveness, runs, options, early, seconds))
-  await gatherEvidence(attempt.evidence, driver, found)
+  await gatherEvidence(attempt.evidence, driver, found, speculate)
   const bounded = hasMetAllBounds(search) ? await surveyed(found, driver) : found
   const holding =
     isUnseen || !found.statistics.complete

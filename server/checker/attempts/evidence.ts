@@ -1,6 +1,6 @@
 import type { Faults, Protocol } from '../../../protocols/model/index.js'
 import { type BorderFacts, Grain, readsOnTicksOnly, type SearchDriver } from '../../search/index.js'
-import { coarsestTick, inTask, type Model } from '../../semantics/index.js'
+import { coarsestTick, inTask, type Model, type SliceRunner, TimedOut, unlimited } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import { exhaustive } from './merge.js'
 import { Obstacles } from './obstacles.js'
@@ -76,6 +76,7 @@ export async function gatherEvidence(
   evidence: Evidence,
   driver: SearchDriver,
   report: Pick<CheckReport, 'properties'>,
+  speculate = unlimited,
 ) {
   const { search } = driver
   const { model } = search
@@ -90,10 +91,20 @@ export async function gatherEvidence(
   const { tick, timing } = model.clock!
   const declared = coarsestTick(model.protocol, timing)
   const grain = new Grain(search, open, evidence.grain ?? (declared > 0 && declared % tick === 0 ? declared : tick))
-  const cut = tick > 1 && (await driver.complete(grain.probe(), () => undefined))
+  const cut = tick > 1 && (await probeGrain(driver, grain, speculate))
   evidence.grain = cut ? 1 : grain.ms
   evidence.isStrict = grain.isStrict
   evidence.outlines = tick > 1 ? grain.outlines() : undefined
+}
+
+/** @returns whether the probe was cut, by a limit or because the user's code does not end with other times */
+async function probeGrain(driver: SearchDriver, grain: Grain, speculate: SliceRunner): Promise<boolean> {
+  try {
+    return (await driver.complete(grain.probe(), () => undefined, undefined, speculate)) !== undefined
+  } catch (error) {
+    if (error instanceof TimedOut && error.isStuck) return true
+    throw error
+  }
 }
 
 /** Can a step happen between two ticks in real time? Not if only exact timers and instant messages cause steps. */

@@ -1,6 +1,6 @@
 /** The one loop that runs the attempts of a check. It gives each its options, time and signal, and keeps the checkpoint. */
 import { defaultMemory, graceAfter, optionsFor, planOf, SearchDriver, type SearchOptions } from '../../search/index.js'
-import { inTask, Model, now, pure, Slices } from '../../semantics/index.js'
+import { inTask, Model, now, pure, type SliceRunner, Slices, Speculation } from '../../semantics/index.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
 import { growthOfTime } from '../advice/shortHorizon.js'
 import { SizeAdvisor } from '../advice/sizeAdvisor.js'
@@ -14,6 +14,7 @@ import { EarnedVerdicts } from './earned.js'
 import { JointProgress } from './progress.js'
 import { purposes } from './purposes.js'
 import { keepToShare } from './rules/keepToShare.js'
+import { retryTimeout } from './rules/retryTimeout.js'
 
 /** Threads and machines that help with a check. */
 export interface Helpers {
@@ -28,6 +29,9 @@ export interface Helpers {
 /** Limits that the next check may get past with the same checkpoint. */
 const resumable: readonly LimitReport['limit'][] = ['seconds', 'cancelled', 'memory']
 
+/** Without a plain search before it, nothing tells how long the first steps take, which analyse the user's code. */
+const uncalibratedTimeoutMs = 5000
+
 /** Work on an attempt, which stops whenever a rule proposes another one. See {@link Proposals}. */
 type Work = AsyncGenerator<Request, CheckReport, CheckReport | undefined>
 type Result<Report> = { readonly report: Report } | { readonly error: unknown }
@@ -39,9 +43,16 @@ class OpenAttempt {
   /** Time spent on verifying a checkpoint, which does not count towards the limit. */
   resumingSeconds = 0
   hasProposed = false
+  /** One for the whole check. */
+  readonly speculation: Speculation
 
-  constructor(readonly attempt: Attempt) {
-    const rules = [keepToShare, ...purposes[attempt.purpose].rules]
+  constructor(
+    readonly attempt: Attempt,
+    proposer?: OpenAttempt,
+  ) {
+    const timeoutMs = needsTimeout(attempt) ? uncalibratedTimeoutMs : undefined
+    this.speculation = proposer?.speculation ?? new Speculation(() => this.secondsLeft, timeoutMs)
+    const rules = [keepToShare, retryTimeout, ...purposes[attempt.purpose].rules]
     this.followUps = rules.flatMap((rule) => rule(attempt, () => this.secondsLeft) ?? [])
   }
 
@@ -56,13 +67,18 @@ class OpenAttempt {
 
   /** Completes a proposal with what it inherits from this attempt. */
   accept(proposal: Proposal): Attempt {
-    const { inherits } = purposes[proposal.purpose]
+    const { inherits, isSpeculative = this.attempt.isSpeculative } = purposes[proposal.purpose]
     const inherited = inherits ? optionsFor(inherits, this.attempt.options) : this.attempt.options
     // All attempts share the time of the check, unless they have a limit of their own.
     const sharesTime = inherited.seconds !== undefined && proposal.options?.seconds === undefined
     const spentSeconds = sharesTime ? this.#spentSeconds : 0
     const options = { ...inherited, spentSeconds, ...proposal.options }
-    return { ...this.attempt, ...proposal, options }
+    return { ...this.attempt, isSpeculative, ...proposal, options }
+  }
+
+  /** Other work has no limit, and shows how slow the protocol and the machine are. */
+  runnerFor(isSpeculative = false): SliceRunner {
+    return (work) => (isSpeculative ? this.speculation.run(work) : this.speculation.calibrate(work))
   }
 
   async runProbe(probe: Probe, hasGrace = false): Promise<void> {
@@ -77,7 +93,7 @@ class OpenAttempt {
     }
     await new Slices(() => {
       isOver = signal?.aborted || this.#spentSeconds >= maxSeconds || probe.bytes > memory
-    }).run(untilOver())
+    }, this.runnerFor(probe.isSpeculative)).run(untilOver())
   }
 }
 
@@ -91,8 +107,8 @@ export class AttemptLoop {
 
   /** Runs an attempt, and all that follow from it. */
   async run(first: Attempt): Promise<CheckReport> {
-    const begin = (attempt: Attempt, proposal: Proposal) => {
-      const open = new OpenAttempt(attempt)
+    const begin = (attempt: Attempt, proposal: Proposal, proposer?: OpenAttempt) => {
+      const open = new OpenAttempt(attempt, proposer)
       return { proposal, open, work: this.#settle(open) }
     }
     // Each attempt on the stack needs the result of the one above it.
@@ -117,7 +133,7 @@ export class AttemptLoop {
         }
         top.open.hasProposed = true
         if ('probe' in request) await top.open.runProbe(request.probe, request.hasGrace)
-        else stack.push(...(takeOut(waiting, request) ?? [begin(top.open.accept(request), request)]))
+        else stack.push(...(takeOut(waiting, request) ?? [begin(top.open.accept(request), request, top.open)]))
       } catch (error) {
         result = { error }
       }
@@ -186,7 +202,16 @@ export class AttemptLoop {
     }
     const growing = premises.shortHorizon && growthOfTime(protocol, premises.shortHorizon)
     const advisor = new SizeAdvisor(options.checkpoint === undefined && !attempt.share, growing)
-    const driver = await SearchDriver.begin(protocol, options, forgotten, premises.datesMatter, started, advisor)
+    const runSlice = open.runnerFor(needsTimeout(attempt))
+    const driver = await SearchDriver.begin(
+      protocol,
+      options,
+      forgotten,
+      premises.datesMatter,
+      started,
+      advisor,
+      runSlice,
+    )
     try {
       if (driver.checkpoint) {
         driver.checkpoint.orderRead = premises.orderRead
@@ -201,7 +226,7 @@ export class AttemptLoop {
         ended = await (isSuperseded ? driver.supersede() : driver.run(nextPause()))
       }
       open.resumingSeconds = driver.resumingSeconds
-      const { report, isFinished } = await concludeSearch(driver, ended, attempt, advisor)
+      const { report, isFinished } = await concludeSearch(driver, ended, attempt, advisor, open.runnerFor(true))
       if (isFinished && driver.search.model.clock && driver.search.done) this.#keptCheckpoint ??= driver.checkpoint
       else if (isFinished) await driver.checkpoint?.remove()
       return report
@@ -214,6 +239,10 @@ export class AttemptLoop {
     for (const warning of warnings) this.helpers.warnings.add(warning)
   }
 }
+
+/** Partial order tries steps that no run may take, even if the author has asked for it. */
+const needsTimeout = ({ isSpeculative, options: { reductions } }: Attempt): boolean =>
+  isSpeculative || (typeof reductions === 'object' && Boolean(reductions.partialOrder))
 
 /** An attempt that has ended must not keep its states in memory. */
 function takeOut<Value>(waiting: Map<Proposal, Value>, proposal: Proposal): Value | undefined {

@@ -64,6 +64,8 @@ interface Traits {
   readonly rules: readonly Rule[]
   /** The options that it inherits; see `search/optionTable.ts`. Default: all. */
   readonly inherits?: Heir
+  /** The check can do without it, so it is dropped if the user's code does not end. Default: as the proposer. */
+  readonly isSpeculative?: true
 }
 
 export const purposes: Readonly<Record<Purpose, Traits>> = {
@@ -74,21 +76,21 @@ export const purposes: Readonly<Record<Purpose, Traits>> = {
       seekErrorsBeyondGoals, // The check has ended at its last goal: search a little further for unhandled errors.
     ],
   },
-  beyondGoals: { rules: [...ofCheck, ignoreMessageBound], inherits: 'beyondGoals' },
+  beyondGoals: { rules: [...ofCheck, ignoreMessageBound], inherits: 'beyondGoals', isSpeculative: true },
   incident: { rules: ofCheck },
-  variant: { rules: ofCheck, inherits: 'variant' },
-  lessRounding: { rules: inRealTime, inherits: 'lessRounding' },
-  finerTick: { rules: inTicks, inherits: 'finerTick' },
+  variant: { rules: ofCheck, inherits: 'variant', isSpeculative: true },
+  lessRounding: { rules: inRealTime, inherits: 'lessRounding', isSpeculative: true },
+  finerTick: { rules: inTicks, inherits: 'finerTick', isSpeculative: true },
   // If the sets do not end soon, they share their turns with a search for proofs.
-  messageSets: { rules: [dropPremise, tryProofs, takeTurns], inherits: 'messageSets' },
-  proofs: { rules: [dropPremise, takeTurns], inherits: 'proofs' },
-  macroSteps: { rules: [dropPremise, takeTurns, lookBeyondBound], inherits: 'macroSteps' },
-  sharedHunt: { rules: [dropPremise, takeTurns], inherits: 'sharedHunt' },
-  reduction: { rules: [dropPremise, noteRefusal] },
+  messageSets: { rules: [dropPremise, tryProofs, takeTurns], inherits: 'messageSets', isSpeculative: true },
+  proofs: { rules: [dropPremise, takeTurns], inherits: 'proofs', isSpeculative: true },
+  macroSteps: { rules: [dropPremise, takeTurns, lookBeyondBound], inherits: 'macroSteps', isSpeculative: true },
+  sharedHunt: { rules: [dropPremise, takeTurns], inherits: 'sharedHunt', isSpeculative: true },
+  reduction: { rules: [dropPremise, noteRefusal], isSpeculative: true },
   verification: { rules: [dropPremise] },
-  withoutBound: { rules: [dropPremise], inherits: 'withoutBound' },
+  withoutBound: { rules: [dropPremise], inherits: 'withoutBound', isSpeculative: true },
   sendOrder: { rules: [dropPremise, dropReduction] },
-  symmetryGain: { rules: [], inherits: 'symmetryGain' },
+  symmetryGain: { rules: [], inherits: 'symmetryGain', isSpeculative: true },
   // This thread's part of a hunt in several threads.
   hunt: { rules: [dropPremise] },
 }

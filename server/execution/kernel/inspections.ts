@@ -1,7 +1,8 @@
 /** Answers questions about traces that the cells of this kernel have shown. */
-import { Script } from 'node:vm'
+
 import { isProtocol, type Protocol } from '../../../protocols/model/index.js'
 import { Inspection, type Scope } from '../../explorer/index.js'
+import { TimedOut, withTimeout } from '../../semantics/index.js'
 import type { Answers, Evaluated, Inquiry, InspectedMoment } from '../../wire/exploring/inspection.js'
 import type { Trace } from '../../wire/trace/trace.js'
 
@@ -75,27 +76,13 @@ function evaluated(inspection: Inspection, expression: Expression, moments: read
     const left = until - Date.now()
     if (left <= 0) return { error: tooLong }
     try {
-      return inspection.evaluate(moment, (scope) => within(left, () => expression(scope)))
+      return inspection.evaluate(moment, (scope) => withTimeout(left, () => expression(scope)))
     } catch (error) {
-      const { code, name, message } = error as Partial<Error> & { code?: string }
-      if (code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return { error: tooLong }
+      if (error instanceof TimedOut) return { error: tooLong }
+      const { name, message } = error as Partial<Error>
       return { error: message === undefined ? String(error) : `${name}: ${message}` }
     }
   })
 }
 
 const tooLong = `it took longer than ${timeoutMs / 1000} seconds.`
-
-const hook = '__protocolNotebookWork'
-const guarded = new Script(`globalThis.${hook}()`)
-
-/** Runs `work` with a time limit, because the user's expression may loop forever. */
-function within<T>(milliseconds: number, work: () => T): T {
-  const global = globalThis as { [hook]?: () => T }
-  global[hook] = work
-  try {
-    return guarded.runInThisContext({ timeout: Math.ceil(milliseconds) }) as T
-  } finally {
-    delete global[hook]
-  }
-}

@@ -51,6 +51,7 @@ export interface BeyondTask {
  * reduction and takes steps in the order of their contents, so its runs do not depend on how the check has searched.
  */
 export class BeyondSearch {
+  readonly isSpeculative = true
   /** Were all steps out of the bound judged? */
   isComplete = false
   readonly #runs = new Map<string, RunBeyond>()

@@ -1,6 +1,17 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { propertiesOf, StatePredicate } from '../../properties/index.js'
-import { type Model, OrderMatters, RoleViews, type VectorPair, Views } from '../../semantics/index.js'
+import {
+  copyOf,
+  isPure,
+  type Model,
+  OrderMatters,
+  pure,
+  RoleViews,
+  Speculation,
+  TimedOut,
+  type VectorPair,
+  Views,
+} from '../../semantics/index.js'
 import type { BoundReport } from '../../wire/bounds.js'
 import { apartBound, Cuts } from './cuts.js'
 import { MessageBound } from './messageBound.js'
@@ -12,6 +23,14 @@ interface Invariant {
   /** The value that violates it. */
   readonly decisive: boolean
 }
+
+/** A state beyond the bound, and the number of its configuration. */
+interface Beyond {
+  readonly state: VectorPair
+  readonly number: number
+}
+
+const batchSize = 256
 
 /** What a search has seen at its bound. Plain JSON, because the workers of a cluster send it. */
 export interface BorderFacts {
@@ -35,7 +54,10 @@ export interface CutFacts {
  * configuration, and not the step to it. So this only tells `BeyondSearch` what to look for.
  */
 export class Border {
-  readonly facts: BorderFacts = { violated: [], unjudged: [] }
+  readonly #facts: BorderFacts = { violated: [], unjudged: [] }
+  /** Each time limit costs as much as many predicates, so states are judged in batches. */
+  #batch: Beyond[] = []
+  readonly #speculation = new Speculation()
   /** Invariants that no state beyond the bound has violated yet; `undefined` before the first such state. */
   #invariants: readonly Invariant[] | undefined
   #views: Views | undefined
@@ -46,6 +68,11 @@ export class Border {
   isCutByApart = false
 
   constructor(readonly model: Model) {}
+
+  get facts(): BorderFacts {
+    this.#judgeBatch()
+    return this.#facts
+  }
 
   /** Made on demand, because most searches meet no bound. */
   get #cuts(): Cuts {
@@ -70,7 +97,7 @@ export class Border {
 
   /** Records that `within` has read the messages of a state. @param isByCount has it surely read only their number? */
   noteRead({ configuration, network }: VectorPair, isByCount: boolean): void {
-    const { facts, model } = this
+    const [facts, model] = [this.#facts, this.model]
     facts.read ??= 'count'
     if (isByCount || facts.read === 'contents') return
     // The engine reads messages on behalf of a predicate, too: for example, to count them in the middle of a step.
@@ -82,23 +109,47 @@ export class Border {
 
   /** Judges a state beyond the bound. @param number of its configuration */
   judge(state: VectorPair, number: number): void {
-    const { facts, model } = this
+    const { model } = this
     this.#cuts.note(state)
     this.#invariants ??= invariantsOf(model)
-    for (const invariant of this.#invariants) {
-      const fact = factAbout(invariant, state, number)
-      if (!fact) continue
-      if (!facts[fact].includes(invariant.name)) facts[fact].push(invariant.name)
-      if (fact === 'violated') this.#invariants = this.#invariants.filter((each) => each !== invariant)
-    }
+    const isNew = this.#invariants.some(({ predicate }) => predicate.knownValue(number) === undefined)
+    if (isNew && this.#batch.push({ state: copyOf(state), number }) >= batchSize) this.#judgeBatch()
     model.observers.all.forEach(({ property }, observer) => {
-      if (!facts.violated.includes(property) && model.observers.violated(observer, state.configuration))
-        facts.violated.push(property)
+      if (model.observers.violated(observer, state.configuration)) this.#note('violated', property)
     })
+  }
+
+  #judgeBatch(): void {
+    const batch = this.#batch
+    if (batch.length === 0) return
+    this.#batch = []
+    const judgeAll = () => this.#invariants!.filter((invariant) => this.#holdsIn(batch, invariant))
+    // A nested `pure` would forget the effects that were blocked before it.
+    this.#invariants = isPure() ? judgeAll() : pure(judgeAll)
+  }
+
+  /** @returns `false` if more states can tell nothing about the invariant */
+  #holdsIn(batch: readonly Beyond[], invariant: Invariant): boolean {
+    try {
+      return !this.#speculation.find(batch, ({ state, number }) => {
+        const fact = factAbout(invariant, state, number)
+        if (fact) this.#note(fact, invariant.name)
+        return fact === 'violated'
+      })
+    } catch (error) {
+      if (!(error instanceof TimedOut)) throw error
+      this.#note('unjudged', invariant.name)
+      return false
+    }
+  }
+
+  #note(fact: 'violated' | 'unjudged', name: string): void {
+    if (!this.#facts[fact].includes(name)) this.#facts[fact].push(name)
   }
 
   /** Clears the caches when configurations are renumbered. */
   forget(): void {
+    this.#judgeBatch()
     for (const { predicate } of this.#invariants ?? []) predicate.forget()
   }
 }

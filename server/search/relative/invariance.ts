@@ -11,8 +11,10 @@ import {
   PairMemo,
   type Relative,
   RoleViews,
+  Speculation,
   type States,
   statesText,
+  TimedOut,
   type VectorPair,
 } from '../../semantics/index.js'
 import { listed } from '../../wire/text/amounts.js'
@@ -43,6 +45,14 @@ const sampled = 8
 const toZero: Displacement = (number) => -number
 const unmoved: Displacement = () => 0
 
+/**
+ * Code that reads no time or growing number need not run again. It still uses up its displacements, because the ids of
+ * observers' states, which checkpoints hold, depend on those that come later.
+ */
+function* unlessBlind(isBlind: boolean, displacements: Iterable<Displacement>): Iterable<Displacement> {
+  for (const by of displacements) if (!isBlind) yield by
+}
+
 /** Views that also notice whether a function has ever read a clock. */
 class WatchedViews extends RoleViews {
   isClockRead = false
@@ -63,6 +73,7 @@ export class Invariance {
   readonly #steps: DisplacedSteps
   readonly #views: WatchedViews
   readonly #occasions: Occasions
+  readonly #speculation = new Speculation()
   readonly #erasedLocals: string[] = []
   /** Kinds of steps and states already tried with all displacements. A kind ignores times, growing numbers and ids. */
   readonly #kinds = new Set<string>()
@@ -115,12 +126,16 @@ export class Invariance {
     displacements: Iterable<Displacement>,
     describe: (by: Displacement) => readonly [subject: string, does: string],
   ): void {
-    for (const by of displacements) {
-      if (!trial.differs(by)) continue
+    try {
+      const by = this.#speculation.find(displacements, trial.differs)
+      if (!by) return
       const [subject, does] = describe(by)
-      const onAge = this.model.times && dependenceOnAge(this.model, trial, by)
+      const onAge = this.model.times && this.#speculation.run(() => dependenceOnAge(this.model, trial, by))
       if (onAge) throw new DatesMatter({ ...onAge, subject, states: this.states.size })
       this.#fail(() => `${subject} ${does} if all of them are ${by(1)} larger`)
+    } catch (error) {
+      if (!(error instanceof TimedOut && error.isStuck)) throw error
+      this.#fail(() => `${error.message} if all of them are larger`)
     }
   }
 
@@ -141,17 +156,18 @@ export class Invariance {
     const event = this.#occasions.eventOf(local, cause)
     const own = [...parts.ofLocal(local), ...this.#numbers.in(event)]
     const reads = clockReads()
-    const expected = this.#steps.run(local, cause)
+    const expected = this.#speculation.calibrate(() => this.#steps.run(local, cause))
     const hasNone = !this.#remembers(local) && clockReads() === reads && this.#numbers.in(expected).length === 0
     if (hasNone && this.#numbers.in(event).length === 0) return
     const isBlind = hasNone && typeof cause === 'object' && !this.#steps.readsNumbersOf(local, cause)
+    const displacements = this.#tries('steps', () => `${this.#erased(local)} ${this.#erasedText(event)}`, own)
     this.#verify(
       {
         own,
-        differs: (by) => !isBlind && !this.#numbers.isMoved(expected, this.#steps.run(local, cause, by), by),
+        differs: (by) => !this.#numbers.isMoved(expected, this.#steps.run(local, cause, by), by),
         run: (numbers, by) => new DisplacedSteps(this.model, numbers).take(local, cause, by),
       },
-      this.#tries('steps', () => `${this.#erased(local)} ${this.#erasedText(event)}`, own),
+      unlessBlind(isBlind, displacements),
       () => [`${this.#occasion(local, cause)}, the machine`, 'does something else'],
     )
   }
@@ -196,8 +212,6 @@ export class Invariance {
 
   /**
    * Yields shifts of all times and growing numbers. Code that only adds and compares them behaves the same after each.
-   * Code that reads none of them need not run again. It still takes its turns, because the ids of observers' states,
-   * which checkpoints hold, depend on the shifts that come later.
    *
    * @param of the code to probe: a machine's step, or the predicates that read a state
    * @param kindOf returns the text of the step or state, with times, growing numbers and node ids erased
@@ -266,11 +280,11 @@ export class Invariance {
         return `${this.#erased(state.configuration[node])} ${messages}`
       })
     const own = this.#relative.parts.ofState(state)
-    const valuesAt = (by: Displacement, numbers: MovableNumbers) => {
-      if (isBlind) return expected
-      return this.#valuesIn(displacedView(view, numbers, by))
-    }
-    const displacements = this.#tries('functions', () => kind().join(), own)
+    const valuesAt = (by: Displacement, numbers: MovableNumbers) => this.#valuesIn(displacedView(view, numbers, by))
+    const displacements = unlessBlind(
+      isBlind,
+      this.#tries('functions', () => kind().join(), own),
+    )
     this.#compareValues(this.#occasions.functions, own, expected, valuesAt, displacements)
   }
 

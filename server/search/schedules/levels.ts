@@ -1,4 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { TimedOut } from '../../semantics/index.js'
 import type { Counts, Schedule } from '../parts.js'
 import type { Search } from '../search.js'
 import { workPerSlice } from './slices.js'
@@ -70,7 +71,7 @@ export class Levels implements Schedule {
    * properties, and which of the two comes first depends on the threads. So the rest is expanded one state at a time.
    */
   #defer(error: unknown): void {
-    if (!(error instanceof ProtocolError) || this.search.complete) throw error
+    if (!(error instanceof ProtocolError) || error instanceof TimedOut || this.search.complete) throw error
     // The first error comes from a batch of states, which is expanded again. Later ones come from a single state.
     if (this.deferredError) this.search.expander.cursor++
     if (!this.deferredError || error.message < this.deferredError.message) this.deferredError = error

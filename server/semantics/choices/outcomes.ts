@@ -4,6 +4,7 @@
  * outcome.
  */
 
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { invariant } from '../../wire/invariant.js'
 import { nothingElse, type Outcomes, Step } from '../locals/steps.js'
@@ -37,6 +38,7 @@ export function unlessChoosing<M, C, S>(
 ): S | undefined {
   const count = interruptions
   const before = exchangeChooser(interrupting)
+  const level = defer(() => exchangeChooser(before))
   try {
     const step = make.call(maker, local, cause)
     return interruptions === count ? step : undefined
@@ -44,7 +46,7 @@ export function unlessChoosing<M, C, S>(
     if (interruptions === count) throw error
     return undefined
   } finally {
-    exchangeChooser(before)
+    unwind(level)
   }
 }
 

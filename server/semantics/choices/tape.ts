@@ -2,6 +2,8 @@
  * The choices of one outcome of a step. A step runs several times: twice to find hidden state, in other orders of its
  * collections, and with copies of its objects. The first run records its choices, and the others repeat them.
  */
+
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ImpureError } from '../values/purity.js'
 import { type Chooser, currentChooser, exchangeChooser } from './nodeChooser.js'
 
@@ -47,10 +49,11 @@ export class Tape implements Chooser {
   /** Runs one outcome of a step. If `work` runs a machine several times, it calls {@link beginRun} before each run. */
   play<T>(work: () => T): T {
     const before = exchangeChooser(this)
+    const level = defer(() => exchangeChooser(before))
     try {
       return work()
     } finally {
-      exchangeChooser(before)
+      unwind(level)
     }
   }
 
@@ -107,10 +110,11 @@ export function repeatable<T>(step: () => T): () => T {
   return () => {
     if (chooser instanceof Tape) chooser.reopen()
     const before = exchangeChooser(chooser)
+    const level = defer(() => exchangeChooser(before))
     try {
       return step()
     } finally {
-      exchangeChooser(before)
+      unwind(level)
     }
   }
 }

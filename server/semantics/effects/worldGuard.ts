@@ -10,6 +10,7 @@ import { Socket as DatagramSocket } from 'node:dgram'
 import fs, { WriteStream } from 'node:fs'
 import { Server, Socket } from 'node:net'
 import { BroadcastChannel, MessagePort, Worker } from 'node:worker_threads'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { addPatches, type Patch, withPatches, wrapping } from '../patches.js'
 import { interceptAddons, interceptSqlite } from './addons.js'
 import { endingPatches, noteExitCode } from './ending.js'
@@ -58,23 +59,29 @@ export class WorldGuard {
     this.#hasPatches = true
     noteExitCode()
     interceptSqlite((what, addon) => this.block(what, addon))
+    const level = defer(() => {
+      this.#refused = undefined
+      this.#retries = 0
+    })
     try {
       const result = withPatches(() => this.#scheduled.watch(() => this.#as('machine', work)))
       if (this.#refused) throw this.#refused
       return result
     } finally {
-      this.#refused = undefined
-      this.#retries = 0
+      unwind(level)
     }
   }
 
   /** Like {@link guarded}, for a caller that deals with unhandled rejections itself. */
   guardedWithRejections(work: () => void): void {
     this.#swallowsRejections = false
+    const level = defer(() => {
+      this.#swallowsRejections = true
+    })
     try {
       this.guarded(work)
     } finally {
-      this.#swallowsRejections = true
+      unwind(level)
     }
   }
 
@@ -82,10 +89,13 @@ export class WorldGuard {
   guardedSetUp<T>(work: () => T): T {
     const before = this.#isSetUp
     this.#isSetUp = !this.isOfModel
+    const level = defer(() => {
+      this.#isSetUp = before
+    })
     try {
       return this.guarded(work)
     } finally {
-      this.#isSetUp = before
+      unwind(level)
     }
   }
 
@@ -112,10 +122,13 @@ export class WorldGuard {
   #as<T>(whose: 'machine' | 'engine' | undefined, work: () => T): T {
     const before = this.#running
     this.#running = whose
+    const level = defer(() => {
+      this.#running = before
+    })
     try {
       return work()
     } finally {
-      this.#running = before
+      unwind(level)
     }
   }
 

@@ -4,6 +4,7 @@ import timers from 'node:timers'
 import { inspect } from 'node:util'
 import { promiseHooks } from 'node:v8'
 import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import { heedingRefusals, isRefused } from '../../../protocols/model/refusal.js'
 import type { Execution } from '../../../protocols/model/roles/asyncRuntime.js'
@@ -220,6 +221,16 @@ export class Host {
     const { stackTraceLimit } = Error
     hook.enable()
     const stopNoticingWaits = promiseHooks.onInit((_, parent) => this.#noticeWait(parent))
+    let isTerminated = true
+    const level = defer(() => {
+      current = undefined
+      stopNoticingWaits()
+      hook.disable()
+      for (const restore of restorers) restore()
+      Error.stackTraceLimit = stackTraceLimit
+      for (const sleep of this.#sleeps) sleep.clear()
+      if (isTerminated) this.ignoreRejections()
+    })
     try {
       // The user's line may lie below many frames of Node.js and of packages.
       Error.stackTraceLimit = 30
@@ -230,12 +241,8 @@ export class Host {
     } catch (error) {
       this.guest.abort(error instanceof BlockedEffect ? reworded(error) : error)
     } finally {
-      current = undefined
-      stopNoticingWaits()
-      hook.disable()
-      for (const restore of restorers) restore()
-      Error.stackTraceLimit = stackTraceLimit
-      for (const sleep of this.#sleeps) sleep.clear()
+      isTerminated = false
+      unwind(level)
     }
   }
 

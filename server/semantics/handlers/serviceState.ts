@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { promiseHooks } from 'node:v8'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import type { MethodCall, UserCode } from '../../../protocols/model/roles/asyncRuntime.js'
 import { type AnyFunction, sourceOf } from '../../code/functions.js'
 import { isPlainObject } from '../../code/objects.js'
@@ -22,21 +23,24 @@ export const isInMethod = (): boolean => isRunning
 /** Runs a method, and notes if it leaves work for later, which could only change a discarded copy of the state. */
 export function atOnce({ functions }: UserCode, method: () => unknown): unknown {
   if (functions.length === 0) return method()
-  const defer = (): void => sourcesOfNode()?.substitutions.note({ kind: 'lateChanges' })
+  const noteLate = (): void => sourcesOfNode()?.substitutions.note({ kind: 'lateChanges' })
   const { nextTick } = process
   // Printing schedules ticks, too.
   const restoreTicks = swap(process, 'nextTick', (callback: AnyFunction, ...args: unknown[]) =>
-    makerOf(callback).kind === 'user' ? defer() : nextTick(callback, ...args),
+    makerOf(callback).kind === 'user' ? noteLate() : nextTick(callback, ...args),
   )
   // Only `then` and `await` leave work, and their promises have a parent. The guard adds a `then` of its own.
-  const stopNoticing = promiseHooks.onInit((_, parent) => parent !== undefined && guard.isOfModel && defer())
+  const stopNoticing = promiseHooks.onInit((_, parent) => parent !== undefined && guard.isOfModel && noteLate())
   isRunning = true
-  try {
-    return method()
-  } finally {
+  const level = defer(() => {
     isRunning = false
     stopNoticing()
     restoreTicks()
+  })
+  try {
+    return method()
+  } finally {
+    unwind(level)
   }
 }
 

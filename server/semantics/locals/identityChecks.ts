@@ -1,6 +1,7 @@
 /** Rejects steps that depend on object identity (`===` on equal objects). See identities.ts for the method. */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { treeOf } from '../actors/tree.js'
 import { beginRun } from '../choices/tape.js'
 import type { Envelopes } from '../environment/network.js'
@@ -106,12 +107,15 @@ export class IdentityChecks {
     const { values } = this.table
     const { lasting, newObjects } = values
     values.lasting = values.newObjects = undefined
-    try {
-      return step()
-    } finally {
+    const level = defer(() => {
       values.lasting = lasting
       values.newObjects = newObjects
       this.#userCalls = undefined
+    })
+    try {
+      return step()
+    } finally {
+      unwind(level)
     }
   }
 

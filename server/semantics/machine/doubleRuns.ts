@@ -3,6 +3,7 @@
  * and the results are compared, because this detects machines with hidden state.
  */
 
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import type { Envelopes } from '../environment/network.js'
@@ -88,10 +89,13 @@ export class DoubleRuns {
   /** Runs `ask` with repeated runs turned off, for callers that compare the resulting steps themselves. */
   once<T>(ask: () => T): T {
     this.#repeats = false
+    const level = defer(() => {
+      this.#repeats = true
+    })
     try {
       return ask()
     } finally {
-      this.#repeats = true
+      unwind(level)
     }
   }
 

@@ -24,6 +24,7 @@ import { noteIfLate } from '../effects/lateEvents.js'
 import { itemsIn, withoutItems } from '../effects/storedItems.js'
 import type { SavePoint } from '../environment/storage.js'
 import { Substitutions } from '../substitutions.js'
+import { asUserCode } from '../timeouts.js'
 import { clockTurned, showClock } from '../timers/nodeClock.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
 import { nextRun } from '../values/identity/lasting.js'
@@ -230,7 +231,7 @@ export class LocalStepper {
   start(input: unknown, survived?: object): LocalStep {
     const start = (durable: object | undefined) => {
       try {
-        return heedingRefusals(() => this.#start(input, durable))
+        return asUserCode(() => heedingRefusals(() => this.#start(input, durable)))
       } catch (error) {
         const before = () => this.machine.resolveState({ value: {}, context: this.freshContext(input, durable) })
         return this.#hung(error, before, [])
@@ -274,7 +275,7 @@ export class LocalStepper {
 
   #heedingStep(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
     try {
-      return heedingRefusals(() => this.#step(snapshot, cause, timers))
+      return asUserCode(() => heedingRefusals(() => this.#step(snapshot, cause, timers)))
     } catch (error) {
       return this.#hung(error, () => snapshot, timers)
     }
@@ -310,7 +311,7 @@ export class LocalStepper {
    * Runs `work` in the scope of the node, and collects its messages and observations.
    * The lists of the result are valid until the next step.
    *
-   * @param work receives the other three arguments, which avoids allocating a closure for each step
+   * @param work receives the other three arguments
    * @returns `undefined` if `work` does, or if it sets a timer, adjusts the clock or sends an event to the node itself
    */
   ask<Q>(
@@ -333,7 +334,7 @@ export class LocalStepper {
     takeWrite()
     showClock(this.time, this.#sources)
     const refusals = countRefusals()
-    const context = work(this.#scope, userCalls, before, event)
+    const context = asUserCode(() => work(this.#scope, userCalls, before, event))
     if (!context) return undefined
     this.#runDeferred()
     checkWrites()
@@ -373,7 +374,7 @@ export class LocalStepper {
     this.#reset(timers)
     system.event = event
     const refusals = countRefusals()
-    const context = work(this.#scope)
+    const context = asUserCode(() => work(this.#scope))
     if (!context) return undefined
     this.#runDeferred()
     checkWrites()

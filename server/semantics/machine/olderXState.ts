@@ -3,6 +3,7 @@
  * how the machine behaves in its own version.
  */
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine } from 'xstate'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { unsupported } from '../../../protocols/model/validation/xstateVersions.js'
 import { stateNodes, transitionsOf } from '../coverage.js'
@@ -40,13 +41,16 @@ export function adaptToVersion(machine: AnyStateMachine): void {
       if (!usesExecutor) showPhase(args, name === 'getInitialSnapshot')
       const outer = running
       running = { machine, microstepsLeft: machine.options.maxIterations as number }
+      const level = defer(() => {
+        running = outer
+      })
       try {
         return step.apply(machine, args)
       } catch (error) {
         if (name !== 'getInitialSnapshot') throw error
         return failedAtStart(machine, error) as never
       } finally {
-        running = outer
+        unwind(level)
       }
     }
   }

@@ -1,4 +1,5 @@
 /** The ids, random numbers and choices that a piece of a step gets. What it makes may keep them out of sight. */
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 
 let drawn: (string | number)[] | undefined
 
@@ -11,10 +12,13 @@ export function withDraws<T>(work: () => T): { result: T; draws: readonly (strin
   const outer = drawn
   const draws: (string | number)[] = []
   drawn = draws
+  const level = defer(() => {
+    drawn = outer
+    outer?.push(...draws)
+  })
   try {
     return { result: work(), draws }
   } finally {
-    drawn = outer
-    outer?.push(...draws)
+    unwind(level)
   }
 }

@@ -1,6 +1,8 @@
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { heedingRefusals, propertyError } from '../../../protocols/model/refusal.js'
 import { errorMessage } from '../../wire/errors.js'
 import { withStackOf } from '../machine/machineError.js'
+import { asUserCode } from '../timeouts.js'
 import { showClock } from '../timers/nodeClock.js'
 import { checkWrites, takeWrite } from './inPlace/traps.js'
 import { inAnyOrder, OrderMatters } from './orders.js'
@@ -26,8 +28,11 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
   const outer = evaluated
   evaluated = name
   takeWrite()
+  const level = defer(() => {
+    evaluated = outer
+  })
   try {
-    const result = heedingRefusals(() => inAnyOrder(run, isSame))
+    const result = asUserCode(() => heedingRefusals(() => inAnyOrder(run, isSame)))
     checkWrites()
     return result
   } catch (thrown) {
@@ -41,6 +46,6 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
     if (cause instanceof Error) error.stack = withStackOf(cause, `${error.name}: ${error.message}`)
     throw error
   } finally {
-    evaluated = outer
+    unwind(level)
   }
 }

@@ -11,11 +11,13 @@
  */
 
 import { Serializer } from 'node:v8'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import type { AnyFunction } from '../../code/functions.js'
 import { areTrapsUsed, untrapped } from '../../code/readOnly.js'
 import { callersOf, expressionAt } from '../../code/scripts.js'
 import { addPatches, arePatchesKept, isPatched, withPatches, wrapping } from '../patches.js'
+import { asUserCode } from '../timeouts.js'
 import { entriesIn, itemsIn } from './items.js'
 import { arranged, Choices } from './reruns/choices.js'
 import { RerunCosts } from './reruns/costs.js'
@@ -185,10 +187,13 @@ export function ignoringOrders<T>(work: () => T): T {
   const before = [choices, reads, isRunning] as const
   choices = undefined
   isRunning = false
+  const level = defer(() => {
+    ;[choices, reads, isRunning] = before
+  })
   try {
     return work()
   } finally {
-    ;[choices, reads, isRunning] = before
+    unwind(level)
   }
 }
 
@@ -218,6 +223,12 @@ export function inAnyOrder<T>(run: () => T, isSame: (one: T, other: T) => boolea
   const before = reads
   const isInner = isRunning
   isRunning = true
+  const level = defer(() => {
+    isRunning = isInner
+    if (!isInner) movingKeys = undefined
+    // The result is the same in every order, so the caller does not depend on one.
+    reads = before
+  })
   try {
     let value: T
     try {
@@ -231,10 +242,7 @@ export function inAnyOrder<T>(run: () => T, isSame: (one: T, other: T) => boolea
     if (reads !== before) tryOthers(reads - before, () => isSame(value, run()))
     return value
   } finally {
-    isRunning = isInner
-    if (!isInner) movingKeys = undefined
-    // The result is the same in every order, so the caller does not depend on one.
-    reads = before
+    unwind(level)
   }
 }
 
@@ -253,17 +261,20 @@ function tryOthers(firstReads: number, isSame: () => boolean): void {
     Object.assign(Object, listings)
     JSON.stringify = stringifying
   }
-  try {
-    rerunning = movingKeys
-    let all: Choices | undefined = new Choices()
-    while (all) all = tryAll(all, firstReads, isSame)
-  } finally {
+  const level = defer(() => {
     choices = undefined
     Object.assign(globalThis, { Set: natives.Set, Map: natives.Map })
     if (hosts) {
       Object.assign(Object, hosts)
       JSON.stringify = stringify
     }
+  })
+  try {
+    rerunning = movingKeys
+    let all: Choices | undefined = new Choices()
+    while (all) all = tryAll(all, firstReads, isSame)
+  } finally {
+    unwind(level)
   }
 }
 
@@ -295,11 +306,14 @@ function tryAll(all: Choices, firstReads: number, isSame: () => boolean): Choice
 function analysed(find: () => Use): Use {
   const [all, before, keys] = [choices, reads, movingKeys]
   choices = undefined
+  const level = defer(() => {
+    ;[choices, reads, movingKeys] = [all, before, keys]
+  })
   try {
     const use = find()
     return reads === before ? (rerunning?.trust?.confirm(use) ?? use) : ordered
   } finally {
-    ;[choices, reads, movingKeys] = [all, before, keys]
+    unwind(level)
   }
 }
 
@@ -474,10 +488,13 @@ let hasProxies = false
 export function runOnProxies<T>(run: () => T): T {
   const before = hasProxies
   hasProxies = true
-  try {
-    return withPatches(run)
-  } finally {
+  const level = defer(() => {
     hasProxies = before
+  })
+  try {
+    return withPatches(() => asUserCode(run))
+  } finally {
+    unwind(level)
   }
 }
 

@@ -6,6 +6,7 @@
 
 import { Actor } from 'xstate'
 import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
 import { addonPrefix } from '../../../protocols/model/validation/effectsValidation.js'
@@ -163,7 +164,8 @@ const catchingRefusals =
     }
   }
 
-const isInStep = (): boolean => clockOfNode in globalThis
+/** Is this code running inside {@link pure}? */
+export const isPure = (): boolean => clockOfNode in globalThis
 
 const tickPatches = wrapping<Callback>(
   process,
@@ -171,12 +173,12 @@ const tickPatches = wrapping<Callback>(
   (real) =>
     new Proxy(real, {
       apply: (_, self, [callback, ...args]) =>
-        real.call(self, isInStep() && typeof callback === 'function' ? catchingRefusals(callback) : callback, ...args),
+        real.call(self, isPure() && typeof callback === 'function' ? catchingRefusals(callback) : callback, ...args),
     }),
 )
 
 // In a step, a handler's replacement lies on top of the patch, and must not be wrapped in turn.
-addPatches(tickPatches.map((patch) => ({ ...patch, isInPlace: () => isInStep() || patch.isInPlace() })))
+addPatches(tickPatches.map((patch) => ({ ...patch, isInPlace: () => isPure() || patch.isInPlace() })))
 
 type Replacement = { owner: object; key: string | symbol; value: unknown }
 
@@ -248,10 +250,13 @@ export function pure<T>(work: () => T): T {
   return guard.guarded(() => {
     const replaced = [...replacements, ...storages.filter(({ key }) => !isProvided(key))]
     const restorers = replaced.map(({ owner, key, value }) => swap(owner, key, value))
+    const level = defer(() => {
+      for (const restore of restorers) restore()
+    })
     try {
       return work()
     } finally {
-      for (const restore of restorers) restore()
+      unwind(level)
     }
   })
 }

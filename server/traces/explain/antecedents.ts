@@ -6,7 +6,7 @@
 import type { Property } from '../../../protocols/model/index.js'
 import { isOwedAtStart, type KnownProperty, propertiesOf } from '../../properties/index.js'
 import type { Search } from '../../search/index.js'
-import { now, pure } from '../../semantics/index.js'
+import { now, pure, tryBriefly } from '../../semantics/index.js'
 import type { ExplainedExpression } from '../../wire/trace/explanation.js'
 import { type Instrumented, instrumentedOf, type ValueReporter } from './instrumented.js'
 
@@ -39,7 +39,7 @@ export function neverTrueConditions(search: Search, from = 0, among?: readonly I
       (declared.demand === 'each' && isOwedAtStart(search.model, property) ? [] : conditionsOf(declared))
         .filter(({ text }) => among?.some((each) => each.property === property && each.text === text) ?? true)
         .flatMap(({ text, condition }) =>
-          isNeverTrue(search, property, condition, from, end) ? [{ property, text }] : [],
+          tryBriefly(() => isNeverTrue(search, property, condition, from, end)) ? [{ property, text }] : [],
         ),
     ),
   )

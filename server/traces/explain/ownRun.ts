@@ -5,7 +5,16 @@
  */
 import { fairnessFor, type KnownProperty, propertyOf, StateValue } from '../../properties/index.js'
 import { FairLabels, forbiddenBy, isOneValue, Level, Obligations } from '../../search/index.js'
-import { copyInto, follow, isLike, isSameState, Successors, type VectorPair, Views } from '../../semantics/index.js'
+import {
+  copyInto,
+  follow,
+  isLike,
+  isSameState,
+  Successors,
+  tryBriefly,
+  type VectorPair,
+  Views,
+} from '../../semantics/index.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import type { Replayed } from './replayed.js'
 
@@ -25,15 +34,18 @@ export function neededSteps(
   let needed = [...steps.keys()]
   let taken = 0
   if (!run.shows(needed)) return new Set(needed)
-  for (const step of steps.keys()) {
-    if (taken > mostReplayedSteps) break
-    if (!needed.includes(step)) continue
-    const removed = new Set([step])
-    for (const later of needed) if (before[later].some((earlier) => removed.has(earlier))) removed.add(later)
-    const rest = needed.filter((other) => !removed.has(other))
-    taken += rest.length
-    if (run.shows(rest)) needed = rest
+  const leaveOutSteps = () => {
+    for (const step of steps.keys()) {
+      if (taken > mostReplayedSteps) break
+      if (!needed.includes(step)) continue
+      const removed = new Set([step])
+      for (const later of needed) if (before[later].some((earlier) => removed.has(earlier))) removed.add(later)
+      const rest = needed.filter((other) => !removed.has(other))
+      taken += rest.length
+      if (run.shows(rest)) needed = rest
+    }
   }
+  tryBriefly(leaveOutSteps)
   return new Set(needed)
 }
 

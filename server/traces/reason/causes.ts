@@ -4,14 +4,16 @@
  * or a value that decides later. This finds a condition wherever it is written: in a guard, in `enqueueActions`, or in a
  * helper.
  */
+
 import type { EventObject } from 'xstate'
-import { localEventOf } from '../../semantics/index.js'
+import { localEventOf, tryBriefly } from '../../semantics/index.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { messagesOf } from '../../wire/trace/actions.js'
 import { keyOfChange } from '../../wire/trace/changes.js'
 import { fieldsIn } from '../../wire/trace/fields.js'
 import type { Change, NodeState, Trace, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
 import { traitsAt } from '../awaits.js'
-import { apart, withTimeout } from './deciding.js'
+import { apart } from './deciding.js'
 import { type Fact, keyOf } from './facts.js'
 import { OtherValues, variantsOf } from './otherValues.js'
 import { StepTrials } from './stepTrials.js'
@@ -156,13 +158,14 @@ class Slice {
       }
       if (changed.length === 0 && traits?.service && !traits.store) this.#addRead(step, local, event, fieldsOfType)
     }
-    try {
-      withTimeout(examine)
-      this.#trials += trials.count
-    } catch {
-      // The next step would probably hang, too.
-      this.#trials = mostTrials
-    }
+    const hasEnded = unlessThrown(() =>
+      tryBriefly(() => {
+        examine()
+        return true
+      }),
+    )
+    // The next step would probably hang, too.
+    this.#trials = hasEnded ? this.#trials + trials.count : mostTrials
   }
 
   #addRead(step: TraceStep, local: number, event: EventObject, fieldsOfType: (type: string) => string[]): void {

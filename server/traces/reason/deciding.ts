@@ -4,8 +4,7 @@
  * is never false: a reason only states facts.
  */
 
-import { createContext, Script } from 'node:vm'
-import { pure } from '../../semantics/index.js'
+import { pure, tryBriefly } from '../../semantics/index.js'
 import { unlessThrown } from '../../wire/errors.js'
 import { isTime } from '../../wire/text/times.js'
 import { type Fact, isSameIn, keyOf, placesIn, StateProxies, type StateView } from './facts.js'
@@ -43,13 +42,13 @@ export function decisionOf(
   run: readonly StateView[],
   lasting: readonly StateView[] = [],
 ): Decision | undefined {
-  const trials = unlessThrown(() => withTimeout(() => new Trials(predicate, given, run.slice(-mostStates))))
+  const trials = unlessThrown(() => tryBriefly(() => new Trials(predicate, given, run.slice(-mostStates))))
   if (!trials?.isFaithful) return undefined
-  const facts = unlessThrown(() => withTimeout(() => trials.deciding(lasting)))
+  const facts = unlessThrown(() => tryBriefly(() => trials.deciding(lasting)))
   return {
     facts: facts ?? trials.read,
     flippingValues: (fact, numbers) =>
-      (facts && unlessThrown(() => withTimeout(() => trials.flippingValues(fact, numbers)))) || [],
+      (facts && unlessThrown(() => tryBriefly(() => trials.flippingValues(fact, numbers)))) || [],
   }
 }
 
@@ -205,11 +204,6 @@ export function distinct(values: readonly unknown[], except: unknown): [string, 
 
 // Runs user code on hypothetical values. They may be unreachable in the protocol, so the code may throw or hang.
 
-const timeoutMs = 3000
-
-let sandbox: { work?: () => unknown } | undefined
-let script: Script | undefined
-
 /**
  * Like {@link attempt}, but isolated: side effects are refused without aborting the check, and the console is muted so
  * that users never see hypothetical values logged.
@@ -221,17 +215,5 @@ export function apart<T>(work: () => T): T | undefined {
     return unlessThrown(() => pure(work))
   } finally {
     Object.assign(console, Object.fromEntries(loud))
-  }
-}
-
-/** Calls `work` and returns its result. @throws Error if it runs longer than `timeoutMs` */
-export function withTimeout<T>(work: () => T): T {
-  sandbox ??= createContext({})
-  script ??= new Script('work()')
-  sandbox.work = work
-  try {
-    return script.runInContext(sandbox, { timeout: timeoutMs })
-  } finally {
-    delete sandbox.work
   }
 }

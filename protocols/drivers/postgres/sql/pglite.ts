@@ -1,7 +1,10 @@
 /** PGlite, which is PostgreSQL in WebAssembly. It is called synchronously, so that a step of a check can use it. */
+
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
+import { defer, unwind } from '../../../model/cleanups.js'
 import { importFromProject, resolveInProject } from '../../project.js'
+import { sharedEngine } from '../../sharedEngine.js'
 import type { Cell, Tree } from './syntax.js'
 
 /** The fields of an error of PostgreSQL, as `pg` names them. */
@@ -43,6 +46,8 @@ const started: Engine[] = []
 export const serverVersion = (): Cell => started[0].script('select version()').rows[0][0]
 
 export class Engine {
+  readonly #guarded = sharedEngine('PostgreSQL')
+
   private constructor(
     readonly library: Tree,
     readonly instance: Tree,
@@ -80,7 +85,8 @@ export class Engine {
   }
 
   #send(messages: Uint8Array[], now: number): Response {
-    const bytes = onFixedClock(now + fractionMs, () => this.instance.execProtocolRawSync(Buffer.concat(messages)))
+    const execute = () => this.instance.execProtocolRawSync(Buffer.concat(messages))
+    const bytes = this.#guarded(() => onFixedClock(now + fractionMs, execute))
     const response: Response = { rows: [], notices: [], fields: [], parameterTypes: [] }
     new this.library.protocol.Parser().parse(bytes, (message: Tree) => {
       if (message.name === 'dataRow') response.rows.push(message.fields)
@@ -115,10 +121,11 @@ function onFixedClock<T>(now: number, work: () => T): T {
   })
   const before = replacements.map(([key]) => [key, Object.getOwnPropertyDescriptor(globalThis, key)])
   for (const [key, value] of replacements) Object.defineProperty(globalThis, key, { value, configurable: true })
+  const level = defer(() => Object.defineProperties(globalThis, Object.fromEntries(before)))
   try {
     return work()
   } finally {
-    Object.defineProperties(globalThis, Object.fromEntries(before))
+    unwind(level)
   }
 }
 

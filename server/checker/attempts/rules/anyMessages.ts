@@ -16,7 +16,7 @@ import {
   SetTask,
   workOf,
 } from '../../../search/index.js'
-import { pure } from '../../../semantics/index.js'
+import { pure, TimedOut } from '../../../semantics/index.js'
 import { foundAssumptions, obstacleText, withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { alsoHoldsText, moreMessagesText } from '../../sentences.js'
@@ -87,7 +87,8 @@ class AnyMessages implements FollowUp {
     this.#turns = new Turns(this.#task, (error) => {
       if (error instanceof BoundFailure) throw error.cause
       // A machine may fail on a duplicate that the declared network does not have.
-      noteForBoth(obstacles, 'the check fails if messages may arrive any number of times')
+      const failure = error instanceof TimedOut ? error.message : 'the check fails'
+      noteForBoth(obstacles, `${failure} if messages may arrive any number of times`)
       return error instanceof ProtocolError
     })
   }

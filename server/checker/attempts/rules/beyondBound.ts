@@ -10,7 +10,7 @@ import { distanceText } from '../../../wire/trace/reason.js'
 import { boundsChildren } from '../../bounds.js'
 import { withWarnings } from '../../report.js'
 import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
-import type { Attempt, Proposals, Rule } from '../attempt.js'
+import { type Attempt, type Proposals, type Rule, unlessTimedOut } from '../attempt.js'
 import type { Borders } from '../evidence.js'
 import { mergeVerdicts } from '../merge.js'
 
@@ -36,7 +36,7 @@ function* addRuns(report: CheckReport, { evidence, options }: Attempt): Proposal
   if (task.names.length === 0 || (task.maxWiderStates === 0 && !mayWarn)) return report
   const model = borders.model ?? pure(() => new Model(borders.protocol))
   const search = pure(() => new BeyondSearch(model, task))
-  yield { probe: search }
+  yield* unlessTimedOut(runProbe(search))
   assertPrepared(model)
 
   const { runs, isComplete } = search
@@ -47,6 +47,10 @@ function* addRuns(report: CheckReport, { evidence, options }: Attempt): Proposal
   if (open.length === 0) return judged
   const untraced = open.filter((name) => borders.has('violated', name))
   return withAssumptions(untraced.reduce(withUntraced, judged), [{ kind: 'partlyJudgedBorder', properties: open }])
+}
+
+function* runProbe(probe: BeyondSearch): Proposals<void> {
+  yield { probe }
 }
 
 /** Reports a violation that the check has met beyond the bound, but to which no run was found. */

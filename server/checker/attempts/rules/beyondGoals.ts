@@ -3,7 +3,7 @@ import { prepared } from '../../../search/index.js'
 import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport } from '../../../wire/report.js'
 import { knownActors } from '../../actors/knownActors.js'
-import { only, propose, type Rule } from '../attempt.js'
+import { only, propose, type Rule, unlessTimedOut } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
 import { mergeVerdicts } from '../merge.js'
 
@@ -26,7 +26,10 @@ export const seekErrorsBeyondGoals: Rule = ({ declared, options: { states = maxS
     const protocol = prepared(ofErrors, ofErrors, [])
     const options = { states: Math.min(states, maxStates), threads: 1 }
     const evidence = noEvidence(protocol)
-    const second = yield* propose({ purpose: 'beyondGoals', declared: ofErrors, protocol, options, evidence })
+    const second = yield* unlessTimedOut(
+      propose({ purpose: 'beyondGoals', declared: ofErrors, protocol, options, evidence }),
+    )
+    if (!second) return withPartialSearch(report, report)
     const joined = withAssumptions(report, foundAssumptions(second))
     if (second.verdict === 'violated') return mergeVerdicts(joined, second.properties)
     return second.verdict === 'holds' ? joined : withPartialSearch(joined, second)

@@ -9,6 +9,7 @@ import {
   type Search,
   severalOf,
 } from '../../../search/index.js'
+import { TimedOut } from '../../../semantics/index.js'
 import type { CheckReport, ReductionReport } from '../../../wire/report.js'
 import { number } from '../../../wire/text/amounts.js'
 import {
@@ -57,8 +58,9 @@ export function* tryReductions(proposal: Proposal, refused: Set<string>): Reduce
   try {
     return yield proposal
   } catch (error) {
-    if (!(error instanceof ReductionRefused || error instanceof SavesTooLittle)) throw error
-    refused.add(error.message)
+    if (!(error instanceof ReductionRefused || error instanceof SavesTooLittle || error instanceof TimedOut))
+      throw error
+    refused.add(error instanceof TimedOut ? `A search with reductions was dropped: ${error.message}.` : error.message)
     return undefined
   }
 }

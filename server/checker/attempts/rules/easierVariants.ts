@@ -15,7 +15,7 @@ import {
   unprepared,
   workOf,
 } from '../../../search/index.js'
-import { pure, ViewDiffers } from '../../../semantics/index.js'
+import { pure, TimedOut, ViewDiffers } from '../../../semantics/index.js'
 import type { CheckReport } from '../../../wire/report.js'
 import { withoutText } from '../../sentences.js'
 import { type Attempt, type FollowUp, only, type Proposal, type Proposals, type Rule } from '../attempt.js'
@@ -192,7 +192,7 @@ class EasierVariants implements FollowUp {
     const reason =
       cause instanceof ViewDiffers
         ? `${isOwn ? 'it' : 'a condition'} reads \`${cause.part}\``
-        : `${withoutText(without)}, the check fails: ${error.message.split('\n')[0]}`
+        : `${withoutText(without)}, ${error instanceof TimedOut ? '' : 'the check fails: '}${error.message.split('\n')[0]}`
     this.#note(variant, reason, isOwn ? [property!] : names)
     if (isOwn) this.#planned!.push({ without, names: others })
   }

@@ -2,9 +2,11 @@
  * If message sets do not end soon, a search for proofs takes turns with them. Its work counts as theirs, so the search
  * of all states loses no turn to it. Either may be endless where the other is not.
  */
+
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
 import { NewIncident, obstacleToProofs, ProofTask, type Search, type SetTask } from '../../../search/index.js'
+import { TimedOut } from '../../../semantics/index.js'
 import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { type Attempt, type FollowUp, only, type Proposal, type Proposals, type Rule } from '../attempt.js'
@@ -39,7 +41,10 @@ class Proofs implements FollowUp {
     readonly sets: SetTask,
   ) {
     this.#task = new ProofTask(sets.within)
-    this.#turns = new Turns(this.#task, isHarmless)
+    this.#turns = new Turns(this.#task, (error) => {
+      if (error instanceof TimedOut) attempt.evidence.obstacles.note('proofs', error.message)
+      return isHarmless(error)
+    })
   }
 
   *onPause(search: Search): Proposals<boolean> {

@@ -1,7 +1,9 @@
 /** An `unknown` names what has ruled out each stronger search, so that the author knows what to change. */
+
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { declaredNames } from '../../../properties/index.js'
 import { planOf, ReductionRefused, refusePartialOrder, SavesTooLittle, severalOf } from '../../../search/index.js'
+import { TimedOut } from '../../../semantics/index.js'
 import { quoted } from '../../../wire/assumptions.js'
 import { groupBy } from '../../../wire/collections.js'
 import type { Obstacle, StrongerSearch } from '../../../wire/obstacles.js'
@@ -25,10 +27,12 @@ export const sayWhy: Rule = (attempt) =>
   attempt.share || attempt.options.untilViolation ? undefined : { amend: (report) => withObstacles(report, attempt) }
 
 /** For the trials of reductions, whose proposers go on after a refusal. */
-export const noteRefusal: Rule = ({ evidence }) => ({
+export const noteRefusal: Rule = ({ evidence, options: { reductions } }) => ({
   retry(error) {
     if (error instanceof ReductionRefused) evidence.obstacles.note(error.reduction, error.why)
     if (error instanceof SavesTooLittle) evidence.obstacles.note('partialOrder', 'it saves too little')
+    if (error instanceof TimedOut && typeof reductions === 'object')
+      evidence.obstacles.note(reductions.symmetry ? 'symmetry' : 'partialOrder', error.message)
     return undefined
   },
 })

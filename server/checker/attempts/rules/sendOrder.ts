@@ -16,7 +16,9 @@ export const allowAnySendOrder: Rule = ({ protocol, options }) => ({
     if (!(error instanceof SendOrderMatters && typeof reductions === 'object' && mayReorderSends(protocol, options)))
       throw error
     const inAnyOrder = withMidStep(protocol, { ...midStepOf(protocol), inAnyOrder: true })
-    const larger = yield* catchProtocolError(propose({ purpose: 'sendOrder', protocol: inAnyOrder }))
+    const larger = yield* catchProtocolError(
+      propose({ purpose: 'sendOrder', protocol: inAnyOrder, isSpeculative: true }),
+    )
     if (larger instanceof ReductionRefused) throw larger
     const hasFailed = larger instanceof ProtocolError
     const names = Object.keys(hasFailed ? protocol.properties : shownByRun(larger))

@@ -7,6 +7,7 @@
  */
 
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
+import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import { memoize } from '../../../code/syntax.js'
 import type { Sending } from '../../actors/system.js'
 import { stateNodes, transitionsOf } from '../../coverage.js'
@@ -142,6 +143,9 @@ class CodePathRecorder {
     if (!this.#isKnown) return undefined
     this.#event = event
     this.#codePath = []
+    const level = defer(() => {
+      this.#codePath = undefined
+    })
     try {
       const nodes = snapshot._nodes.map(({ id }: { id: string }) => machine.getStateNodeById(id))
       const before = { ...snapshot, machine, _nodes: nodes } as AnyMachineSnapshot
@@ -158,7 +162,7 @@ class CodePathRecorder {
     } catch {
       return undefined
     } finally {
-      this.#codePath = undefined
+      unwind(level)
     }
   }
 

@@ -8,6 +8,7 @@
  * result differs, the machine is refused, unless the objects are known to be one: see aliases.ts.
  */
 
+import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import { getOrMake } from '../../../wire/collections.js'
 import { isStoredRef, type Tree } from '../../actors/tree.js'
 import { OrderMatters } from '../orders.js'
@@ -188,14 +189,17 @@ export class Identities {
     const { lasting, newObjects } = values
     values.lasting = undefined
     values.newObjects = undefined
+    const level = defer(() => {
+      values.lasting = lasting
+      values.newObjects = newObjects
+    })
     try {
       return isSame()
     } catch (error) {
       if (error instanceof OrderMatters) throw error
       return false
     } finally {
-      values.lasting = lasting
-      values.newObjects = newObjects
+      unwind(level)
     }
   }
 

@@ -7,6 +7,7 @@
  * if an id leaves the node, the node's *floor* rises above it for good: see actors/names.ts.
  */
 import { isDeepStrictEqual } from 'node:util'
+import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import { isPlainObject } from '../../../code/objects.js'
 import { engineName } from '../../../code/standIns.js'
 import type { IdFormat } from '../../../wire/idFormat.js'
@@ -150,6 +151,9 @@ export class NodeIds {
   #isSameWith(variant: number, from: number, ids: readonly Id[], { result, rerun }: Outcome): boolean {
     const substitute = this.substituteFor(ids, variant)
     this.#rerun = { variant, from }
+    const level = defer(() => {
+      this.#rerun = undefined
+    })
     try {
       // Both are copies, because comparing the collections of a state would count as reading their order.
       return isDeepStrictEqual(substitute(result), mapTexts(rerun(substitute), String))
@@ -157,7 +161,7 @@ export class NodeIds {
       // The step did not throw with the ids themselves.
       return false
     } finally {
-      this.#rerun = undefined
+      unwind(level)
     }
   }
 

@@ -5,6 +5,7 @@
  */
 
 import type { AnyStateMachine } from 'xstate'
+import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { isReadOnly } from '../../../code/readOnly.js'
 import { objectsIn } from '../../outside/constants.js'
@@ -86,13 +87,16 @@ export class InPlace {
       )
     }
     this.#isRepeating = true
+    const level = defer(() => {
+      this.#isRepeating = false
+    })
     try {
       while (this.#revisions !== this.#sharing.revisions) {
         this.#revisions = this.#sharing.revisions
         for (const step of this.#steps) step()
       }
     } finally {
-      this.#isRepeating = false
+      unwind(level)
     }
   }
 

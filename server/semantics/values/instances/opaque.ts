@@ -3,6 +3,8 @@
  * those that exist before a step: the user gives them in options, or they come out of two runs of one step. Anything
  * that a step creates must be plain data, or every state would be distinct.
  */
+
+import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import { isPlainObject } from '../../../code/objects.js'
 import { engineName } from '../../../code/standIns.js'
 import { classNameOf, instanceOf, isOpaque, noteOpaque } from '../../../wire/text/instances.js'
@@ -119,6 +121,10 @@ function attempt<T>(run: () => T): { result: () => T; strangers: Set<Unique> | u
 export function findingConstants<T>(run: () => T): T {
   if (isAsked) return run()
   isAsked = true
+  const level = defer(() => {
+    isAsked = false
+    met = undefined
+  })
   try {
     for (;;) {
       const first = attempt(run)
@@ -129,7 +135,6 @@ export function findingConstants<T>(run: () => T): T {
       lasting.forEach(makeConstant)
     }
   } finally {
-    isAsked = false
-    met = undefined
+    unwind(level)
   }
 }

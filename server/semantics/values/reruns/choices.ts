@@ -1,4 +1,6 @@
 /** Enumerates combinations of orders. Each read of an order is a choice, and a function runs once per combination. */
+
+import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import type { AnyFunction } from '../../../code/functions.js'
 import type { AnyNode } from '../../../code/syntax.js'
 import { CallbackWatch } from './callbacks.js'
@@ -89,14 +91,17 @@ export class Choices {
     this.#place = 0
     this.hasCopiedKeys = false
     if (this.copies.size > 0) this.copies.clear()
+    const level = defer(() => {
+      this.#impure = this.#callbacks?.end()
+      this.#callbacks = undefined
+    })
     try {
       const result = work()
       // A copy is not watched if the name `Set` or `Map` does not refer to the global variable.
       for (const isWatched of this.copies.values()) if (!isWatched) this.copySeen ??= {}
       return result
     } finally {
-      this.#impure = this.#callbacks?.end()
-      this.#callbacks = undefined
+      unwind(level)
     }
   }
 

@@ -1,0 +1,30 @@
+/**
+ * A `finally` that also runs after a timeout. V8 skips all `catch` and `finally` blocks when it terminates code, so
+ * whatever has to be restored after the user's code has run is registered here:
+ *
+ * ```ts
+ * const level = defer(restore)
+ * try {
+ *   return work()
+ * } finally {
+ *   unwind(level)
+ * }
+ * ```
+ */
+const key = Symbol.for('protocol-notebook.cleanups')
+
+/** Global, because a handler and the check may come from two copies of the library. */
+const cleanups = ((globalThis as Record<symbol, (() => void)[]>)[key] ??= [])
+
+/** Only for synchronous code, whose calls nest. @returns the argument for {@link unwind} */
+export const defer = (cleanup: () => void): number => cleanups.push(cleanup) - 1
+
+/** Runs a cleanup, after all that were deferred since, even if some of them throw. */
+export function unwind(level: number): void {
+  if (cleanups.length <= level) return
+  try {
+    cleanups.pop()!()
+  } finally {
+    if (cleanups.length > level) unwind(level)
+  }
+}

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { sharedEngine } from '../../../protocols/drivers/sharedEngine.js'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { retryTimeout } from '../../../server/checker/attempts/rules/retryTimeout.js'
+import { evaluate, pure, TimedOut, withTimeout } from '../../../server/semantics/index.js'
+import { isEvaluating } from '../../../server/semantics/values/evaluate.js'
+
+function spin(): never {
+  for (;;);
+}
+
+test('a timeout runs the cleanups of the terminated code, the latest first, even if one throws', () => {
+  const ran: string[] = []
+  const level = defer(() => ran.push('outside'))
+  const work = () => {
+    defer(() => ran.push('outer'))
+    defer(() => assert.fail(`${ran.push('inner')}`))
+    spin()
+  }
+  assert.throws(() => withTimeout(300, work), TimedOut)
+  assert.deepEqual(ran, ['inner', 'outer'])
+  unwind(level)
+  assert.deepEqual(ran, ['inner', 'outer', 'outside'])
+})
+
+test('a predicate that is terminated leaves no replaced globals', () => {
+  const before = [Date, Math.random, setTimeout]
+  pure(() => {})
+  assert.throws(() => withTimeout(1000, () => pure(() => evaluate('endless', spin))), { isStuck: true })
+  assert.deepEqual([Date, Math.random, setTimeout], before)
+  assert.equal(isEvaluating(), false)
+})
+
+test("a search begins again if the time was not spent in the author's code", () => {
+  assert.throws(() => withTimeout(20, spin), { isStuck: false })
+  const attempt = {} as never
+  const { retry } = retryTimeout(attempt, () => undefined)!
+  assert.equal(retry!(new TimedOut(true), attempt), undefined)
+  assert.equal(retry!(new TimedOut(false), attempt), attempt)
+})
+
+test('a shared engine survives an error, but not a timeout', () => {
+  const guarded = sharedEngine('Lua')
+  assert.throws(() => guarded(() => assert.fail('of a script')), /of a script/)
+  assert.equal(
+    guarded(() => 1),
+    1,
+  )
+  assert.throws(() => withTimeout(300, () => guarded(spin)), TimedOut)
+  assert.throws(() => guarded(() => 1), /Lua was stopped/)
+})
