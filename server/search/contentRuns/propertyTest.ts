@@ -45,12 +45,13 @@ export class PropertyTest {
       return !continuesStep(taken) && !evaluate(name, () => property.predicate(view as never, next as never, taken))
     }
     if (property.decidedBy === 'step') return !judge.refinement(name)!.allows(before, after)
-    return this.#predicate ? this.isDecidedAt(after) : model.observers.violated(this.observer, after.locals)
+    return this.isDecidedAt(after)
   }
 
-  /** Does a state violate the invariant, or satisfy the `reachable` goal? */
+  /** Does a state violate the invariant or the observer, or satisfy the `reachable` goal? */
   isDecidedAt({ configuration, locals, network }: StateVectors): boolean {
-    return this.#predicate?.at(configuration, locals, network) === this.property.decisive
+    if (!this.#predicate) return this.judge.model.observers.violated(this.observer, locals)
+    return this.#predicate.at(configuration, locals, network) === this.property.decisive
   }
 
   /** Does a stuck state decide a property that {@link isOfStuckStates}? */
