@@ -78,6 +78,7 @@ async function fromOwnTrace(spec: ProtocolSpec, choice: number): Promise<string 
         )
       : await checked(own, { ...from, ...options, only: only.includes(trace.property) ? [trace.property] : only })
   if (other) {
+    await assertOnlyRealRuns(spec, whole, other)
     assertNothingHidden(report, other, `with ${way}`)
     assertNothingHidden(other, report, `without ${way}`)
   }

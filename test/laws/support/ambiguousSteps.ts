@@ -22,7 +22,8 @@ interface Run {
 }
 
 const maxSteps = 5
-const maxRuns = 24
+/** A check follows all runs that fit, and a few vague steps can fit many thousands. */
+const maxRuns = 40
 /** Limit on the lists of steps that are tried. */
 const maxTries = 150
 
@@ -53,7 +54,7 @@ export function ambiguousSteps(spec: ProtocolSpec, choice: number): AmbiguousSte
         const longer = runs.flatMap((run) =>
           paths.all(endOf(run), step).map((path) => ({ ...run, path: [...run.path, ...path] })),
         )
-        if (longer.length > 0) tried.push({ steps: [...steps, step], runs: longer.slice(0, maxRuns) })
+        if (longer.length > 0 && longer.length <= maxRuns) tried.push({ steps: [...steps, step], runs: longer })
       }
     }
     return (
