@@ -133,6 +133,12 @@ export const going = (max: number) => ({ inputs: { p: [{ event: { type: 'go' }, 
 
 export const fifo = { network: { order: 'fifo' } }
 
+/** A node `r` whose only step is visible and must come last, so that partial order has something to postpone. */
+export const bystander: Trap = {
+  r: { s0: later('end') },
+  property: never((view) => view.r[0].matches('s0') && hasBadNode(view)),
+}
+
 /** A context in which a node knows its own id. */
 export const withId = ({ input }: { input: { id: string } }) => ({ id: input.id, x: 0, y: 0 })
 export const hasId =

@@ -1,6 +1,8 @@
 /** Faults of macro steps. */
 const macroTraps = 'test/server/search/reductions/macroStepTraps.test.ts'
 const partialOrderTraps = 'test/server/search/reductions/partialOrderTraps.test.ts'
+const featureTraps = 'test/server/search/featureTraps.test.ts'
+const proofTraps = 'test/server/search/proofs/proofTraps.test.ts'
 
 /** @type {Record<string, import('../../faults.mjs').Fault>} */
 export const macroSteps = {
@@ -232,7 +234,21 @@ export const macroSteps = {
     file: 'server/search/reductions/macroSteps/scope.ts',
     replace: 'if (protocol.capacity) return',
     by: 'if (false) return',
-    trap: macroTraps,
-    test: 'fills a queue',
+    trap: featureTraps,
+    test: 'a queue to be full',
+  },
+  macroStepsWithTiming: {
+    file: 'server/search/reductions/macroSteps/scope.ts',
+    replace: "protocol.timing.kind !== 'asynchronous'",
+    by: 'false',
+    trap: featureTraps,
+    test: 'a message to be slow',
+  },
+  macroStepsWithLies: {
+    file: 'server/search/reductions/macroSteps/scope.ts',
+    replace: 'if (protocol.faults.byzantine)',
+    by: 'if (false)',
+    trap: proofTraps,
+    test: 'a Byzantine node',
   },
 }

@@ -1,5 +1,7 @@
 /** Faults of message sets. */
 const setTraps = 'test/server/search/messageSets/setTraps.test.ts'
+const featureTraps = 'test/server/search/featureTraps.test.ts'
+const proofTraps = 'test/server/search/proofs/proofTraps.test.ts'
 
 /** @type {Record<string, import('../../faults.mjs').Fault>} */
 export const messageSets = {
@@ -149,5 +151,26 @@ export const messageSets = {
     by: '',
     trap: setTraps,
     test: 'a bound admits a configuration only with messages',
+  },
+  setsWithCapacity: {
+    file: 'server/checker/attempts/setScope.ts',
+    replace: "if (protocol.capacity) return 'capacity'",
+    by: '',
+    trap: featureTraps,
+    test: 'a queue to be full',
+  },
+  setsWithTiming: {
+    file: 'server/checker/attempts/setScope.ts',
+    replace: "if (protocol.timing.kind !== 'asynchronous') return 'timing'",
+    by: '',
+    trap: featureTraps,
+    test: 'a message to be slow',
+  },
+  setsWithoutLies: {
+    file: 'server/search/messageSets/nodeMoves.ts',
+    replace: 'if (this.model.lies.length > 0) this.expandLies(node, sink)',
+    by: '',
+    trap: proofTraps,
+    test: 'a Byzantine node',
   },
 }

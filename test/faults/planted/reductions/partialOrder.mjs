@@ -1,6 +1,7 @@
 /** Faults of partial order. */
 const partialOrderTraps = 'test/server/search/reductions/partialOrderTraps.test.ts'
 const macroTraps = 'test/server/search/reductions/macroStepTraps.test.ts'
+const featureTraps = 'test/server/search/featureTraps.test.ts'
 
 /** @type {Record<string, import('../../faults.mjs').Fault>} */
 export const partialOrder = {
@@ -192,5 +193,47 @@ export const partialOrder = {
     by: '? left : 0',
     trap: partialOrderTraps,
     test: 'an ample set for a spent budget',
+  },
+  timerBudgetsIndependent: {
+    file: 'server/search/reductions/partialOrder/localActions.ts',
+    replace: 'if (kind === ActionKind.timer) return this.#timerSlots[of]',
+    by: '',
+    trap: featureTraps,
+    test: 'the only timeout',
+  },
+  partialOrderWithTiming: {
+    file: 'server/search/reductions/partialOrder/persistentSets.ts',
+    replace: 'if (clock) refuse',
+    by: 'if (false) refuse',
+    trap: featureTraps,
+    test: 'a message to be slow',
+  },
+  partialOrderWithLosingCrashes: {
+    file: 'server/search/reductions/partialOrder/persistentSets.ts',
+    replace: 'protocol.faults.crash.max !== 0',
+    by: 'protocol.faults.crash.max === 0',
+    trap: featureTraps,
+    test: 'while its receiver is down',
+  },
+  partialOrderWithMembership: {
+    file: 'server/search/reductions/partialOrder/persistentSets.ts',
+    replace: 'if (protocol.membership) refuse',
+    by: 'if (false) refuse',
+    trap: featureTraps,
+    test: 'a node to leave early',
+  },
+  partialOrderWithConnections: {
+    file: 'server/search/plan.ts',
+    replace: 'connections: model.connections,',
+    by: 'connections: false,',
+    trap: featureTraps,
+    test: 'needs a connection to break',
+  },
+  partialOrderWithCapacity: {
+    file: 'server/search/plan.ts',
+    replace: 'capacity: model.queues,',
+    by: 'capacity: false,',
+    trap: featureTraps,
+    test: 'a queue to be full',
   },
 }

@@ -164,12 +164,6 @@ testTrapsEverywhere(
       property: noStep((_before, _after, { type }) => type === 'timer'),
       mayRefuse: true,
     },
-    'a message that is ignored fills a queue': {
-      p: { s0: later('s1', tell('q1', 'a')), s1: later('s2', tell('q1', 'a')), s2: {} },
-      q: { s0: { on: { full: 'bad' } } },
-      model: { capacity: { q: { queue: 0, refuse: 'full' } } },
-      mayRefuse: true,
-    },
   },
 )
 

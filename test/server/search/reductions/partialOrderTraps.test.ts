@@ -4,6 +4,7 @@ import { choose } from '../../../../protocols/model/index.js'
 import { searchesOfAnyProtocol } from '../trapSearches.js'
 import {
   badIf,
+  bystander,
   emits,
   fifo,
   going,
@@ -41,12 +42,6 @@ const indirectReads: readonly ((node: Seen) => boolean)[] = [
   ({ context }) => structuredClone(context).x === 1,
   ({ context }) => Object.getOwnPropertyDescriptor(context, 'x')!.value === 1,
 ]
-
-/** A node whose only step is visible, so that an ample set of `p` has something to postpone. */
-const bystander = {
-  q: { s0: later('end') },
-  property: never(({ p, q }) => q[0].matches('s0') && p.some((node) => node.matches('bad'))),
-}
 
 testTrapsEverywhere(
   { 'partial order in the core': core, 'direct partial order': direct },
@@ -159,7 +154,7 @@ testTrapsEverywhere(
 
     'an ample set has the duplicate of its message': {
       p: { s0: { on: { a: 's1' } }, s1: { on: { a: 'bad' } } },
-      r: sending('p1', 'a'),
+      q: sending('p1', 'a'),
       model: { network: { duplication: { max: 1 } } },
       ...bystander,
     },
