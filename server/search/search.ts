@@ -97,8 +97,8 @@ export class Search<
     }
     this.#addInitialStates()
     this.stopIfDecided()
-    for (const part of [this.expander, ...this.reducers]) part.begin?.()
     this.schedule = parts.schedule(this, this.expander)
+    for (const part of [this.expander, ...this.reducers]) part.begin?.()
   }
 
   get configurations(): Vectors {

@@ -83,6 +83,11 @@ testTrapsEverywhere(
       q: { s0: later('end', a) },
       property: noStep(({ q }) => q[0].matches('end')),
     },
+    'a step property is violated by such a delivery in the initial state': {
+      p: { s0: {} },
+      q: sending('p1', 'a'),
+      property: noStep(({ p }) => p[0].matches('s0')),
+    },
     'sets do not show the messages to a property': {
       p: { s0: {} },
       q: { s0: later('end', a) },
