@@ -1,18 +1,117 @@
-import { attempts } from './reductions/attempts.mjs'
-import { macroSteps } from './reductions/macroSteps.mjs'
-import { messageSets } from './reductions/messageSets.mjs'
-import { orders } from './reductions/orders.mjs'
-import { partialOrder } from './reductions/partialOrder.mjs'
-import { relative } from './reductions/relative.mjs'
-import { symmetry } from './reductions/symmetry.mjs'
+/** Faults in the searches that skip states, and in merging their verdicts. */
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const reductions = {
-  ...attempts,
-  ...macroSteps,
-  ...messageSets,
-  ...orders,
-  ...partialOrder,
-  ...relative,
-  ...symmetry,
+  deadMessagesUnverified: {
+    file: 'server/search/reductions/macroSteps/macroSteps.ts',
+    replace: ' || assumed.dead.isRefuted()',
+    by: '',
+    trap: 'test/server/search/reductions/macroStepTraps.test.ts',
+    test: 'a message is revived by a local state',
+  },
+  looksUnverified: {
+    file: 'server/search/reductions/macroSteps/macroSteps.ts',
+    replace: 'knowledge.looks.isOutdated || ',
+    by: '',
+    trap: 'test/server/search/reductions/macroStepTraps.test.ts',
+    test: 'a property reads more in a state that the walks have not met',
+  },
+  quietWithAnotherLook: {
+    file: 'server/search/reductions/macroSteps/places.ts',
+    replace: ' && this.looks.of(after.local) === this.looks.of(from.local)',
+    by: '',
+    trap: 'test/server/search/reductions/macroStepTraps.test.ts',
+    test: 'a step that changes what a property reads is not lazy',
+  },
+  quietWithOtherSurroundings: {
+    file: 'server/search/reductions/macroSteps/places.ts',
+    replace: 'after.surroundings === from.surroundings && ',
+    by: '',
+    trap: 'test/server/search/reductions/macroStepTraps.test.ts',
+    test: 'a restart that lets another node crash is not lazy',
+  },
+  deadDespiteCrash: {
+    file: 'server/search/reductions/macroSteps/deadMessages.ts',
+    replace: 'successorsOf(local, mayCrash === 1, this.round)',
+    by: 'successorsOf(local, false, this.round)',
+    trap: 'test/server/search/reductions/macroStepTraps.test.ts',
+    test: 'heeds it after a crash',
+  },
+  eagerAlthoughVisible: {
+    file: 'server/search/reductions/macroSteps/eagerSteps.ts',
+    replace: ' || !steps[0].isQuiet',
+    by: '',
+    trap: 'test/server/search/reductions/macroStepTraps.test.ts',
+    test: 'a step that changes what a property reads is not eager',
+  },
+  noProviso: {
+    file: 'server/search/reductions/partialOrder/directPartialOrder.ts',
+    replace: 'store.selectedNumber > state',
+    by: 'store.selectedNumber !== state',
+    trap: 'test/server/search/reductions/partialOrderTraps.test.ts',
+    test: 'a loop of invisible steps',
+  },
+  visibleLeader: {
+    file: 'server/search/reductions/partialOrder/ampleSets.ts',
+    replace: 'if (unseen) return { set, leader, unseen, inside }',
+    by: 'return { set, leader, unseen: unseen ?? [], inside }',
+    trap: 'test/server/search/reductions/partialOrderTraps.test.ts',
+    test: 'a step that a property sees is not taken alone',
+  },
+  coreSkipsDeliveries: {
+    file: 'server/search/reductions/symmetry/coreSymmetry.ts',
+    replace: 'this.symmetry.verifying(() => this.symmetry.equivariance.verifyDelivery(local, envelope))',
+    by: '',
+    trap: 'test/server/search/reductions/symmetryTraps.test.ts',
+    test: 'a delivery treats one sender differently',
+  },
+  orbitWithoutBudgets: {
+    file: 'server/search/reductions/symmetry/directSymmetry.ts',
+    replace: 'let orbit = around',
+    by: 'let orbit = 0',
+    trap: 'test/server/search/reductions/symmetryTraps.test.ts',
+    test: 'orbits differ by the budgets that are left',
+  },
+  incomparableSetDropped: {
+    file: 'server/search/messageSets/setStore.ts',
+    replace: 'if (extra || state < this.starts.length)',
+    by: 'if (state < this.starts.length)',
+    trap: 'test/server/search/messageSets/setTraps.test.ts',
+    test: 'sets with different live messages',
+  },
+  secondCopyLost: {
+    file: 'server/search/messageSets/edges.ts',
+    replace: '(isThere || isRepeated)',
+    by: 'isRepeated',
+    trap: 'test/server/search/messageSets/setTraps.test.ts',
+    test: 'a message that is sent twice',
+  },
+  looserViolationCounts: {
+    file: 'server/checker/attempts/variantVerdicts.ts',
+    replace: "decided.filter(([, { verdict }]) => verdict === 'holds')",
+    by: 'decided',
+    trap: 'test/server/checker/attemptTraps.test.ts',
+    test: 'a violation in a looser model is none',
+  },
+  gapClosedEntirely: {
+    file: 'server/semantics/timers/relativeTimes.ts',
+    replace: 'this.#whole(gap - this.horizon)',
+    by: 'this.#whole(gap)',
+    trap: 'test/server/search/relative/relativeTraps.test.ts',
+    test: 'exactly the horizon',
+  },
+  stepPropertiesUnprobed: {
+    file: 'server/search/relative/invariance.ts',
+    replace: 'this.#occasions.transitions.length === 0',
+    by: 'this.#occasions.transitions.length <= 1',
+    trap: 'test/server/search/relative/relativeTraps.test.ts',
+    test: 'a step property reads the size',
+  },
+  forEachUnwatched: {
+    file: 'server/semantics/values/orders.ts',
+    replace: "'entries', 'forEach', 'keys'",
+    by: "'entries', 'keys'",
+    trap: 'test/server/semantics/values/orderTraps.test.ts',
+    test: 'reads the order with forEach',
+  },
 }
