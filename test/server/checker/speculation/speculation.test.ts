@@ -5,14 +5,26 @@ import { Worker } from 'node:worker_threads'
 import { createMachine } from 'xstate'
 import { fromAsync } from '../../../../protocols/library/index.js'
 import { type Protocol, protocol, send } from '../../../../protocols/model/index.js'
-import { macroSizes } from '../../../../server/checker/attempts/rules/macroSteps.js'
 import { type CheckOptions, check } from '../../../../server/checker/index.js'
 import { doubt } from '../../../../server/doubt/index.js'
 import { now } from '../../../../server/semantics/index.js'
 import type { StrongerSearch } from '../../../../server/wire/obstacles.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
 import { longTest, test } from '../../../effort.js'
-import { commits, counter, earlyReader, log, lossyPings, oneJob, oneLeader, Trap, ways } from './traps.js'
+import {
+  commits,
+  counter,
+  earlyReader,
+  fewTerms,
+  inStep,
+  log,
+  lossyPings,
+  oneJob,
+  oneLeader,
+  Trap,
+  ways,
+  withEarlyMacroSteps,
+} from './traps.js'
 
 const endless = /a function of the protocol does not seem to end/
 
@@ -28,19 +40,11 @@ async function checkTrapped(way: Trap['way'], build: (trap: Trap) => Protocol, o
   return report
 }
 
-async function withEarlyMacroSteps<T>(work: () => Promise<T>): Promise<T> {
-  const usual = { ...macroSizes }
-  macroSizes.auto = 100
-  try {
-    return await work()
-  } finally {
-    Object.assign(macroSizes, usual)
-  }
-}
-
 for (const way of ways) {
   test(`a check holds although a trial of macro steps ${way}`, async () => {
-    const report = await withEarlyMacroSteps(() => checkTrapped(way, (trap) => log(trap, 2), { reductions: 'auto' }))
+    const report = await withEarlyMacroSteps(100, () =>
+      checkTrapped(way, (trap) => log(trap, 2), { reductions: 'auto' }),
+    )
     assert.equal(report.verdict, 'holds')
   })
 
@@ -67,6 +71,15 @@ for (const way of ways) {
     const report = await checkTrapped(way, earlyReader, { states: 50 })
     assert.ok(assumes(report, 'datesKept'))
     assert.equal(report.verdict, 'unknown')
+  })
+
+  test(`\`growing\` is refused if a machine ${way} with larger numbers`, async () => {
+    await assert.rejects(check(fewTerms(new Trap(way))), /`growing` does not fit term/)
+  })
+
+  longTest(`a violation is reported although a trial for its explanation ${way}`, async () => {
+    const { verdict, properties } = await checkTrapped(way, inStep)
+    assert.deepEqual([verdict, properties.low.trace?.steps.length], ['violated', 3])
   })
 
   test(`liveness stays unknown if a machine ${way} in the search without the bound`, async () => {
@@ -96,7 +109,7 @@ for (const way of ways) {
 }
 
 test('an `unknown` says that a trial of macro steps does not end', async () => {
-  const report = await withEarlyMacroSteps(() => checkTrapped('loops', log, { reductions: 'auto', states: 1000 }))
+  const report = await withEarlyMacroSteps(100, () => checkTrapped('loops', log, { reductions: 'auto', states: 1000 }))
   assert.match(whyNo('macroSteps', report), endless)
 })
 

@@ -10,6 +10,7 @@ import {
   send,
   synchronous,
 } from '../../../../protocols/model/index.js'
+import { macroSizes } from '../../../../server/checker/attempts/rules/macroSteps.js'
 import { election, voter } from '../../search/proofs/election.js'
 
 export const ways = ['throws', 'loops'] as const
@@ -27,6 +28,17 @@ export class Trap {
     if (this.way === 'throws') throw new Error('unreachable')
     const held: object[] = []
     for (;;) if (this.way === 'allocates') held.push({})
+  }
+}
+
+/** @param states from which `reductions: 'auto'` tries macro steps */
+export async function withEarlyMacroSteps<T>(states: number, work: () => Promise<T>): Promise<T> {
+  const usual = { ...macroSizes }
+  macroSizes.auto = states
+  try {
+    return await work()
+  } finally {
+    Object.assign(macroSizes, usual)
   }
 }
 
@@ -184,5 +196,46 @@ export function earlyReader(trap: Trap): Protocol {
     nodes: { reader: { machine } },
     timing: synchronous({ delta: 100, skew: 0 }),
     properties: ({ always }) => ({ safe: always(({ reader }) => reader[0].status === 'active') }),
+  }) as Protocol
+}
+
+/** It relies on the budget of its input. */
+export function fewTerms(trap: Trap): Protocol {
+  const machine = createMachine({
+    context: { term: 1 },
+    on: {
+      next: {
+        guard: ({ context }) => trap.unless(context.term <= 2),
+        actions: assign({ term: ({ context }) => context.term + 1 }),
+      },
+    },
+  })
+  return protocol({
+    name: 'Few terms',
+    nodes: { node: { machine } },
+    inputs: { node: [{ event: { type: 'next' }, max: 2 }] },
+    growing: { keys: ['term'] },
+    properties: ({ always }) => ({ safe: always(({ node }) => node[0].status === 'active') }),
+  }) as Protocol
+}
+
+/** Its two counters are always equal, unless an explanation tries one with a value from another moment. */
+export function inStep(trap: Trap): Protocol {
+  const machine = createMachine({
+    context: { left: 0, right: 0 },
+    on: {
+      add: {
+        guard: ({ context }) => trap.unless(context.left === context.right),
+        actions: assign(({ context }) => ({ left: context.left + 1, right: context.right + 1 })),
+      },
+    },
+  })
+  return protocol({
+    name: 'In step',
+    nodes: { node: { machine } },
+    inputs: { node: [{ event: { type: 'add' }, max: 3 }] },
+    properties: ({ always }) => ({
+      low: always(({ node: [{ context }] }) => trap.unless(context.left === context.right) && context.left < 3),
+    }),
   }) as Protocol
 }
