@@ -9,7 +9,10 @@ export function calling<Client>(
   runs: readonly ((client: Client) => Promise<unknown>)[],
   options?: HandlerOptions,
 ): Pick<Trap, 'nodes'> {
-  const machine = fromAsync({ store }, ({ store }, _event, id) => runs[Number(id.at(-1)) - 1](store), { atStart: true, ...options })
+  const machine = fromAsync({ store }, ({ store }, _event, id) => runs[Number(id.at(-1)) - 1](store), {
+    atStart: true,
+    ...options,
+  })
   return { nodes: { store: { machine: store }, api: { machine, count: runs.length } } }
 }
 

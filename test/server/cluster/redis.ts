@@ -8,9 +8,7 @@ import { join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-const { installRedis } = await import(new URL('../../../../test/host/install.mjs', import.meta.url).href)
-
-const program = (name: string): string => join(installRedis(), name)
+const installer = new URL('../../../../test/host/install.mjs', import.meta.url).href
 
 /** Polls until the probe returns something truthy. */
 export async function until<T>(probe: () => T): Promise<NonNullable<T>> {
@@ -27,11 +25,15 @@ export class RedisServer {
   readonly address = join(this.#folder, 'redis.sock')
   #process: ChildProcess | undefined
 
-  private constructor(readonly options: readonly string[]) {}
+  private constructor(
+    private readonly programs: string,
+    readonly options: readonly string[],
+  ) {}
 
   /** Starts a server that ends with the test. */
   static async started(context: Pick<TestContext, 'after'>, options: readonly string[] = []): Promise<RedisServer> {
-    const server = new RedisServer(options)
+    const { installRedis } = await import(installer)
+    const server = new RedisServer(installRedis(), options)
     context.after(async () => {
       await server.kill()
       rmSync(server.#folder, { recursive: true })
@@ -42,7 +44,7 @@ export class RedisServer {
 
   async start(): Promise<void> {
     const options = ['--port', '0', '--unixsocket', this.address, '--dir', this.#folder, '--save', '']
-    const server = spawn(program('redis-server'), [...options, '--appendonly', 'yes', ...this.options], {
+    const server = spawn(join(this.programs, 'redis-server'), [...options, '--appendonly', 'yes', ...this.options], {
       stdio: 'ignore',
     })
     this.#process = server
@@ -53,7 +55,7 @@ export class RedisServer {
   /** Runs a command as the default user. @returns the reply, with one line for each item */
   call(...command: (string | number)[]): string {
     const args = ['-s', this.address, ...command.map(String)]
-    return spawnSync(program('redis-cli'), args, { encoding: 'utf8' }).stdout.trim()
+    return spawnSync(join(this.programs, 'redis-cli'), args, { encoding: 'utf8' }).stdout.trim()
   }
 
   /** Makes the server hang with its connections open, as a cut network does. */
