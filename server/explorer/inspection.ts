@@ -2,7 +2,7 @@
 
 import type { EventObject } from 'xstate'
 import { type Action, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { faultBudgets, pure, slot, Views } from '../semantics/index.js'
+import { faultBudgets, pure, slot, TimedOut, Views, withTimeout } from '../semantics/index.js'
 import { partsAlong, type Replayed } from '../traces/index.js'
 import type {
   Budgeted,
@@ -18,6 +18,10 @@ import { codeText, eventText, nodeChangesTexts, stateText } from '../wire/text/v
 import type { ExplainedExpression } from '../wire/trace/explanation.js'
 import type { NodeId, Trace, TraceStep } from '../wire/trace/trace.js'
 import { Walk } from './walk.js'
+
+/** Time limit for an expression at all moments together. */
+const expressionTimeoutMs = 2000
+const tooLong = `it took longer than ${expressionTimeoutMs / 1000} seconds.`
 
 /** Names that an expression can use, with their values in one state. */
 export type Scope = { readonly [name: string]: unknown }
@@ -68,11 +72,23 @@ export class Inspection {
     return { inspection, properties, budgets: this.#budgets(), durable: this.#durable() }
   }
 
-  /** Value of an expression at a moment. @throws any error that the expression throws */
-  evaluate({ state, node }: InspectedMoment, expression: (scope: Scope) => unknown): Evaluated {
-    return pure(() => {
-      const value = expression(this.#scope(state, node))
-      return { value: shownTree(value), truth: Boolean(value) }
+  /** The value of an expression at each moment, or its error. */
+  evaluate(expression: (scope: Scope) => unknown, moments: readonly InspectedMoment[]): Evaluated[] {
+    const until = Date.now() + expressionTimeoutMs
+    return moments.map(({ state, node }): Evaluated => {
+      const leftMs = until - Date.now()
+      if (leftMs <= 0) return { error: tooLong }
+      try {
+        return pure(() => {
+          const scope = this.#scope(state, node)
+          const value = withTimeout(leftMs, () => expression(scope))
+          return { value: shownTree(value), truth: Boolean(value) }
+        })
+      } catch (error) {
+        if (error instanceof TimedOut) return { error: tooLong }
+        const { name, message } = error as Partial<Error>
+        return { error: message === undefined ? String(error) : `${name}: ${message}` }
+      }
     })
   }
 

@@ -2,12 +2,8 @@
 
 import { isProtocol, type Protocol } from '../../../protocols/model/index.js'
 import { Inspection, type Scope } from '../../explorer/index.js'
-import { TimedOut, withTimeout } from '../../semantics/index.js'
-import type { Answers, Evaluated, Inquiry, InspectedMoment } from '../../wire/exploring/inspection.js'
+import type { Answers, Inquiry } from '../../wire/exploring/inspection.js'
 import type { Trace } from '../../wire/trace/trace.js'
-
-/** Time limit for an expression in all states together, in milliseconds. */
-const timeoutMs = 2000
 
 /** A compiled expression of the user, as a function of a state. */
 export type Expression = (scope: Scope) => unknown
@@ -34,7 +30,7 @@ export class Inspections {
         return this.#add(Inspection.of(this.#protocolOf(cell, inquiry.protocol, inquiry.trace), inquiry.trace))
       case 'evaluate': {
         const inspection = this.#get(inquiry.inspection)
-        return evaluated(inspection, await expression(), inquiry.moments)
+        return inspection.evaluate(await expression(), inquiry.moments)
       }
       case 'explain':
         return this.#get(inquiry.inspection).explain(inquiry.property)
@@ -69,20 +65,3 @@ export class Inspections {
     return found
   }
 }
-
-function evaluated(inspection: Inspection, expression: Expression, moments: readonly InspectedMoment[]): Evaluated[] {
-  const until = Date.now() + timeoutMs
-  return moments.map((moment): Evaluated => {
-    const left = until - Date.now()
-    if (left <= 0) return { error: tooLong }
-    try {
-      return inspection.evaluate(moment, (scope) => withTimeout(left, () => expression(scope)))
-    } catch (error) {
-      if (error instanceof TimedOut) return { error: tooLong }
-      const { name, message } = error as Partial<Error>
-      return { error: message === undefined ? String(error) : `${name}: ${message}` }
-    }
-  })
-}
-
-const tooLong = `it took longer than ${timeoutMs / 1000} seconds.`
