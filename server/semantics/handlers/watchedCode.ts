@@ -20,8 +20,9 @@ function cureFor(from = ''): string {
   const load = `await withDrivers({ ${name} }, () => import('./your-file.js'))`
   if (!maker)
     return (
-      'Model that system with service() or a ready-made store, and pass its client to this code. If the code imports ' +
-      "the real one, replace that module above the import: replaceModule('./client.js', { default: clientOf(db) }). " +
+      'Model that system with service() or a ready-made store, and pass its client to this code. For logs or ' +
+      'analytics, pass an object whose methods do nothing. If the code imports the real one, replace that module ' +
+      "above the import: replaceModule('./client.js', { default: clientOf(db) }). " +
       (standInsByPackage.has(from) ? `There is no stand-in for ${from}.` : `For PostgreSQL or Redis, write ${load}.`)
     )
   return (

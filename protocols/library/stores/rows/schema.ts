@@ -189,7 +189,8 @@ export class Schema {
     const { name, declared } = this.table
     const [value] = readings
     const known = Object.keys({ id: undefined, ...declared })
-    if (declared && !known.includes(column)) fail(`${name} has no column "${column}". It has only ${known.join(', ')}.`)
+    if (declared && !known.includes(column))
+      fail(`${name} has no column "${column}". It has only ${known.join(', ')}. List all its columns in \`columns\`.`)
     const type = declared?.[column]
     if (isNull(value) || type === 'json') return
     if (Number.isNaN(value instanceof Date ? value.getTime() : value))
