@@ -44,4 +44,11 @@ export const handlers = {
     trap: 'test/protocols/drivers/redis/redis.slow.test.ts',
     test: 'WATCH notices that a key has expired',
   },
+  deleteLocksInOrder: {
+    file: 'protocols/library/stores/rows/execution.ts',
+    replace: "if (kind !== 'select' && !statement.hasChosen) {",
+    by: "if (kind === 'update' && !statement.hasChosen) {",
+    trap: 'test/protocols/library/stores/traps.test.ts',
+    test: 'a delete locks its rows in any order',
+  },
 }

@@ -44,4 +44,18 @@ export const liveness = {
     trap: 'test/server/search/liveness/deadlockTraps.test.ts',
     test: 'a crash is no way out of a trap',
   },
+  restOfOneStateIsDropped: {
+    file: 'server/search/liveness/fairComponents.ts',
+    replace: 'if (rest.length > 0) work.push(Int32Array.from(rest))',
+    by: 'if (rest.length > 1) work.push(Int32Array.from(rest))',
+    trap: 'test/server/search/liveness/fairnessTraps.test.ts',
+    test: 'may rest in the one state of a loop',
+  },
+  duplicateIsAWayOut: {
+    file: 'server/search/liveness/traps.ts',
+    replace: 'const isDuplicate = kind === ActionKind.deliver && envelopes.all[a].arrived',
+    by: 'const isDuplicate = kind === ActionKind.duplicate && envelopes.all[a].arrived',
+    trap: 'test/server/search/liveness/deadlockTraps.test.ts',
+    test: 'a duplicate is no way out of a trap',
+  },
 }

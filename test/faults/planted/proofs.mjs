@@ -30,4 +30,11 @@ export const proofs = {
     trap: 'test/server/search/proofs/forgedProofs.test.ts',
     test: 'a false lemma',
   },
+  goalBelowMaxDown: {
+    file: 'server/search/proofs/goals/goalOf.ts',
+    replace: 'if (maxDown && tuple.filter(({ state }) => isDown(state)).length > maxDown) return false',
+    by: 'if (maxDown && tuple.filter(({ state }) => isDown(state)).length >= maxDown) return false',
+    trap: 'test/server/search/proofs/proofTraps.test.ts',
+    test: 'exactly `maxDown` nodes are down',
+  },
 }

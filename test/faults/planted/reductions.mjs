@@ -114,4 +114,32 @@ export const reductions = {
     trap: 'test/server/semantics/values/orderTraps.test.ts',
     test: 'reads the order with forEach',
   },
+  projectionWithoutContents: {
+    file: 'server/search/reductions/symmetry/projection.ts',
+    replace: ' || (contents && !reads.contents)',
+    by: '',
+    trap: 'test/server/search/reductions/symmetryTraps.test.ts',
+    test: 'counts the messages before it looks for a sender',
+  },
+  fifoOrderIsSorted: {
+    file: 'server/search/reductions/partialOrder/localActions.ts',
+    replace: '? (a: number, b: number) => envelopes.all[a].to - envelopes.all[b].to',
+    by: '? (a: number, b: number) => envelopes.all[a].to - envelopes.all[b].to || a - b',
+    trap: 'test/server/search/reductions/partialOrderTraps.test.ts',
+    test: 'do not commute if they send in another order',
+  },
+  effectsWithoutObservations: {
+    file: 'server/search/reductions/macroSteps/localMoves.ts',
+    replace: '{observations} ',
+    by: "{''} ",
+    trap: 'test/server/search/reductions/macroStepTraps.test.ts',
+    test: 'differ by what they emit',
+  },
+  countingConditionUnnoticed: {
+    file: 'server/search/messageSets/nodeMoves.ts',
+    replace: 'return this.views.networkRead',
+    by: 'return this.views.contentsRead',
+    trap: 'test/server/search/messageSets/setTraps.test.ts',
+    test: 'to the condition of an input',
+  },
 }

@@ -58,4 +58,18 @@ export const semantics = {
     trap: 'test/server/semantics/traps/histories.test.ts',
     test: 'a stale read',
   },
+  duplicateLeavesNodeDown: {
+    file: 'server/semantics/nodeActions.ts',
+    replace: 'configuration[nodes] = surroundings.spend(delivered, slot.duplication)',
+    by: 'configuration[nodes] = surroundings.spend(now, slot.duplication)',
+    trap: 'test/server/semantics/traps/crashes.test.ts',
+    test: 'also if a copy of the order stays',
+  },
+  tornWriteIgnoresSync: {
+    file: 'server/semantics/environment/storage.ts',
+    replace: 'const base = synced ?? old',
+    by: 'const base = old',
+    trap: 'test/server/semantics/traps/crashes.test.ts',
+    test: 'tears between the synced value',
+  },
 }

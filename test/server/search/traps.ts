@@ -17,7 +17,7 @@ export interface Seen {
 }
 
 export interface View extends Record<Role, readonly Seen[]> {
-  readonly messages: readonly { readonly message: { readonly type: string } }[]
+  readonly messages: readonly { readonly from: string; readonly message: { readonly type: string } }[]
   readonly stabilised: boolean
 }
 

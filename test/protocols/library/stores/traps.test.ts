@@ -84,6 +84,17 @@ trap('two updates lock their rows in any order, and may deadlock', {
   ...endingIn('2 2', '2 40P01', '40P01 2'),
 })
 
+trap('a delete locks its rows in any order, and may deadlock with a transaction that keeps the order', {
+  ...calling(db, [
+    ({ rows }) => rows.delete({}).then(() => 'deleted'),
+    inTransaction(async ({ rows }) => {
+      for (const id of [1, 2]) await rows.get(id, { forUpdate: true })
+      return 'locked'
+    }),
+  ]),
+  ...endingIn('deleted locked', 'deleted 40P01', '40P01 locked'),
+})
+
 const users = rowStore<{ users: { id: number; name: string } }>({ users: [] }, { unique: { users: ['name'] } })
 const signUp = (client: ReturnType<typeof users.client>) =>
   client.transaction(async ({ users }) => (await users.insert({ name: 'Ann' })).name)

@@ -20,6 +20,10 @@ import {
 } from '../traps.js'
 
 const picking = { s0: oneOf(to('end', setX(1)), to('end', setX(2))) }
+const counting = {
+  s0: { always: { guard: xIs(12), target: 'end' }, ...later('s1', assign({ x: ({ context }) => context.x + 1 })) },
+  s1: { always: 's0' },
+}
 const hasPicked = ({ context }: Seen) => context.x > 0
 
 testTrapsEverywhere(
@@ -47,6 +51,18 @@ testTrapsEverywhere(
       p: { s0: { always: [{ guard: xIs(1), target: 'bad' }, to('end', setX(1))] } },
       model: { faults: { crash: { max: 2, maxDown: 1 } } },
       property: never(({ p }) => p.every((node) => node.matches('bad'))),
+    },
+    // The goal gets `maxDown` only after a guess with all three down, which is far from any real violation.
+    'a goal keeps the ends at which exactly `maxDown` nodes are down': {
+      count: 3,
+      p: { s0: {} },
+      q: counting,
+      r: counting,
+      model: { faults: { crash: { max: 'unbounded', maxDown: 1, nodes: ['p'] } } },
+      property: never(({ p, q, r }) => {
+        const down = p.filter(({ up }) => !up).length
+        return down >= (q[0].matches('end') && r[0].matches('end') ? 1 : 3)
+      }),
     },
     'a table keeps a local state that the bound admits after a step of another node': {
       p: { s0: later('s1'), s1: later('bad') },

@@ -105,6 +105,20 @@ testTraps(searches, {
   'an invariant names a node': naming((_, index) => ({
     property: never(({ p }) => p[index].matches('s1')),
   })),
+  'an invariant counts the messages before it looks for a sender': naming((id) => ({
+    p: { s1: { entry: tell('q1', 'a') } },
+    q: { s0: {} },
+    property: never(({ messages }) => messages.length === 1 && messages[0].from === id),
+  })),
+  'an invariant reads the nodes before it looks for a sender': naming((id) => ({
+    p: { s1: later('end', tell('q1', 'a')) },
+    q: { s0: {} },
+    property: never((view) => view.p.some(hasEnded) && view.messages.some(({ from }) => from === id)),
+  })),
+  'an invariant names a node only after another role has moved': naming((_, index) => ({
+    q: { s0: later('end') },
+    property: never(({ p, q }) => hasEnded(q[0]) && p[index].matches('s1')),
+  })),
   'a step property names a node': naming((_, index) => ({
     p: { s1: later('end') },
     property: noStep((before, after) => before.p[index].matches('s1') && after.p[index].matches('end')),

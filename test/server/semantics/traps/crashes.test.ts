@@ -107,6 +107,19 @@ trap('a torn write leaves any of its keys', {
   possible: [({ a: [a] }) => a.context.n < a.context.m, ({ a: [a] }) => a.context.n > a.context.m],
 })
 
+trap('a write after a sync in its own step tears between the synced value and the new one', {
+  nodes: {
+    a: node(
+      { context: { x: 0, y: 0 }, on: { go: { actions: [assign({ x: 1, y: 1 }), sync(), assign({ x: 2, y: 2 })] } } },
+      { durable: ['x', 'y'] },
+    ),
+  },
+  inputs: { a: events(1, 'go') },
+  faults: { crash: { max: 1 }, storage: { sync: 'explicit', torn: true } },
+  possible: ({ a: [{ context }] }) => context.x === 1 && context.y === 2,
+  impossible: ({ a: [{ context }] }) => context.x === 0 && context.y === 2,
+})
+
 trap('only a crash shows that the messages of a step leave one by one', {
   nodes: { a: sender('x', 'y'), b },
   faults: { crash: { max: 1, midStep: true, restart: false } },
@@ -156,6 +169,14 @@ trap('`boot` starts a crashed node', {
   faults: { crash: { max: 1, nodes: ['a'], restart: false } },
   membership: {},
   possible: hasStarted(2),
+})
+
+trap('a node that `boot` has started is no longer down, also if a copy of the order stays', {
+  nodes: { a: starter, c: node({ entry: boot('a1') }) },
+  network: { duplication: { max: 1 } },
+  faults: { crash: { max: 2, maxDown: 1, nodes: ['a'], restart: false } },
+  membership: {},
+  possible: hasStarted(3),
 })
 
 /** No partition cuts just these links, given by the numbers of their ends. */
