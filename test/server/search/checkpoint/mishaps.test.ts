@@ -46,9 +46,11 @@ longTest('a check that is interrupted while it judges paths need not search agai
     properties: ({ infinitelyOften }) => ({ again: infinitelyOften(({ tm }) => tm[0].up) }),
   })
   const watcher = fs.watch(path.dirname(checkpoint), () => stop.abort())
-  const first = await check(withPaths, { checkpoint, signal: stop.signal }).finally(() => watcher.close())
+  // Without an invariant, only the first thread numbers configurations, so their count would depend on a race.
+  const checked = (options: CheckOptions<never> = {}) => check(withPaths, { ...options, threads: 1 })
+  const first = await checked({ checkpoint, signal: stop.signal }).finally(() => watcher.close())
   assert.deepEqual([first.verdict, filesBeside(checkpoint)], ['unknown', ['search']])
-  assert.deepEqual(result(await check(withPaths, { checkpoint })), result(await check(withPaths)))
+  assert.deepEqual(result(await checked({ checkpoint })), result(await checked()))
   assert.deepEqual(filesBeside(checkpoint), [])
 })
 
