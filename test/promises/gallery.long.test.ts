@@ -4,7 +4,6 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { cellsOfFile } from '../../server/execution/compile/importedNotebook.js'
-import { declaringCells } from '../../server/language/types/importedNotebooks.js'
 import { fileOf, gallery } from '../notebooks/gallery/notebooks.js'
 import { Recording } from '../server/execution/recording.js'
 
@@ -16,16 +15,6 @@ const released = readFileSync(
   .trim()
   .split(/\r?\n/)
   .map((line) => line.split(' '))
-
-test('the notebooks of the gallery export the protocols that they have released', () => {
-  const lost = released.flatMap(([notebook, ...names]) =>
-    [notebook, `${notebook}.ko`].flatMap((edition) => {
-      const exported = declaringCells(cellsOfFile(fileOf(edition)))
-      return names.filter((name) => !exported.has(name)).map((name) => `${edition}: ${name}`)
-    }),
-  )
-  assert.deepEqual(lost, [], "Keep the name, or re-export it: export { name } from './other.protocol.md'")
-})
 
 test('a kernel imports the protocols that have moved from their former notebooks', async (context) => {
   const cells = released.flatMap(([notebook, ...names]) =>

@@ -9,6 +9,7 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
+import { listOfExports } from '../../out/test/promises/galleryExports.js'
 import { scratchFolder } from '../../scripts/locations.mjs'
 import { askClerk } from './fixtures/clerk.mjs'
 import { bumpyRide, courier, punctual } from './fixtures/courier.mjs'
@@ -58,6 +59,8 @@ async function requests() {
   await editor.close()
   return known
 }
+
+write('gallery.txt', listOfExports(path.join(clone, 'notebooks/gallery')))
 
 // what the command line prints and writes for a notebook
 const notebook = 'ping-pong.protocol.md'
