@@ -158,10 +158,9 @@ function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can, several: b
   if (crash.losesMessages && can('losesMessages')) yield { kind: 'losesMessages' }
   if (several) yield { kind: 'wholeSteps' }
   for (const [role, { durable, machine }] of Object.entries(nodes)) {
-    if (!durable?.length) continue
-    if (!asyncTraitsOf(machine)?.store) yield { kind: 'durable', role, keys: durable }
-    else if (nodesOf({ nodes }).some((node) => node.role === role && mayHit(crash.nodes, node)))
-      yield { kind: 'durableStore', role }
+    const mayCrash = nodesOf({ nodes }).some((node) => node.role === role && mayHit(crash.nodes, node))
+    if (!durable?.length || !mayCrash) continue
+    yield asyncTraitsOf(machine)?.store ? { kind: 'durableStore', role } : { kind: 'durable', role, keys: durable }
   }
 }
 

@@ -5,11 +5,23 @@ import { unitOfOne } from '../wire/text/names.js'
 
 type Unit = Pick<Axis, 'unit'>
 
+/** Units of time, each with its length and the least amount that is shown in it, in ms. */
 const times = [
-  ['ms', 1],
-  ['s', 1000],
-  ['min', 60_000],
-  ['h', 3_600_000],
+  ['ms', 1, 0],
+  ['s', 1000, 2000],
+  ['min', 60_000, 180_000],
+  ['h', 3_600_000, 10_800_000],
+  ['days', 86_400_000, 259_200_000],
+] as const
+
+/** A rate below this is shown for a longer period than a second. */
+const leastPerSecond = 0.1
+
+/** Longer periods of rates, in seconds. */
+const periods = [
+  ['min', 60],
+  ['h', 3600],
+  ['day', 86_400],
 ] as const
 
 /** Unit in which an axis shows its numbers, and the divisor that converts the numbers to it. */
@@ -22,8 +34,12 @@ export interface Display {
 export function displayOf({ unit }: Unit, most: number): Display {
   const size = Math.abs(most)
   if (unit === 'ms') {
-    const [name, divisor] = times[size < 2000 ? 0 : size < 180_000 ? 1 : size < 10_800_000 ? 2 : 3]
+    const [name, divisor] = times.findLast(([, , least]) => size >= least) ?? times[0]
     return { unit: name, divisor }
+  }
+  if (unit.endsWith('/s') && size > 0 && size < leastPerSecond) {
+    const [name, seconds] = periods.find(([, each]) => size * each >= 1) ?? periods[periods.length - 1]
+    return { unit: `${unit.slice(0, -1)}${name}`, divisor: 1 / seconds }
   }
   if (/^bytes/.test(unit) && size >= 10_000) {
     const [prefix, divisor] =
@@ -72,5 +88,6 @@ export const percentileText = (share: number): string =>
 /** Axis title with the displayed unit: `latency (ms)`. If label and unit say the same, only one of them is used. */
 export function axisTitle({ label, unit }: Axis, shown = unit): string {
   if (!shown || (label.endsWith('per second') && shown.endsWith('/s'))) return label
-  return shown.replace(/\/s$/, '') === label ? shown : `${label} (${shown})`
+  if (label === 'per second') return `per ${shown.slice(1)}`
+  return shown.replace(/\/\w+$/, '') === label ? shown : `${label} (${shown})`
 }

@@ -1,5 +1,6 @@
 /** A check's report as the editor first shows it: the verdict, its reason, and the diagram. */
 
+import { foundAssumptions } from '../wire/assumptions.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import { scopeNotes } from '../wire/scope.js'
 import { plural } from '../wire/text/amounts.js'
@@ -15,7 +16,6 @@ import {
 import { briefAssumptions, warningsOf, withOpenLimits } from '../wire/text/smallPrint.js'
 import { distanceText, reasonOf, verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
-import { columnsOf } from './columns.js'
 import { acceptLines, cutLines, otherRunLines, reportText, warningLines } from './report.js'
 import { blocksText, type Layout, marks, wrap } from './style.js'
 import { runLines } from './trace.js'
@@ -59,7 +59,7 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
   const isShown = findings.some((name) => properties[name].trace)
   const open = withOpenLimits(report)
   const smallPrint = [
-    ...(isShown ? [] : assumptionLines(briefAssumptions(report), layout)),
+    ...(isShown ? [] : assumptionLines(report, layout)),
     ...warningLines({ warnings: warningsOf(report) }, layout),
     ...(open.limits.length > 0 ? cutLines(open, layout) : []),
   ]
@@ -102,11 +102,8 @@ const headingLines = (parts: Notes, colour: (line: string) => string, { width }:
 const indentedRun = (trace: Trace, layout: Layout): string[] =>
   runLines(trace, { ...layout, width: layout.width - 2 }).map((line) => line && `  ${line}`)
 
-/** The nodes and the most surprising assumption, and as many others as fit on the line. */
-function assumptionLines(all: readonly string[], { style, width }: Layout): string[] {
-  const textOf = (count: number) =>
-    `Assumes ${all.slice(0, count).join(' · ')}${count < all.length ? ` · ${all.length - count} more with --verbose` : ''}`
-  let count = all.length
-  while (count > 2 && columnsOf(textOf(count)) + 2 > width) count--
-  return count > 0 ? wrap(textOf(count), width, '  ', '    ').map(style.dim) : []
+/** Sizes, faults and bounds. If the check has also assumed something about the code, the line says where to read it. */
+function assumptionLines(report: CheckReport, { style, width }: Layout): string[] {
+  const parts = [...briefAssumptions(report), ...(foundAssumptions(report).length > 0 ? ['more with --verbose'] : [])]
+  return parts.length > 0 ? wrap(`Assumes ${parts.join(' · ')}`, width, '  ', '    ').map(style.dim) : []
 }

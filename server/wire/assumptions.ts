@@ -6,14 +6,10 @@ export * from './assumptions/kinds.js'
 export { attemptText, obstacleText, quoted } from './assumptions/phrases.js'
 export { assumptionText }
 
-/** The assumptions in short, for one line: the nodes, then the most surprising. */
+/** The sizes, faults and bounds, for one line. */
 function briefTexts(assumed: readonly Assumption[]): string[] {
-  const ticks = assumed.flatMap((each) => ('tick' in each ? each.tick : []))
-  const shown: Assumption[] = assumed.filter(({ kind }) => kind !== 'finerTick')
-  if (ticks.length > 0) shown.push({ kind: 'finerTick', tick: Math.min(...ticks) })
-  const sorted = Object.keys(wordings).flatMap((kind) => shown.filter((each) => each.kind === kind))
-  const texts = sorted.map((each) => wordingOf(each).brief?.(each, assumed) ?? assumptionText(each))
-  return [...new Set(texts.filter((text) => text !== false))]
+  const sorted = Object.keys(wordings).flatMap((kind) => assumed.filter((each) => each.kind === kind))
+  return [...new Set(sorted.flatMap((each) => wordingOf(each).brief?.(each, assumed) || []))]
 }
 
 /** The fields in which a report has its assumptions. */

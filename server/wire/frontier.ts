@@ -79,7 +79,7 @@ export interface FrontierReport<P extends string = string> {
   readonly assumptions: readonly string[]
   /** The same assumptions as records, in the same order. Stored reports of earlier releases lack them. */
   readonly assumed?: readonly Assumption[]
-  /** The assumptions in short, for one line: the nodes, then the most surprising. */
+  /** The sizes, faults and bounds in short, for one line. */
   readonly briefAssumptions?: readonly string[]
   readonly asExpected: boolean
   readonly properties: { readonly [K in P]: FrontierProperty }

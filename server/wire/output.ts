@@ -59,7 +59,7 @@ export interface ProtocolCard {
   readonly assumptions: readonly string[]
   /** The same assumptions as records, in the same order. Stored reports of earlier releases lack them. */
   readonly assumed?: readonly Assumption[]
-  /** The assumptions in short, for one line: the nodes, then the most surprising. */
+  /** The sizes, faults and bounds in short, for one line. */
   readonly briefAssumptions?: readonly string[]
   readonly roles: readonly {
     readonly role: string

@@ -282,7 +282,7 @@ export interface CheckReport<P extends string = string> {
   readonly assumptions: readonly string[]
   /** The same assumptions as records, in the same order. Stored reports of earlier releases lack them. */
   readonly assumed?: readonly Assumption[]
-  /** The assumptions in short, for one line: the nodes, then the most surprising. */
+  /** The sizes, faults and bounds in short, for one line. */
   readonly briefAssumptions?: readonly string[]
   /**
    * Declared faults that can never happen; `assumptions` names them, too. Some show only in a complete search.

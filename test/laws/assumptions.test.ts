@@ -96,9 +96,10 @@ test('the reuse of ids is recorded, and only a loop needs it', async () => {
     const report = await check({ ...model, inputs: { p: [{ event: { type: 'go' }, max }] } }, { states: 30 })
     assert.equal(report.verdict, 'holds')
     assert.equal(
-      report.briefAssumptions![1],
-      max === 'unbounded' ? 'old ids do not matter' : 'one fixed sequence of ids',
+      report.assumed!.some(({ kind }) => kind === 'reusedIds'),
+      max === 'unbounded',
     )
+    assert.ok(report.assumed!.some(({ kind }) => kind === 'ids'))
   }
 })
 

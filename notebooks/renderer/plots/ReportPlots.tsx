@@ -27,7 +27,8 @@ export function ReportPlots({ report }: { report: SimulationReport | SweepReport
     [unseen],
   )
   const isDrawn = report.plotted || (report.type === 'simulation' && report.run.trace)
-  const first = !isDrawn && unseen.length > 0 && unseen[0] === all[0] ? 1 : 0
+  const isOnlyResult = report.type === 'sweep' && all.length === 1
+  const first = (!isDrawn || isOnlyResult) && unseen.length > 0 && unseen[0] === all[0] ? 1 : 0
   const more = plots.slice(first)
   return (
     <>
@@ -39,7 +40,9 @@ export function ReportPlots({ report }: { report: SimulationReport | SweepReport
       )}
       {more.length > 0 && (
         <Disclosure open={showsMore} onToggle={setShowsMore} controls={`${id}-plots`}>
-          <span title={more.map(({ title }) => title).join('\n')}>{l10n.count(more.length, 'more plot')}</span>
+          <span title={more.map(({ title }) => title).join('\n')}>
+            {first > 0 ? l10n.count(more.length, 'more plot') : l10n.count(more.length, 'plot')}
+          </span>
         </Disclosure>
       )}
       <div class="pn-unfolded" id={`${id}-playback`}>

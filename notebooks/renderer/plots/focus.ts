@@ -1,8 +1,8 @@
 /** Fits a default plot over time to its run: the span in which something happens, and bins that suit the counts. */
+import { amountText } from '../../../server/plots/amounts.js'
 import { isOverTime } from '../../../server/plots/axes.js'
 import type { CurvePlot, Plot } from '../../../server/wire/simulation/plot.js'
 import type { RunRecord } from '../../../server/wire/simulation/simulation.js'
-import { duration } from '../../../server/wire/text/amounts.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 
 /** The axis is this much longer than the activity, so that the last states can be seen. */
@@ -77,7 +77,7 @@ function inBins(plot: CurvePlot, size: number): CurvePlot {
     const rates = edges.slice(1).map((end, bin) => sum(areas.slice(bin * size, (bin + 1) * size)) / (end - edges[bin]))
     return { name, drawn: 'steps', x: edges, y: [...rates, rates[rates.length - 1]] } as const
   })
-  return { ...plot, curves, title: l10n.t('{0}, in bins of {1}', plot.title, duration(curves[0].x[1] / 1000)) }
+  return { ...plot, curves, title: l10n.t('{0}, in bins of {1}', plot.title, amountText(curves[0].x[1], plot.x)) }
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)

@@ -23,7 +23,7 @@ export const reportStyle = `
 
 .pn-foot { display: flex; gap: 6px; align-items: center; }
 .pn-trace > .pn-foot { margin-top: 8px; }
-.pn .pn-assumed { margin: 0 4px 0 26px; min-width: 0; font-size: 12px; color: var(--pn-muted); overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.pn .pn-assumed { margin: 0 4px 0 26px; min-width: 0; font-size: 12px; color: var(--pn-muted); }
 .pn .pn-quiet, .pn .pn-beyondbound button, .pn .pn-assumed + button { flex: none; padding: 1px 4px; background: none; border-color: transparent; color: var(--vscode-textLink-foreground, inherit); }
 .pn .pn-beyondbound { margin-left: 21px; } .pn .pn-beyondbound button { white-space: normal; text-align: left; }
 .pn-disclose { display: flex; gap: 2px; align-items: center; } .pn-disclose[aria-expanded=true] svg { rotate: 90deg; }
@@ -69,7 +69,7 @@ export const reportStyle = `
 @container (max-width: 640px) {
   .pn-headline, .pn .pn-properties, .pn-foot { flex-wrap: wrap; }
   .pn-headline h3 { flex: 1 1 80%; } .pn .pn-headline > p { margin-left: 0; } .pn .pn-headline > svg ~ p { margin-left: 26px; }
-  .pn .pn-assumed { flex-basis: 100%; white-space: normal; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; }
+  .pn .pn-assumed { flex-basis: 100%; }
   .pn .pn-assumed + button { margin-left: 22px; }
   .pn-verdicts, .pn-verdicts tbody, .pn-verdicts tr { display: block; }
   .pn-verdicts thead { display: none; }

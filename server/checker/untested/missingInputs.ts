@@ -3,27 +3,30 @@
  * never due. An event that no input gives and no action names is different, because no protocol could have made it.
  */
 import { types } from 'node:util'
+import type { AnyStateMachine } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { isFunction, nodesIn } from '../../code/functions.js'
 import { stringOf } from '../../code/syntax.js'
 import { actionsOf, stateNodes, visitReached } from '../../semantics/index.js'
+import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport } from '../../wire/report.js'
 
 /** These notes of a verdict name the cause already. */
 const explaining = ['silentActor', 'noMessage']
 
-/** The report with its `missingInputs`, if it has any. */
-export function withMissingInputs({ nodes }: Protocol, report: CheckReport): CheckReport {
+/**
+ * The report with its `missingInputs`, if it has any. If `inputs` names a role, its author has chosen among the events,
+ * so the report also lists the others as a bound of the model.
+ */
+export function withMissingInputs({ nodes, inputs }: Protocol, report: CheckReport): CheckReport {
   const { verdict, statistics, vacuity, properties } = report
   const isExplained = Object.values(properties).some(({ untested }) =>
     untested?.some(({ kind }) => explaining.includes(kind)),
   )
   if (verdict !== 'holds' || !statistics.complete || isExplained) return report
   const roles = Object.values(nodes)
-  // Nobody needs every method of a service.
-  const charts = roles.flatMap(({ machine }) => (asyncTraitsOf(machine) ? [] : stateNodes(machine.root)))
-  const missing = new Set(vacuity.unsentMessages.filter((type) => charts.some((each) => each.transitions.has(type))))
+  const missing = new Set(vacuity.unsentMessages.filter((type) => roles.some(({ machine }) => handles(machine, type))))
   if (missing.size === 0) return report
   const senders = roles.map(({ machine, actors, effects }) => {
     const { implementations } = machine
@@ -35,5 +38,24 @@ export function withMissingInputs({ nodes }: Protocol, report: CheckReport): Che
     for (const each of [...parts, ...literals, type]) if (typeof each === 'string') missing.delete(each)
     return missing.size === 0 ? 'stop' : undefined
   })
-  return missing.size > 0 ? { ...report, missingInputs: [...missing] } : report
+  if (missing.size === 0) return report
+  const leftOut = Object.keys(nodes)
+    .filter((role) => inputs[role])
+    .flatMap((role) =>
+      [...missing].filter((type) => handles(nodes[role].machine, type)).map((type) => none(role, type)),
+    )
+  return withAssumptions({ ...report, missingInputs: [...missing] }, leftOut)
 }
+
+/** A service does not count, because nobody needs all of its methods. */
+const handles = (machine: AnyStateMachine, type: string): boolean =>
+  !asyncTraitsOf(machine) && stateNodes(machine.root).some(({ transitions }) => transitions.has(type))
+
+const none = (role: string, type: string): Assumption => ({
+  kind: 'inputs',
+  role,
+  type,
+  events: [],
+  max: 0,
+  conditional: false,
+})

@@ -1,7 +1,8 @@
 /** The phrases of which the texts of assumptions are made. */
-import { listed, percent, plural } from '../text/amounts.js'
+import { groupBy } from '../collections.js'
+import { listed, percent, plural, pluralOf } from '../text/amounts.js'
 import { countOfRole } from '../text/names.js'
-import type { ActorBehaviour, AnyMessagesObstacle, AssumptionOf, ImpossibleFault } from './kinds.js'
+import type { ActorBehaviour, AnyMessagesObstacle, Assumption, AssumptionOf, ImpossibleFault } from './kinds.js'
 
 const obstacleTexts: Record<AnyMessagesObstacle, string> = {
   fifo: 'the network is FIFO',
@@ -24,6 +25,12 @@ export const quoted = (names: readonly string[]): string => listed(names.map((na
 export const targets = (nodes: readonly string[] | undefined): string => (nodes ? ` of ${nodes.join(', ')}` : '')
 export const timesText = (count: number): string => (count === 1 ? 'once' : `${count} times`)
 
+export const atMost = (max: number | 'unbounded', noun: string): string =>
+  max === 'unbounded' ? `any number of ${pluralOf(noun)}` : `at most ${plural(max, noun)}`
+
+/** The short form of {@link atMost}. */
+export const upTo = (max: number | 'unbounded', noun: string): string => atMost(max, noun).replace('at most', '≤')
+
 export const rolesText = (counts: Record<string, number>): string =>
   Object.entries(counts)
     .map(([role, count]) => countOfRole(count, role))
@@ -31,6 +38,9 @@ export const rolesText = (counts: Record<string, number>): string =>
 
 export const crashesText = ({ max, nodes, restart }: AssumptionOf<'crash'>): string =>
   `${plural(max, 'crash')}${targets(nodes)}${restart ? '' : ', without restart'}`
+
+export const unboundedCrashesText = ({ nodes, restart }: AssumptionOf<'unboundedCrashes'>): string =>
+  `any number of crashes${targets(nodes)}${restart ? '' : ', without restart'}`
 
 export const partitionsText = ({ max, nodes, shapes }: AssumptionOf<'partition'>): string =>
   `${plural(max, 'partition')}${targets(nodes)} (${shapes.join(', ')})`
@@ -73,12 +83,42 @@ export function clocksText({ drift, faultyClocks, skew, horizon }: AssumptionOf<
   return clauses.map((clause) => (clause ? `, ${clause}` : '')).join('')
 }
 
+/** The short form of {@link clocksText}: the worst drift, and the skew. */
+export function clockBoundsText({ drift, faultyClocks, skew }: AssumptionOf<'timing'>): string {
+  const worst = faultyClocks?.drift ?? drift
+  return `${worst > 0 ? `, drift ≤ ${percent(worst, 6)}` : ''}${skew === undefined ? '' : `, skew ≤ ${skew} ms`}`
+}
+
+/** How many inputs a run has at most, and which it never has: `≤ 1 “propose”, no “remove”`. Empty without such a bound. */
+export function boundedInputsText(all: readonly Assumption[]): string {
+  const byType = groupBy(
+    all.filter((each) => each.kind === 'inputs'),
+    ({ type }) => type,
+  )
+  const bounds = [...byType].map(([type, alike]) => ({
+    type,
+    most: alike.reduce((sum, each) => sum + mostOf(each), 0),
+  }))
+  const few = bounds.filter(({ most }) => most > 0 && most < Number.POSITIVE_INFINITY)
+  const never = bounds.filter(({ most }) => most === 0)
+  return [
+    ...(few.length > maxListedInputs
+      ? [`${few.length} bounded inputs`]
+      : few.map(({ type, most }) => `≤ ${most} “${type}”`)),
+    ...(never.length > maxListedInputs ? [`${never.length} inputs left out`] : never.map(({ type }) => `no “${type}”`)),
+  ].join(', ')
+}
+
+const mostOf = ({ events, max }: AssumptionOf<'inputs'>): number =>
+  max === 'unbounded' ? Number.POSITIVE_INFINITY : events.length * max
+
 /** Inputs of one type are listed by their payloads up to these sizes, and counted above them. */
 const maxListedInputs = 3
 const maxInputListChars = 60
 
 /** `inputs add(job 1) and add(job 2) to queue: once each` */
 export function inputsText({ role, type, events, max, conditional }: AssumptionOf<'inputs'>): string {
+  if (max === 0) return `no input ${type} to ${role}`
   const often = max === 'unbounded' ? 'any number' : `${max === 1 ? '' : 'up to '}${timesText(max)}`
   const condition = conditional ? ', while a condition is true' : ''
   if (events.length === 1) return `input ${type} to ${role}: ${often}${condition}`

@@ -2,8 +2,11 @@
 import { listed, number, plural, pluralOf } from '../text/amounts.js'
 import { type Assumption, type AssumptionOf, isFault } from './kinds.js'
 import {
+  atMost,
   attemptText,
   behaviourText,
+  boundedInputsText,
+  clockBoundsText,
   clocksText,
   crashesText,
   faultNames,
@@ -15,11 +18,13 @@ import {
   rolesText,
   targets,
   timesText,
+  unboundedCrashesText,
+  upTo,
 } from './phrases.js'
 
 interface Wording<Of> {
   text(assumption: Of): string
-  /** The phrase in a one-line summary, if it is not `text`. `false` leaves out what restricts no run. */
+  /** The phrase on the line of a verdict. Only sizes, faults and bounds have one: the rest is under *Details*. */
   brief?(assumption: Of, all: readonly Assumption[]): string | false
   /** True if only a search finds out that it applies. A report that rests on several searches needs those of all. */
   readonly isFound?: true
@@ -28,9 +33,8 @@ interface Wording<Of> {
 }
 
 const probed = '(tested on samples, not proved)'
-const untilStable = 'asynchronous until the network stabilises, then'
 
-/** In the order of a summary: the most surprising first, because the end of the line may be cut. */
+/** In the order of a report: the nodes, then the most surprising. */
 export const wordings: { readonly [Kind in Assumption['kind']]: Wording<AssumptionOf<Kind>> } = {
   nodes: {
     text: ({ counts }) => rolesText(counts),
@@ -53,12 +57,10 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
     isFound: true,
     text: ({ role }) =>
       `nothing depends on an id that ${role} has dropped, so it gets that id again, whatever its order (tested on samples, not proved)`,
-    brief: () => 'old ids do not matter',
   },
   dependsOnIds: {
     isFound: true,
     text: ({ role }) => `"${role}" depends on the values of ids, so no \`holds\` that it affects rests on reused ones`,
-    brief: () => false,
   },
   noBrowser: {
     isFound: true,
@@ -66,13 +68,11 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
     text: ({ names }) =>
       `imported code tests for ${quoted(names)}, and loads as on a server (to check its branch for a browser, write ` +
       `Object.assign(globalThis, { ${names.map((name) => `${name}: ${name === 'window' ? 'globalThis' : '...'}`).join(', ')} }) above the import)`,
-    brief: ({ names }) => `a server without ${quoted(names)}`,
   },
   missingModules: {
     isFound: true,
     isStandIn: true,
     text: ({ names }) => `no step depends on what top-level code got from ${quoted(names)}, which did not load`,
-    brief: () => 'modules that did not load do not matter',
   },
   replacedModules: {
     isFound: true,
@@ -84,64 +84,54 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
     isStandIn: true,
     text: ({ role, names }) =>
       `each ${role} has its own ${quoted(names)}, which only its steps count up and no crash resets`,
-    brief: () => 'each node has its own id counter, never reset',
   },
   browserStorage: {
     isFound: true,
     isStandIn: true,
     text: ({ role }) =>
       `the browser storage of each ${role} is that of a first visit, and skipped actions and actors do not change it`,
-    brief: () => 'browser storage as on a first visit',
   },
   blankPage: {
     isFound: true,
     isStandIn: true,
     text: ({ role, names }) => `${role} sees ${quoted(names)} of a blank page that never changes`,
-    brief: () => 'a blank page',
   },
   loadedInBlankPage: {
     isFound: true,
     isStandIn: true,
     text: ({ names }) => `top-level code saw ${quoted(names)} of a blank page`,
-    brief: () => 'a blank page',
   },
   absentActors: {
     isFound: true,
     isStandIn: true,
     text: ({ role, names }) =>
       `nothing outside the model registers ${quoted(names)}, which system.get in ${role} did not find (see the option \`system\`)`,
-    brief: ({ names }) => `no actor ${quoted(names)} outside the model`,
   },
   separateClones: {
     isFound: true,
     isStandIn: true,
     text: ({ role }) =>
       `equal objects that structuredClone copies in ${role} are not one object (tested on samples, not proved)`,
-    brief: () => 'cloned data shares no objects',
   },
   separateOutcomes: {
     isFound: true,
     isStandIn: true,
     text: ({ role }) => `each object that an actor gives ${role} is new, as if parsed from JSON`,
-    brief: () => 'results of actors share no objects',
   },
   laterEvents: {
     isFound: true,
     isStandIn: true,
     text: ({ role, names }) => `skipped actions of ${role} send ${quoted(names)} only as its inputs do`,
-    brief: () => false,
   },
   skippedChanges: {
     isFound: true,
     isStandIn: true,
     text: ({ role, names }) => `nothing reads what skipped actions of ${role} would change in ${quoted(names)}`,
-    brief: () => false,
   },
   actorBodies: {
     isFound: true,
     text: ({ role, names, behaviour }) =>
       `${names.length > 1 ? 'each of ' : ''}${quoted(names)} (${role}) ${behaviourText(behaviour)}${paceText(behaviour)} (its body is not run)`,
-    brief: ({ names }) => (names.length > 1 ? 'code of invoked actors not run' : `code of ${quoted(names)} not run`),
   },
   skippedActions: {
     isFound: true,
@@ -149,269 +139,227 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
       names.length > 1
         ? `the actions ${quoted(names)} of ${role} are recorded and not run (errors after their first effect are not seen)`
         : `the action ${quoted(names)} of ${role} is recorded and not run (errors after its first effect are not seen)`,
-    brief: ({ names }) => `${names.length > 1 ? 'actions with side effects' : quoted(names)} not run`,
   },
   reliableCalls: {
     isFound: true,
     text: ({ role }) =>
       `a call of ${role} rejects only if its method throws or a connection breaks (it has no \`failures\` or \`timeoutMs\`)`,
-    brief: () => 'no failed calls',
   },
   separatedObjects: {
     isFound: true,
     text: ({ role, names }) =>
       `an object that ${role} stores twice in ${quoted(names)} is two objects in the next call (store it once, and refer to it by an id)`,
-    brief: () => false,
   },
   returnedState: {
     isFound: true,
     text: ({ role, names }) =>
       `what ${quoted(names)} of ${role} returns is only a result, and not its new state (change the state in place)`,
-    brief: () => false,
   },
   fixedGetters: {
     isFound: true,
     isStandIn: true,
     text: ({ role, names }) =>
       `the getter ${quoted(names)} of ${role} keeps its first value when the data changes in place (compute it with a function)`,
-    brief: ({ role }) => `getters of ${role} never change`,
   },
   plainCollections: {
     isFound: true,
     isStandIn: true,
     text: ({ role }) =>
       `in a call of ${role}, an array, a Set or a Map loses its class and its properties (pass an object for both)`,
-    brief: () => 'calls pass plain collections',
   },
   lateChanges: {
     isFound: true,
     isStandIn: true,
     text: ({ role }) =>
       `what a method of ${role} changes after an \`await\`, in a \`then\` or in a tick is lost (change the state before it returns)`,
-    brief: ({ role }) => `${role} loses late changes`,
   },
   sharedInstances: {
     isFound: true,
     text: ({ role, names }) =>
       `${role} does not compare by identity the instances of ${quoted(names)} that a service gives it (a network would copy them)`,
-    brief: () => false,
   },
   timedWaits: {
     isFound: true,
     text: ({ role, names }) =>
       `a call of ${quoted(names)} that waits at ${role} is tried again after other calls, and not when time passes (wake it with \`setTimer\`)`,
-    brief: () => false,
   },
   missingGlobals: {
     isFound: true,
     text: ({ role, names }) => `${role} would do the same if ${quoted(names)} were defined (add what is missing)`,
-    brief: () => false,
   },
   replacedSender: {
     isFound: true,
     text: ({ role, names }) =>
       `${role} does not need the field \`from\` of ${quoted(names)}, where it gets the id of the emitting node (give the field another name)`,
-    brief: () => false,
   },
   overlappingRounds: {
     isFound: true,
     text: ({ role }) =>
       `while two rounds of ${role} have left calls or sleeps open, \`repeatMs\` waits for the later one`,
-    brief: () => false,
   },
   ignoredSettings: {
     isFound: true,
     text: ({ role, names }) => `the database connections of ${role} work as they would without ${quoted(names)}`,
-    brief: ({ names }) => `no effect of ${names.join(', ')}`,
   },
   separatePools: {
     isFound: true,
     text: ({ role }) =>
       `a pool of ${role} has no limit across runs: no run waits for a connection that another one holds`,
-    brief: () => 'no pool limit across runs',
   },
   separateSubqueries: {
     isFound: true,
     text: ({ role }) => `in ${role}, a subquery that locks or writes runs once and in full, whatever the query plan`,
-    brief: () => 'subqueries run once',
   },
   sortedRows: {
     isFound: true,
     text: ({ role, names }) =>
       `where no order is asked for, the rows of ${quoted(names)} of ${role} come in the order of their ids`,
-    brief: () => 'rows in the order of their ids',
   },
   unwatchedState: {
     isFound: true,
     text: ({ role, names }) => `no state that is kept in ${quoted(names)} affects ${role}`,
-    brief: () => 'no hidden state',
   },
   ormTimeouts: {
     isFound: true,
     text: ({ role, names }) => `no timeout of ${quoted(names)} expires in ${role} (it has no \`timeoutMs\`)`,
-    brief: () => 'no timeouts of the ORM',
   },
   summarizedResults: {
     isFound: true,
     text: ({ role, names }) =>
       `nothing depends on the inside of ${quoted(names)} in a result or an error of ${role}, which a state cannot hold`,
-    brief: () => 'results as data',
   },
   optionalColumns: {
     isFound: true,
     text: ({ role, names }) =>
       `${role} has ${quoted(names)}, which a statement names before any row has it (declare the option \`columns\`)`,
-    brief: ({ names }) => `${quoted(names)} assumed to exist`,
   },
   mixedColumns: {
     isFound: true,
     text: ({ role, names }) =>
       `${role} keeps values of several types in ${quoted(names)}, as in a JSON column (declare the option \`columns\`)`,
-    brief: ({ names }) => `${quoted(names)} assumed to take any type`,
   },
   richColumns: {
     isFound: true,
     text: ({ role, names }) =>
       `${role} returns the dates and sets inside ${quoted(names)} as they were written, unlike a JSON column (declare the option \`columns\`)`,
-    brief: () => false,
   },
   queueDuplicates: {
     isFound: true,
     text: ({ role, max }) =>
       `${role} ${max ? `at most ${timesText(max)}` : 'never'} delivers a message that is hidden or deleted (raise its option \`duplicates\`)`,
-    brief: ({ role, max }) => `${max ? `≤ ${plural(max, 'duplicate')}` : 'no duplicates'} from ${role}`,
   },
   emptyPolls: {
     isFound: true,
     text: ({ role, max }) =>
       `a poll of ${role} ${max ? `at most ${timesText(max)} in a row` : 'never'} misses a visible message (raise its option \`emptyPolls\`)`,
-    brief: ({ role, max }) =>
-      max ? `≤ ${plural(max, 'poll')} in a row may miss a message` : `no poll of ${role} misses a message`,
   },
   durableStore: {
     text: ({ role }) => `a crash of ${role} loses no write that it has acknowledged`,
-    brief: ({ role }) => `${role} loses no write`,
   },
   orderedCalls: {
     isFound: true,
     text: ({ role, names }) => `overlapping calls of ${role} reach ${listed(names)} in order (one connection, no pool)`,
-    brief: () => 'no connection pool',
   },
   restartedTimeouts: {
     isFound: true,
     text: ({ role }) => `after a restart of ${role}, a timeout ends at once or starts over`,
-    brief: () => 'timeouts reset by a restart',
   },
   sampledLifetimes: {
     isFound: true,
     text: ({ role }) => `a key of ${role} whose TTL is read has all of its time left, or none`,
-    brief: () => 'two values of a TTL',
   },
   replyOrder: {
     isFound: true,
     text: ({ role, names }) =>
       `${role} answers ${quoted(names)} in one page, and the order of the items does not matter`,
-    brief: () => false,
   },
   expiredReceipts: {
     isFound: true,
     text: ({ role }) => `if a node receives a message of ${role} again, its delayed \`ack\` has no effect`,
-    brief: () => false,
   },
   extraAborts: {
     isFound: true,
     text: ({ role }) => `serializable transactions of ${role} may fail more often than in PostgreSQL`,
-    brief: () => 'extra serialization failures',
   },
   undeclaredDelay: {
     text: ({ role, name }) => `the delay "${name}" of ${role} is not declared, so it is 0 ms`,
-    brief: ({ name }) => `undeclared delay "${name}" is 0 ms`,
   },
   ids: {
     isFound: true,
     text: ({ role }) =>
       `${role} gets one fixed sequence of ids, so other values and other orders of them are not tried`,
-    brief: () => 'one fixed sequence of ids',
   },
   random: {
     isFound: true,
     isStandIn: true,
     text: ({ role, values }) =>
       `Math.random() in ${role} returns ${values === 'distinct' ? 'one fixed sequence of distinct numbers, so other orders of them are not tried' : values.join(' or ')}`,
-    brief: () => 'fixed random numbers',
   },
   randomBytes: {
     isFound: true,
     text: ({ role }) =>
       `randomBytes() and randomInt() in ${role} return one fixed sequence, so other values are not tried (list some in \`random\`)`,
-    brief: () => 'fixed random numbers',
   },
   fixedDate: {
     isFound: true,
     isStandIn: true,
     text: ({ role, now }) => `Date.now() in ${role} always returns ${now}`,
-    brief: () => 'fixed date',
   },
   startDate: {
     isFound: true,
     text: ({ start }) => `clocks start at ${new Date(start).toISOString()}`,
-    brief: () => 'fixed start date',
   },
   partialErrorSearch: {
     text: ({ states }) =>
       `no machine throws in the states that were not visited (the search ended after ${plural(states, 'state')}; declare \`noUnhandledError()\` to search all)`,
-    brief: () => 'nothing throws later (the search ended at its goal)',
   },
   heldMessages: {
     text: ({ until }) =>
       until === 'restart'
         ? 'messages to a crashed node wait for its restart (the crash loses none without `faults.crash.losesMessages`)'
         : 'messages on a cut link wait until it heals (the partition loses none)',
-    brief: ({ until, mayBeLost }) => !mayBeLost && `${until === 'restart' ? 'crashes' : 'partitions'} lose no messages`,
   },
-  within: { text: () => 'only states that `within` allows', brief: () => false },
+  within: { text: () => 'only states that `within` allows' },
   messageBound: {
     text: ({ properties, notTried }) =>
       `no more messages in flight than \`within\` allows, for ${quoted(properties)} (a proof for any number ${attemptText(notTried)})`,
-    brief: () => false,
   },
   partlyJudgedBorder: {
     text: ({ properties }) =>
       `${quoted(properties)} may be violated just beyond the bound (only some of the steps that leave it were tested)`,
-    brief: () => false,
   },
   initially: {
     text: () => 'only initial states that `initially` allows',
     brief: () => 'only starts that `initially` allows',
   },
-  links: { text: linksText, brief: () => 'messages only over the declared links' },
+  links: { text: linksText, brief: () => 'only the declared links' },
   messageFault: {
-    text: ({ fault, max }) =>
-      max === 'unbounded' ? `any number of ${pluralOf(fault)}` : `at most ${plural(max, fault)}`,
-    brief: ({ fault, max }) => (max === 'unbounded' ? `any number of ${pluralOf(fault)}` : `≤ ${plural(max, fault)}`),
+    text: ({ fault, max }) => atMost(max, fault),
+    brief: ({ fault, max }) => upTo(max, fault),
   },
-  crash: { text: (crash) => `at most ${crashesText(crash)}`, brief: (crash) => `≤ ${crashesText(crash)}` },
-  unboundedCrashes: {
-    text: ({ nodes, restart }) => `any number of crashes${targets(nodes)}${restart ? '' : ', without restart'}`,
+  crash: {
+    text: (crash) => `at most ${crashesText(crash)}`,
+    brief: ({ max, nodes, restart }) => `${upTo(max, 'crash')}${targets(nodes)}${restart ? '' : ' for good'}`,
   },
+  unboundedCrashes: { text: unboundedCrashesText, brief: unboundedCrashesText },
   failedCalls: {
-    text: ({ role, max }) =>
-      `${max === 'unbounded' ? 'any number of failed calls' : `at most ${plural(max, 'failed call')}`} per ${role}`,
+    text: ({ role, max }) => `${atMost(max, 'failed call')} per ${role}`,
+    brief: ({ role, max }) => `${upTo(max, 'failed call')} per ${role}`,
   },
-  maxDown: { text: ({ max }) => `at most ${plural(max, 'node')} down at once` },
-  breaks: {
-    text: ({ max }) =>
-      max === 'unbounded' ? 'any number of broken connections' : `at most ${plural(max, 'broken connection')}`,
-  },
+  maxDown: { text: ({ max }) => `${atMost(max, 'node')} down at once`, brief: ({ max }) => `≤ ${max} down at once` },
+  breaks: { text: ({ max }) => atMost(max, 'broken connection'), brief: ({ max }) => upTo(max, 'broken connection') },
   connections: {
     text: ({ between }) =>
       `connections (${between?.map((pair) => pair.join(' ↔ ')).join(', ') ?? 'all nodes'}): both ends learn of a break or crash before the next connection opens`,
-    brief: () => 'both ends notice a broken connection',
   },
-  partition: { text: (cut) => `at most ${partitionsText(cut)}`, brief: (cut) => `≤ ${partitionsText(cut)}` },
+  partition: {
+    text: (cut) => `at most ${partitionsText(cut)}`,
+    brief: ({ max, nodes }) => `${upTo(max, 'partition')}${targets(nodes)}`,
+  },
   byzantine: {
     text: ({ nodes, types, max }) =>
       `byzantine: ${nodes.join(', ')} may send ${types.join(', ')} to anyone${max === undefined ? '' : `, at most ${plural(max, 'time')} in all`}`,
+    brief: ({ nodes }) => `byzantine ${listed(nodes)}`,
   },
   noFault: {
     text: ({ fault }) => `no ${pluralOf(fault)}`,
@@ -419,56 +367,47 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   },
   fairness: {
     text: ({ level, actions }) => `${level === 'none' ? 'need not happen' : `${level}ly fair`}: ${actions.join(', ')}`,
-    brief: ({ level }) => level !== 'none' && `${level} fairness`,
   },
   finerTick: {
     text: ({ tick }) => `also searched in ticks of ${tick} ms`,
-    brief: ({ tick }) => `time in steps of ${tick} ms`,
   },
   probedTick: {
     isFound: true,
     text: ({ tick }) => `ticks finer than ${tick} ms add nothing (tested on samples, not proved)`,
-    brief: () => false,
   },
-  inputs: { text: inputsText },
+  inputs: { text: inputsText, brief: (_, all) => boundedInputsText(all) },
   order: {
     text: ({ fifo }) => (fifo ? 'messages between two nodes stay in order' : 'messages may overtake each other'),
-    brief: ({ fifo }) => fifo && 'messages stay in order',
+    brief: ({ fifo }) => fifo && 'messages in order',
   },
   timing: {
     text: (timing) =>
-      `${timing.partial ? untilStable : 'synchronous:'} messages within ${timing.delta} ms${timing.drift ? '' : ', clocks exact'}${clocksText(timing)} (in ticks of ${timing.tick} ms)`,
-    brief: (timing) =>
-      `${timing.partial ? `${untilStable} messages within` : 'delays ≤'} ${timing.delta} ms${clocksText(timing)}`,
+      `${timing.partial ? 'asynchronous until the network stabilises, then' : 'synchronous:'} messages within ${timing.delta} ms${timing.drift ? '' : ', clocks exact'}${clocksText(timing)} (in ticks of ${timing.tick} ms)`,
+    brief: (timing) => `${timing.partial ? 'eventually ' : ''}delays ≤ ${timing.delta} ms${clockBoundsText(timing)}`,
   },
   probedDate: {
     isFound: true,
     text: ({ horizon }) =>
       `the date makes no difference${horizon === undefined ? '' : `, nor does the age of times older than ${horizon} ms`} ${probed}`,
-    brief: () => 'the date does not matter',
   },
   reusedCalls: {
     isFound: true,
     text: () =>
       'code reads `$call` only by name, so a number that nothing carries is used again, and strong fairness takes such calls as equal',
-    brief: () => 'the numbers of finished calls do not matter',
   },
   wholeTicks: {
     isFound: true,
     text: () => 'a finer tick opens no trap, and no way out of one',
-    brief: () => 'a finer `tick` changes nothing',
   },
   probedGrowth: {
     isFound: true,
     text: ({ keys, apart, period }) =>
       `${period ? `adding multiples of ${period} to` : 'the size of'} ${listed(keys)} makes no difference ${probed}${apart === undefined ? '' : `, but no two of them are more than ${apart} apart`}`,
-    brief: ({ keys }) => `only differences in ${listed(keys)} matter`,
   },
   initialInputs: { text: ({ role, count }) => `each ${role} starts with any of ${count} inputs` },
   losesMessages: {
     text: () =>
       'any message to a crashed node may be lost while it is down (`faults.crash.losesMessages`), which does not count as a loss of the network',
-    brief: () => 'crashes may lose messages',
   },
   midStep: {
     text: () =>
@@ -477,7 +416,6 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   wholeSteps: {
     isFound: true,
     text: () => 'a crash comes between steps: a step sends all its messages or none, and completes all its syncs',
-    brief: () => 'crashes only between steps',
   },
   durable: {
     text: ({ role, keys }) => `${quoted(keys)} of each ${role} ${keys.length === 1 ? 'survives' : 'survive'} a crash`,
@@ -486,6 +424,7 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   membership: {
     text: ({ change, max, nodes }) =>
       max === 0 ? `no node ${change}s by itself` : `nodes${targets(nodes)} ${change} at most ${timesText(max)}`,
+    brief: ({ change, max }) => max > 0 && upTo(max, change),
   },
   newStorage: { text: () => 'a node that joins again has lost its durable keys' },
   explicitSync: {
@@ -500,13 +439,11 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   },
   messagesStay: {
     text: () => 'a delivered message stays in `messages`, because it may arrive again',
-    brief: () => false,
   },
   unhandledKept: { text: () => 'a message waits until its receiver handles it' },
   outsideActors: {
     text: ({ role, names }) =>
       `${role} gets no answer from ${quoted(names)}, and sees only the declared data there, which never changes`,
-    brief: () => 'outside actors never answer or change',
   },
   outsideParent: { text: ({ role }) => `the parent of ${role} is outside the protocol and never answers` },
   finiteRejections: { text: () => 'full queues do not reject messages for ever' },
@@ -514,58 +451,48 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
     isFound: true,
     text: ({ after }) =>
       `machines keep no state outside their context (tested in the first ${number(after)} steps, and in a sample of the others)`,
-    brief: () => 'no hidden state',
   },
   unreadCode: {
     isFound: true,
     text: ({ names }) =>
       `no step gets the real time or a real random number through ${quoted(names)} (not all of that code was read)`,
-    brief: () => 'no hidden clock',
   },
   keptSources: {
     isFound: true,
     text: ({ names }) =>
       `no step calls ${quoted(names)} through a variable that has kept it (not watched while a debugger is attached)`,
-    brief: () => 'no hidden clock',
   },
   pureCallbacks: {
     isFound: true,
     text: () =>
       'in a callback over the items of a set, a map or an object, no getter or method such as `has` has a side effect, ' +
       'and it does not matter which item throws first (only some orders were tried)',
-    brief: () => 'pure callbacks over sets',
   },
   setting: { text: ({ text }) => text },
   asynchronous: {
     text: () => 'asynchronous: a timer may fire and a message may arrive at any moment',
-    brief: () => 'asynchronous',
   },
   equalObjects: {
     isFound: true,
     text: ({ role }) => `${role} does not compare equal objects by identity (tried in many combinations, not in all)`,
-    brief: () => false,
   },
   impossibleFault: {
     text: ({ fault, shape, reason }) =>
       `${faultNames[fault]}${shape ? ` (${shape})` : ''} is declared but can never happen (${reason})`,
-    brief: () => false,
   },
   roundedTimes: {
     isFound: true,
     text: () => 'times are rounded outward, which can only add runs',
-    brief: () => false,
   },
   ordersKept: {
     text: ({ place, tooMany }) => {
       const details = [place, tooMany && 'too many orders to try'].filter(Boolean).join(': ')
       return `states also differ in the order of Sets, Maps and the keys of objects, because a machine or a property reads this order${details && ` (${details})`}`
     },
-    brief: () => false,
   },
   datesKept: {
     text: ({ reason = 'a machine or a property does not only add, subtract and compare times' }) =>
       `states also differ in the time since the start, because ${reason}`,
-    brief: () => false,
   },
 }
 

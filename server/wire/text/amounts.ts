@@ -94,10 +94,13 @@ export const moment = (milliseconds: number, decimals = 3): string =>
 export const clockTime = (milliseconds: number): string =>
   milliseconds < 1000 ? `${fixed(milliseconds, 2)} ms` : `${fixed(milliseconds / 1000, 5)} s`
 
-/** Formats a length of virtual time: `45 s`, `10 min`, `24 h`. */
+const minutesPerDay = 1440
+
+/** Formats a length of virtual time: `45 s`, `10 min`, `24 h`, `365 days`. */
 export function timeSpan(milliseconds: number): string {
   const minutes = milliseconds / 60_000
   if (minutes < 2 || !Number.isInteger(minutes)) return `${inSeconds(milliseconds)} s`
+  if (minutes >= 3 * minutesPerDay && minutes % minutesPerDay === 0) return `${number(minutes / minutesPerDay)} days`
   return minutes >= 120 && minutes % 60 === 0 ? `${number(minutes / 60)} h` : `${number(minutes)} min`
 }
 

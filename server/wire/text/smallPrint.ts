@@ -11,7 +11,9 @@ export const briefAssumptions = (
 
 /** Warnings about a report, most serious first, with identifiers in backticks. Reached limits are not included. */
 export function warningsOf(report: CheckReport): string[] {
-  const { warnings = [], vacuity, missingInputs } = report
+  const { warnings = [], vacuity, missingInputs = [], assumed = [] } = report
+  const isLeftOut = (type: string) => assumed.some((each) => each.kind === 'inputs' && each.type === type)
+  const forgotten = missingInputs.filter((type) => !isLeftOut(type))
   return [
     ...warnings,
     // A search that has ended at a violation has not seen all states.
@@ -19,11 +21,11 @@ export function warningsOf(report: CheckReport): string[] {
       l10n.t('A condition was never true: {0}.', condition),
     ),
     ...assumptionWarnings(report),
-    ...(missingInputs
+    ...(forgotten.length > 0
       ? [
           l10n.t(
             'Never exercised: {0}, which nothing sends. Is an entry of `inputs` missing?',
-            `\`${missingInputs.join('`, `')}\``,
+            `\`${forgotten.join('`, `')}\``,
           ),
         ]
       : []),

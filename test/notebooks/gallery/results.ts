@@ -9,6 +9,7 @@ import { scopeNotes } from '../../../server/wire/scope.js'
 import { cli } from '../../bundles.js'
 import { assertDiagrams } from './diagrams.js'
 import { fileOf } from './notebooks.js'
+import { assertRightDesigns } from './rightDesigns.js'
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
 
@@ -39,13 +40,7 @@ export async function resultsOf(names: readonly string[]): Promise<(name: string
       notebook.checks.flatMap(({ warnings = [] }) => warnings).join('\n'),
       /reads nothing|never entered/,
     )
-    assert.deepEqual(
-      notebook.checks.flatMap(({ protocol, verdict, warnings = [] }) =>
-        verdict === 'holds' ? warnings.map((warning) => `${protocol}: ${warning}`) : [],
-      ),
-      [],
-      'A right design prints no warning.',
-    )
+    assertRightDesigns(notebook.checks)
     assertDiagrams([...notebook.checks, ...notebook.frontiers, ...notebook.simulations])
     const text = readFileSync(fileOf(name), 'utf8')
     const lines = [

@@ -25,6 +25,9 @@ test('of all that was never exercised, only an event that nothing could send is 
   assert.deepEqual(warningsOf(await check(model)), [
     'Never exercised: `cancel`, which nothing sends. Is an entry of `inputs` missing?',
   ])
+  const chosen = await check(model.with({ inputs: { buyer: [] } }))
+  assert.deepEqual([warningsOf(chosen), chosen.missingInputs], [[], ['cancel']])
+  assert.ok(chosen.briefAssumptions!.includes('no “cancel”'))
   const fed = await check(model.with({ inputs: { buyer: [{ event: { type: 'cancel' }, max: 1 }] } }))
   assert.deepEqual([warningsOf(fed), fed.vacuity.unsentMessages], [[], ['refused', 'sorry']])
 })

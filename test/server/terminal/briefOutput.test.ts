@@ -76,7 +76,7 @@ test('a bug of three steps takes at most 20 lines, and --verbose has the rest', 
   }
 })
 
-longTest('a check that holds takes three lines, with the most surprising assumption', async () => {
+longTest('a check that holds takes three lines, with its sizes and faults', async () => {
   const harmless = payment
     .replace('context.charges + 1', '1')
     .replace(
@@ -85,7 +85,7 @@ longTest('a check that holds takes three lines, with the most surprising assumpt
     )
   const [, verdict, assumed, next] = (await printed(harmless)).split('\n')
   assert.match(verdict, /^✓ .* hold · An idempotent bank/)
-  assert.match(assumed, /^ {2}Assumes 1 shop, 1 bank · crashes lose no messages · ≤ 2 losses · .* asynchronous$/)
+  assert.match(assumed, /^ {2}Assumes 1 shop, 1 bank · ≤ 2 losses · .* no other faults/)
   assert.equal(next, '')
 })
 

@@ -85,6 +85,10 @@ test('moments of virtual time are as exact as wanted', () => {
   assert.deepEqual([moment(999.999, 6), moment(1234.567, 6)], ['999.999 ms', '1.234567 s'])
   assert.deepEqual([inSeconds(60_000), inSeconds(3210, 1)], ['60', '3.2'])
   assert.deepEqual([90_000, 600_000, 610_000, 7_200_000].map(timeSpan), ['90 s', '10 min', '610 s', '2 h'])
+  assert.deepEqual(
+    [24, 365 * 24].map((hours) => timeSpan(hours * 3_600_000)),
+    ['24 h', '365 days'],
+  )
 })
 
 test('one thing has its unit in the singular', () => {

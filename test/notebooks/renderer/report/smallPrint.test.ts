@@ -15,10 +15,10 @@ const { holds } = sampleReports()
 const briefOf = (records: Assumption[]) => briefAssumptions({ ...assuming(records), properties: {} })
 
 test('a model without faults', () => {
-  assert.deepEqual(briefOf(assumptionsOf(plain)), ['3 servers', 'no faults', 'asynchronous'])
+  assert.deepEqual(briefOf(assumptionsOf(plain)), ['3 servers', 'no faults'])
 })
 
-test('faults, fairness and the finest tick come first', () => {
+test('the line has the sizes, the faults and the bound on delays', () => {
   const assumptions = assumptionsOf(
     plain.with({
       network: { order: 'fifo', loss: 'unbounded' },
@@ -30,27 +30,26 @@ test('faults, fairness and the finest tick come first', () => {
   )
   assert.deepEqual(briefOf([...assumptions, { kind: 'probedTick', tick: 5 }]), [
     ...['3 servers', 'any number of losses', '≤ 1 crash', 'no other faults'],
-    ...['weak fairness', 'time in steps of 5 ms', 'messages stay in order', 'delays ≤ 20 ms'],
+    ...['messages in order', 'delays ≤ 20 ms'],
   ])
 })
 
 test('a fault that cannot happen is a warning, and no assumption', () => {
   const lossy = plain.with({ network: { loss: { max: 1 } } })
   const assumptions = assumptionsOf(lossy, false, [{ fault: 'loss', reason: 'no message is ever in flight' }])
-  assert.deepEqual(briefOf(assumptions), ['3 servers', 'no faults', 'asynchronous'])
+  assert.deepEqual(briefOf(assumptions), ['3 servers', 'no faults'])
   const warnings = warningsOf({ ...holds, ...assuming(assumptions) })
   assert.ok(warnings.includes('Loss is declared but can never happen (no message is ever in flight).'))
 })
 
-test('what was left out of the model comes before the end of the line, which may be cut', () => {
+test('the line has the bounds on starts and inputs, but not what was skipped', () => {
   const limited = plain.with({ inputs: { server: [{ event: { type: 'poke' }, max: 2 }] }, initially: () => true })
   const assumptions: Assumption[] = [
     ...assumptionsOf(limited),
     { kind: 'skippedActions', role: 'server', names: ['save'] },
   ]
   assert.deepEqual(briefOf(assumptions), [
-    ...['3 servers', '"save" not run', 'only starts that `initially` allows', 'no faults'],
-    ...['input poke to server: up to 2 times', 'asynchronous'],
+    ...['3 servers', 'only starts that `initially` allows', 'no faults', '≤ 2 “poke”'],
   ])
 })
 
@@ -61,9 +60,18 @@ test('nodes that leave and clocks that drift are faults', () => {
   }
 })
 
-test('messages that wait for a restart come before the declared faults', () => {
-  const assumptions = assumptionsOf(plain.with({ faults: { crash: { max: 1 } } }))
-  assert.deepEqual(briefOf(assumptions).slice(0, 3), ['3 servers', 'crashes lose no messages', '≤ 1 crash'])
+test('a budget of timers is named only by a verdict that it has cut', () => {
+  assert.deepEqual(briefOf(assumptionsOf(plain.with({ timers: { '*': { max: 2 } } }))), ['3 servers', 'no faults'])
+})
+
+test('nothing is said of the disk of a node that cannot crash', () => {
+  const stored = { machine: createMachine({ context: { file: '' } }), durable: ['file'] }
+  const nodes = { worker: stored, storage: stored }
+  const model = protocol({ name: 'Files', nodes, faults: { crash: { max: 1, nodes: ['worker'] } } } as never)
+  assert.deepEqual(
+    assumptionsOf(model).filter(({ kind }) => kind === 'durable'),
+    [{ kind: 'durable', role: 'worker', keys: ['file'] }],
+  )
 })
 
 test('a stored report without records is summarised from its phrases', () => {

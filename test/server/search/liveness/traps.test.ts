@@ -60,7 +60,7 @@ test('a failed call is no way out of a trap, but a lucky choice of its handler i
   for (const order of ['breadth-first', 'depth-first'] as const) {
     const { properties, briefAssumptions } = await check(polling, { order, threads: 1 })
     assert.deepEqual([properties.fails.verdict, properties.lucky.verdict], ['violated', 'holds'])
-    assert.match(briefAssumptions!.join(), /at most 1 failed call per poller.*no other faults/)
+    assert.match(briefAssumptions!.join(), /≤ 1 failed call per poller.*no other faults/)
   }
 })
 

@@ -260,8 +260,8 @@ longTest('a lasso with reused ids is replayed and explored', async () => {
 test('a loop is decided within `depth`, and ids stay fresh if reuse gets no further', async () => {
   for (const depth of [5, 12]) {
     assert.equal((await check(node({ go: keep(uuid) }, 'unbounded'), { depth })).verdict, 'holds')
-    const { verdict, briefAssumptions } = await check(node({ go: keep(uuid) }, 20), { depth })
-    assert.deepEqual([verdict, briefAssumptions!.includes('old ids do not matter')], ['unknown', false])
+    const { verdict, assumed } = await check(node({ go: keep(uuid) }, 20), { depth })
+    assert.deepEqual([verdict, assumed!.some(({ kind }) => kind === 'reusedIds')], ['unknown', false])
   }
 })
 
@@ -280,8 +280,8 @@ test('cover, conforms and a TLA+ module say that they reuse ids', async () => {
 })
 
 longTest('a large finite model is decided with fresh ids', async () => {
-  const { verdict, briefAssumptions } = await check(node({ go: keep(uuid) }, 12, undefined, { role: { count: 4 } }))
-  assert.deepEqual([verdict, briefAssumptions!.includes('old ids do not matter')], ['holds', false])
+  const { verdict, assumed } = await check(node({ go: keep(uuid) }, 12, undefined, { role: { count: 4 } }))
+  assert.deepEqual([verdict, assumed!.some(({ kind }) => kind === 'reusedIds')], ['holds', false])
 })
 
 longTest('a loop has the same result with threads and after a checkpoint', async (context) => {
