@@ -20,7 +20,7 @@ async function packed(text, manifest) {
 test('without a repository, vsce accepts the page, which keeps the texts of its links', async () => {
   await assert.rejects(packed(page, {}), /Couldn't detect the repository/)
   const text = await packed(withoutAddresses(page), {})
-  assert.match(text, /Begin with the tutorial, Async code or Your machines\./)
+  assert.match(text, /Begin with the tutorial or Protocols\./)
   assert.doesNotMatch(text, /^!/m)
 })
 
@@ -30,12 +30,12 @@ test('with a repository, the picture and the links lead into it', async () => {
   assert.ok(text.includes('[tutorial](https://github.com/OWNER/NAME/blob/HEAD/docs/tutorial.md)'))
 })
 
-test("the page's example finds its race", (context) => {
+test("the page's example finds two leaders", (context) => {
   const folder = scratchFolder('protocol-notebook')
   context.after(() => fs.rmSync(folder, { recursive: true }))
-  fs.writeFileSync(path.join(folder, 'shop.protocol.md'), page)
-  const args = [path.join(repository, 'dist/cli.js'), 'run', '--no-cache', '--types', 'fail', 'shop.protocol.md']
+  fs.writeFileSync(path.join(folder, 'hello.protocol.md'), page)
+  const args = [path.join(repository, 'dist/cli.js'), 'run', '--no-cache', '--types', 'fail', 'hello.protocol.md']
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
   assert.equal(status, 1, stdout + stderr)
-  assert.match(stdout, /“not oversold” is violated/)
+  assert.match(stdout, /“one leader” is violated/)
 })

@@ -1,0 +1,34 @@
+/** The first screen of the Raft notebook, which is also the picture of the README and of the marketplace's page. */
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import path from 'node:path'
+import { repository } from '../../../scripts/locations.mjs'
+import { frameWith, isOnScreen } from '../../host/looking.mjs'
+import { galleryText, scene } from './scene.mjs'
+
+const picture = path.join(repository, 'extension', 'media', 'counterexample.png')
+const viewport = { width: 1280, height: 900 }
+/** Time for colours and lenses to catch up. */
+const settleMs = 5000
+const marginPx = 12
+
+scene('the front page', async (code, page) => {
+  await page.setViewportSize(viewport)
+  await code.command('workbench.action.closeSidebar')
+  fs.writeFileSync(path.join(code.workspace, 'raft.ts'), galleryText('raft.ts'))
+  await code.open('raft.protocol.md', galleryText('raft.protocol.md'))
+  const outputs = await frameWith(page, '.pn-trace')
+  await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()
+  const output = outputs.locator('.pn-check').first()
+  for (const part of [outputs.locator('h1'), output]) assert.ok(await isOnScreen(page, part))
+  if (process.env.PROTOCOL_NOTEBOOK_PICTURES) await renewPicture(page, output)
+})
+
+/** From the editor's tab to the end of the output. */
+async function renewPicture(page, output) {
+  await page.waitForTimeout(settleMs)
+  const { y: top } = await page.locator('.part.editor').boundingBox()
+  const { y, height } = await output.boundingBox()
+  const clip = { x: 0, y: top, width: viewport.width, height: y + height + marginPx - top }
+  await page.screenshot({ path: picture, clip, style: '.cell-title-toolbar, .cursors-layer { opacity: 0 !important }' })
+}
