@@ -2,6 +2,7 @@
 import { type Disposable, Range, Uri } from 'vscode'
 import { layoutChart, layoutGraph, placeOfPart } from '../../server/wire/editor/messages.js'
 import type { Server } from '../client.js'
+import type { OutputOrigin } from '../traces/selectedTrace.js'
 import { showSource } from '../viewers/columns.js'
 import type { Viewers } from '../viewers/viewers.js'
 
@@ -16,7 +17,9 @@ export function registerCharts(server: Server, viewers: Viewers): Disposable {
       const graph = await server.request(layoutGraph, message.request).catch(() => null)
       reply({ type: 'graph', id: message.id, graph })
     } else if (message.type === 'openPart') {
-      const asked = { notebook: server.uriOf(notebook.uri), of: message.of, part: message.part }
+      const { cell } = (message.origin ?? {}) as Partial<OutputOrigin>
+      const of = 'states' in message.of ? { ...message.of, cell: cell && server.uriOf(Uri.parse(cell)) } : message.of
+      const asked = { notebook: server.uriOf(notebook.uri), of, part: message.part }
       const place = await server.request(placeOfPart, asked).catch(() => null)
       if (!place) return
       const { start, end } = place.range

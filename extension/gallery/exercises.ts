@@ -40,8 +40,11 @@ interface Output {
 export const agrees = (outputs: readonly Output[]): boolean =>
   outputs.every(({ items }) => {
     const report = items.find(({ mime }) => mime.startsWith('application/vnd.protocol-notebook.'))
-    if (report) return JSON.parse(textOf(report.data)).asExpected !== false
-    return !items.some(({ data }) => /\bright: false\b/.test(textOf(data)))
+    if (!report) return !items.some(({ data }) => isWrong(textOf(data)))
+    const { type, text, asExpected } = JSON.parse(textOf(report.data))
+    return type === 'value' ? !isWrong(text) : asExpected !== false
   })
+
+const isWrong = (value: string): boolean => /\bright: false\b/.test(value)
 
 const textOf = (data: Uint8Array): string => new TextDecoder().decode(data)

@@ -7,14 +7,18 @@ import { type PrintedText, printedMime } from '../../server/wire/editor/resultAg
 import { type CellOutput, liveMime, outputKinds } from '../../server/wire/output.js'
 import type { LiveOutput } from '../../server/wire/progress.js'
 import type { SimulationProgress } from '../../server/wire/simulation/simulation.js'
+import { displayed, valueMime } from '../../server/wire/value/display.js'
 import { firstLinesOf } from './cellPlaces.js'
 import { progressText } from './progressText.js'
 import { linksIn, stackText, withoutLinks } from './stackText.js'
 
 export function outputItems(output: CellOutput, notebook: NotebookDocument): NotebookCellOutputItem[] {
   switch (output.type) {
-    case 'value':
-      return [NotebookCellOutputItem.text(output.text)]
+    case 'value': {
+      const value = displayed(output)
+      if (!value) return [NotebookCellOutputItem.text(output.text)]
+      return [NotebookCellOutputItem.json(value, valueMime), NotebookCellOutputItem.text(value.display.text)]
+    }
     case 'stream':
       return [NotebookCellOutputItem[output.stream](output.text)]
     case 'error':

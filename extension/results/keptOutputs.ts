@@ -1,13 +1,15 @@
 /** Converts between the outputs that VS Code shows and those that are kept. */
 import { l10n, type NotebookCell, NotebookCellOutput, NotebookCellOutputItem } from 'vscode'
 import { type PrintedText, printedMime, type ResultAge } from '../../server/wire/editor/resultAge.js'
-import { liveMime, type OutputKind, outputKinds } from '../../server/wire/output.js'
+import { liveMime, outputKinds } from '../../server/wire/output.js'
+import { valueMime } from '../../server/wire/value/display.js'
 import { linksIn, withoutLinks } from '../notebook/stackText.js'
 import type { OutputOrigin } from '../traces/selectedTrace.js'
-import type { KeptOutput } from './result.js'
+import type { DrawnKind, KeptOutput } from './result.js'
 
 const errorMime = 'application/vnd.code.notebook.error'
-const kinds = new Map(Object.entries(outputKinds).map(([kind, { mime }]) => [mime as string, kind as OutputKind]))
+const drawnKinds = { ...outputKinds, value: { mime: valueMime } }
+const kinds = new Map(Object.entries(drawnKinds).map(([kind, { mime }]) => [mime as string, kind as DrawnKind]))
 
 /** A cell's outputs in storable form. Consecutive printed texts are merged, so that they get only one age note. */
 export function keptOutputsOf({ outputs }: NotebookCell): KeptOutput[] {
@@ -37,7 +39,7 @@ export function restoredOutputs(
   return outputs.map(({ text, links, report }) => {
     const printed: PrintedText = { type: 'printed', version: 1, text, links }
     const rich = report
-      ? NotebookCellOutputItem.text(report.json, outputKinds[report.kind].mime)
+      ? NotebookCellOutputItem.text(report.json, drawnKinds[report.kind].mime)
       : NotebookCellOutputItem.json(printed, printedMime)
     return new NotebookCellOutput([rich, NotebookCellOutputItem.text(text)], {
       ...origin,

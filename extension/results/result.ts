@@ -3,12 +3,15 @@ import type { OutputKind } from '../../server/wire/output.js'
 import type { SourceLink } from '../../server/wire/sourcePosition.js'
 import type { HashedFile } from './importedFiles.js'
 
+/** Kinds of outputs that the renderer draws from their JSON. */
+export type DrawnKind = OutputKind | 'value'
+
 export interface KeptOutput {
   readonly text: string
   /** The places that the errors in the text name, in their order. */
   readonly links?: readonly SourceLink[]
-  /** The output's report as JSON. Absent for printed text and errors. */
-  readonly report?: { readonly kind: OutputKind; readonly json: string }
+  /** The output's report or display as JSON. Absent for printed text and errors. */
+  readonly report?: { readonly kind: DrawnKind; readonly json: string }
 }
 
 export interface Result {

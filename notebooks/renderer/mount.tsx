@@ -8,6 +8,7 @@ import type { ProtocolCard, Reports } from '../../server/wire/output.js'
 import type { LiveOutput } from '../../server/wire/progress.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import { l10n } from '../../server/wire/text/l10n.js'
+import type { DisplayedValue } from '../../server/wire/value/display.js'
 import { BesideView } from './beside/BesideView.js'
 import { MachineView } from './chart/MachineView.js'
 import { DoubtView } from './doubt/DoubtView.js'
@@ -23,6 +24,7 @@ import { AgeNote, ageStyle } from './report/frame/AgeNote.js'
 import { SimulationView } from './simulation/SimulationView.js'
 import { SweepView } from './simulation/SweepView.js'
 import { style } from './style.js'
+import { ValueView } from './value/ValueView.js'
 
 export interface Mounted {
   /** Opens the trace of a property at a step. Ignored if the output does not have the trace. */
@@ -85,6 +87,7 @@ interface Shown extends Reports {
   readonly live: LiveOutput
   readonly trace: TraceBeside
   readonly printed: PrintedText
+  readonly value: DisplayedValue
 }
 
 const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Element } = {
@@ -104,6 +107,7 @@ const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Eleme
       <Linked text={text.trimEnd()} links={links} />
     </pre>
   ),
+  value: ({ display }) => <ValueView display={display} />,
   live: (value) => <LazyLivePlots value={value} />,
 }
 

@@ -1,3 +1,4 @@
+import { displayText } from '../text/index.js'
 import { outputOf } from './kernel/display.js'
 
 /**
@@ -7,5 +8,6 @@ import { outputOf } from './kernel/display.js'
  * @example show(raft)
  */
 export function show(value: unknown): void {
-  console.log(outputOf(value).text)
+  const output = outputOf(value)
+  console.log(output.type === 'value' ? displayText(output) : output.text)
 }

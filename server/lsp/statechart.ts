@@ -5,7 +5,7 @@ import type { Machine } from '../language/machines/machine.js'
 import { machineOutline, type Part, partsOf } from '../language/machines/machineOutline.js'
 import { isAt, type Place } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/stepPlaces.js'
-import type { MachineRef, StatechartAt } from '../wire/chart/chart.js'
+import type { MachineRef, MachineValue, StatechartAt } from '../wire/chart/chart.js'
 import { layoutChart, layoutGraph, placeOfPart, statechartAt, statechartOf } from '../wire/editor/messages.js'
 import type { SourceOffset } from '../wire/editor/places.js'
 import type { Machines } from './machines.js'
@@ -51,8 +51,24 @@ export function register(connection: Connection, machines: Machines, thread: Cha
 function machineOf(machines: Machines, notebook: string, of: MachineRef): Machine | undefined {
   const { index } = machines.of(notebook)
   if ('machine' in of) return index.machines.find(({ key }) => key === of.machine)
+  if ('states' in of) return shownMachine(index.machines, machines.notebooks.cellsOf(notebook), of)
   const protocol = reportedProtocol(index, '', of.protocol)
   return protocol?.roles.find(({ name }) => name.name === of.role)?.machine
+}
+
+/** The machine of that name, or else one with the same states. Of several, the last one before the cell's end. */
+function shownMachine(
+  all: readonly Machine[],
+  cells: readonly { readonly id: string }[],
+  { name, states, cell }: MachineValue,
+): Machine | undefined {
+  const indexOf = (id: string | undefined) => cells.findIndex((each) => each.id === id)
+  const named = all.filter(({ variable }) => variable?.name === name)
+  const alike = all.filter(({ origin }) => String(origin.states.map(({ path }) => path.join('.'))) === String(states))
+  const both = named.filter((machine) => alike.includes(machine))
+  const candidates = [both, alike, named].find(({ length }) => length > 0) ?? []
+  const above = candidates.filter(({ source }) => indexOf(source) >= 0 && indexOf(source) <= indexOf(cell))
+  return above.at(-1) ?? candidates.at(-1)
 }
 
 /**

@@ -4,6 +4,7 @@ import {
   betweenColours,
   coloured,
   cut,
+  displayText,
   type Layout,
   plain,
   simulationText,
@@ -126,7 +127,7 @@ export class Terminal {
         this.#write(output.stream === 'stdout' ? this.#out : this.#errors, this.#printed[output.stream](output.text))
         break
       case 'value':
-        this.#print(this.#out, `${printableLines(output.text)}\n`)
+        this.#print(this.#out, `${displayText(output, this.#layout())}\n`)
         break
       case 'simulation':
         this.#held = { place, report: output.report }

@@ -15,13 +15,25 @@ export function cardText(
     ...roles.flatMap(({ role, nodes, durable, machine, context }) => [
       `  ${role}: ${nodes.join(', ')}`,
       `    context ${valueText(context)}${durable.length > 0 ? `, durable: ${durable.join(', ')}` : ''}`,
-      ...machine.states.flatMap((state) => stateLines(state, machine, '    ')),
+      ...machineLines(machine, '    '),
     ]),
     ...wrap(`assuming ${assumptions.join(', ')}`, width, '  ', '    '),
     ...properties.map(({ name: property, kind }) => `  ${kind}: ${property}`),
   ]
   return linesText(lines, style)
 }
+
+/** The states of a machine, each with its transitions. Those of the machine itself come first. */
+export const machineLines = (machine: StateOutline, margin: string): string[] => [
+  ...(machine.transitions.length > 0 ? [`${margin}in every state`, ...transitionLines(machine, `${margin}  `)] : []),
+  ...machine.states.flatMap((state) => stateLines(state, machine, margin)),
+]
+
+const transitionLines = ({ transitions }: StateOutline, margin: string): string[] =>
+  transitions.map(({ on, guard, target }) => {
+    const condition = guard ? ` [${guard}]` : ''
+    return `${margin}${on}${condition}${target.length > 0 ? ` → ${target.join(', ')}` : ''}`
+  })
 
 function stateLines(state: StateOutline, parent: StateOutline, margin: string): string[] {
   const marks = [
@@ -30,10 +42,7 @@ function stateLines(state: StateOutline, parent: StateOutline, margin: string): 
   ]
   return [
     `${margin}${state.key}${marks.length > 0 ? ` (${marks.join(', ')})` : ''}`,
-    ...state.transitions.map(({ on, guard, target }) => {
-      const condition = guard ? ` [${guard}]` : ''
-      return `${margin}  ${on}${condition}${target.length > 0 ? ` → ${target.join(', ')}` : ''}`
-    }),
+    ...transitionLines(state, `${margin}  `),
     ...state.states.flatMap((child) => stateLines(child, state, `${margin}  `)),
   ]
 }

@@ -12,6 +12,7 @@ import type { PlotGroup } from './simulation/plot.js'
 import type { SimulationReport, SweepReport } from './simulation/simulation.js'
 import type { SourcePosition } from './sourcePosition.js'
 import type { JsonValue } from './trace/trace.js'
+import type { ValueOutput } from './value/display.js'
 
 /** Report that each kind of output shows, by the `type` of the report. */
 export interface Reports {
@@ -105,7 +106,7 @@ export type ReportOutput<Kind extends OutputKind = OutputKind> = {
 
 export type CellOutput =
   | ReportOutput
-  | { readonly type: 'value'; readonly text: string }
+  | ValueOutput
   | { readonly type: 'stream'; readonly stream: 'stdout' | 'stderr'; readonly text: string }
   | { readonly type: 'error'; readonly error: CellError }
 

@@ -32,6 +32,7 @@ import {
 } from '../../simulator/index.js'
 import { printable } from '../../text/index.js'
 import type { DoubtReport } from '../../wire/doubt.js'
+import { unlessThrown } from '../../wire/errors.js'
 import type { Exploration } from '../../wire/exploring/exploring.js'
 import type { FrontierReport } from '../../wire/frontier.js'
 import type { SystemLog } from '../../wire/log.js'
@@ -43,6 +44,7 @@ import type { CellFunctions } from '../cellFunctions.js'
 import { type CoverOptions, cover } from '../cover.js'
 import { type HistoryOptions, type HistoryVerdict, judgeHistory } from '../logs/judgeHistory.js'
 import { type OpenOptions, openLog } from '../logs/openLog.js'
+import type { Exports } from '../modules/packages.js'
 import { isReport, outputOf, type Report } from './display.js'
 import type { Outcome, Trial } from './kernelMessages.js'
 import { cellErrorOf } from './stacks.js'
@@ -64,6 +66,8 @@ export interface RunSettings {
   readonly folder: string
   /** Limit for the tables of a check, in bytes. */
   readonly memoryBytes: number
+  /** Returns the variables of the cells that have run, the latest cell first. */
+  readonly variables: () => readonly Exports[]
   /** Limits for the short checks that run while the user types. */
   readonly trial: Trial | undefined
   /**
@@ -100,6 +104,7 @@ export class CellRun implements CellFunctions {
   readonly #shownReports = new Set<Report>()
   /** For each call that threads may help with, a function that returns its digest. Only they need it. */
   readonly identities: (() => string | undefined)[] = []
+  #exports: Exports = {}
   #count = 0
   #unexpected = false
 
@@ -258,7 +263,11 @@ export class CellRun implements CellFunctions {
       if (this.#shownReports.has(value)) return
       this.#shownReports.add(value)
     }
-    this.#sink.output(outputOf(value))
+    this.#sink.output(outputOf(value, () => [this.#exports, ...this.#settings.variables()].flatMap(variablesIn)))
+  }
+
+  readonly began = (exports: Exports): void => {
+    this.#exports = exports
   }
 
   /** Shows the value of the cell's last expression, unless it is `undefined`. */
@@ -378,6 +387,10 @@ export class CellRun implements CellFunctions {
     return AbortSignal.any([this.#stop.signal, ...signals.filter((signal) => !!signal)])
   }
 }
+
+/** A variable is `undefined` if it cannot be read yet, because the cell has not reached its import. */
+const variablesIn = (exports: Exports): [string, unknown][] =>
+  Object.keys(exports).map((name) => [name, unlessThrown(() => exports[name])])
 
 /** Replaces a report's advice if the check hit the kernel's memory limit rather than its own option `memory`. */
 function withAdvice<T extends CheckReport | FrontierReport>(report: T, asked = Number.POSITIVE_INFINITY): T {

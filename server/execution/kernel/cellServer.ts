@@ -208,6 +208,7 @@ export class CellServer {
       folder: this.#folder,
       memoryBytes: this.#memoryBytes,
       trial,
+      variables: () => [...this.#cells.values()].map(({ exports }) => exports).reverse(),
       threadPool: (call, point) => threadPoolOf(createPool(threads('simulation', call, point))),
       machines: (call, point) => simulationWorkers(this.#folder, label, () => sentStart(call, point)),
       cluster: (call) => checkWorkers(this.#folder, label, sentStart(call)),

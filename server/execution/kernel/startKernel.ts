@@ -3,6 +3,7 @@ import { watchTemporaryFiles } from '../../checker/index.js'
 import { idleMs, releaseMemory, whenIdle } from '../../threads/idleMemory.js'
 import { lacksGlobal, reasonOf } from '../modules/failedModule.js'
 import { isTopLevel } from '../modules/topLevelActors.js'
+import { printSummaries } from '../values/summary.js'
 import { Interrupted } from './cellRun.js'
 import { CellServer } from './cellServer.js'
 import type { EndCause, FromKernel, KernelStart, ToKernel } from './kernelMessages.js'
@@ -68,5 +69,6 @@ export function startKernel(): void {
     else fail(error)
   })
   captureStreams((stream, text) => server.print(stream, text))
+  printSummaries()
   send({ type: 'ready' })
 }

@@ -41,6 +41,8 @@ import { asTopLevel, interceptStarts } from './topLevelActors.js'
 export interface Shows {
   /** Receives the value of the cell's last expression. */
   showLast(value: unknown): Promise<void>
+  /** Receives the object to which the cell adds its variables while it runs. */
+  began?(exports: Exports): void
 }
 
 /** A cell or a file. */
@@ -108,7 +110,7 @@ export class Modules {
   async evaluateCell(
     cell: CompiledCell,
     cells: (specifier: string) => Exports | undefined,
-    { showLast }: Shows,
+    { showLast, began }: Shows,
     files: Map<string, ReadFile>,
   ): Promise<Exports> {
     const { id } = cell
@@ -132,6 +134,7 @@ export class Modules {
     authorsCode.set(id, cell.code)
     cellModules.add(exports)
     loadingScope.sources = () => sourcesOf(importer)
+    began?.(exports)
     await this.#runCell(id, this.#notebook, cell, load, {
       exports,
       __meta: { url: pathToFileURL(this.#notebook).href, dirname: dirname(this.#notebook), env, glob },

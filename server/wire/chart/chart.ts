@@ -16,10 +16,20 @@ export interface ChartRequest {
 }
 
 /**
- * Reference to a machine of a notebook: by its key in the index of machines, or by the role that it plays in a
- * protocol.
+ * Reference to a machine of a notebook: by its key in the index of machines, by the role that it plays in a
+ * protocol, or as the value of a cell.
  */
-export type MachineRef = { readonly machine: string } | MachineOfRole
+export type MachineRef = { readonly machine: string } | MachineOfRole | MachineValue
+
+/** What a running cell knows about a machine. */
+export interface MachineValue {
+  /** Name of its variable, if it has one. */
+  readonly name: string
+  /** Paths of its states. */
+  readonly states: readonly string[]
+  /** URI of the cell that shows it. */
+  readonly cell?: string | undefined
+}
 
 export interface MachineOfRole {
   /** Name of the protocol. */

@@ -4,10 +4,11 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { printedMime } from '../../../server/wire/editor/resultAge.js'
 import { liveMime, outputKinds } from '../../../server/wire/output.js'
+import { valueMime } from '../../../server/wire/value/display.js'
 
 test('VS Code gives each kind of output to the renderer', () => {
   const { contributes } = JSON.parse(readFileSync('package.json', 'utf8'))
   const [{ mimeTypes }] = contributes.notebookRenderer
-  const ours = [...Object.values(outputKinds).map(({ mime }) => mime), liveMime, printedMime]
+  const ours = [...Object.values(outputKinds).map(({ mime }) => mime), liveMime, printedMime, valueMime]
   assert.deepEqual([...mimeTypes].sort(), ours.sort())
 })
