@@ -1,7 +1,9 @@
-/** What a diagram of characters says of messages and nodes: all that decides the verdict, and little else. */
-import { changesText, eventText, isStateless, nodeText, valueText, watcherChangesText } from '../wire/text/values.js'
+/** What a diagram of characters says of messages and nodes: the cause of the verdict, and little else. */
+import { changesText, eventText, itemText, nodeText, watcherChangesText } from '../wire/text/values.js'
 import { callLabels, failedCallText, isAboutFailure } from '../wire/trace/awaits.js'
-import { fieldAt, fieldsIn } from '../wire/trace/fields.js'
+import { evidenceOf, isLate } from '../wire/trace/notes/evidence.js'
+import { notedWrites } from '../wire/trace/notes/notedWrites.js'
+import { payloadLabels } from '../wire/trace/notes/payloads.js'
 import { emittedIn } from '../wire/trace/skippedActions.js'
 import type { JsonValue, NodeState, Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
 import { cut } from './columns.js'
@@ -9,24 +11,16 @@ import { cut } from './columns.js'
 const valueWidth = 60
 
 /** Text of a value in a line with changes. */
-export const shortText = (value: JsonValue): string => cut(valueText(value), valueWidth)
+export const shortText = (value: JsonValue): string => cut(itemText(value), valueWidth)
 
 /** Labels of a message, the longest first. Even the last one has the fields that decide. */
 export function messageLabels(trace: Trace, message: TraceMessage): string[] {
-  const { type, event, from, awaited, deciding = [] } = message
-  if (awaited) {
-    // Each run has its own lane.
-    const labels = callLabels(trace, message).map((label) => label.replace(/^#\d+ /, ''))
-    // What a request writes is noted at the service, but an answer is nowhere else.
-    return from === awaited.node ? labels : labels.filter((label, index) => index === 0 || !label.includes('…'))
-  }
-  const all = fieldsIn(event)
-  const shown = all.filter((path) => deciding.includes(path))
-  // The arrows already pair requests with replies.
-  const whole = eventText(Object.fromEntries(Object.entries(Object(event)).filter(([key]) => !key.startsWith('$'))))
-  if (shown.length === 0) return [whole, type]
-  const fields = shown.map((path) => `${path} ${valueText(fieldAt(event, path))}`)
-  return [whole, ...(shown.length < all.length ? [`${type}(${fields.join(', ')}, …)`] : [])]
+  const { from, awaited } = message
+  if (!awaited) return payloadLabels(trace, message)
+  // Each run has its own lane.
+  const labels = callLabels(trace, message).map((label) => label.replace(/^#\d+ /, ''))
+  // What a request writes is noted at the service, but an answer is nowhere else.
+  return from === awaited.node ? labels : labels.filter((label, index) => index === 0 || !label.includes('…'))
 }
 
 /**
@@ -34,16 +28,9 @@ export function messageLabels(trace: Trace, message: TraceMessage): string[] {
  * @param index of the step that takes the message
  * @returns texts that say when it was sent, the longest first; none if that does not matter
  */
-export function latenessTexts({ initial, steps }: Trace, { id, from, to }: TraceMessage, index: number): string[] {
-  const sending = [initial, ...steps].findIndex(({ sent }) => sent.some((each) => each.id === id))
-  const since = steps.slice(sending, index)
-  const later = since.flatMap(({ sent }) => sent.filter((each) => each.from === from && each.to === to))
-  const isLate = since.some(
-    ({ action, changes }) =>
-      changes[from]?.some(({ path }) => path === 'value' || path === 'up') ||
-      ('handled' in action && later.some((each) => each.id === action.message)),
-  )
-  if (!isLate) return []
+export function latenessTexts(trace: Trace, message: TraceMessage, index: number): string[] {
+  if (!isLate(trace, message, index + 1)) return []
+  const sending = evidenceOf(trace).sentIn.get(message.id)
   return sending === 0 ? ['sent at the start', 'sent at 0'] : [`sent in step ${sending}`, `sent at ${sending}`]
 }
 
@@ -53,18 +40,11 @@ export function enteredText(before: NodeState, after: NodeState): string {
   return is.filter((region) => !was.includes(region)).join(' | ')
 }
 
-/** The changes of a node that a step notes, apart from that of its state. */
-export function changesNote(trace: Trace, { changes, awaited }: TraceStep, node: string): string {
-  const own = changes[node] ?? []
-  const start = trace.initial.nodes[node]
-  const isKnown = trace.steps.some((step) =>
-    Object.values(step.changes).some((all) => all.some((each) => each.decides)),
-  )
-  // All that a call changes is shown. In a log, nothing says which changes decide.
-  const showsAll = isStateless(start) && (awaited !== undefined || !isKnown)
-  const shown = own.filter(
-    ({ path, decides }) => decides || /^(clock|error)$/.test(path) || (showsAll && !/^(up|value|timers)$/.test(path)),
-  )
+/** The changes of a node that a step notes, apart from that of its state. @param number of the step, from 1 */
+export function changesNote(trace: Trace, number: number, node: string): string {
+  const noted = notedWrites(trace, number, node).flatMap(({ changes }) => changes)
+  const own = trace.steps[number - 1].changes[node] ?? []
+  const shown = own.filter((change) => noted.includes(change) || /^(clock|error)$/.test(change.path))
   return changesText(shown, shortText)
 }
 

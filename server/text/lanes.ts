@@ -118,8 +118,7 @@ class Lanes {
       const showsState = after && (this.of(id).length === 1 || after.up !== before[id].up)
       const notes = [
         showsState ? enteredText(before[id], after) : '',
-        // The context of a handler only repeats what it has returned or thrown.
-        step.awaited?.node === id ? '' : changesNote(this.trace, step, id),
+        changesNote(this.trace, last, id),
         ...(id === actor ? deedNotes(this.trace, step, last, id) : []),
       ].filter(Boolean)
       return notes.length > 0 ? [[this.#laneIn(step, id), notes.join(', ')]] : []
@@ -170,12 +169,10 @@ class Lanes {
     const sending = [trace.initial, ...trace.steps].find(({ sent }) => sent.includes(message))!
     const line = from === awaited?.node && awaitLine(awaited)
     const late = awaited ? [] : latenessTexts(trace, message, index)
-    // Of a late message, the field that nothing reads is often the one that should have been compared.
-    const labels = messageLabels(trace, message).slice(0, late.length > 0 && message.deciding ? 1 : undefined)
     return {
       from: this.#laneIn(from === awaited?.node ? message : sending, from),
       to: this.#laneIn(to === awaited?.node ? message : step, to),
-      labels: labels.map((label) => label + remark),
+      labels: messageLabels(trace, message).map((label) => label + remark),
       end,
       remarks: line ? [line, line.replace(/^[^:]*/, '…')] : late,
     }

@@ -24,7 +24,7 @@ const mostSteps = 60
 const mostTrials = 1500
 
 /**
- * The trace with `matters`, and with its deciding changes and fields marked.
+ * The trace with `matters` and `judged`, and with its deciding changes and fields marked.
  * @param facts facts that decide the property
  */
 export function withCauses(trace: Trace, story: Story, facts: readonly Fact[]): Trace {
@@ -41,6 +41,7 @@ export function withCauses(trace: Trace, story: Story, facts: readonly Fact[]): 
       own.map((change): Change => (slice.decides(step, id, change) ? { ...change, decides: true } : change)),
     ])
   const matters = mattersOf(trace, facts, slice)
+  const judged = trace.nodes.map(({ id }) => [id, pathsRead(facts, id)] as const).filter(([, { length }]) => length > 0)
   return {
     ...trace,
     initial: { ...trace.initial, sent: trace.initial.sent.map(marked) },
@@ -51,11 +52,16 @@ export function withCauses(trace: Trace, story: Story, facts: readonly Fact[]): 
       ...(slice.read.has(step) && { read: slice.read.get(step)! }),
     })),
     ...(matters && { matters }),
+    ...(judged.length > 0 && { judged: Object.fromEntries(judged) }),
   }
 }
 
+const pathsRead = (facts: readonly Fact[], id: string): string[] => [
+  ...new Set(facts.flatMap(({ kind, node, name }) => (kind === 'context' && node!.id === id ? name : []))),
+]
+
 const keysRead = (facts: readonly Fact[], id: string): string[] =>
-  facts.flatMap(({ kind, node, name }) => (kind === 'context' && node!.id === id ? name.split(/[.[]/)[0] : []))
+  pathsRead(facts, id).map((path) => path.split(/[.[]/)[0])
 
 /** What the property read comes first, and then what a crash has erased. @returns `undefined` if no key matters */
 function mattersOf({ nodes, steps }: Trace, facts: readonly Fact[], slice: Slice): Trace['matters'] {

@@ -31,9 +31,24 @@ export function valueText(value: unknown): string {
   return `{${fields(value, ': ')}}`
 }
 
-/** Formats a list item. A string with a comma is quoted, or it would look like two items. */
-const itemText = (item: unknown): string =>
-  typeof item === 'string' && item.includes(', ') ? JSON.stringify(item) : valueText(item)
+/** Has a string spaces or punctuation that would hide where it ends? A placeholder such as `[function]` has not. */
+const isPhrase = (text: string): boolean => /[\s,()[\]{}]/.test(text) && !/^\[[\w$]+\]$/.test(text)
+
+/** Formats a value that stands among others, as an item, a field or an argument. Only plain words go without quotes. */
+export const itemText = (item: unknown): string =>
+  typeof item === 'string' && isPhrase(item) ? withShortIds(JSON.stringify(item)) : valueText(item)
+
+/** Formats the path of a change as code: `context.running.map 0[1]` is `running["map 0"][1]`. */
+export function pathText(path: string): string {
+  const [key, ...members] = withShortIds(path.replace(/^context\./, '')).split(/(?=\.(?![^[]*\])|\[)/)
+  return key + members.map(memberText).join('')
+}
+
+/** Formats the last part of a path, such as `.term` or `[2]`, as code. */
+export function memberText(member: string): string {
+  if (member.startsWith('[') || /^\.[\p{L}_$][\p{L}\d_$]*$/u.test(member)) return member
+  return /^\.\d+$/.test(member) ? `[${member.slice(1)}]` : `[${JSON.stringify(member.slice(1))}]`
+}
 
 /** Formats an event in one line: `requestVote(term 1, lastIndex 0)`. */
 export const eventText = (event: unknown): string => callText(event) ?? fullEventText(event)
@@ -216,7 +231,7 @@ function changeText(change: Change, textOf: (value: JsonValue) => string): strin
   const [, child, inner] = /^actor (.*?)(?:: ((?:value|context|kind).*))?$/s.exec(path) ?? []
   if (inner) return `${child}: ${changeText({ ...change, path: inner }, textOf)}`
   if (child) return `${child} ${after === undefined ? 'ends' : 'starts'}`
-  const name = path.replace(/^context\./, '')
+  const name = pathText(path)
   const moved = movedText(change, textOf)
   if (moved) return `${name}: ${moved}`
   if (before === undefined) return after === undefined ? name : `${name} is now ${textOf(after)}`
@@ -231,12 +246,12 @@ export const shownValue = (path: string, value: JsonValue | undefined): JsonValu
 
 function fields(value: { readonly [key: string]: unknown }, separator: string): string {
   return Object.entries(value)
-    .map(([key, inner]) => `${withShortIds(key)}${separator}${valueText(inner)}`)
+    .map(([key, inner]) => `${withShortIds(key)}${separator}${itemText(inner)}`)
     .join(', ')
 }
 
 const mapEntry = (entry: unknown): string =>
-  Array.isArray(entry) && entry.length === 2 ? `${valueText(entry[0])}: ${valueText(entry[1])}` : valueText(entry)
+  Array.isArray(entry) && entry.length === 2 ? `${itemText(entry[0])}: ${itemText(entry[1])}` : valueText(entry)
 
 export const isObject = (value: unknown): value is { readonly [key: string]: unknown } =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

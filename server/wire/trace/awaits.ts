@@ -3,7 +3,7 @@ import { getOrMake } from '../collections.js'
 import type { StepPlace } from '../editor/places.js'
 import { l10n } from '../text/l10n.js'
 import { shortStatement } from '../text/statements.js'
-import { eventText, shownArgs, valueText } from '../text/values.js'
+import { eventText, itemText, shownArgs } from '../text/values.js'
 import type { FailedCall, JsonValue, Trace, TraceAwait, TraceMessage, TraceStep } from './trace.js'
 
 type Awaiting = Pick<TraceStep, 'awaits' | 'awaited'>
@@ -32,7 +32,7 @@ export function runPrefix(trace: Trace, of: TraceAwait | undefined): string {
 /** Labels of a handler's request or of its reply, the longest first. */
 export function callLabels(trace: Trace, { type, from, event, awaited }: TraceMessage): string[] {
   const args = shownArgs<JsonValue>(Object(event).args ?? [])
-  const textOf = (value: JsonValue) => (typeof value === 'string' && shortStatement(value)) || valueText(value)
+  const textOf = (value: JsonValue) => (typeof value === 'string' && shortStatement(value)) || itemText(value)
   const callWith = (shown: readonly JsonValue[]) => `${type}(${shown.map(textOf).join(', ')})`
   const statement = from === awaited?.node && typeof args[0] === 'string' && shortStatement(args[0])
   if (statement) {

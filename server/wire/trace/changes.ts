@@ -23,7 +23,7 @@ export function changesBetween(before: JsonValue | undefined, after: JsonValue |
 }
 
 /** The parts of a value. */
-interface Parts {
+export interface Parts {
   readonly kind: 'set' | 'list' | 'map' | 'object'
   /** Items of a list or set. */
   readonly items: readonly JsonValue[]
@@ -33,7 +33,7 @@ interface Parts {
 
 const nothing = new Map<string, JsonValue>()
 
-function partsOf(value: JsonValue | undefined): Parts | undefined {
+export function partsOf(value: JsonValue | undefined): Parts | undefined {
   if (typeof value !== 'object' || value === null) return undefined
   if (Array.isArray(value)) {
     return { kind: 'list', items: value, byPlace: new Map(value.map((item, index) => [`[${index}]`, item])) }

@@ -278,6 +278,8 @@ export interface Trace {
    * come first: what the property read, then what decided the guards on the way. `undefined` if they are not known.
    */
   readonly matters?: { readonly [id: NodeId]: readonly string[] }
+  /** By node, the paths in its context that the property itself reads, such as `term` or `files[0].to`. */
+  readonly judged?: { readonly [id: NodeId]: readonly string[] }
   /** Source position at which the trace's unhandled error was thrown, if that is in a cell or an imported file. */
   readonly thrownAt?: SourcePosition
   /** How `text` names that position: "line 7". */

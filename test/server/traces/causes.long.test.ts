@@ -98,7 +98,7 @@ test('a field that decides is followed through the nodes, and is never cut', asy
     const lines = drawn(trace, width)
     const text = lines.join('\n')
     assert.ok(Math.max(...lines.map(({ length }) => length)) <= width, text)
-    for (const shown of [/write\(entry.*version:? 2/, /store\(version 1\)/, /version 2 → 1/]) assert.match(text, shown)
+    for (const shown of [/write\(version 2/, /store\(version 1\)/, /version 2 → 1/]) assert.match(text, shown)
     assert.doesNotMatch(text, /relayed/)
   }
   assert.match(drawn(trace).join('\n'), /▶●.* sent (at the start|in step \d)$/m)

@@ -3,13 +3,7 @@
 import { actionTraits } from '../../../../server/wire/actionKinds.js'
 import { getOrMake } from '../../../../server/wire/collections.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
-import {
-  changesText,
-  eventText,
-  isStateless,
-  valueText,
-  watcherChangesText,
-} from '../../../../server/wire/text/values.js'
+import { changesText, eventText, itemText, valueText, watcherChangesText } from '../../../../server/wire/text/values.js'
 import { actionName } from '../../../../server/wire/trace/actions.js'
 import {
   awaitLine,
@@ -18,15 +12,10 @@ import {
   isAboutFailure,
   shownChoices,
 } from '../../../../server/wire/trace/awaits.js'
-import type {
-  Change,
-  Clocks,
-  JsonValue,
-  NodeId,
-  Trace,
-  TraceAction,
-  TraceStep,
-} from '../../../../server/wire/trace/trace.js'
+import { peersOf } from '../../../../server/wire/trace/notes/evidence.js'
+import { notedWrites } from '../../../../server/wire/trace/notes/notedWrites.js'
+import { lossText, shortValueChars, writeText } from '../../../../server/wire/trace/notes/writes.js'
+import type { Clocks, JsonValue, NodeId, Trace, TraceAction, TraceStep } from '../../../../server/wire/trace/trace.js'
 import { actsOn, contextOf } from './states.js'
 import { falseSince } from './truth.js'
 
@@ -42,11 +31,8 @@ export interface Note {
   readonly of?: string
 }
 
-/** A note lists at most this many changes, and fewer if the trace does not say which ones matter. */
-const mostChanges = 3
-const mostGuessed = 2
-/** When part of a value changes, the whole value is shown if it has at most this many characters. */
-const maxValueChars = 24
+/** Largest number of initial values that are noted at a node. */
+const mostStartValues = 2
 
 /** Notes for a node in a step, the most important first. Step 0 is the start. */
 export function notesOf(trace: Trace, step: number, node: NodeId): Note[] {
@@ -70,8 +56,8 @@ function allNotesOf(trace: Trace, step: number, node: NodeId): Note[] {
   const taken = trace.steps[step - 1]
   const { action } = taken
   const changes = taken.changes[node] ?? []
-  if (actsOn(action) !== node) return [...operations, ...changeNotes(trace, taken, node)]
-  if (action.type === 'crash') return lossNotes(trace, node, changes)
+  if (actsOn(action) !== node) return [...operations, ...changeNotes(trace, step, node)]
+  if (action.type === 'crash') return lossNotes(trace, step, node)
   // Omit an input that starts an operation: the operation's note already describes it.
   const cause = action.type === 'input' && operations.length > 0 ? '' : causeOf(action)
   const failures = (taken.failedCalls ?? []).map(
@@ -89,8 +75,7 @@ function allNotesOf(trace: Trace, step: number, node: NodeId): Note[] {
     ...operations,
     ...choiceNotes(trace, shownChoices(taken.chosen, taken)),
     ...awaitNotes(trace, taken, node),
-    // The context of a handler only repeats what it has returned or thrown.
-    ...(taken.awaited?.node === node ? [] : changeNotes(trace, taken, node)),
+    ...changeNotes(trace, step, node),
     ...readNotes(trace, step, node),
     ...observedNotes(trace, taken),
   ]
@@ -162,8 +147,8 @@ const awaitedFileCount = (trace: Trace): number =>
 function readNotes({ initial, steps }: Trace, step: number, node: NodeId): Note[] {
   const values = (steps[step - 1].read ?? []).flatMap((key) => {
     const { nodes } = steps.filter(({ nodes }, at) => at < step && nodes[node]).at(-1) ?? initial
-    const value = valueText(contextOf(nodes[node])[key])
-    return value.length > maxValueChars ? [] : `${key} = ${value}`
+    const value = itemText(contextOf(nodes[node])[key])
+    return value.length > shortValueChars ? [] : `${key} = ${value}`
   })
   return values.length > 0 ? [{ text: l10n.t('reads {0}', values.join(', ')), tone: 'change' }] : []
 }
@@ -178,13 +163,13 @@ export const areApart = (clocks: Clocks | undefined): clocks is Clocks => new Se
 function startNotes(trace: Trace, node: NodeId): Note[] {
   const { initial, matters } = trace
   const peers = peersOf(trace, node).filter((id) => initial.nodes[id]?.up)
-  const textAt = (id: NodeId, key: string) => valueText(contextOf(initial.nodes[id])[key])
+  const textAt = (id: NodeId, key: string) => itemText(contextOf(initial.nodes[id])[key])
   // Skip node names, as in `self` and `peers`: they always differ between nodes.
   const tells = (key: string, text: string) =>
     peers.some((id) => textAt(id, key) !== text) && !peers.some((id) => text.includes(id))
   return (initial.nodes[node].up ? (matters?.[node] ?? []) : [])
     .filter((key) => tells(key, textAt(node, key)))
-    .slice(0, mostGuessed)
+    .slice(0, mostStartValues)
     .map((key) => ({ text: `${key} = ${textAt(node, key)}`, tone: 'change' }))
 }
 
@@ -205,93 +190,19 @@ function observedNotes({ operations }: Trace, step: TraceStep): Note[] {
     .map((text) => ({ text, brief: withoutValues(text), tone: 'change' }))
 }
 
-function changeNotes(trace: Trace, step: TraceStep, node: NodeId): Note[] {
-  const changes = step.changes[node] ?? []
-  const { matters, reason, initial } = trace
-  // Guess the relevant keys if the trace does not name them (logs, older traces), or if the machine has only a context.
-  const guesses = (!matters && reason === undefined) || isStateless(initial.nodes[node])
-  const context = step.nodes[node] ? contextOf(step.nodes[node]) : {}
-  const given = step.action.type === 'input' ? eventText(step.action.event) : ''
-  const notes = new Map<string, Note>()
-  const found = telling(trace, node, changes, guesses)
-  // If the state changed and the top-ranked change is a simple value, omit the nested changes.
-  const isTold = changes.some(({ path }) => path === 'value') && found.length > 0 && !isNested(found[0])
-  for (const change of found.filter((each) => each.decides || !isTold || !isNested(each))) {
-    const key = keyOf(change)
-    const whole = key in context ? valueText(context[key]) : undefined
-    // Skip a collection that was merely emptied, and a value that the input's label already shows.
-    const isTidied = /^(\[\]|\w*\{\})$/.test(whole ?? '') && key !== matters?.[node]?.[0] && !change.decides
-    if (isTidied || [',', ')'].some((end) => given.includes(`${key} ${whole}${end}`))) continue
-    const text = whole !== undefined && whole.length <= maxValueChars ? `${key} = ${whole}` : changeText(change)
-    if (!notes.has(text)) notes.set(text, { text, tone: 'change', decides: change.decides })
-  }
-  const clock = changes.filter(({ path }) => path === 'clock')
+function changeNotes(trace: Trace, step: number, node: NodeId): Note[] {
+  const clock = trace.steps[step - 1].changes[node]?.filter(({ path }) => path === 'clock') ?? []
   return [
     ...clock.map((change): Note => ({ text: changesText([change]), tone: 'change' })),
-    ...[...notes.values()].filter(isNoted).map(withoutRepeatedKey),
+    ...notedWrites(trace, step, node).map(
+      (write): Note => ({ text: writeText(write), tone: 'change', decides: write.decides }),
+    ),
   ]
 }
 
-/** `partition.leader = a`, `.epoch = 2`: the object is named once for several of its fields. */
-function withoutRepeatedKey(note: Note, at: number, all: readonly Note[]): Note {
-  const [key] = /^\w+(?=\.)/.exec(note.text) ?? []
-  return key && all[at - 1]?.text.startsWith(`${key}.`) ? { ...note, text: note.text.slice(key.length) } : note
-}
-
-const isNoted = ({ decides }: Note, rank: number): boolean => decides || rank < mostChanges
-
 /** A crash always names what it erased, because no later step shows it. */
-const lossNotes = (trace: Trace, node: NodeId, changes: readonly Change[]): Note[] =>
-  telling(
-    trace,
-    node,
-    changes.filter(({ before }) => before !== undefined),
-    true,
-  )
-    .map((change) => {
-      const lost = change.taken?.length ? change.taken.map(valueText).join(', ') : valueText(change.before)
-      const [text, brief] = [`${nameOf(change)}: ${lost}`, keyOf(change)].map((what) => l10n.t('loses {0}', what))
-      return { text, brief, tone: 'fault', decides: change.decides } as const
-    })
-    .filter(isNoted)
-
-/**
- * The context changes that affect the verdict, most relevant first.
- *
- * @param guesses whether to fall back to other changes if none is known to matter
- */
-function telling(trace: Trace, node: NodeId, changes: readonly Change[], guesses: boolean): Change[] {
-  const { matters = {}, operations } = trace
-  const all = changes.filter(({ path }) => /^context\b/.test(path))
-  // In a trace with operations, include the keys that matter at other replicas: they explain a stale response.
-  const ids = operations ? [node, ...peersOf(trace, node)] : [node]
-  const keys = [...new Set(ids.flatMap((id) => matters[id] ?? []))]
-  const known = keys.flatMap((key) => all.filter((change) => keyOf(change) === key))
-  const deciding = [...known, ...all].filter(({ decides }) => decides)
-  if (deciding.length > 0) return [...new Set(deciding)]
-  if (known.length > 0 || !guesses) return operations ? known.sort(simpleFirst) : known
-  return all.sort(simpleFirst).slice(0, mostGuessed)
-}
-
-/** Sorts simple top-level values before nested ones, because they are more often central to a protocol. */
-const simpleFirst = (a: Change, b: Change): number => Number(isNested(a)) - Number(isNested(b))
-const isNested = (change: Change): boolean => nameOf(change) !== keyOf(change) || change.put !== undefined
-
-/** All nodes of a node's role. */
-function peersOf({ nodes }: Trace, node: NodeId): NodeId[] {
-  const role = nodes.find(({ id }) => id === node)?.role
-  return nodes.flatMap((other) => (other.role === role ? [other.id] : []))
-}
-
-const nameOf = ({ path }: Change): string => path.replace(/^context\./, '')
-const keyOf = (change: Change): string => nameOf(change).split(/[.[]/)[0]
-
-/** Describes a change without the old value, which appears further up the lane. */
-function changeText(change: Change): string {
-  const { after, taken = [], put = [] } = change
-  const items = (sign: string, list: readonly JsonValue[]) =>
-    list.length > 0 ? [`${sign} ${list.map(valueText).join(', ')}`] : []
-  const moved = [...items('−', taken), ...items('+', put)]
-  if (moved.length > 0) return [nameOf(change), ...moved].join(' ')
-  return after === undefined ? l10n.t('{0} is gone', nameOf(change)) : `${nameOf(change)} = ${valueText(after)}`
-}
+const lossNotes = (trace: Trace, step: number, node: NodeId): Note[] =>
+  notedWrites(trace, step, node).map((write) => {
+    const [text, brief] = [lossText(write), write.key].map((what) => l10n.t('loses {0}', what))
+    return { text, brief, tone: 'fault', decides: write.decides }
+  })

@@ -75,13 +75,9 @@ longTest('a late write in a chain shows its version, and so does the replica tha
 })
 
 test('the shortest label of a message keeps its deciding fields, also inside an object', () => {
-  const event = { type: 'metadata', id: 7, partition: { leader: 'a', epoch: 2 } }
+  const event = { type: 'metadata', id: 7, partition: { leader: 'a', epoch: 2, replicas: ['a', 'b', 'c'] } }
   const message = { id: 'm1', from: 'server1', to: 'server2', type: event.type, event, deciding: ['partition.epoch'] }
   const { initial, ...rest } = doubleVote()
   const trace: Trace = { ...rest, initial: { ...initial, sent: [message] }, steps: [] }
-  assert.deepEqual(messageTextsOf(trace)(message), [
-    'metadata(id 7, partition {leader: a, epoch: 2})',
-    'metadata(id 7, epoch 2, …)',
-    'metadata(epoch 2, …)',
-  ])
+  assert.deepEqual(messageTextsOf(trace)(message), ['metadata(id 7, leader a, epoch 2, …)', 'metadata(epoch 2, …)'])
 })

@@ -1,0 +1,102 @@
+/** The changes of a context as a reader would write them in code: `log = [a]`, `files[0] = {to: 4}`, `delete wal[2]`. */
+import { groupBy } from '../../collections.js'
+import { shortened } from '../../text/amounts.js'
+import { withShortIds } from '../../text/ids.js'
+import { itemText, memberText, movedText, pathText } from '../../text/values.js'
+import { keyOfChange, partsOf } from '../changes.js'
+import type { Change, JsonValue, NodeState } from '../trace.js'
+
+/** A part of a context, before and after a step. */
+interface Part {
+  /** As code, such as `files[0]`. */
+  readonly name: string
+  readonly before?: JsonValue | undefined
+  readonly after?: JsonValue | undefined
+}
+
+export interface Write extends Part {
+  /** The key of the context that it is in. */
+  readonly key: string
+  /** The changes that it sums up. */
+  readonly changes: readonly Change[]
+  readonly decides: boolean
+}
+
+/** A list or a Set of at most this many characters is shown whole when a part of it changes. */
+export const shortValueChars = 24
+/** A value of more characters is noted only if it must be. */
+const longValueChars = 44
+/** A value of more characters is cut. */
+const mostValueChars = 64
+
+/** Sums up the changes of a node's context in one step, and those of its child actors that decide. */
+export function writesOf(changes: readonly Change[], before: NodeState, after: NodeState): Write[] {
+  const context = { name: '', before: before.context, after: after.context }
+  const own = changes.filter(({ path }) => /^context\b/.test(path))
+  const parts = own.map((change) => ({ change, part: shownPart(partsAlong(context, change.path), change) }))
+  const written = (part: Part, key: string, all: readonly Change[]): Write => ({
+    ...part,
+    key,
+    changes: all,
+    decides: all.some(({ decides }) => decides),
+  })
+  return [
+    ...[...groupBy(parts, ({ part }) => part.name).values()].map((group) => {
+      const all = group.map(({ change }) => change)
+      return written(group[0].part, keyOfChange(all[0]) ?? 'context', all)
+    }),
+    ...changes.flatMap((change) => {
+      const [, child, path] = /^actor (.*?): (context.*)$/s.exec(change.path) ?? []
+      const name = change.decides && child && `${child}: ${pathText(path)}`
+      return name ? [written({ name, before: change.before, after: change.after }, name, [change])] : []
+    }),
+  ]
+}
+
+/** The parts that contain a change, from its key inwards. A path is ambiguous without the values: keys may have dots. */
+function partsAlong(context: Part, path: string): Part[] {
+  const parts: Part[] = []
+  for (let rest = path.slice('context'.length), outer = context; rest; outer = parts[parts.length - 1]) {
+    const [was, is] = [outer.before, outer.after].map((value) => partsOf(value)?.byPlace)
+    const [member] = [...(was?.keys() ?? []), ...(is?.keys() ?? [])]
+      .filter((each) => rest.startsWith(each) && /^($|[.[])/.test(rest.slice(each.length)))
+      .sort((a, b) => b.length - a.length)
+    if (member === undefined) return []
+    const name = outer.name + withShortIds(outer.name ? memberText(member) : member.replace(/^\./, ''))
+    parts.push({ name, before: was?.get(member), after: is?.get(member) })
+    rest = rest.slice(member.length)
+  }
+  return parts
+}
+
+/** The outermost part that says a change better than the change itself: a short list, or an object that is all new. */
+function shownPart(parts: readonly Part[], { path, before, after }: Change): Part {
+  const isBetter = (part: Part) => {
+    const [was, is] = [part.before, part.after].map(partsOf)
+    if (!was || !is) return false
+    const { length } = itemText(part.after)
+    if (is.kind === 'list') return length <= shortValueChars
+    const isNew = ([member, value]: [string, JsonValue]) => itemText(value) !== itemText(was.byPlace.get(member))
+    return length <= longValueChars && is.byPlace.size > 1 && [...is.byPlace].every(isNew)
+  }
+  return parts.find(isBetter) ?? parts.at(-1) ?? { name: pathText(path), before, after }
+}
+
+const briefText = (value: JsonValue | undefined): string => shortened(itemText(value), mostValueChars)
+
+export const isLong = (write: Write): boolean => writeText(write).length > `${write.name} = `.length + longValueChars
+
+/** Leaves out the old value, which is further up the lane. */
+export function writeText({ name, after, changes: [change] }: Write): string {
+  if (after === undefined) return `delete ${name}`
+  const { taken = [], put = [] } = change
+  if (taken.length + put.length === 0 || itemText(after).length <= shortValueChars)
+    return `${name} = ${briefText(after)}`
+  if (Array.isArray(after)) return `${name}: ${movedText(change, briefText)}`
+  const calls = (method: string, items: readonly JsonValue[]) =>
+    items.map((item) => `${name}.${method}(${briefText(item)})`)
+  return [...calls('delete', taken), ...calls('add', put)].join(', ')
+}
+
+/** What a crash has erased: `votedFor: server1`. */
+export const lossText = ({ name, before }: Write): string => `${name}: ${briefText(before)}`
