@@ -17,6 +17,7 @@ import { CellStates } from './notebook/cellStates.js'
 import { registerCommands } from './notebook/commands.js'
 import { NotebookController } from './notebook/controller.js'
 import { registerFileWarnings } from './notebook/fileWarnings.js'
+import { registerFolding } from './notebook/folding.js'
 import { registerProtocolCalls } from './notebook/protocols/protocolCall.js'
 import { notebookSerializer } from './notebook/serializer.js'
 import { registerCellStatus, registerKernelStatus } from './notebook/status.js'
@@ -59,6 +60,7 @@ export function activate(context: ExtensionContext): void {
     registerGallery(context, server, controller),
     registerSharing(context),
     registerFileWarnings(),
+    registerFolding(),
     registerExportTrace(server, viewers, traceEditor),
     registerOpenLog(server, controller),
     registerRegressionCell(server, traceEditor),

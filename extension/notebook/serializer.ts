@@ -46,6 +46,7 @@ function textOf({ cells, metadata }: NotebookData): string {
     cells: cells.map(({ kind, value, metadata }) => ({
       kind: kind === NotebookCellKind.Code ? 'code' : 'text',
       text: value,
+      ...(typeof metadata?.folded === 'boolean' && { folded: metadata.folded }),
       ...(isCellOrigin(metadata?.origin) && { origin: metadata.origin }),
     })),
     ...(isNotebookOrigin(metadata?.origin) && { origin: metadata.origin }),
@@ -61,12 +62,12 @@ const encodingOf = ({ metadata }: NotebookData): Encoding =>
 export function notebookData(text: string, encoding: Encoding = 'utf-8'): NotebookData {
   const { cells, origin } = parseNotebook(text)
   const data = new NotebookData(
-    cells.map(({ kind, text, origin }) => {
+    cells.map(({ kind, text, folded, origin }) => {
       const cell =
         kind === 'code'
           ? new NotebookCellData(NotebookCellKind.Code, text, languageId)
           : new NotebookCellData(NotebookCellKind.Markup, text, 'markdown')
-      cell.metadata = { origin }
+      cell.metadata = { origin, ...(folded && { folded }) }
       return cell
     }),
   )

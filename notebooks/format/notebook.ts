@@ -13,6 +13,8 @@ export interface NotebookCell {
   readonly kind: CellKind
   /** Text without the fences. Lines are joined by `\n`, and the last line has no line end. */
   readonly text: string
+  /** Does the code open collapsed? If absent, the cell is written as its origin has it. */
+  readonly folded?: boolean
   readonly origin?: CellOrigin
 }
 

@@ -1,5 +1,6 @@
 /** Reads the cells of a notebook from its text. */
 import { lineEnds, marksCell, topLevelFences } from './fences.js'
+import { marksFolded } from './folding.js'
 import type { CellKind, Notebook, NotebookCell, NotebookOrigin } from './notebook.js'
 import { isBlank, textOf } from './origin.js'
 
@@ -12,7 +13,7 @@ export function parseNotebook(text: string): Notebook {
   const lines = linesOf(text, mark)
   const places = cellPlaces(text.slice(mark), lines)
   const startOf = (line: number) => lines[line]?.start ?? text.length
-  const cells = places.map(({ kind, start, end }, index): NotebookCell => {
+  const cells = places.map(({ kind, start, end, folded }, index): NotebookCell => {
     const last = lines[end - 1]
     const raw = text.slice(startOf(start), last?.end)
     const next = places[index + 1]
@@ -21,6 +22,7 @@ export function parseNotebook(text: string): Notebook {
     return {
       kind,
       text: textOf(kind, raw),
+      ...(folded && { folded }),
       origin: { index, line, raw, after },
     }
   })
@@ -53,23 +55,24 @@ function linesOf(text: string, from: number): Line[] {
 /** Lines of a cell, from `start` to before `end`. The first and the last line are not blank. */
 interface Place {
   readonly kind: CellKind
+  readonly folded: boolean
   readonly start: number
   readonly end: number
 }
 
 function cellPlaces(text: string, lines: readonly Line[]): Place[] {
   const places: Place[] = []
-  const add = (kind: CellKind, from: number, to: number) => {
+  const add = (kind: CellKind, from: number, to: number, folded = false) => {
     let [start, end] = [from, to]
     while (start < end && lines[start]?.blank) start++
     while (start < end && lines[end - 1]?.blank) end--
-    if (start < end) places.push({ kind, start, end })
+    if (start < end) places.push({ kind, folded, start, end })
   }
   let read = 0
   for (const { start, end, opening } of topLevelFences(text)) {
     if (!marksCell(opening)) continue
     add('text', read, start)
-    add('code', start, end)
+    add('code', start, end, marksFolded(opening.info))
     read = end
   }
   add('text', read, lines.length)

@@ -1,5 +1,6 @@
 /** Writes the text of a notebook from its cells. */
 import { closerOf, lineEnds, marksCell, type OpeningLine, openingLine, topLevelFences } from './fences.js'
+import { withFolded } from './folding.js'
 import type { Notebook, NotebookCell } from './notebook.js'
 import { isBlank, sameText, textOf, withoutMark } from './origin.js'
 
@@ -34,7 +35,7 @@ export function serializeNotebook({ cells, origin }: Notebook): string {
       return
     }
     const clean = cleanCode(cell, lineEnd)
-    const bytes = isUnedited(cell) ? cell.origin.raw : clean
+    const bytes = isUnedited(cell) ? markedRaw(cell.origin.raw, cell.folded) : clean
     const added = [own + bytes, wide + bytes].find((end) => endsInCell(text.slice(context), end)) ?? wide + clean
     context = text.length + added.search(/[^ \t\r\n]/)
     text += added
@@ -77,7 +78,7 @@ function writtenText(cell: NotebookCell, lineEnd: string, mayMark: boolean): str
 const hasText = (line: string): boolean => !isBlank(withoutMark(line))
 
 /** Wraps code in a fence that none of its lines can close. Reuses the original fence style and info string, if any. */
-function cleanCode({ text, origin }: NotebookCell, lineEnd: string): string {
+function cleanCode({ text, folded, origin }: NotebookCell, lineEnd: string): string {
   const { fence, info } = (origin && cellOpening(origin.raw)) ?? {
     fence: '```',
     info: 'ts protocol',
@@ -87,8 +88,12 @@ function cleanCode({ text, origin }: NotebookCell, lineEnd: string): string {
   const runs = lines.map((line) => /^[ \t]*(`+|~+)/.exec(line)?.[1] ?? '').filter((run) => run.startsWith(mark))
   const longest = Math.max(fence.length - 1, ...runs.map((run) => run.length))
   const line = mark.repeat(longest + 1)
-  return [line + info, ...lines, line].join(lineEnd)
+  return markedRaw([line + info, ...lines, line].join(lineEnd), folded)
 }
+
+/** A fenced cell, with or without the word `folded` in its first line. */
+const markedRaw = (raw: string, folded: boolean | undefined): string =>
+  folded === undefined ? raw : raw.replace(/^( *[`~]+)([^\r\n]*)/, (_, fence, info) => fence + withFolded(info, folded))
 
 /** True if `context + end` ends in a code cell. `context` begins at the top level; `end` is a separator and a fence. */
 function endsInCell(context: string, end: string): boolean {

@@ -11,6 +11,7 @@ import { traceText } from '../text/trace.js'
 import type { Chart, ChartRequest } from '../wire/chart/chart.js'
 import { coverageOf } from '../wire/chart/chartCoverage.js'
 import { fileAddress } from '../wire/editor/fileAddress.js'
+import type { StateOutline } from '../wire/outline.js'
 import { type Reported, type ReportedTrace, tracesOfReport } from '../wire/outputTraces.js'
 import type { CheckReport } from '../wire/report.js'
 import type { PaletteName } from '../wire/text/palettes.js'
@@ -97,9 +98,17 @@ const rooms = [380, 1400]
  * Charts of a report's machines, with the coverage of the check. A machine that cannot be laid out has no chart, and is
  * shown as text.
  */
-export async function chartsOf(report: CheckReport, layout: LayoutChart): Promise<DrawnMachines> {
-  const charts = Object.entries(report.machines ?? {}).map(async ([name, machine]) => {
-    const notes = coverageOf(report, name)?.notes
+export const chartsOf = (report: CheckReport, layout: LayoutChart): Promise<DrawnMachines> =>
+  drawnMachines(report.machines ?? {}, layout, (name) => coverageOf(report, name)?.notes)
+
+/** Charts of machines, by their names. */
+export async function drawnMachines(
+  machines: { readonly [name: string]: StateOutline },
+  layout: LayoutChart,
+  notesOf?: (name: string) => ChartRequest['notes'],
+): Promise<DrawnMachines> {
+  const charts = Object.entries(machines).map(async ([name, machine]) => {
+    const notes = notesOf?.(name)
     const asked = rooms.map((room) => layout({ name, machine, room, ...(notes && { notes }) }))
     const laidOut = await Promise.allSettled(asked)
     return [name, laidOut.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []))] as const

@@ -4,6 +4,7 @@ import type { FrontierProperty, FrontierReport } from '../wire/frontier.js'
 import type { OutputKind, Reports } from '../wire/output.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import type { SimulatedProperty, SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
+import type { ValueOutput } from '../wire/value/display.js'
 import type { FileCell } from './notebookFile.js'
 
 /** Document that `--json` prints. */
@@ -104,6 +105,13 @@ export interface FinishedNotebook {
   readonly result: NotebookResult
   /** Code cells when the run began. Empty if the notebook could not be read. */
   readonly cells: readonly FileCell[]
+  /** The values that its cells have shown. The JSON document does not have them. */
+  readonly values?: readonly ValueResult[]
+}
+
+export interface ValueResult extends ValueOutput {
+  /** First line of the cell, in the notebook's file, from 1. */
+  readonly line: number
 }
 
 export interface CheckResult extends CheckReport {

@@ -22,7 +22,7 @@ export function resultsOf(
   return {
     ...{ document, code },
     examined: () => notebooks.map((each) => examined(each, options.parts)),
-    drawn: () => drawnReports(results, options),
+    drawn: () => drawnReports(notebooks, options),
     lastLines: (run) => (results.length < 2 && run.exitCode === 0 ? [] : closingLines(run.report, advice)),
   }
 }

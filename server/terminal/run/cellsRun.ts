@@ -168,6 +168,7 @@ export class CellsRun implements RunProgress {
   #receive(cell: string, output: CellOutput): void {
     const line = this.#lineOf(cell)
     if ('report' in output) this.result.addReport(line, output)
+    if (output.type === 'value') this.result.addValue({ line, ...output })
     if (output.type === 'error') this.#fail(line, output.error)
     else {
       this.hasOutput = true

@@ -7,6 +7,7 @@ import {
   type ExitCode,
   type NotebookResult,
   type ReportLists,
+  type ValueResult,
   worstOf,
 } from '../result.js'
 
@@ -18,6 +19,7 @@ export interface ErrorListener {
 
 export class CollectedResult {
   readonly #reports = { checks: [], frontiers: [], doubts: [], simulations: [], sweeps: [] } satisfies ReportLists
+  readonly #values: ValueResult[] = []
   readonly #errors: ErrorResult[] = []
   readonly #typeErrors: ErrorResult[] = []
   /** Exit codes of errors. */
@@ -35,6 +37,10 @@ export class CollectedResult {
     const list: object[] | undefined = this.#reports[documented[output.type]?.list as keyof ReportLists]
     list?.push({ line, ...output.report })
     this.#reportCodes.push(codeOfReport(output.type, output.report) ?? 0)
+  }
+
+  addValue(value: ValueResult): void {
+    this.#values.push(value)
   }
 
   /** Forgets all reports, because others take their place. */
@@ -69,10 +75,12 @@ export class CollectedResult {
   /** The result so far. @param how whether the run was cached, skipped or cut short */
   end(how: Pick<NotebookResult, 'cached' | 'notRun' | 'unfinishedCells'> = {}): {
     result: NotebookResult
+    values: readonly ValueResult[]
     code: ExitCode
   } {
     const code = worstOf([...this.#codes, ...this.#reportCodes])
     const about = { file: this.file, seconds: (performance.now() - this.#start) / 1000, ok: code === 0, ...how }
-    return { result: { ...about, ...this.#reports, errors: this.#errors, typeErrors: this.#typeErrors }, code }
+    const result = { ...about, ...this.#reports, errors: this.#errors, typeErrors: this.#typeErrors }
+    return { result, values: this.#values, code }
   }
 }

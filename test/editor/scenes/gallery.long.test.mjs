@@ -63,7 +63,7 @@ scene('a lab of the gallery', async (code, page) => {
 
 /** The first exercise with its solution, and the cells that it needs. */
 function solvedCopy(text) {
-  const cells = text.match(/^```ts protocol\n[\s\S]*?^```$/gm)
+  const cells = text.match(/^```ts protocol.*\n[\s\S]*?^```$/gm)
   const cellWith = (code) => cells.find((each) => each.includes(code)) ?? assert.fail(`no cell has "${code}"`)
   const needed = ["from 'xstate'", 'const general =', 'const armies ='].map(cellWith)
   const solved = cellWith("name: 'Exercise 1'").replace('answer: number = 0', 'answer: number = 1')

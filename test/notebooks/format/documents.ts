@@ -114,6 +114,14 @@ export const notebookText: fc.Arbitrary<string> = fc
   )
   .map((parts) => parts.join('\n'))
 
+/** A document whose cells have words after their markers, among them `folded`. */
+export const foldedText: fc.Arbitrary<string> = fc
+  .tuple(
+    notebookText,
+    fc.infiniteStream(fc.constantFrom('', ' folded', '\tFolded ', ' x folded y', ' unfolded', ' $1')),
+  )
+  .map(([text, words]) => text.replace(/ts protocol/g, (marker) => marker + words.next().value))
+
 /** An edit of a notebook's cells by its author. */
 export type Edit =
   | { readonly type: 'write'; readonly at: number; readonly text: string }

@@ -8,13 +8,13 @@ import {
   serializeNotebook,
 } from '../../../notebooks/format/index.js'
 import { effort, scaledTest, test, trials } from '../../effort.js'
-import { document, edited, edits, notebookText } from './documents.js'
+import { document, edited, edits, foldedText, notebookText } from './documents.js'
 
 const lf = (text: string) => text.replace(/\r\n?/g, '\n')
 
 scaledTest('any text is written as it was read', () => {
   fc.assert(
-    fc.property(fc.oneof(document, notebookText, fc.string({ unit: 'binary' })), (text) => {
+    fc.property(fc.oneof(document, notebookText, foldedText, fc.string({ unit: 'binary' })), (text) => {
       assert.equal(serializeNotebook(parseNotebook(text)), text)
     }),
     { seed: 1, numRuns: trials(10_000) },
@@ -141,6 +141,30 @@ scaledTest('editing a code cell changes its own bytes only', () => {
     { seed: 1, numRuns: trials(3_000) },
   )
   assert.deepEqual(counts, effort({ compared: 372, skipped: 228 }, { compared: 1817, skipped: 1183 }))
+})
+
+scaledTest('folding or unfolding a cell changes one word, also if its code is edited', () => {
+  const withoutWord = (text: string) => text.replace(/[ \t]folded\b/gi, '')
+  const counts = { folded: 0, unfolded: 0 }
+  fc.assert(
+    fc.property(foldedText, fc.boolean(), (text, isEdited) => {
+      const { cells, origin } = parseNotebook(text)
+      for (const [index, cell] of cells.entries()) {
+        if (cell.kind !== 'code') continue
+        const before = isEdited ? { ...cell, text: 'edited' } : cell
+        const write = (changed: NotebookCell) => serializeNotebook({ cells: cells.with(index, changed), origin })
+        const written = write({ ...before, folded: !cell.folded })
+        assert.equal(withoutWord(written), withoutWord(write(before)))
+        assert.deepEqual(
+          parseNotebook(written).cells.map(({ folded = false }) => folded),
+          cells.map(({ folded = false }, at) => folded !== (at === index)),
+        )
+        counts[cell.folded ? 'unfolded' : 'folded']++
+      }
+    }),
+    { seed: 1, numRuns: trials(2_000) },
+  )
+  assert.ok(counts.folded > 50 && counts.unfolded > 50, JSON.stringify(counts))
 })
 
 const lengthOf = (sum: number, { origin }: NotebookCell) => sum + (origin ? origin.raw.length + origin.after.length : 0)

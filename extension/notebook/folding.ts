@@ -1,0 +1,66 @@
+/**
+ * Collapses the code of cells that their file marks as `folded`, and edits that mark. VS Code keeps the collapsed state
+ * in the editor and not in the notebook, so it takes a command to set it, and that makes nothing dirty.
+ */
+import {
+  commands,
+  Disposable,
+  type NotebookCell,
+  NotebookCellKind,
+  NotebookEdit,
+  type NotebookEditor,
+  WorkspaceEdit,
+  window,
+  workspace,
+} from 'vscode'
+import { notebookType } from '../../server/wire/editor/messages.js'
+
+export function registerFolding(): Disposable {
+  showMarks()
+  return Disposable.from(
+    window.onDidChangeVisibleNotebookEditors(showMarks),
+    workspace.onDidChangeNotebookDocument(({ contentChanges, cellChanges }) => {
+      if (contentChanges.length > 0 || cellChanges.some(({ metadata }) => metadata)) showMarks()
+    }),
+    commands.registerCommand('protocolNotebook.foldCell', (cell?: NotebookCell) => mark(cell, true)),
+    commands.registerCommand('protocolNotebook.unfoldCell', (cell?: NotebookCell) => mark(cell, false)),
+  )
+}
+
+const isFolded = ({ kind, metadata }: NotebookCell): boolean =>
+  kind === NotebookCellKind.Code && metadata.folded === true
+
+/** The cells that have been collapsed. Each is collapsed only once, so that it stays open if the reader expands it. */
+const collapsed = new WeakSet<NotebookCell>()
+
+function showMarks(): void {
+  const notebooks = window.visibleNotebookEditors
+    .map(({ notebook }) => notebook)
+    .filter((notebook) => notebook.notebookType === notebookType)
+  const cells = notebooks.flatMap((notebook) => notebook.getCells())
+  for (const cell of cells) {
+    if (isFolded(cell) === collapsed.has(cell)) continue
+    collapsed[isFolded(cell) ? 'add' : 'delete'](cell)
+    void commands.executeCommand(`notebook.cell.${isFolded(cell) ? 'collapse' : 'expand'}CellInput`, {
+      document: cell.notebook.uri,
+      ranges: [{ start: cell.index, end: cell.index + 1 }],
+    })
+  }
+  const folded = cells.filter(isFolded).map(({ document }) => document.uri)
+  void commands.executeCommand('setContext', 'protocolNotebook.foldedCells', folded)
+}
+
+/** @param given the cell whose menu has called the command. Default: the selected cells */
+async function mark(given: NotebookCell | undefined, folded: boolean): Promise<void> {
+  const edit = new WorkspaceEdit()
+  for (const cell of given?.notebook ? [given] : selectedCells(window.activeNotebookEditor)) {
+    if (cell.kind !== NotebookCellKind.Code || isFolded(cell) === folded) continue
+    edit.set(cell.notebook.uri, [NotebookEdit.updateCellMetadata(cell.index, { ...cell.metadata, folded })])
+  }
+  await workspace.applyEdit(edit)
+}
+
+const selectedCells = (editor: NotebookEditor | undefined): NotebookCell[] =>
+  editor?.notebook.notebookType === notebookType
+    ? editor.selections.flatMap((range) => editor.notebook.getCells(range))
+    : []
