@@ -38,9 +38,10 @@ const readFacts = bySyntax((tree: ts.SourceFile): CellFacts => {
 
 function readVariable({ name, initializer }: ts.VariableDeclaration): CellVariable[] {
   if (!ts.isIdentifier(name) || !initializer) return []
-  const { line } = name.getSourceFile().getLineAndCharacterOfPosition(name.getStart())
-  return [{ name: name.text, line, ...readValue(unwrapped(initializer)) }]
+  return [{ name: name.text, line: lineOf(name), ...readValue(unwrapped(initializer)) }]
 }
+
+const lineOf = (node: ts.Node): number => node.getSourceFile().getLineAndCharacterOfPosition(node.getStart()).line
 
 function readValue(value: ts.Expression): Pick<CellVariable, 'kind' | 'base' | 'title'> {
   if (!ts.isCallExpression(value)) return {}
@@ -72,8 +73,22 @@ function readRun(call: ts.CallExpression): CellFacts['runs'] {
   if (!subject || !(runFunctions.includes(name) || name === 'explore')) return []
   // XState has a `check` too, which takes a guard.
   if (ts.isLiteralExpression(subject) || ts.isArrowFunction(subject) || ts.isObjectLiteralExpression(subject)) return []
-  const isAwaited = ts.isAwaitExpression(call.parent)
-  return [{ name, subject: unwrapped(subject).getText(), hasOptions: options !== undefined, isAwaited }]
+  return [
+    {
+      name,
+      subject: unwrapped(subject).getText(),
+      isLocal: usesLocalName(subject),
+      line: lineOf(call),
+      hasOptions: options !== undefined,
+      isAwaited: ts.isAwaitExpression(call.parent),
+    },
+  ]
+}
+
+function usesLocalName(expression: ts.Expression): boolean {
+  const isLocal = (name: string) =>
+    ts.findAncestor(expression.parent, (scope) => !ts.isSourceFile(scope) && scopeOf(scope).has(name)) !== undefined
+  return nodesIn(expression).some((node) => ts.isIdentifier(node) && isLocal(node.text))
 }
 
 const isFromLibrary = (node: ts.Node): boolean => !!specifierOf(node)?.text.startsWith('protocol-notebook')

@@ -1,6 +1,6 @@
 /** The commands of a protocol's lenses: each runs a cell that calls its function with a protocol, or adds one. */
 
-import { commands, type Disposable, l10n, type NotebookCell, window, workspace } from 'vscode'
+import { commands, type Disposable, l10n, type NotebookCell, type NotebookDocument, window, workspace } from 'vscode'
 import { type ChosenProtocol, doubtProtocol, exploreProtocol } from '../../../server/wire/editor/messages.js'
 import type { Server } from '../../client.js'
 import { revealResult } from '../../viewers/results.js'
@@ -10,6 +10,7 @@ import { type ReadCell, readCells } from '../readCells.js'
 import { addBelow, addCall } from './addCall.js'
 import { cellsSeeing } from './callPlan.js'
 import { registerCheckProtocol } from './checkProtocol.js'
+import { type CellLine, offeredProtocols } from './offeredProtocols.js'
 
 interface Call {
   readonly name: 'check' | 'explore' | 'doubt'
@@ -44,10 +45,12 @@ function register(
       workspace.notebookDocuments.find((each) => each.getCells().some(isSource)) ?? activeNotebook(context)
     if (!notebook) return
     const cells = await readCells(server, notebook.getCells())
-    const variable = context?.variable ?? (await chooseProtocol(cells.flatMap(protocolsIn), placeHolder))
+    const offered = offeredProtocols(cells, cursorIn(notebook, cells))
+    const subjects = offered.map(({ subject }) => subject)
+    const variable = context?.variable ?? (await chooseProtocol(subjects, placeHolder))
     if (variable === undefined) return
-    const source =
-      cells.find(({ cell }) => isSource(cell)) ?? cells.findLast((each) => protocolsIn(each).includes(variable))
+    const chosen = offered.find(({ subject }) => subject === variable)
+    const source = cells.find(({ cell }) => isSource(cell)) ?? (chosen && cells[chosen.cell])
     const inScope = source ? [source, ...cellsSeeing(variable, cells.slice(cells.indexOf(source) + 1))] : cells
     // With options, `explore` may start in the middle of a trace.
     const known = inScope.find(({ runs }) =>
@@ -75,8 +78,13 @@ export async function runBelow(
 const run = (controller: NotebookController, cell: NotebookCell) =>
   revealResult(cell, () => controller.run(cell.notebook, [cell]))
 
-const protocolsIn = ({ variables }: ReadCell): string[] =>
-  variables.flatMap(({ name, kind }) => (kind === 'protocol' || kind === 'variant' ? name : []))
+/** A selected text counts as the code cell above it. */
+function cursorIn(notebook: NotebookDocument, cells: readonly ReadCell[]): CellLine {
+  const selected = window.visibleNotebookEditors.find((each) => each.notebook === notebook)?.selection.start ?? 0
+  const cell = cells.findLastIndex((each) => each.cell.index <= selected)
+  const editor = window.visibleTextEditors.find(({ document }) => document === cells[cell]?.cell.document)
+  return { cell, line: editor?.selection.active.line ?? 0 }
+}
 
 /** Source of the protocol that a cell runs. If there are several, the user chooses one. */
 export async function chooseProtocolOf(server: Server, cell: NotebookCell): Promise<string | undefined> {
@@ -87,6 +95,7 @@ export async function chooseProtocolOf(server: Server, cell: NotebookCell): Prom
 async function chooseProtocol(names: readonly string[], placeHolder: string): Promise<string | undefined> {
   const known = [...new Set(names)]
   if (known.length === 1) return known[0]
-  if (known.length > 1) return window.showQuickPick(known, { placeHolder })
+  const items = known.map((source) => ({ label: source.replace(/\s+/g, ' '), source }))
+  if (known.length > 1) return (await window.showQuickPick(items, { placeHolder }))?.source
   return window.showInputBox({ prompt: l10n.t('Name of the variable that holds the protocol'), placeHolder: 'raft' })
 }

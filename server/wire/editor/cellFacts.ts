@@ -19,6 +19,10 @@ interface CellRun {
   readonly name: string
   /** Source of the first argument: `raft` or `raft.with({ ... })`. */
   readonly subject: string
+  /** True if the subject uses a parameter, a loop's variable or another name that the cells below cannot see. */
+  readonly isLocal: boolean
+  /** Line in the cell, from 0. */
+  readonly line: number
   readonly hasOptions: boolean
   readonly isAwaited: boolean
 }

@@ -34,7 +34,16 @@ test('calls and imports in comments and strings do not count', () => {
       "await check(raft.with({ /* it's ) */ }), { depth: 1 })",
     ),
   )
-  assert.deepEqual(runs, [{ name: 'check', subject: "raft.with({ /* it's ) */ })", hasOptions: true, isAwaited: true }])
+  assert.deepEqual(runs, [
+    {
+      name: 'check',
+      subject: "raft.with({ /* it's ) */ })",
+      isLocal: false,
+      line: 2,
+      hasOptions: true,
+      isAwaited: true,
+    },
+  ])
   assert.deepEqual([calls, imported, varied], [['check', 'with', 'drive'], ['check', 'go'], ['raft']])
 })
 
