@@ -52,6 +52,7 @@ const lessInlining = '--max-inlined-bytecode-size-cumulative=100 --max-inlined-b
  */
 const bundles = [
   { file: 'extension.cjs', entry: 'extension/extension.ts', options: { ...cjs, external: ['vscode'] } },
+  { file: 'typescript-plugin.cjs', entry: 'server/typeScriptPlugin.ts', options: cjs },
   { file: 'quick-start.cjs', entry: 'server/quickStart.ts', options: cjs },
   { file: 'server.cjs', entry: 'server/main.ts', options: cjs, startsQuickly: true, v8Flags: lessInlining },
   { file: 'type-service.cjs', entry: 'server/typeServiceWorker.ts', options: cjs, startsQuickly: true },

@@ -22,19 +22,5 @@ export async function copyRaft(folder, uriScheme) {
     const extension = `${uriScheme}://protocol-notebook.protocol-notebook`
     fs.writeFileSync(copy, file === notebook ? withGalleryLinks(text, extension) : text)
   }
-  // In a project, the packages belong to its package manager, which may use links too.
-  if (!fs.existsSync(path.join(copies, 'package.json'))) linkLibraries(copies)
   return path.join(copies, 'raft', notebook)
-}
-
-/** Without these packages, VS Code's own TypeScript would underline the imports of raft.ts. */
-function linkLibraries(folder) {
-  const targets = { 'protocol-notebook': repository, xstate: path.join(repository, 'node_modules', 'xstate') }
-  fs.mkdirSync(path.join(folder, 'node_modules'), { recursive: true })
-  for (const [name, target] of Object.entries(targets)) {
-    const link = path.join(folder, 'node_modules', name)
-    // The link may lead to another clone, or to one that has moved.
-    if (fs.lstatSync(link, { throwIfNoEntry: false })?.isSymbolicLink()) fs.unlinkSync(link)
-    if (!fs.existsSync(link)) fs.symlinkSync(target, link, 'junction')
-  }
 }

@@ -5,6 +5,7 @@ import path from 'node:path'
 import spawn from 'cross-spawn'
 import { repository, scratchFolder } from './locations.mjs'
 import { withoutAddresses } from './marketplacePage.mjs'
+import { addPluginPackage } from './pluginPackage.mjs'
 import { toolFile } from './tools/tools.mjs'
 import { vsixFile } from './vsix.mjs'
 
@@ -18,6 +19,7 @@ const unshipped = ['.git', '.programs', '.vscode-test', 'artifacts', 'node_modul
 const copy = scratchFolder('protocol-notebook-package')
 process.once('exit', () => fs.rmSync(copy, { recursive: true, force: true }))
 fs.cpSync(repository, copy, { recursive: true, filter: (file) => !unshipped.includes(path.relative(repository, file)) })
+addPluginPackage(copy)
 
 const page = 'extension/README.md'
 const read = (file) => fs.readFileSync(path.join(copy, file), 'utf8')
@@ -25,6 +27,6 @@ if (!JSON.parse(read('package.json')).repository) fs.writeFileSync(path.join(cop
 
 // Otherwise vsce would make links to issues of the numbers in a trace, such as #1.
 const unlinked = ['--no-gitHubIssueLinking', '--no-gitLabIssueLinking']
-const options = ['--no-dependencies', '--allow-missing-repository', ...unlinked, '--readme-path', page]
+const options = ['--dependencies', '--no-yarn', '--allow-missing-repository', ...unlinked, '--readme-path', page]
 const args = ['package', ...options, '--out', vsixFile(), ...process.argv.slice(2)]
 process.exitCode = spawn.sync(vsce, args, { cwd: copy, stdio: 'inherit' }).status ?? 1

@@ -19,7 +19,7 @@ function textsIn(value: object): string[] {
 
 test('every text of the manifest has a key, and every key is used, with a text in English and in Korean', () => {
   // The name of the extension is the same in all languages.
-  const { languageModelTools, ...others } = manifest.contributes
+  const { languageModelTools, typescriptServerPlugins: _packages, ...others } = manifest.contributes
   // Models read the other texts of tools, which are English everywhere.
   const ofTools = languageModelTools.flatMap((tool: Texts) => [tool.displayName, tool.userDescription])
   const texts = [...textsIn(others), ...ofTools].filter((text) => text !== manifest.displayName)
