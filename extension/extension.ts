@@ -10,8 +10,11 @@ import { registerDebugging } from './debug/register.js'
 import { registerExplore } from './explore/exploreCell.js'
 import { registerWalks } from './explore/walks.js'
 import { registerGallery } from './gallery/register.js'
+import { registerStages } from './labs/register.js'
 import { registerCheckFunction } from './machines/checkFunction.js'
 import { registerCheckMachine } from './machines/checkMachine.js'
+import { registerRunNotebook } from './machines/importers.js'
+import { registerMachineLenses } from './machines/lenses.js'
 import { registerMarks } from './marks/register.js'
 import { CellStates } from './notebook/cellStates.js'
 import { registerCommands } from './notebook/commands.js'
@@ -21,6 +24,7 @@ import { registerFolding } from './notebook/folding.js'
 import { registerProtocolCalls } from './notebook/protocols/protocolCall.js'
 import { notebookSerializer } from './notebook/serializer.js'
 import { registerCellStatus, registerKernelStatus } from './notebook/status.js'
+import { UnsavedFiles } from './notebook/unsavedFiles.js'
 import { withNotebooks } from './notebook/withNotebooks.js'
 import { Results } from './results/results.js'
 import { registerShowResults } from './results/showResults.js'
@@ -46,10 +50,12 @@ export function activate(context: ExtensionContext): void {
   const viewers = new Viewers(context.extensionUri)
   const selected = new SelectedTrace(viewers)
   const traceEditor = new TraceEditor(viewers, selected)
-  const results = new Results(context, server)
-  const controller = new NotebookController(server, states, results, context.extension.id)
+  const unsaved = new UnsavedFiles(server)
+  const results = new Results(context, server, unsaved)
+  const controller = new NotebookController(server, states, results, unsaved, context.extension.id)
   context.subscriptions.push(
     states,
+    unsaved,
     controller,
     results,
     registerShowResults(controller, viewers),
@@ -76,6 +82,9 @@ export function activate(context: ExtensionContext): void {
     registerMarks(server, viewers, selected, traceEditor),
     registerDebugging(server, controller, viewers, selected, traceEditor),
     registerCheckMachine(server, controller),
+    registerMachineLenses(server, results),
+    registerRunNotebook(server, controller),
+    registerStages(controller),
     registerCheckFunction(server),
     withNotebooks(() => {
       // Do not await the server, so that the notebook renders while it starts.

@@ -47,6 +47,7 @@ import * as tests from './lsp/tests.js'
 import * as tracePlaces from './lsp/tracePlaces.js'
 import * as transitionCounts from './lsp/transitionCounts.js'
 import { followTrust } from './lsp/trust.js'
+import { UnsavedImports } from './lsp/unsavedImports.js'
 import { idleMs, releaseMemory, whenIdle } from './threads/idleMemory.js'
 import { filePath } from './wire/editor/fileAddress.js'
 import { askAssistant, languageId, notebookType, type ServerOptions } from './wire/editor/messages.js'
@@ -104,6 +105,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   statechart.register(connection, machines, chartThread)
   const reports = new LastReports(notebooks)
   const typedReports = new TypedReports()
+  const unsaved = new UnsavedImports(connection, notebooks)
   const contributors: readonly Contributor[] = [
     stateHover(machines, followTheme(connection, options?.theme)),
     machineNames(machines, edits),
@@ -127,9 +129,9 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
     // The casts are safe: the editor has validated the input against the tool's schema in the manifest.
     assistant.answer(tool as ToolName, input as ToolInputs[ToolName], { workspace, signal, report() {} }),
   )
-  codeLens.register(connection, machines, reports, typedReports, capabilities, options?.translations)
+  codeLens.register(connection, machines, reports, typedReports, unsaved, capabilities, options?.translations)
   tests.register(connection, machines, reports)
-  transitionCounts.register(connection, machines, reports)
+  transitionCounts.register(connection, machines, reports, unsaved)
   const releaseIn = whenIdle(() => {
     releaseMemory()
     types.releaseMemory()
@@ -137,7 +139,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   notebooks.onChange(() => releaseIn(idleMs.afterEdit))
   const endSessions = run.register(connection, notebooks, runOptions, reports, texts, () => releaseIn(idleMs.afterRun))
   doubtMarks.register(machines, reports, publisher)
-  const endLookingAhead = checkAsYouType.register(machines, settings, publisher, typedReports, runOptions)
+  const endLookingAhead = checkAsYouType.register(machines, settings, publisher, typedReports, unsaved, runOptions)
   cellCode.register(connection, notebooks, texts)
   connection.onInitialized(() => {
     settings.follow()

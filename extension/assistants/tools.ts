@@ -15,6 +15,7 @@ import {
 import { askAssistant, notebookType } from '../../server/wire/editor/messages.js'
 import type { Server } from '../client.js'
 import { textOfNotebook } from '../notebook/serializer.js'
+import { unsavedPaths } from '../notebook/unsavedFiles.js'
 
 /** A tool in the manifest. */
 interface DeclaredTool {
@@ -44,7 +45,9 @@ const answering = (tool: DeclaredTool, server: Server): LanguageModelTool<ShownI
     const folders = (workspace.workspaceFolders ?? []).map(({ uri }) => uri.fsPath)
     const call = { tool: tool.name, input, folders, unsaved: unsavedTexts() }
     const answer = await server.request(askAssistant, call, token)
-    return new LanguageModelToolResult([new LanguageModelTextPart(JSON.stringify(answer))])
+    const scripts = tool.tags.includes('runs-code') ? unsavedPaths().filter((path) => /\.[cm]?[jt]sx?$/.test(path)) : []
+    const warning = scripts.length > 0 && { unsavedFiles: `An import does not see the edits in ${scripts.join(', ')}.` }
+    return new LanguageModelToolResult([new LanguageModelTextPart(JSON.stringify({ ...warning, ...answer }))])
   },
 })
 

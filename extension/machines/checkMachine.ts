@@ -3,9 +3,8 @@
 import { writeFile } from 'node:fs/promises'
 import {
   commands,
-  Disposable,
+  type Disposable,
   l10n,
-  NotebookCellKind,
   ProgressLocation,
   type TextDocument,
   Uri,
@@ -20,28 +19,29 @@ import {
   trialProgress,
 } from '../../server/wire/editor/firstNotebook.js'
 import type { Server } from '../client.js'
+import { runStages } from '../labs/register.js'
 import type { NotebookController } from '../notebook/controller.js'
-import { readCells } from '../notebook/readCells.js'
-import { revealResult } from '../viewers/results.js'
-import { checkMachine, machinesOf, registerMachineLenses } from './lenses.js'
+import { importerOf, runChecks } from './importers.js'
+import { checkMachine, machinesOf } from './lenses.js'
 
 export function registerCheckMachine(server: Server, controller: NotebookController): Disposable {
   /** The lens passes the file and the machine. Without them, the command concerns the active editor. */
   const run = async (uri?: Uri, name?: string) => {
     const document = uri ? await workspace.openTextDocument(uri) : window.activeTextEditor?.document
+    const lab = document && (await importerOf(document, server))
+    // The machines of a lab need each other, and the input that its notebook gives them.
+    if (lab?.isLab) return commands.executeCommand(runStages, Uri.file(lab.path))
     const machine = await chosen(document ? await machinesOf(document, server) : [], name)
     if (!document || !machine || !(await isExported(document, machine))) return
+    // The notebook is tried on the saved text.
+    if (document.isDirty && !(await document.save())) return
     const file = await notebookFor(document, machine, server)
     if (!file) return
     const notebook = await workspace.openNotebookDocument(file)
     await window.showNotebookDocument(notebook, { preview: false })
-    const cells = notebook.getCells().filter(({ kind }) => kind === NotebookCellKind.Code)
-    const result = (await readCells(server, cells)).find(({ calls }) => calls.includes('check'))?.cell ?? cells.at(-1)
-    if (!result) return
-    if (workspace.isTrusted) await revealResult(result, () => controller.run(notebook, cells))
-    else void window.showInformationMessage(l10n.t('Trust this workspace to run the notebook.'))
+    await runChecks(server, controller, notebook)
   }
-  return Disposable.from(commands.registerCommand(checkMachine, run), registerMachineLenses(server))
+  return commands.registerCommand(checkMachine, run)
 }
 
 async function chosen(all: readonly FileMachine[], name: string | undefined): Promise<FileMachine | undefined> {
@@ -63,7 +63,7 @@ async function isExported(document: TextDocument, { name, obstacle, exportAt }: 
     )
     return false
   }
-  const { version, isDirty } = document
+  const { version } = document
   const message = l10n.t('{0} is not exported, so a notebook cannot import it.', name)
   const answer = await window.showWarningMessage(
     message,
@@ -73,8 +73,7 @@ async function isExported(document: TextDocument, { name, obstacle, exportAt }: 
   if (!answer || exportAt === undefined || document.version !== version) return false
   const edit = new WorkspaceEdit()
   edit.insert(document.uri, document.positionAt(exportAt), 'export ')
-  // Save only if the file had no unsaved changes before. The notebook sees unsaved text anyway.
-  return (await workspace.applyEdit(edit)) && (isDirty || document.save())
+  return (await workspace.applyEdit(edit)) && document.save()
 }
 
 const stageText = (stage: TrialStage): string =>

@@ -27,10 +27,12 @@ import {
 } from '../../server/wire/editor/messages.js'
 import type { ViewerCommand } from '../../server/wire/editor/viewer.js'
 import type { Server } from '../client.js'
+import type { RunEnd } from '../results/result.js'
 import type { Results } from '../results/results.js'
 import { CellExecution } from './cellExecution.js'
 import { firstLinesOf } from './cellPlaces.js'
 import type { CellStates } from './cellStates.js'
+import type { UnsavedFiles } from './unsavedFiles.js'
 
 /** A run that the user did not ask for. */
 interface UnattendedRun {
@@ -43,6 +45,7 @@ export class NotebookController implements Disposable {
   readonly #extension: string
   readonly #server: Server
   readonly #states: CellStates
+  readonly #unsaved: UnsavedFiles
   readonly #controller = notebooks.createNotebookController(
     'protocol-notebook',
     notebookType,
@@ -51,18 +54,19 @@ export class NotebookController implements Disposable {
   readonly #messaging = notebooks.createRendererMessaging(notebookType)
   readonly #executions = new Map<string, CellExecution>()
   /** For each cell that has started, the function that stores its result when it ends. */
-  readonly #keepers = new Map<string, (files: readonly ReadFile[], hasFailed: boolean) => void>()
+  readonly #keepers = new Map<string, (end: RunEnd) => void>()
   readonly #unattended = new Map<NotebookDocument, UnattendedRun>()
   /** Notebooks for which VS Code has selected this controller. */
   readonly #selected = new WeakSet<NotebookDocument>()
   readonly #disposables: Disposable[]
 
   /** @param extension id of this extension */
-  constructor(server: Server, states: CellStates, results: Results, extension: string) {
+  constructor(server: Server, states: CellStates, results: Results, unsaved: UnsavedFiles, extension: string) {
     this.results = results
     this.#extension = extension
     this.#server = server
     this.#states = states
+    this.#unsaved = unsaved
     this.#controller.description = l10n.t('TypeScript, XState and the model checker')
     this.#controller.supportedLanguages = [languageId]
     this.#controller.supportsExecutionOrder = true
@@ -129,11 +133,14 @@ export class NotebookController implements Disposable {
   }
 
   /**
-   * Runs cells that the user did not ask for. A run that the user starts stops them.
+   * Runs cells that the user did not ask for. A run that the user starts stops them. They save no file, so they do not
+   * run while an imported one is unsaved.
    * @returns false if they were stopped in that way, or by {@link stopUnattended}
    */
   async runUnattended(notebook: NotebookDocument, cells: readonly NotebookCell[]): Promise<boolean> {
-    if (!this.#selected.has(notebook)) return true
+    const unsaved = await this.#unsaved.importedBy(notebook).catch(() => [])
+    if (!this.#selected.has(notebook) || unsaved.length > 0) return true
+    if (this.isBusy(notebook)) return false
     const run = {
       ended: this.#execute(notebook, cells).finally(() => this.#unattended.delete(notebook)),
       isStopped: false,
@@ -179,14 +186,20 @@ export class NotebookController implements Disposable {
 
   async #executeForUser(notebook: NotebookDocument, cells: readonly NotebookCell[]): Promise<void> {
     if (this.#unattended.has(notebook)) await this.stopUnattended(notebook)
-    await this.#execute(notebook, cells)
+    await this.#execute(notebook, cells, () => this.#unsaved.saveImportsOf(notebook))
   }
 
-  async #execute(notebook: NotebookDocument, cells: readonly NotebookCell[]): Promise<void> {
+  /** @param prepare its error keeps the cells from running, and is shown in them */
+  async #execute(
+    notebook: NotebookDocument,
+    cells: readonly NotebookCell[],
+    prepare?: () => Promise<void>,
+  ): Promise<void> {
     const uris = cells.map((cell) => this.#server.uriOf(cell.document.uri))
     // All executions are created at once, so that VS Code shows the waiting cells.
     for (const cell of cells) this.#wait(cell)
     try {
+      await prepare?.()
       await this.#server.request(runCells, {
         notebook: this.#server.uriOf(notebook.uri),
         cells: uris,
@@ -260,7 +273,9 @@ export class NotebookController implements Disposable {
     this.#states.setProgress(uri, undefined)
     const keep = this.#keepers.get(uri)
     this.#keepers.delete(uri)
-    void execution.end(success, fault).then(() => keep?.(files, execution.hasFailed))
+    void execution
+      .end(success, fault)
+      .then(() => keep?.({ files, hasFailed: execution.hasFailed, hasSucceeded: success === true }))
   }
 
   #serverEnded(): void {

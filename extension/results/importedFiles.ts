@@ -20,10 +20,13 @@ const missing: Content = { modified: 0, hash: 'missing' }
 
 export class ImportedFiles {
   readonly #folder: string
+  readonly #unsaved: () => readonly string[]
   readonly #contents = new Map<string, Content>()
 
-  constructor(folder: string) {
+  /** @param unsaved returns the paths of the files with unsaved edits, which count as changed */
+  constructor(folder: string, unsaved: () => readonly string[]) {
     this.#folder = folder
+    this.#unsaved = unsaved
   }
 
   hashed(files: readonly ReadFile[]): HashedFile[] {
@@ -41,7 +44,9 @@ export class ImportedFiles {
   /** Returns a test of whether a file has changed. It caches hashes, because most cells import the same files. */
   changeTest(): (file: HashedFile) => boolean {
     const hashes = new Map<string, string>()
+    const unsaved = this.#unsaved().map((path) => relative(this.#folder, path))
     return ({ path, hash }) => {
+      if (unsaved.includes(path)) return true
       if (!hashes.has(path)) hashes.set(path, this.#contentOf(resolve(this.#folder, path)).hash)
       return hashes.get(path) !== hash
     }

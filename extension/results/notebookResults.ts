@@ -1,9 +1,9 @@
 /** The results of one notebook, and which of them are old or stale. Cells are given by their URIs. */
-import type { NotebookCode, ReadFile } from '../../server/wire/editor/messages.js'
+import type { NotebookCode } from '../../server/wire/editor/messages.js'
 import type { ResultAge } from '../../server/wire/editor/resultAge.js'
 import { ImportedFiles } from './importedFiles.js'
 import { matchCells } from './matching.js'
-import { type CellText, type KeptCell, type KeptOutput, type Result, withUris } from './result.js'
+import { type CellText, type KeptCell, type KeptOutput, type Result, type RunEnd, withUris } from './result.js'
 
 type Run = Omit<Result, 'outputs' | 'files'>
 /** The code that ran. */
@@ -27,9 +27,12 @@ export class NotebookResults {
   /** Cells whose result comes from this session of the language server, and how their runs have ended. */
   readonly #live = new Map<string, { readonly hasFailed: boolean }>()
 
-  /** @param folder folder from which the cells import */
-  constructor(folder: string, cells: readonly CellText[]) {
-    this.#files = new ImportedFiles(folder)
+  /**
+   * @param folder folder from which the cells import
+   * @param unsaved returns the paths of the files with unsaved edits
+   */
+  constructor(folder: string, cells: readonly CellText[], unsaved: () => readonly string[] = () => []) {
+    this.#files = new ImportedFiles(folder, unsaved)
     this.cells = cells
   }
 
@@ -49,6 +52,10 @@ export class NotebookResults {
 
   of(cell: string): Result | undefined {
     return this.#results.get(cell)
+  }
+
+  isRunning(cell: string): boolean {
+    return this.#running.has(cell)
   }
 
   /** True if the cell's result is from an earlier session, and rerunning the cell would start no real programs. */
@@ -100,22 +107,19 @@ export class NotebookResults {
   }
 
   /** @returns a function to be called at the end of the run */
-  started(
-    cell: string,
-    run: Run,
-  ): (outputs: readonly KeptOutput[], files: readonly ReadFile[], hasFailed?: boolean) => void {
+  started(cell: string, run: Run): (outputs: readonly KeptOutput[], end: RunEnd) => void {
     this.#running.set(cell, run)
     this.unshown.delete(cell)
     const source: { now: Source } = { now: { ...run, files: [] } }
     this.#sources.set(cell, source)
-    return (outputs, read, hasFailed = false) => {
+    return (outputs, { files: read, hasFailed = false, hasSucceeded = false }) => {
       const files = this.#files.hashed(read)
       source.now = { ...run, files }
       const running = this.#running.get(cell)
       // The cell may have been started again meanwhile.
       if (running?.time !== run.time) return
       this.#running.delete(cell)
-      this.#results.set(cell, { ...running, outputs, files })
+      this.#results.set(cell, { ...running, outputs, files, hasSucceeded })
       this.#live.set(cell, { hasFailed })
     }
   }

@@ -1,4 +1,5 @@
 /** The result of a cell's run, as plain data that outlives the window. */
+import type { ReadFile } from '../../server/wire/editor/messages.js'
 import type { OutputKind } from '../../server/wire/output.js'
 import type { SourceLink } from '../../server/wire/sourcePosition.js'
 import type { HashedFile } from './importedFiles.js'
@@ -23,6 +24,15 @@ export interface Result {
   /** Start of the run, in milliseconds since 1970. */
   readonly time: number
   readonly outputs: readonly KeptOutput[]
+  /** True if the cell ran to its end, and all of its reports were as expected. */
+  readonly hasSucceeded?: boolean
+}
+
+export interface RunEnd {
+  readonly files: readonly ReadFile[]
+  /** True if the run ended with an error, so that the kernel never had its variables. */
+  readonly hasFailed?: boolean
+  readonly hasSucceeded?: boolean
 }
 
 /** A code cell. */

@@ -12,12 +12,13 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { cellCode, notebookType, type ReadFile, staleCells } from '../../server/wire/editor/messages.js'
+import { cellCode, notebookType, staleCells } from '../../server/wire/editor/messages.js'
 import type { ResultAge } from '../../server/wire/editor/resultAge.js'
 import type { Server } from '../client.js'
+import { type UnsavedFiles, unsavedPaths } from '../notebook/unsavedFiles.js'
 import { keptOutputsOf } from './keptOutputs.js'
 import { NotebookResults } from './notebookResults.js'
-import type { CellText } from './result.js'
+import type { CellText, RunEnd } from './result.js'
 import { ResultStore } from './resultStore.js'
 
 /** Delay before saving to the store. An edit only changes the text used to match cells, so it can wait longer. */
@@ -42,7 +43,7 @@ export class Results implements Disposable {
   /** Fires whenever the code of an open notebook may have changed. */
   readonly onLook = this.#looked.event
 
-  constructor(context: ExtensionContext, server: Server) {
+  constructor(context: ExtensionContext, server: Server, unsaved: UnsavedFiles) {
     this.#store = new ResultStore(join(context.globalStorageUri.fsPath, 'results'))
     this.#workspace = context.storageUri?.path ?? ''
     const update = (uri: string, change: (results: NotebookResults) => void) => {
@@ -69,6 +70,7 @@ export class Results implements Disposable {
         for (const { results } of this.#followed.values()) results.serverEnded()
         this.#refreshAll()
       }),
+      unsaved.onChange(() => this.#refreshAll()),
       // Recheck on focus and on save, because no watcher covers imported files outside the workspace.
       window.onDidChangeWindowState(({ focused }) => focused && this.#refreshAll()),
       workspace.onDidSaveTextDocument(() => this.#refreshAll()),
@@ -79,7 +81,7 @@ export class Results implements Disposable {
   of(notebook: NotebookDocument): NotebookResults {
     const known = this.#followed.get(notebook)
     if (known) return known.results
-    const results = new NotebookResults(folderOf(notebook), cellsOf(notebook))
+    const results = new NotebookResults(folderOf(notebook), cellsOf(notebook), unsavedPaths)
     if (notebook.isClosed) return results
     this.#followed.set(notebook, { results, ages: new Map() })
     this.#load(notebook)
@@ -101,8 +103,22 @@ export class Results implements Disposable {
     return notebook.getCells().filter((cell) => this.ageOf(cell)?.state === 'stale')
   }
 
+  /** Resolves when no cell of the notebook runs. A result is recorded a moment after its run has ended. */
+  settled(notebook: NotebookDocument): Promise<void> {
+    const results = this.of(notebook)
+    return new Promise((resolve) => {
+      const look = () => {
+        if (!notebook.isClosed && results.cells.some(({ uri }) => results.isRunning(uri))) return
+        listening.dispose()
+        resolve()
+      }
+      const listening = Disposable.from(this.onLook(look), workspace.onDidCloseNotebookDocument(look))
+      look()
+    })
+  }
+
   /** @returns a function to be called when the run has ended, and VS Code has its outputs */
-  started(cell: NotebookCell, key: string): (files: readonly ReadFile[], hasFailed: boolean) => void {
+  started(cell: NotebookCell, key: string): (end: RunEnd) => void {
     const { notebook, document } = cell
     const ended = this.of(notebook).started(document.uri.toString(), {
       key,
@@ -110,8 +126,8 @@ export class Results implements Disposable {
       time: Date.now(),
     })
     this.#refresh(notebook)
-    return (files, hasFailed) => {
-      ended(keptOutputsOf(cell), files, hasFailed)
+    return (end) => {
+      ended(keptOutputsOf(cell), end)
       this.#refresh(notebook)
       this.#save(notebook, saveDelayMs.result)
     }

@@ -21,6 +21,14 @@ import {
 export const showNotebook = (notebook: NotebookDocument, preserveFocus: boolean): Thenable<NotebookEditor> =>
   window.showNotebookDocument(notebook, { viewColumn: columnOf(notebook.uri), preserveFocus, preview: false })
 
+/** Opens a notebook beside the active editor, unless it is visible. That editor keeps the focus. */
+export async function showBeside(uri: Uri): Promise<NotebookDocument> {
+  const notebook = await workspace.openNotebookDocument(uri)
+  if (!window.visibleNotebookEditors.some((editor) => editor.notebook === notebook))
+    await window.showNotebookDocument(notebook, { viewColumn: ViewColumn.Beside, preserveFocus: true, preview: false })
+  return notebook
+}
+
 /**
  * Shows a place in a cell or in a file.
  *

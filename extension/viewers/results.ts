@@ -73,11 +73,16 @@ function alignmentOf({ outputs }: NotebookCell): NotebookEditorRevealType {
  * user scrolls away or selects another cell. If a cell that it depends on fails, shows the error of that cell.
  *
  * @param run runs the cell, and resolves when it has ended
+ * @param reveal selects a cell, and brings it into view
  */
-export async function revealResult(cell: NotebookCell, run: () => Thenable<unknown>): Promise<void> {
+export async function revealResult(
+  cell: NotebookCell,
+  run: () => Thenable<unknown>,
+  reveal = revealOutput,
+): Promise<void> {
   const { notebook, document } = cell
   const isShort = document.lineCount <= shortCellLines
-  await revealOutput(cell)
+  await reveal(cell)
   const messaging = notebooks.createRendererMessaging(notebookType)
   const keepInView = () => {
     const { index } = cell
@@ -104,7 +109,18 @@ export async function revealResult(cell: NotebookCell, run: () => Thenable<unkno
     setTimeout(() => own.dispose(), drawingGraceMs)
   }
   const failed = following === own && failedCellBefore(cell)
-  if (failed) await revealOutput(failed)
+  if (failed) await reveal(failed)
+}
+
+/** Scrolls a visible notebook to the result of a cell that has run. The focus stays where the user may be typing. */
+export const scrollToResult = (cell: NotebookCell): Promise<void> => revealResult(cell, async () => {}, scrollTo)
+
+async function scrollTo({ notebook, index }: NotebookCell): Promise<void> {
+  for (const editor of window.visibleNotebookEditors) {
+    if (editor.notebook !== notebook) continue
+    editor.selection = new NotebookRange(index, index + 1)
+    editor.revealRange(editor.selection, NotebookEditorRevealType.AtTop)
+  }
 }
 
 function revealOutput(cell: NotebookCell): Promise<void> {

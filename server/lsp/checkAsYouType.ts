@@ -9,6 +9,7 @@ import type { OpenNotebooks } from './notebooks.js'
 import type { DiagnosticPublisher } from './publisher.js'
 import type { RunOptions } from './run.js'
 import type { Settings } from './settings.js'
+import type { UnsavedImports } from './unsavedImports.js'
 import { violationsIn } from './violations.js'
 
 /** Pause in typing before a check starts. Longer than the pause for type checking, which has priority. */
@@ -28,6 +29,7 @@ export function register(
   settings: Settings,
   publisher: DiagnosticPublisher,
   reports: TypedReports,
+  unsaved: UnsavedImports,
   options: RunOptions,
 ): () => void {
   const { notebooks } = machines
@@ -36,7 +38,8 @@ export function register(
     // Opening a notebook starts no check.
     if (!watches.has(notebook)) watches.set(notebook, undefined)
     else {
-      const watch = watches.get(notebook) ?? new Watch(notebook, machines, settings, publisher, reports, options)
+      const watch =
+        watches.get(notebook) ?? new Watch(notebook, machines, settings, publisher, reports, unsaved, options)
       watches.set(notebook, watch)
       watch.edited()
     }
@@ -46,8 +49,8 @@ export function register(
     watches.delete(notebook)
   }
   notebooks.onClose(end)
+  unsaved.onChange((notebook) => watches.get(notebook)?.edited())
   machines.files.onChange((where) => {
-    // Ignore unsaved edits: kernels read imported files from disk.
     if (where === 'editor') return
     for (const watch of watches.values()) watch?.filesChanged()
   })
@@ -63,6 +66,7 @@ class Watch {
   readonly #settings: Settings
   readonly #publisher: DiagnosticPublisher
   readonly #reports: TypedReports
+  readonly #unsaved: UnsavedImports
   readonly #trusted: () => boolean
   readonly #lookAhead: LookAhead
   #running = new AbortController()
@@ -74,6 +78,7 @@ class Watch {
     settings: Settings,
     publisher: DiagnosticPublisher,
     reports: TypedReports,
+    unsaved: UnsavedImports,
     { kernelPath, memoryLimitBytes, trusted }: RunOptions,
   ) {
     this.#notebook = notebook
@@ -83,6 +88,7 @@ class Watch {
     this.#settings = settings
     this.#publisher = publisher
     this.#reports = reports
+    this.#unsaved = unsaved
     this.#trusted = trusted
     const folder = notebooks.folderOf(notebook)
     this.#lookAhead = new LookAhead({
@@ -127,12 +133,15 @@ class Watch {
   async #check(times: number, signal: AbortSignal): Promise<void> {
     const { checkAsYouType = {} } = await this.#settings.section('protocolNotebook')
     const { enabled = true, budget = defaultBudgetMs } = checkAsYouType as { enabled?: boolean; budget?: number }
-    if (!enabled || !this.#trusted()) {
+    // A kernel would check the saved text of an imported file, which is not the one that the user sees.
+    if (!enabled || !this.#trusted() || this.#unsaved.of(this.#notebook).length > 0) {
       this.#reports.set(this.#notebook, [])
       this.#publish(new Map())
       return
     }
     if (signal.aborted) return
+    // No watcher reports the saving of a file outside the workspace.
+    this.#lookAhead.forgetIfOutdated()
     const cells = this.#notebooks.cellsOf(this.#notebook)
     const checking = this.#lookAhead.check(cells, budget * times, times > 1, signal)
     this.#showStandings()

@@ -1,5 +1,6 @@
 /** Code lenses: actions above a protocol, and verdicts above a property. */
 
+import { basename } from 'node:path'
 import type { ClientCapabilities, CodeLens, Command, Connection } from 'vscode-languageserver/node'
 import type { CellStanding } from '../execution/lookAhead.js'
 import type { MachineIndex } from '../language/machines/machineIndex.js'
@@ -21,6 +22,7 @@ import { l10n, type Translations } from '../wire/text/l10n.js'
 import type { LastReport, LastReports, TypedReports } from './lastReports.js'
 import type { Machines } from './machines.js'
 import { rangeOf } from './notebooks.js'
+import type { UnsavedImports } from './unsavedImports.js'
 
 export const codeLensCapabilities = { codeLensProvider: {} }
 
@@ -29,6 +31,7 @@ export function register(
   machines: Machines,
   reports: LastReports,
   typed: TypedReports,
+  unsaved: UnsavedImports,
   { workspace }: ClientCapabilities,
   translations: Translations = {},
 ): void {
@@ -37,6 +40,7 @@ export function register(
   const refresh = () => canRefresh && void connection.sendRequest('workspace/codeLens/refresh').catch(() => {})
   reports.onChange(refresh)
   typed.onChange(refresh)
+  unsaved.onChange(refresh)
   const indexing = new Map<string, 'waiting' | 'done'>()
   notebooks.onClose((notebook) => indexing.delete(notebook))
   const indexLater = async (notebook: string) => {
@@ -72,6 +76,7 @@ export function register(
     ]
       .filter(({ report }) => report.verdict === 'holds' && Object.keys(report.properties).length > 0)
       .map(({ cell, report }) => reportedProtocol(index, cell, report.protocol))
+    const [unsavedFile] = properties.size > 0 ? unsaved.of(notebook) : []
     // Translate only within this call, because the files that the server writes must be the same in all languages.
     return l10n.within(translations, () => [
       ...onePerPlace(index.protocols.filter(isHere)).flatMap((protocol) =>
@@ -80,7 +85,9 @@ export function register(
       ...[...properties.values()]
         .filter(({ name }) => isHere(name))
         .flatMap((property) => {
-          const command = verdictLens(property, index, reports.of(notebook), typed.of(notebook))
+          const command = unsavedFile
+            ? unsavedLens(unsavedFile)
+            : verdictLens(property, index, reports.of(notebook), typed.of(notebook))
           return command ? [lens(property.name, command)] : []
         }),
     ])
@@ -202,6 +209,12 @@ function verdictLens(
     l10n.t('The code has an error, has side effects, or does not check this property.')
   return { title: `$(circle-slash) ${l10n.t('not checked')}`, tooltip, command: '' }
 }
+
+/** Replaces the verdicts, which are about the file's saved text. */
+const unsavedLens = (path: string): Command => ({
+  title: `$(circle-slash) ${l10n.t('not checked: {0} is not saved', basename(path))}`,
+  command: '',
+})
 
 function lensOf(results: readonly Said[]): Command | undefined {
   if (results.length === 0) return undefined

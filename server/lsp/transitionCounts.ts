@@ -7,15 +7,25 @@ import { reportedProtocol, takenTransition } from '../language/machines/stepPlac
 import { getOrMake } from '../wire/collections.js'
 import { countsChanged, transitionCounts } from '../wire/editor/messages.js'
 import type { CountPlace } from '../wire/editor/places.js'
-import type { ExercisedRole } from '../wire/report.js'
+import type { CheckReport, ExercisedRole } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
 import type { LastReport, LastReports } from './lastReports.js'
 import type { Machines } from './machines.js'
 import { answer } from './requests.js'
+import type { UnsavedImports } from './unsavedImports.js'
 
-export function register(connection: Connection, machines: Machines, reports: LastReports): void {
-  answer(connection, transitionCounts, ({ notebook }) => countsIn(machines, notebook, reports.of(notebook)))
-  reports.onChange((notebook) => void connection.sendNotification(countsChanged.method, { notebook }))
+export function register(
+  connection: Connection,
+  machines: Machines,
+  reports: LastReports,
+  unsaved: UnsavedImports,
+): void {
+  answer(connection, transitionCounts, ({ notebook }) =>
+    unsaved.of(notebook).length > 0 ? [] : countsIn(machines, notebook, reports.of(notebook)),
+  )
+  const changed = (notebook: string) => void connection.sendNotification(countsChanged.method, { notebook })
+  reports.onChange(changed)
+  unsaved.onChange(changed)
 }
 
 /** A count to show in the source, and the sentences that explain it. */
@@ -41,7 +51,7 @@ function countsIn(machines: Machines, notebook: string, lastReports: readonly La
       if (!machine) continue
       const key = placeKey(machine.origin)
       const counts = getOrMake(counted, key, () => new Map<string, Counted>())
-      add(counts, machine, role, `${report.protocol}${report.statistics.complete ? '' : ', which ended early'}`)
+      add(counts, machine, role, report)
     }
     // Reports are in chronological order, so the latest one overwrites the others.
     for (const [key, counts] of counted) {
@@ -62,8 +72,10 @@ function keepTaken(later: Map<string, Counted>, earlier: ReadonlyMap<string, Cou
   for (const [key, counted] of earlier) if (counted.count > 0 && !later.get(key)?.count) later.set(key, counted)
 }
 
-function add(counts: Map<string, Counted>, machine: Machine, exercised: ExercisedRole, check: string): void {
+function add(counts: Map<string, Counted>, machine: Machine, exercised: ExercisedRole, report: CheckReport): void {
   const { role, nodes, localStates, transitions } = exercised
+  const { complete } = report.statistics
+  const check = `${report.protocol}${complete ? '' : ', which ended early'}`
   const addCount = (place: Place, kind: Counted['kind'], words: string, count: number, text: string) => {
     const key = `${kind} ${placeKey(place)}`
     const known = getOrMake(counts, key, () => ({ place, kind, words, count: 0, texts: [] }))
@@ -80,7 +92,8 @@ function add(counts: Map<string, Counted>, machine: Machine, exercised: Exercise
   )
   for (const { words, steps, ...id } of transitions) {
     const place = takenTransition(machine, words, id)
-    if (!place) continue
+    // A search that ended early cannot tell that a transition is never taken.
+    if (!place || (steps === 0 && !complete)) continue
     const text =
       steps === 0
         ? `${who} never took this transition in the check of ${check}.`

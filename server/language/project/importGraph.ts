@@ -14,31 +14,34 @@ export const isCode = ({ path, source }: FoundFile): boolean =>
   isNotebook(path) ? !source.startsWith(`${path}?`) : source === path && /(?:\.[cm]?[jt]sx?|[\\/][^.\\/]*)$/.test(path)
 
 /**
- * The imports that lead to no file of the project, in a file or notebook and in all files that it reaches.
+ * The imports in a file or notebook, and in all files that it reaches.
  * @param consulted receives the paths on whose existence or content the imports depend
  * @param startCode default: the code on disk
  */
-export function outerImportsOf(
+export function importsFrom(
   start: string,
   consulted = new Set<string>(),
   startCode?: string,
 ): [specifier: string, found: Found][] {
-  const others: [string, Found][] = []
+  const imports: [string, Found][] = []
   const due = new Set([start])
   for (const path of due) {
     const code = (path === start ? startCode : undefined) ?? codeAt(path)
     for (const { fileName: specifier } of ts.preProcessFile(code, true, true).importedFiles) {
       if (isOwnModule(specifier)) continue
       const found = findImport(specifier, path, consulted)
-      if (found.kind !== 'file') others.push([specifier, found])
-      else {
-        tsconfigOf(found.path, consulted.add(found.path))
-        if (isCode(found)) due.add(found.path)
-      }
+      imports.push([specifier, found])
+      if (found.kind !== 'file') continue
+      tsconfigOf(found.path, consulted.add(found.path))
+      if (isCode(found)) due.add(found.path)
     }
   }
-  return others
+  return imports
 }
+
+/** Those of {@link importsFrom} that lead to no file of the project. */
+export const outerImportsOf: typeof importsFrom = (...given) =>
+  importsFrom(...given).filter(([, { kind }]) => kind !== 'file')
 
 function codeAt(path: string): string {
   const text = ts.sys.readFile(path) ?? ''

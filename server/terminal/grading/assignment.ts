@@ -6,8 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import { exerciseAt, parseNotebook, readText } from '../../../notebooks/format/index.js'
-import { parseCell } from '../../language/cells.js'
-import { specifierOf } from '../../language/imports.js'
+import { importsIn } from '../../language/importers.js'
 import { findImport } from '../../language/project/findImport.js'
 import { type FileCell, readNotebook } from '../notebookFile.js'
 
@@ -53,14 +52,8 @@ function numbersOf(text: string): (number | undefined)[] {
   return cells.flatMap(({ kind }, index) => (kind === 'code' ? [exerciseAt(cells, index)] : []))
 }
 
-/** The string literals of a cell's imports, with the rest of their lines. */
-const importsIn = (cell: FileCell) =>
-  parseCell(cell)
-    .tree.statements.flatMap((statement) => specifierOf(statement) ?? [])
-    .map((literal) => ({ literal, rest: cell.text.slice(literal.end).split('\n', 1)[0] }))
-
 const markedImports = (cell: FileCell): string[] =>
-  importsIn(cell).flatMap(({ literal, rest }) => (rest.includes('←') ? literal.text : []))
+  importsIn(cell).flatMap(({ literal, isMarked }) => (isMarked ? literal.text : []))
 
 function starterOf(specifier: string, file: string): string {
   const found = findImport(specifier, resolve(file))

@@ -19,7 +19,7 @@ const setKeys = (results: NotebookResults, ...keys: string[]) => {
 /** Runs a cell whose key is its text. */
 function run(results: NotebookResults, at: number, output: KeptOutput = { text: 'holds' }, files: ReadFile[] = []) {
   const { uri, text } = results.cells[at]
-  results.started(uri, { key: text, text, time: 1 })([output], files)
+  results.started(uri, { key: text, text, time: 1 })([output], { files })
 }
 
 function reopened(before: NotebookResults, texts: readonly string[], folder = '.'): NotebookResults {
@@ -43,7 +43,7 @@ test('a result is stale while its code differs, and old if the kernel has lost i
 
 test('a fresh error is not old, although the kernel has no values of its cell', () => {
   const results = new NotebookResults('.', cellsOf(['a']))
-  results.started(uri(0), { key: 'a', text: 'a', time: 1 })([{ text: 'SyntaxError' }], [], true)
+  results.started(uri(0), { key: 'a', text: 'a', time: 1 })([{ text: 'SyntaxError' }], { files: [], hasFailed: true })
   results.unusable = new Set([uri(0)])
   assert.deepEqual(states(results), [undefined])
   assert.deepEqual(states(reopened(results, ['a'])), ['old'])
@@ -124,11 +124,11 @@ test('a run knows that its code or its imports have changed, also without its ou
   const results = new NotebookResults(folder, cellsOf(['a']))
   const ended = results.started(uri(0), { key: 'a', text: 'a', time: 1 })
   const hasChanged = results.changeTestOf(uri(0))
-  ended([], [{ path, modified: statSync(path).mtimeMs }])
+  ended([], { files: [{ path, modified: statSync(path).mtimeMs }] })
   results.cleared(uri(0))
   assert.equal(hasChanged(), false)
   setKeys(results, 'edited')
-  results.started(uri(0), { key: 'edited', text: 'a', time: 2 })([], [])
+  results.started(uri(0), { key: 'edited', text: 'a', time: 2 })([], { files: [] })
   assert.equal(hasChanged(), true)
   setKeys(results, 'a')
   assert.equal(hasChanged(), false)

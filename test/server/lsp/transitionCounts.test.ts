@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { after, afterEach, before } from 'node:test'
 import { countText } from '../../../extension/marks/countText.js'
+import { unsavedImports } from '../../../server/wire/editor/importedFiles.js'
 import { countsChanged, runCells, transitionCounts } from '../../../server/wire/editor/messages.js'
 import type { CountPlace } from '../../../server/wire/editor/places.js'
 import { longTest, test } from '../../effort.js'
@@ -52,4 +55,29 @@ longTest('a transition that only an earlier check took keeps its number', async 
   await editor.connection.sendRequest(runCells.method, { notebook: uri, cells: [notebook.cell(1), notebook.cell(2)] })
   const counts = await editor.connection.sendRequest<CountPlace[]>(transitionCounts.method, { notebook: uri })
   assert.match(countText(counts.filter(({ range }) => range.start.line === 5)), /^10 2× · jump [1-9]\d*× · fail ⚠ 0×$/)
+})
+
+test('a search that ended early does not warn of the transitions that it has not reached', async () => {
+  const properties = "({ always }) => ({ red: always(({ light }) => light[0].matches('red')) })"
+  const failing = `await check(lights.with({ name: 'Red', properties: ${properties} }))`
+  const notebook = await editor.open('early.protocol.md', [machine, failing])
+  const { uri } = notebook
+  await editor.connection.sendRequest(runCells.method, { notebook: uri, cells: [notebook.cell(1)] })
+  const counts = await editor.connection.sendRequest<CountPlace[]>(transitionCounts.method, { notebook: uri })
+  assert.match(countText(counts), /local states?/)
+  assert.doesNotMatch(countText(counts), /⚠/)
+})
+
+test('there are no counts while a file that the notebook imports has unsaved edits', async () => {
+  const [imported, other] = ['size.ts', 'other.ts'].map((name) => join(editor.folder, name))
+  for (const path of [imported, other]) writeFileSync(path, 'export const size = 2')
+  const notebook = await editor.open('unsaved.protocol.md', [`import './size.js'\n${machine}`, 'await check(lights)'])
+  const { connection } = editor
+  await connection.sendRequest(runCells.method, { notebook: notebook.uri, cells: [notebook.cell(1)] })
+  const counts = () => connection.sendRequest<CountPlace[]>(transitionCounts.method, { notebook: notebook.uri })
+  const unsaved = (...paths: string[]) => connection.sendRequest(unsavedImports.method, { paths })
+  assert.deepEqual(await unsaved(imported, other), { [notebook.uri]: [imported] })
+  assert.deepEqual(await counts(), [])
+  assert.deepEqual(await unsaved(), { [notebook.uri]: [] })
+  assert.notDeepEqual(await counts(), [])
 })
