@@ -12,8 +12,8 @@ export interface Evidence {
   readonly states: readonly Nodes[]
   /** By the id of a message: the step that sends it. */
   readonly sentIn: ReadonlyMap<string, number>
-  /** By the id of a message: the last step that delivers it. */
-  readonly deliveredIn: ReadonlyMap<string, number>
+  /** By the id of a message: the last step that delivers or loses it. */
+  readonly takenIn: ReadonlyMap<string, number>
   /** The messages by their types. */
   readonly ofType: ReadonlyMap<string, readonly TraceMessage[]>
   /** The context keys, of any node, that the property reads, or that decide and are erased by a crash. */
@@ -26,7 +26,7 @@ export const evidenceOf = (trace: Trace): Evidence => getOrMake(gathered, trace,
 
 function gather({ initial, steps, matters, judged = {} }: Trace): Evidence {
   const states = [initial.nodes]
-  const [sentIn, deliveredIn] = [new Map<string, number>(), new Map<string, number>()]
+  const [sentIn, takenIn] = [new Map<string, number>(), new Map<string, number>()]
   const ofType = new Map<string, TraceMessage[]>()
   const centralKeys = new Set(Object.values(judged).flat().map(keyOfPath))
   let knowsCauses = matters !== undefined
@@ -39,11 +39,11 @@ function gather({ initial, steps, matters, judged = {} }: Trace): Evidence {
   }
   for (const [index, { action, nodes, changes }] of steps.entries()) {
     states.push({ ...states[index], ...nodes })
-    if ('handled' in action) deliveredIn.set(action.message, index + 1)
+    if ('message' in action) takenIn.set(action.message, index + 1)
     if (action.type !== 'crash') continue
     for (const change of changes[action.node] ?? []) if (change.decides) centralKeys.add(keyOfChange(change) ?? '')
   }
-  return { knowsCauses, states, sentIn, deliveredIn, ofType, centralKeys }
+  return { knowsCauses, states, sentIn, takenIn, ofType, centralKeys }
 }
 
 /** `files` of `files[0].to`. */

@@ -78,8 +78,11 @@ const rated = new WeakMap<Trace, Map<string, ReadonlyMap<string, Rating>>>()
 function ratingsOf(trace: Trace, type: string): ReadonlyMap<string, Rating> {
   const known = getOrMake(rated, trace, () => new Map())
   return getOrMake(known, type, () => {
-    const { ofType, sentIn } = evidenceOf(trace)
-    const messages = ofType.get(type) ?? []
+    const { ofType, sentIn, takenIn, knowsCauses } = evidenceOf(trace)
+    const all = ofType.get(type) ?? []
+    // Most messages that stay in flight are not drawn, so nobody compares them.
+    const taken = all.filter(({ id, deciding }) => deciding || takenIn.has(id))
+    const messages = knowsCauses && taken.length > 0 ? taken : all
     const isSentOnce = new Set(messages.map(({ id }) => sentIn.get(id))).size === 1
     const uses = messages.flatMap((message) => fieldsOf(message).map((field) => ({ message, field })))
     const ratings = new Map<string, Rating>()
@@ -99,14 +102,14 @@ function ratingsOf(trace: Trace, type: string): ReadonlyMap<string, Rating> {
 const isBlank = ({ value }: Field): boolean => /^(0|null|undefined|""|\[\]|\w*\{\})$/.test(value)
 
 function arrivesLate(trace: Trace, message: TraceMessage): boolean {
-  const step = evidenceOf(trace).deliveredIn.get(message.id)
+  const step = evidenceOf(trace).takenIn.get(message.id)
   return step !== undefined && isLate(trace, message, step)
 }
 
 /** Counts the signs that a field has a part in the verdict. */
 function signsOf(trace: Trace, message: TraceMessage, field: Field): number {
-  const { centralKeys, deliveredIn } = evidenceOf(trace)
-  const step = deliveredIn.get(message.id)
+  const { centralKeys, takenIn } = evidenceOf(trace)
+  const step = takenIn.get(message.id)
   const decides = message.deciding?.some((path) => `${path}.`.startsWith(`${field.path}.`))
   const isResult = trace.operations?.some(({ responded, result }) => responded === step && result === field.value)
   const signs = [decides, centralKeys.has(field.name), step && (isResult || isAtOdds(trace, message, field, step))]
