@@ -174,17 +174,18 @@ function startNotes(trace: Trace, node: NodeId): Note[] {
 }
 
 /**
- * Notes for emitted events and monitor changes. Events are omitted if the trace has operations, which get their own.
- * So are measurements, which are for plots.
+ * Notes for emitted events and monitor changes. Events are omitted if the trace has operations, which get their own,
+ * or if its property reads contexts. So are measurements, which are for plots.
  */
-function observedNotes({ operations }: Trace, step: TraceStep): Note[] {
+function observedNotes({ operations, judged }: Trace, step: TraceStep): Note[] {
   const isOfHandler = step.awaited && step.awaited.node === actsOn(step.action)
-  const texts = operations
-    ? []
-    : step.observed
-        .filter((event) => Object(event).type !== 'measure')
-        .map(eventText)
-        .map((text) => (isOfHandler ? text : l10n.t('emits {0}', text)))
+  const texts =
+    operations || (judged && !isOfHandler)
+      ? []
+      : step.observed
+          .filter((event) => Object(event).type !== 'measure')
+          .map(eventText)
+          .map((text) => (isOfHandler ? text : l10n.t('emits {0}', text)))
   return [...texts, watcherChangesText(step)]
     .filter(Boolean)
     .map((text) => ({ text, brief: withoutValues(text), tone: 'change' }))

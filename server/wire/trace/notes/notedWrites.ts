@@ -8,7 +8,7 @@ import { messagesOf } from '../actions.js'
 import type { Change, NodeId, Trace, TraceStep } from '../trace.js'
 import { evidenceOf, keyOfPath, peersOf } from './evidence.js'
 import { certainFields } from './payloads.js'
-import { isLong, lossText, type Write, writesOf, writeText } from './writes.js'
+import { isLong, lossText, shortValueChars, type Write, writesOf, writeText } from './writes.js'
 
 /** A write with its place in the trace. */
 interface Candidate extends Write {
@@ -65,6 +65,7 @@ class Ranking {
   readonly #histories = new Map<string, Candidate[]>()
   /** The histories in which a crash erases a value that decides, or a message takes it back. */
   readonly #undone = new Set<readonly Candidate[]>()
+  readonly #clutter = new Map<readonly Candidate[], boolean>()
   readonly #reasons = new Map<Candidate, Reason | undefined>()
   /** False for logs, walks and the traces of early releases. */
   readonly #marksChanges: boolean
@@ -107,8 +108,7 @@ class Ranking {
 
   /** `undefined` if the write explains nothing. */
   reasonOf(write: Candidate): Reason | undefined {
-    if (!this.#reasons.has(write)) this.#reasons.set(write, this.#judge(write))
-    return this.#reasons.get(write)
+    return getOrMake(this.#reasons, write, () => this.#judge(write))
   }
 
   #judge(write: Candidate): Reason | undefined {
@@ -125,11 +125,12 @@ class Ranking {
     if (this.#undone.has(history)) return 'undone'
     const judged = (this.trace.judged?.[node] ?? []).filter((path) => keyOfPath(path) === key)
     const isJudged = judged.some((path) => overlaps(pathText(path), name))
-    // The value that the property sees is worth saying twice.
-    if (isJudged && write === history.findLast((other) => other.name === name)) return 'judged'
+    // The value that the property sees is worth saying twice, if that is quickly done.
+    const isBrief = itemText(write.after).length <= shortValueChars
+    if (isJudged && isBrief && write === history.findLast((other) => other.name === name)) return 'judged'
     if (this.#isEcho(write) || step.action.type === 'restart') return undefined
     if (judged.length > 0) return isJudged ? 'judged' : 'besideJudged'
-    if (this.#isBookkeeping(write) || isLong(write)) return undefined
+    if (this.#isClutter(history)) return undefined
     return this.#mattersAt(node, write) || key.includes(': ') || this.#isMissed(write) ? 'deciding' : undefined
   }
 
@@ -150,6 +151,14 @@ class Ranking {
     return Boolean(
       message && certainFields(this.trace, message).some(({ name, value }) => said.includes(`${name} ${value}`)),
     )
+  }
+
+  /** A key is judged by all its writes, because a value whose later change is left out would mislead. */
+  #isClutter(history: readonly Candidate[]): boolean {
+    return getOrMake(this.#clutter, history, () => {
+      const writes = history.filter((write) => !isLoss(write) && write.step.inCone !== false)
+      return writes.some(isLong) || writes.every((write) => this.#isBookkeeping(write))
+    })
   }
 
   /** Does a write only keep a roster of nodes, such as those that have voted, which the step's arrows or state show? */
