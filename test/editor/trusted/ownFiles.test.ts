@@ -15,13 +15,12 @@ import {
 } from 'vscode'
 import { eventually, folder, notebookOf, runCell, shownText, showText, writeNotebook } from '../notebook.js'
 
-const source = `import { send } from 'protocol-notebook'
-import { setup } from 'xstate'
+const source = `import { setup } from 'xstate'
 import { target } from './target.js'
 
 export const asker = setup({}).createMachine({
   initial: 'asking',
-  states: { asking: { entry: send('asker1', { type: 'ping' }), on: { ping: target } }, done: {}, lost: {} },
+  states: { asking: { after: { 10: target } }, done: {}, lost: {} },
 })
 `
 
