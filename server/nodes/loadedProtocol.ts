@@ -30,7 +30,7 @@ export interface LoadedProtocol {
 /**
  * @param file notebook, or module that exports protocols
  * @param wanted label or declared name of the protocol. Default: the only protocol, apart from variants that `with`
- *   makes and those that no variable holds
+ *   makes and those that no variable holds; of several, the one whose variable is named like the file
  * @throws Error whose message says what to do
  */
 export async function loadProtocol(file: string, wanted?: string): Promise<LoadedProtocol> {
@@ -43,6 +43,8 @@ export async function loadProtocol(file: string, wanted?: string): Promise<Loade
   const isWanted = ({ label, protocol }: LoadedProtocol) => wanted === label || wanted === protocol.name
   const meant = held.filter(wanted === undefined ? (each) => held.length === 1 || !isVariant(each) : isWanted)
   if (meant.length === 1) return meant[0]
+  const namesake = meant.find(({ label }) => label === basename(path).split('.')[0])
+  if (namesake && wanted === undefined) return namesake
   const unheld = failure ? [] : await unheldProtocols(path)
   const chosen = meant.length > 0 ? meant : unheld.filter(({ label }) => wanted === undefined || wanted === label)
   if (chosen.length === 1) return chosen[0]

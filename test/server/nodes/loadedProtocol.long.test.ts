@@ -33,6 +33,8 @@ test('one protocol is found, apart from its variants, and several need a name', 
   const two = notebook('two.protocol.md', machine, declare('first'), declare('second'))
   assert.equal((await loadProtocol(two, 'The second')).label, 'second')
   await assert.rejects(loadProtocol(two), /Use --protocol to choose a protocol of .*: first .* and second/)
+  const named = notebook('second.ko.protocol.md', machine, declare('first'), declare('second'))
+  assert.equal((await loadProtocol(named)).label, 'second')
 
   const sized =
     "const sized = (count) => protocol({ name: count + ' nodes', nodes: { node: { machine: setup({}).createMachine({}), count } } })"
