@@ -52,12 +52,12 @@ const openingOfCopy = (text: string) => unchangedOpening(cellsOf(text), cellsOf(
 test('Raft opens with its counterexample right below the title, and with its statechart', () => {
   const opening = openingOfCopy(raft)
   assert.equal(opening?.[0], 1)
-  assert.equal(cellsOf(raft)[opening[1]].text, 'raft')
+  assert.ok(opening.some((index) => cellsOf(raft)[index].text.endsWith('\nelector')))
 })
 
 test('a copy runs by itself if it differs only in its text, its line ends or later cells', () => {
   for (const copy of [
-    raft.replace('## A server', '## My notes'),
+    raft.replace('## Rule 1', '## My notes'),
     raft.replaceAll('\n', '\r\n'),
     raft.replace('const needed = 2', 'const needed = 3'),
   ]) {
@@ -71,8 +71,8 @@ test("no code runs by itself that is not the gallery's", () => {
     raft.replace('max: 1', 'max: 2'),
     cell('const one = 1') + raft,
     cell('await drive(database, {})') + raft,
-    raft.replace('## A server', `${cell('const one = 1')}## A server`),
-    raft.replace('## Rule 2', `${cell('const one = 1')}## Rule 2`),
+    raft.replace('## Rule 1', `${cell('const one = 1')}## Rule 1`),
+    raft.replace('Any two majorities', `${cell('const one = 1')}Any two majorities`),
     '# Raft: one log, three servers\n',
   ]) {
     assert.equal(openingOfCopy(copy), undefined)

@@ -1,4 +1,6 @@
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { CheckReport } from '../../../../server/api.js'
 import { lessonOf } from './lesson.js'
 
 const raft = lessonOf('raft').withOptions('without traces', () => ({ shrink: 0, shortest: 0 }))
@@ -16,6 +18,34 @@ const recovery = (timeoutMs: number, runs: number): string => `
   })
   const timeouts = metrics['longest unavailable'].mean / ${timeoutMs}
   assert.ok(timeouts > 0.7 && timeouts < 1.5, timeouts + ' timeouts without a leader')`
+
+test('each change that the text suggests gives a term two leaders, in the way that the text says', async () => {
+  const lesson = lessonOf('raft')
+  for (const [from, to, crashes, term] of [
+    ["durable: ['term', 'votedFor'] }", "durable: ['term'] }", true, 1],
+    ['({ context }) => context.votedFor === null', '() => true', false, 1],
+    ["vote: { guard: 'sameTerm', ", 'vote: { ', false, 2],
+  ] as const) {
+    const { properties } = await lesson
+      .edit(from, to)
+      .run<CheckReport>("await check(election, { expect: { 'election safety': 'violated' } })")
+    const { steps } = properties['election safety'].trace!
+    const [secondLeader] = Object.values(steps.at(-1)!.nodes)
+    const hasCrash = steps.some(({ action }) => action.type === 'crash')
+    assert.deepEqual([hasCrash, Object(secondLeader.context).term], [crashes, term], to)
+  }
+})
+
+test('the election of five servers is proved from the three facts that the text names', async () => {
+  const [{ properties }] = await raft.runCell('The election with five servers')
+  const facts = properties['election safety'].proof?.reasons.map(({ text }) => text) ?? []
+  assert.equal(facts.length, 3)
+  assert.match(facts.join('\n'), /from at least 2 nodes.*\n.*to at most one node.*\n.*is never in `leader`/)
+})
+
+test('the whole Raft has two leaders, too, if it counts a late vote', async () => {
+  await raft.run("check(lateVote, { only: ['election safety'], expect: { 'election safety': 'violated' } })")
+})
 
 test('a crashed leader is replaced in about one election timeout', async () => {
   await raft.run(recovery(200, 20))

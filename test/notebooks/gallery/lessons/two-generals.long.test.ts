@@ -14,6 +14,11 @@ test('twelve messengers or copies are not enough, unless none is captured', asyn
     }`)
 })
 
+test('a general who does not answer leaves the other one waiting', async () => {
+  await lesson.edit("['listen', 'answer']", "['listen']").run(`
+    await check(twoMessengers, { expect: { 'nobody attacks alone': 'violated', 'both can attack': 'violated' } })`)
+})
+
 test('the shares of 100 seeds follow the formulas, for fewer and more messengers and in longer runs', async () => {
   for (const [each, k] of [
     [lesson, 1],
