@@ -45,7 +45,7 @@ function choose(trace: Trace): Candidate[] {
   let left =
     budgetChars.base + budgetChars.perStep * steps.length - charsOf(counted.filter((each) => !isOptional(each)))
   // A reader follows a key through the trace and compares it among peers, so its notes come or go together.
-  const keys = groupBy(counted.filter(isOptional), ({ node, key }) => `${peersOf(trace, node)[0]} ${key}`)
+  const keys = groupBy(counted.filter(isOptional), (write) => roleKeyOf(trace, write))
   const dropped = new Set<Candidate>()
   for (const writes of [...keys.values()].sort((a, b) => charsOf(a) / a.length - charsOf(b) / b.length)) {
     if (charsOf(writes) <= left) left -= charsOf(writes)
@@ -53,6 +53,8 @@ function choose(trace: Trace): Candidate[] {
   }
   return ranked.filter((write) => !dropped.has(write))
 }
+
+const roleKeyOf = (trace: Trace, { node, key }: Candidate): string => `${peersOf(trace, node)[0]} ${key}`
 
 const isLoss = ({ step: { action }, node }: Candidate): boolean => action.type === 'crash' && action.node === node
 
@@ -65,7 +67,7 @@ class Ranking {
   readonly #histories = new Map<string, Candidate[]>()
   /** The histories in which a crash erases a value that decides, or a message takes it back. */
   readonly #undone = new Set<readonly Candidate[]>()
-  readonly #clutter = new Map<readonly Candidate[], boolean>()
+  readonly #clutter = new Map<string, boolean>()
   readonly #reasons = new Map<Candidate, Reason | undefined>()
   /** False for logs, walks and the traces of early releases. */
   readonly #marksChanges: boolean
@@ -130,7 +132,7 @@ class Ranking {
     if (isJudged && isBrief && write === history.findLast((other) => other.name === name)) return 'judged'
     if (this.#isEcho(write) || step.action.type === 'restart') return undefined
     if (judged.length > 0) return isJudged ? 'judged' : 'besideJudged'
-    if (this.#isClutter(history)) return undefined
+    if (this.#isClutter(write)) return undefined
     return this.#mattersAt(node, write) || key.includes(': ') || this.#isMissed(write) ? 'deciding' : undefined
   }
 
@@ -153,11 +155,13 @@ class Ranking {
     )
   }
 
-  /** A key is judged by all its writes, because a value whose later change is left out would mislead. */
-  #isClutter(history: readonly Candidate[]): boolean {
-    return getOrMake(this.#clutter, history, () => {
-      const writes = history.filter((write) => !isLoss(write) && write.step.inCone !== false)
-      return writes.some(isLong) || writes.every((write) => this.#isBookkeeping(write))
+  /** A key is judged by all its writes at all peers, because to note only some of them would mislead. */
+  #isClutter(write: Candidate): boolean {
+    return getOrMake(this.#clutter, roleKeyOf(this.trace, write), () => {
+      const writes = peersOf(this.trace, write.node)
+        .flatMap((node) => this.#historyOf({ node, key: write.key }))
+        .filter((each) => !isLoss(each) && each.step.inCone !== false)
+      return writes.some(isLong) || writes.every((each) => this.#isBookkeeping(each))
     })
   }
 
