@@ -156,7 +156,7 @@ interface Master {
   readonly texts: readonly string[]
   readonly parts: number
   readonly workers: readonly NodeId[]
-  /** How often the master may give tasks away again. This limit makes the model finite. */
+  /** How often the master may give tasks away again. By default it does so until the job ends. */
   readonly tries: number
   readonly idle: readonly NodeId[]
   /** Workers of each task, by its name, such as `map 0`. */
@@ -196,7 +196,7 @@ export const master = setup({
   types: {
     context: {} as Master,
     events: {} as Message<Mapped | Reduced | Missing>,
-    input: {} as Pick<Master, 'texts' | 'parts' | 'workers' | 'tries'>,
+    input: {} as Pick<Master, 'texts' | 'parts' | 'workers'> & { readonly tries?: number },
   },
   delays: { patience: 100 },
   guards: {
@@ -226,11 +226,12 @@ export const master = setup({
         ? { outputs: context.outputs.map((worker) => (worker && event.sources.includes(worker) ? null : worker)) }
         : {},
     ),
-    noteFailed: assign(({ context, event }) =>
-      event.type === 'missing'
-        ? { tries: context.tries - 1, ...released(context, `reduce ${event.part}`, event.from) }
-        : {},
-    ),
+    noteFailed: assign(({ context, event }) => {
+      if (event.type !== 'missing') return {}
+      const { idle, running } = released(context, `reduce ${event.part}`, event.from)
+      // A worker that has not answered may be dead, so it gets no task before it reports or the master times out.
+      return { tries: context.tries - 1, running, idle: idle.filter((worker) => !event.sources.includes(worker)) }
+    }),
     tellProgress: measure(
       'gauge',
       'tasks done',
@@ -262,6 +263,7 @@ export const master = setup({
 }).createMachine({
   context: ({ input }) => ({
     ...input,
+    tries: input.tries ?? Infinity,
     idle: input.workers,
     running: {},
     outputs: input.texts.map(() => null),
@@ -285,6 +287,7 @@ export const master = setup({
 })
 
 // THE PROTOCOL: two texts, one part, and two workers, one of which may crash and lose its disk.
+// Its timers may fire at any moment, so only the limit on `tries` keeps a check finite.
 
 export const texts = ['to be or', 'not to be']
 

@@ -36,13 +36,26 @@ for (const each of fleetVariations('days: 10_000', 'lifetimeDays: 9', 'repairDay
       assertBetween(Math.log10((1 - simulated) / (1 - formula)), -0.5, 0.5)
   })
 
-test('on a calm day the job ends without a retry', async () => {
-  await lesson.edit('tries: 1 }', 'tries: 0 }', 'map-reduce.ts').run(`
-    await check(timely.with({ faults: { crash: { max: 0 } } }), { only: ['the job ends'] })`)
-})
+test('without a timeout for map tasks, the job does not end', () =>
+  lesson
+    .edit(/ *after: \{ timeout: \{ target: 'mapping'.*\n/, '')
+    .run(`await check(oneWord, { expect: { 'the job ends': 'violated' } })`))
+
+test('a reduce task that starts too soon commits a total of 1', () =>
+  lesson.edit('counts.every(', 'counts.some(').run(`
+    const { properties } = await check(oneWord, { expect: { 'the total is right': 'violated' } })
+    assert.match(properties['the total is right'].trace.steps.at(-1).text, /commit\\(total 1\\)/)`))
+
+test('on a calm day the job ends without a retry', () =>
+  lesson.run(`await check(trying.with({ faults: { crash: { max: 0 } } }), { only: ['the job ends'] })`))
+
+test('workers fetch from each other, and the shuffle also ends with backup tasks', () =>
+  lesson.run(`
+    await check(exchange)
+    await check(shuffle.with({ nodes: { master: { machine: master } } }))`))
 
 test('words that name members of every object are counted, too', () =>
-  lesson.edit("['to be or', 'not to be']", "['constructor __proto__', 'constructor']", 'map-reduce.ts').run(`
+  lesson.edit("['to be or', 'not to be']", "['constructor __proto__', 'constructor']").run(`
     const isCounted = ({ storage: [{ context }] }) =>
       JSON.stringify(Object.entries(context.files[0] ?? {}).sort()) === '[["__proto__",1],["constructor",2]]'
     await check(timely.with({
@@ -55,7 +68,7 @@ test('words that name members of every object are counted, too', () =>
 
 test('the exercises reject wrong answers', async () => {
   await lesson.assertExercise(1, ['const merge = (old) => old', 'const merge = (old, added) => (old + added) / 2'])
-  await lesson.assertExercise(2, ['const tries = 0'])
+  await lesson.assertExercise(2, ['const tries = 0', 'const tries = 1'])
   await lesson.assertExercise(3, ["nodes: { worker: { durable: ['disk'] }, storage: { durable: [] } },"])
 })
 
@@ -66,8 +79,7 @@ test('the time of a job is that of its rounds of map and reduce tasks', () =>
       assert.ok(Math.abs(metrics['latency mean'].mean / explained - 1) < 0.05, value + ' workers')
     }`))
 
-test('a premature timeout can use up the only retry', async () => {
-  await lesson.run(`
-    for (const delays of [{ patience: 20 }, { fetchPatience: 60 }])
-      await check(timely.with({ delays }), { only: ['the job ends'], expect: { 'the job ends': 'violated' } })`)
-})
+test('the job also ends after a premature timeout', () =>
+  lesson.run(`
+    for (const delays of [{ patience: 40 }, { fetchPatience: 60 }])
+      await check(timely.with({ delays }), { only: ['the job ends'], states: 100_000 })`))

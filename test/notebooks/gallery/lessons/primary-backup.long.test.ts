@@ -3,6 +3,27 @@ import { lessonOf } from './lesson.js'
 
 const lesson = lessonOf('primary-backup')
 
+test('a backup that accepts copies when it is in charge lets both servers sell the seat', () =>
+  lesson
+    .edit(/(initial: 'standby',\n)(.*\n.*\n)(.*on: \{ copy.*\n)/, '$1$3$2')
+    .run(
+      `await check(lastSeat, { expect: { 'at most one ticket': 'violated', 'somebody gets the seat': 'violated' } })`,
+    ))
+
+test('a backup that takes a retry for a new request leaves the seat empty', () =>
+  lesson
+    .edit('&& context.owner !== event.from', '')
+    .run(`await check(lastSeat, { expect: { 'somebody gets the seat': 'violated' } })`))
+
+test('without a partition, only a slow message makes two primaries', () =>
+  lesson.run(`
+    const only = ['as one server']
+    await check(inTime, { only })
+    await check(splitBrain, { only, expect: { 'as one server': 'violated' } })`))
+
+test('a single server loses what it has confirmed', () =>
+  lesson.run(`await check(oneServer, { expect: { 'what is confirmed is there': 'violated' } })`))
+
 test('the backup stays a backup on a faster or slower calm day', async () => {
   for (const each of lesson.halvedAndDoubled('delta: 100')) await each.run('await check(calm)')
 })

@@ -198,6 +198,7 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
   'primary-backup': [
     right('failover', 'client', [point('its frontier shows this', ['the client is answered']), 'holds', 'limit']),
     right('calm', 'server', ['limit', 'limit', 'limit']),
+    wrong('hasty', 'buyer', 'at most one ticket'),
     wrong('asynchronous', 'server', 'as one server'),
     wrong('followerReads', 'server', 'as one server'),
     wrong('splitBrain', 'client', 'as one server'),

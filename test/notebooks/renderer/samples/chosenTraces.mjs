@@ -17,7 +17,7 @@ const small = [
     'await check(lease.with({ timing: synchronous({ delta: 10, drift: 0.25,',
   ],
   ['raft', 'Raft that forgets its vote', 'election safety', 'const forgetful ='],
-  ['primary-backup', 'Asynchronous replication', 'as one server', 'const asynchronous ='],
+  ['primary-backup', 'Reads from the backup', 'as one server', 'const followerReads ='],
 ]
 const large = [
   ['two-generals', '6 messengers', 'nobody attacks alone', 'const all = [one, two]'],
