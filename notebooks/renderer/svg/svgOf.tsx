@@ -9,9 +9,8 @@ import { fitting, wrapped } from '../textWidth.js'
 import { Drawing } from '../trace/diagram/Drawing.js'
 import { drawingStyle } from '../trace/diagram/drawingStyle.js'
 import { everywhere } from '../trace/geometry/box.js'
-import { headsHeight } from '../trace/geometry/fitting.js'
-import { orderedLanes } from '../trace/geometry/lanes.js'
-import { type Layout, layoutOf } from '../trace/geometry/layout.js'
+import { lanesOfNodes } from '../trace/geometry/lanes.js'
+import { headsHeight, type Layout, layoutOf } from '../trace/geometry/layout.js'
 import { ringStyle } from '../trace/picture/pictureStyle.js'
 import { coneOf, optionsFor, viewOf } from '../trace/reading/options.js'
 import { readingOf } from '../trace/reading/reading.js'
@@ -61,7 +60,7 @@ function drawingOf(trace: Trace, protocol: string) {
   const view = viewOf(reading, optionsFor(trace))
   const layout = layoutOf(
     trace,
-    { width: Math.max(560, 40 + 190 * orderedLanes(trace, view.nodes).length), rowHeight },
+    { width: Math.max(560, 40 + 190 * lanesOfNodes(trace, view.nodes).length), rowHeight },
     measureAt(11),
     view,
   )
@@ -142,12 +141,12 @@ function Heading({ titles, sentences }: { titles: readonly string[]; sentences: 
   )
 }
 
-function Heads({ layout: { lanes, spacing } }: { layout: Layout }) {
+function Heads({ layout: { lanes } }: { layout: Layout }) {
   return (
     <>
-      {lanes.map(({ name, x }) => (
+      {lanes.map(({ name, x, width }) => (
         <text class="pn-headnode" x={x} y={headsHeight - 6}>
-          {fitting(name, spacing, measureAt(12, true))}
+          {fitting(name, width, measureAt(12, true))}
         </text>
       ))}
     </>
@@ -155,18 +154,18 @@ function Heads({ layout: { lanes, spacing } }: { layout: Layout }) {
 }
 
 /** Texts of the steps, each beside its row. */
-function Words({ trace, layout: { slots } }: { trace: Trace; layout: Layout }) {
+function Words({ trace, layout: { slots, rows } }: { trace: Trace; layout: Layout }) {
   const loop = loopTexts(trace)
   return (
     <>
       {slots.map((slot, row) => {
         const lines = wrapped(linesOf(slot, trace)[0], wordsWidth - 10, measureAt(12), 3)
-        const middle = (row + 0.5) * rowHeight
+        const { top, height, y: middle } = rows[row]
         const repeats = loop?.begins && trace.loop !== undefined && slot.last > trace.loop
         const foldedClass = slot.kind === 'folded' ? ' pn-apart' : ''
         return (
           <>
-            {repeats && <path class="pn-again" d={`M-1.5 ${row * rowHeight}v${rowHeight}m3 0v-${rowHeight}`} />}
+            {repeats && <path class="pn-again" d={`M-1.5 ${top}v${height}m3 0v-${height}`} />}
             {lines.map((line, index) => (
               <text
                 class={`pn-words${foldedClass}`}

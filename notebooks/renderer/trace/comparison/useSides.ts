@@ -8,7 +8,7 @@ import { type Reading, readingOf } from '../reading/reading.js'
 import type { Slot } from '../reading/slots.js'
 import { wholeView } from '../reading/view.js'
 
-export const rowHeight = 40
+export const rowHeight = 48
 
 export interface Side {
   readonly reading: Reading
@@ -27,7 +27,7 @@ export function useSides(reading: Reading, compared: Trace, width: number, measu
   const other = useMemo(() => readingOf(compared), [compared])
   const { left, right, differing } = useMemo(() => alignmentOf(reading, other), [reading, other])
   const sides = useMemo(() => {
-    const size = { width: (width - 14) / 2, rowHeight }
+    const size = { width: (width - 14) / 2, fixedRowHeight: rowHeight }
     const sideOf = (reading: Reading, slots: readonly Slot[]): Side => {
       const { trace } = reading
       return { reading, slots, layout: layoutOf(trace, size, measure, { ...wholeView(trace), slots }) }

@@ -1,7 +1,7 @@
 /** Arrow of a message. Each fate has its own stroke and end, so that it does not depend on colour. */
-import type { Arrow } from '../geometry/arrows.js'
+import { type Arrow, pointOn } from '../geometry/arrows.js'
 
-type Props = Pick<Arrow, 'x1' | 'y1' | 'x2' | 'y2' | 'bend' | 'kind' | 'ignored' | 'order'> & {
+type Props = Pick<Arrow, 'x1' | 'y1' | 'x2' | 'y2' | 'via' | 'kind' | 'ignored' | 'order'> & {
   /** Index into `Layout.arrows`, for the hover card. Absent in a protocol's own picture. */
   index?: number
   selected?: boolean
@@ -16,10 +16,9 @@ type Props = Pick<Arrow, 'x1' | 'y1' | 'x2' | 'y2' | 'bend' | 'kind' | 'ignored'
 }
 
 export function ArrowLine(props: Props) {
-  const { x1, y1, x2, y2, bend, kind, ignored, order, index, selected, arriving, dimmed, cut } = props
-  const curve = `M${x1} ${y1}Q${(x1 + x2) / 2 + 2 * bend} ${(y1 + y2) / 2} ${x2} ${y2}`
-  const path = bend ? curve : `M${x1} ${y1}L${x2} ${y2}`
-  const angle = Math.atan2(y2 - y1, x2 - x1 - 2 * bend)
+  const { x1, y1, x2, y2, via, kind, ignored, order, index, selected, arriving, dimmed, cut } = props
+  const path = `M${x1} ${y1}${via ? `Q${via.x} ${via.y} ` : 'L'}${x2} ${y2}`
+  const { angle } = pointOn(props, 1)
   return (
     <g
       class={`pn-arrow pn-${kind}${order === 'duplicate' ? ' pn-copy' : ''}${ignored ? ' pn-ignored' : ''}${selected ? ' pn-selected' : ''}${dimmed ? ' pn-aside' : ''}`}

@@ -32,7 +32,7 @@ export function Arrows({ arrows, extent, isNow, isDimmed }: Props) {
         isDrawn(arrow) ? (
           <ArrowLine
             {...arrow}
-            {...(arrow.bend ? {} : drawnPart(arrow, extent))}
+            {...(arrow.via ? {} : drawnPart(arrow, extent))}
             index={index}
             selected={isNow(arrow.to) || isNow(arrow.from)}
             arriving={isNow(arrow.to)}

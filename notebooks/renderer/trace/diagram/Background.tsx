@@ -5,7 +5,7 @@ import type { Trace } from '../../../../server/wire/trace/trace.js'
 import { Icon } from '../../icons.js'
 import { type Extent, meets } from '../geometry/box.js'
 import { gutter } from '../geometry/lanes.js'
-import { centreOf, type Layout } from '../geometry/layout.js'
+import type { Layout } from '../geometry/layout.js'
 import { slotNumber } from '../reading/slots.js'
 import { falseSince } from '../reading/truth.js'
 import type { Highlights } from './highlights.js'
@@ -16,6 +16,8 @@ interface Props extends Highlights {
   readonly layout: Layout
   /** Id of the pattern that fills blocked areas. */
   readonly hatch: string
+  /** Clip path that leaves out the places of texts. */
+  readonly behindTexts: string
   /** The visible vertical range. Nothing outside it is drawn. */
   readonly extent: Extent
 }
@@ -23,25 +25,25 @@ interface Props extends Highlights {
 /** Fits a range of steps such as 18–19 into the gutter. */
 const squeezed = { textLength: gutter - 11, lengthAdjust: 'spacingAndGlyphs' }
 
-export function Background({ trace, layout, selected, pinned, differing, hatch, extent }: Props) {
-  const { rowHeight, width, slots, slotOf, yOf, partitions } = layout
-  const bottom = slots.length * rowHeight
+export function Background({ trace, layout, selected, pinned, differing, hatch, behindTexts, extent }: Props) {
+  const { rows, width, slots, slotOf, yOf, partitions } = layout
+  const bottom = rows[slots.length].top
   const isJudged = trace.purpose !== 'record' && trace.property !== walked
   const marked = slotOf[falseSince(trace) ?? Number.NaN] ?? slots.length - 1
   // Top of the rows that decide the verdict: the whole loop if there is one, or else all from the marked row on.
-  const judged = (slotOf[(trace.loop ?? Number.NaN) + 1] ?? marked) * rowHeight
+  const judged = rows[slotOf[(trace.loop ?? Number.NaN) + 1] ?? marked].top
   // The verdict's icon goes beside a short step number, and below a long one.
   const isLong = slotNumber(slots[marked], trace.part?.before).length > 2
-  const iconTop = (marked + 1) * rowHeight - (isLong ? 12 : rowHeight / 2 + 6)
+  const iconTop = rows[marked].y + (isLong ? 5 : -6)
   return (
     <>
       {selected >= 0 && (
         <rect
-          class={`pn-selectedrow ${isJudged && selected * rowHeight >= judged ? `pn-deciding pn-${trace.purpose}` : ''}`}
+          class={`pn-selectedrow ${isJudged && rows[selected].top >= judged ? `pn-deciding pn-${trace.purpose}` : ''}`}
           x={1}
-          y={selected * rowHeight + 1}
+          y={rows[selected].top + 1}
           width={width - 2}
-          height={rowHeight - 2}
+          height={rows[selected].height - 2}
           rx={4}
         />
       )}
@@ -53,11 +55,11 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
             <title>{l10n.t('partition: {0}', text)}</title>
             <rect class="pn-tint" x={0} y={y1} width={width} height={y2 - y1} />
             {walls.map(({ x, blocks }) => (
-              <>
+              <g clip-path={behindTexts}>
                 <rect x={x - 5} y={y1} width={10} height={y2 - y1} fill={`url(#${hatch})`} />
                 {blocks !== 'left' && <path d={`M${x - 5} ${y1}V${y2}`} />}
                 {blocks !== 'right' && <path d={`M${x + 5} ${y1}V${y2}`} />}
-              </>
+              </g>
             ))}
           </g>
         )
@@ -66,21 +68,21 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
         <rect
           class="pn-pinnedrow"
           x={2}
-          y={slotOf[pinned] * rowHeight + 2}
+          y={rows[slotOf[pinned]].top + 2}
           width={width - 4}
-          height={rowHeight - 4}
+          height={rows[slotOf[pinned]].height - 4}
           rx={4}
         />
       )}
       {slots.map((slot, row) => {
-        const y = centreOf(row, rowHeight)
+        const { y, top, height } = rows[row]
         if (!meets(extent, y, y)) return null
         const number = slotNumber(slot, trace.part?.before)
         return (
           <>
             {differing?.has(row) && (
               <g class="pn-differs">
-                <rect x={0} y={row * rowHeight} width={width} height={rowHeight} />
+                <rect x={0} y={top} width={width} height={height} />
                 <text x={4} y={y - 8}>
                   ≠
                 </text>

@@ -4,11 +4,12 @@
  */
 
 import { useMemo, useRef, useState } from 'preact/hooks'
+import { walked } from '../../../../server/wire/exploring/exploring.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
 import type { Measure } from '../../textWidth.js'
 import { useOwnId } from '../../useOwnId.js'
 import type { Arrow } from '../geometry/arrows.js'
-import { boxHeightOf, fittedLayout, headsHeight } from '../geometry/fitting.js'
+import { headsHeight, layoutOf } from '../geometry/layout.js'
 import type { Mark } from '../geometry/marks.js'
 import { useInView } from '../navigation/useInView.js'
 import { useWindow } from '../navigation/useWindow.js'
@@ -20,15 +21,19 @@ import type { Highlights } from './highlights.js'
 import { LaneHeads } from './LaneHeads.js'
 import { StepOptions } from './StepOptions.js'
 
-/** Usual limit for the height of the box, in CSS pixels. */
+/** Height of the box of a diagram that scrolls, in CSS pixels. */
 export const maxHeightPx = 650
+/** The box of a walk is lower, because the next steps stand beside it. */
+const walkHeightPx = 450
+const scrollBarPx = 12
+/** A trace with at most this many rows is shown whole, because its cause is often in the first steps. */
+const mostWholeRows = 26
 
 export interface DiagramProps extends Highlights {
   readonly reading: Reading
   readonly view: View
-  /** Available room, in CSS pixels. The diagram takes only the height that it needs, and scrolls if it needs more. */
+  /** Available width, in CSS pixels. */
   readonly width: number
-  readonly height: number
   readonly measure: Measure
   /** Returns an additional text for a step. */
   readonly note?: ((step: number) => string) | undefined
@@ -39,21 +44,22 @@ export interface DiagramProps extends Highlights {
 }
 
 export function Diagram(props: DiagramProps) {
-  const { reading, view, width, height: usual, measure, note, onSelect, onOpen, onKeyDown, ...highlights } = props
+  const { reading, view, width, measure, note, onSelect, onOpen, onKeyDown, ...highlights } = props
   const { selected, pinned } = highlights
   const { trace } = reading
   const box = useRef<HTMLDivElement>(null)
   const id = useOwnId('diagram')
   const [pointed, point] = useState<{ part: Arrow | Mark; x: number; y: number }>()
+  const limit = trace.property === walked ? walkHeightPx : view.slots.length > mostWholeRows ? maxHeightPx : undefined
   const layout = useMemo(
-    () => fittedLayout(trace, { width, height: usual }, measure, view),
-    [trace, width, usual, measure, view],
+    () => layoutOf(trace, { width: limit ? width - scrollBarPx : width }, measure, view),
+    [trace, width, limit, measure, view],
   )
-  const { rowHeight, slots } = layout
-  const height = boxHeightOf(layout, usual)
-  const bottom = selected === slots.length - 1 ? layout.height : (selected + 1) * rowHeight
+  const { rows, slots } = layout
+  const height = limit ?? layout.height + headsHeight
+  const bottom = selected === slots.length - 1 ? layout.height : rows[selected + 1].top
   const visible = useWindow(height, bottom + headsHeight)
-  useInView(box, selected * rowHeight, bottom, headsHeight)
+  useInView(box, rows[selected]?.top ?? 0, bottom, headsHeight)
   const onPointerMove = ({ clientX: x, clientY: y }: PointerEvent) => {
     if (!box.current) return
     // The listbox options cover the drawing and receive its events, so find the arrow or mark by hit testing.
@@ -69,7 +75,7 @@ export function Diagram(props: DiagramProps) {
   return (
     <div
       class="pn-diagram"
-      style={{ maxHeight: `${height}px` }}
+      style={{ maxHeight: limit ? `${limit}px` : 'none' }}
       ref={box}
       role="listbox"
       tabIndex={0}
@@ -80,10 +86,7 @@ export function Diagram(props: DiagramProps) {
     >
       <LaneHeads layout={layout} step={slots[selected]?.last ?? 0} isScrolled={layout.height + headsHeight > height} />
       <div class="pn-body" onPointerMove={onPointerMove} onPointerLeave={() => point(undefined)}>
-        <StepOptions
-          {...{ id, trace, layout, selected, pinned, note, onSelect, onOpen }}
-          rows={visible.rows(rowHeight, slots.length)}
-        />
+        <StepOptions {...{ id, trace, layout, selected, pinned, note, onSelect, onOpen }} extent={visible.extent} />
         <Drawing trace={trace} layout={layout} {...highlights} hatch={id} extent={visible.extent} />
       </div>
       {pointed && <HoverCard {...pointed} reading={reading} box={box.current} />}

@@ -6,7 +6,10 @@ import { l10n } from '../../../../server/wire/text/l10n.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
 import { loopTexts } from '../../../../server/wire/trace/traceTexts.js'
 import { type Extent, meets } from '../geometry/box.js'
+import type { Label } from '../geometry/labels.js'
 import type { Layout } from '../geometry/layout.js'
+import { rowAt } from '../geometry/rows.js'
+import { cornersOf } from '../geometry/shape.js'
 import { Arrows } from './Arrows.js'
 import { Background } from './Background.js'
 import type { Highlights } from './highlights.js'
@@ -26,7 +29,9 @@ export interface DrawingProps extends Highlights {
 
 export function Drawing({ trace, layout, hatch, extent, onSelect, ...highlights }: DrawingProps) {
   const { selected, chain, emphasis } = highlights
-  const { rowHeight, width, height, slots, marks, arrows, labels, notices } = layout
+  const { rows, width, height, slots, marks, arrows, notices } = layout
+  const labels = layout.labels.near(extent).filter(({ shape }) => meets(extent, shape.y, shape.y))
+  const behindTexts = `url(#${hatch}-texts)`
   const now = slots[selected]
   const isNow = (step: number) => now !== undefined && step >= now.first && step <= now.last
   const isDimmed = (...steps: number[]) => !!emphasis && !steps.every((step) => emphasis.has(step))
@@ -46,16 +51,21 @@ export function Drawing({ trace, layout, hatch, extent, onSelect, ...highlights 
       )}
       onClick={(event) => {
         const y = event.clientY - event.currentTarget.getBoundingClientRect().top
-        onSelect?.(Math.max(0, Math.min(slots.length - 1, Math.floor(y / rowHeight))), event.shiftKey)
+        onSelect?.(Math.min(slots.length - 1, rowAt(rows, y)), event.shiftKey)
       }}
     >
       <defs>
         <pattern id={hatch} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
           <path d="M0 0V6" />
         </pattern>
+        <clipPath id={`${hatch}-texts`}>
+          <path clip-rule="evenodd" d={`M0 0H${width}V${height}H0Z${labels.map(outlineOf).join('')}`} />
+        </clipPath>
       </defs>
-      <Background trace={trace} layout={layout} hatch={hatch} extent={extent} {...highlights} />
-      <LaneLines layout={layout} hatch={hatch} extent={extent} />
+      <Background trace={trace} layout={layout} {...{ hatch, behindTexts, extent }} {...highlights} />
+      <g clip-path={behindTexts}>
+        <LaneLines layout={layout} hatch={hatch} extent={extent} />
+      </g>
       {chain && <Chain layout={layout} steps={chain} />}
       <FoldedRows layout={layout} extent={extent} />
       <Arrows arrows={arrows} extent={extent} isNow={isNow} isDimmed={isDimmed} />
@@ -74,25 +84,29 @@ export function Drawing({ trace, layout, hatch, extent, onSelect, ...highlights 
           <NoticeBar notice={notice} width={width} selected={notice.slot === selected} />
         ) : null,
       )}
-      <Labels labels={labels} extent={extent} isNow={isNow} isDimmed={isDimmed} />
+      <Labels labels={labels} isNow={isNow} isDimmed={isDimmed} />
     </svg>
   )
 }
 
+/** A lane is interrupted where the label of an arrow crosses it. A patch of the background would show on a tinted row. */
+const outlineOf = ({ shape }: Label): string =>
+  `M${cornersOf(shape)
+    .map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`)
+    .join('L')}Z`
+
 interface LabelsProps {
-  readonly labels: Layout['labels']
-  readonly extent: Extent
+  readonly labels: readonly Label[]
   readonly isNow: (step: number) => boolean
   readonly isDimmed: (...steps: number[]) => boolean
 }
 
 /** Texts of the arrows and marks near the visible area. */
-function Labels({ labels, extent, isNow, isDimmed }: LabelsProps) {
+function Labels({ labels, isNow, isDimmed }: LabelsProps) {
   return (
     <>
-      {labels.near(extent).map((label) => {
-        const { of, index, box } = label
-        if (!meets(extent, box.y, box.y)) return null
+      {labels.map((label) => {
+        const { of, index } = label
         const isArrow = 'journey' in of
         return (
           <LabelText

@@ -1,7 +1,6 @@
 /** Heads of the lanes, which are always visible. */
 import { innermost } from '../../textWidth.js'
-import { headsHeight } from '../geometry/fitting.js'
-import type { Layout } from '../geometry/layout.js'
+import { headsHeight, type Layout } from '../geometry/layout.js'
 
 interface Props {
   readonly layout: Layout
@@ -11,16 +10,16 @@ interface Props {
   readonly isScrolled: boolean
 }
 
-export function LaneHeads({ layout: { width, lanes, spacing, stretches }, step, isScrolled }: Props) {
+export function LaneHeads({ layout: { width, lanes, stretches }, step, isScrolled }: Props) {
   const now = new Map(stretches.filter(({ from, to }) => from <= step && step < to).map((each) => [each.x, each]))
   return (
     <div class="pn-heads" style={{ height: `${headsHeight}px`, minWidth: `${width}px` }} aria-hidden="true">
-      {lanes.map(({ name, x }) => {
+      {lanes.map(({ name, x, width }) => {
         const { state = '', down, colour } = now.get(x) ?? {}
         return (
           <span
             class="pn-head"
-            style={{ left: `${x - spacing / 2}px`, width: `${spacing}px` }}
+            style={{ left: `${x - width / 2}px`, width: `${width}px` }}
             title={state ? `${name}: ${state}` : name}
           >
             <Name id={name} />

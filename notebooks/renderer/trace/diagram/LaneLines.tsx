@@ -1,6 +1,6 @@
 /** Lines of the lanes, coloured by state, with the operations of clients, and the breaks in them where steps are left out. */
 import { type Extent, meets } from '../geometry/box.js'
-import { centreOf, type Layout } from '../geometry/layout.js'
+import type { Layout } from '../geometry/layout.js'
 
 interface Props {
   readonly layout: Layout
@@ -34,11 +34,11 @@ export function LaneLines({ layout: { stretches, calls, yOf }, hatch, extent }: 
 }
 
 /** Breaks in all lanes at the rows that leave steps out. */
-export function FoldedRows({ layout: { slots, lanes, rowHeight }, extent }: Props) {
+export function FoldedRows({ layout: { slots, lanes, rows }, extent }: Props) {
   return (
     <>
       {slots.map(({ kind }, slot) => {
-        const y = centreOf(slot, rowHeight)
+        const { y } = rows[slot]
         if (kind !== 'folded' || !meets(extent, y, y)) return null
         return lanes.map(({ x }) => (
           <g class="pn-break">

@@ -2,6 +2,7 @@
 import { l10n } from '../../../../server/wire/text/l10n.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
 import { loopTexts } from '../../../../server/wire/trace/traceTexts.js'
+import { type Extent, meets } from '../geometry/box.js'
 import type { Layout } from '../geometry/layout.js'
 import { linesOf } from '../reading/stepTexts.js'
 
@@ -10,8 +11,8 @@ interface Props {
   readonly id: string
   readonly trace: Trace
   readonly layout: Layout
-  /** Indices of the first and the last row near the visible area. */
-  readonly rows: readonly [first: number, last: number]
+  /** The vertical range near the visible area. */
+  readonly extent: Extent
   /** Index of the selected row. */
   readonly selected: number
   readonly pinned: number | undefined
@@ -20,14 +21,14 @@ interface Props {
   readonly onOpen: ((slot: number) => void) | undefined
 }
 
-export function StepOptions({ id, trace, layout, rows: [first, last], selected, pinned, note, ...on }: Props) {
-  const { slots, rowHeight } = layout
+export function StepOptions({ id, trace, layout, extent, selected, pinned, note, ...on }: Props) {
+  const { slots, rows } = layout
   const loop = loopTexts(trace)
   return (
     <>
       {slots.map((slot, row) => {
         // The selected row is always in the document, because `aria-activedescendant` refers to it.
-        if ((row < first || row > last) && row !== selected) return null
+        if (!meets(extent, rows[row].top, rows[row + 1].top) && row !== selected) return null
         const [text, consequences] = linesOf(slot, trace)
         const words = [
           ...[text, consequences, pinned === slot.last && l10n.t('marked')],
@@ -45,7 +46,7 @@ export function StepOptions({ id, trace, layout, rows: [first, last], selected, 
             aria-selected={row === selected}
             aria-setsize={slots.length}
             aria-posinset={row + 1}
-            style={{ height: `${rowHeight}px`, top: `${row * rowHeight}px` }}
+            style={{ height: `${rows[row].height}px`, top: `${rows[row].top}px` }}
             onClick={({ shiftKey }) =>
               slot.kind === 'folded' && on.onOpen ? on.onOpen(row) : on.onSelect(row, shiftKey)
             }

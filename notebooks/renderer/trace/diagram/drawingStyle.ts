@@ -77,6 +77,8 @@ export const drawingStyle = `
 .pn-notice.pn-tick .pn-icon { color: var(--pn-muted); }
 .pn-notice.pn-folded rect { stroke: none; } .pn-notice.pn-folded text { fill: var(--pn-muted); font-style: italic; }
 .pn-label rect { fill: var(--pn-bg); opacity: .9; }
+.pn-label .pn-leader { stroke: var(--pn-muted); stroke-dasharray: 1 2; }
+.pn-label text { text-rendering: geometricPrecision; }
 .pn-label.pn-caption text { font-style: italic; }
 .pn-label .pn-says-cause, .pn-label .pn-says-absent { fill: var(--pn-muted); }
 .pn-label .pn-says-fault { fill: var(--pn-bad); }

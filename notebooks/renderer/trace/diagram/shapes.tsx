@@ -1,9 +1,10 @@
 /** Marks, labels and notices of the diagram, as SVG. */
 import { Icon } from '../../icons.js'
-import { type Label, lineHeight, padding } from '../geometry/labels.js'
+import type { Label } from '../geometry/labels.js'
+import { lineHeight, padding } from '../geometry/labelTexts.js'
 import { gutter } from '../geometry/lanes.js'
-import type { Notice } from '../geometry/layout.js'
 import type { Mark } from '../geometry/marks.js'
+import type { Notice } from '../geometry/notices.js'
 
 const icons = {
   ignored: 'ignored',
@@ -52,16 +53,18 @@ interface LabelProps {
   readonly dimmed: boolean
 }
 
-export function LabelText({ label: { lines, box, covers, of }, place, selected, dimmed }: LabelProps) {
-  const isNote = !('journey' in of)
+export function LabelText({ label: { lines, box, angle, shape, leader, mark }, place, selected, dimmed }: LabelProps) {
   // Align a note's text towards its mark. Arrow labels are centred.
-  const anchor = !isNote ? 'middle' : box.x + box.width / 2 < of.x - 1 ? 'end' : 'start'
+  const anchor = !mark ? 'middle' : box.x + box.width / 2 < mark.x ? 'end' : 'start'
   const x = box.x + { start: padding, middle: box.width / 2, end: box.width - padding }[anchor]
+  const turn = angle
+    ? `rotate(${((angle * 180) / Math.PI).toFixed(2)} ${shape.x.toFixed(1)} ${shape.y.toFixed(1)})`
+    : undefined
   return (
-    <g class={`pn-label${isNote ? ' pn-caption' : ''}${flags(selected, dimmed)}`} {...place}>
-      {covers && <rect {...box} rx={3} />}
+    <g transform={turn} class={`pn-label${mark ? ' pn-caption' : ''}${flags(selected, dimmed)}`} {...place}>
+      {leader && <line class="pn-leader" {...leader} />}
       {lines.map(({ text, tone }, line) => (
-        <text class={`pn-says-${tone}`} x={x} y={box.y + 11 + line * lineHeight} text-anchor={anchor}>
+        <text class={`pn-says-${tone}`} x={x} y={box.y + 10 + line * lineHeight} text-anchor={anchor}>
           {text}
         </text>
       ))}

@@ -1,12 +1,19 @@
 /** Arrows of the messages, from the step that sends a message to the step in which it arrives. */
 
+import { groupBy } from '../../../../server/wire/collections.js'
 import type { NodeId } from '../../../../server/wire/trace/trace.js'
 import { type Journey, overtakenOf } from '../reading/journeys.js'
-import type { Box, Line } from './box.js'
-import { type Lanes, takes } from './lanes.js'
+import { around, type Box, grown, type Line, meets, type Point } from './box.js'
+import { endsOf, type Lane, type Lanes } from './lanes.js'
 import type { Mark } from './marks.js'
+import { areClear, type Shape, shapeOfBox, shapeOfLine } from './shape.js'
 
-export interface Arrow extends Line {
+export interface Curve extends Line {
+  /** Control point of a quadratic curve. Absent if the line is straight. */
+  readonly via?: Point | undefined
+}
+
+export interface Arrow extends Curve {
   readonly journey: Journey
   readonly kind: 'delivered' | 'duplicated' | 'lost' | 'inFlight'
   /** Did the receiver have no transition for the message? */
@@ -17,132 +24,155 @@ export interface Arrow extends Line {
   readonly from: number
   /** Number of the step in which the message arrives. For a message in flight, the step that sends it. */
   readonly to: number
-  /** Distance by which the arrow curves to the right, in CSS pixels. 0 unless a node sends to itself. */
-  readonly bend: number
+  /** The copies of a broadcast that are in flight share an arrow. These are their receivers. */
+  readonly receivers?: readonly NodeId[]
 }
 
-/** Maximum vertical drop of the stub arrow for a message that is still in flight. */
-const stubDropPx = 20
+/** Distances of an arrow's middle from the straight line, in the order of trying. In CSS pixels, as are all sizes. */
+const bowsPx = [0, 8, -8, 15, -15, 22, -22]
+/** An arrow that passes more marks stays straight: it is one of a crowd, or the reader sees only a piece of it. */
+const mostPassedMarks = 16
+/** Where the stub of a message in flight may end, from the bottom of its mark, in the order of trying. */
+const stubEnds = [14, 26, 38, 50, 62, 86].flatMap((down) => [26, 46, 70].map((across) => ({ across, down })))
+/** The room that a stub leaves behind its end for a label. */
+const stubLabel = { width: 64, height: 22 }
 
-/** @param inFlight messages that are drawn as still in flight */
+/** @param marks from the top @param inFlight messages that are drawn as still in flight */
 export function arrowsOf(
   journeys: readonly Journey[],
-  lanes: Lanes,
+  { lanes }: Lanes,
   marks: readonly Mark[],
   yOf: (step: number) => number,
   inFlight: ReadonlySet<Journey>,
 ): Arrow[] {
-  const boxes = new Map(marks.map(({ x, y, box }) => [`${y} ${x}`, box]))
-  const stubs = new Fans(inFlight, (journey) => endsOf(journey, lanes))
+  const indices = new Map(marks.map(({ x, y }, index) => [`${y} ${x}`, index]))
+  const firstInRow = new Map(marks.map(({ y }, index) => [y, index] as const).reverse())
+  const boxAt = ({ x, y }: Point): Box => marks[indices.get(`${y} ${x}`) ?? -1]?.box ?? around(x, y, 0, 0)
   const overtaken = overtakenOf(journeys)
-  return journeys.flatMap((journey): Arrow[] => {
-    const { sent, arrivals } = journey
-    const [x1, goal] = endsOf(journey, lanes)
-    if (x1 === undefined || goal === undefined) return []
-    const direction = goal < x1 ? -1 : 1
-    const start = boxes.get(`${yOf(sent)} ${x1}`)
-    const arrows = arrivals.flatMap(({ step, kind, handled }, earlier): Arrow[] => {
-      // Both steps are in the same row, so there is nothing to draw.
-      if (yOf(step) === yOf(sent)) return []
+  const arrived = journeys.flatMap((journey) =>
+    journey.arrivals.flatMap(({ step, kind, handled }, earlier): Arrow[] => {
       const lost = kind === 'lost'
-      const [, x2 = goal] = lost ? [] : endsOf(journey, lanes, step)
-      const self = x1 === x2
+      const [sender, receiver] = endsOf(journey, lanes, lost ? undefined : step)
+      // If both steps are in the same row, there is nothing to draw.
+      if (!sender || !receiver || yOf(step) === yOf(journey.sent)) return []
+      const start = { x: sender.x, y: yOf(journey.sent) }
+      const end = { x: lost ? shortOf(receiver, sender) : receiver.x, y: yOf(step) }
+      const [first = 0, last = first] = [firstInRow.get(start.y), firstInRow.get(end.y)]
+      const passed = last - first > mostPassedMarks ? [] : marks.slice(first, last).filter(({ y }) => y > start.y)
+      const bows = start.x === end.x ? loopBows(sender, end.y - start.y) : bowsPx
+      const curveWith = (bow: number) => curveOf(start, end, bow, boxAt)
+      const curve = curveWith(bows.find((bow) => avoids(curveWith(bow), passed)) ?? bows[0])
       const order = lost ? undefined : earlier > 0 ? 'duplicate' : overtaken.has(journey) ? 'overtaken' : undefined
-      const centres = {
-        x1,
-        y1: yOf(sent),
-        x2: lost ? x2 - (self ? -24 : (direction * lanes.spacing) / 2) : x2,
-        y2: yOf(step),
-      }
-      const end = lost ? undefined : boxes.get(`${yOf(step)} ${x2}`)
-      return [
-        {
-          ...(self ? centres : clipped(centres, start, end)),
-          journey,
-          kind,
-          ignored: !handled,
-          ...(order && { order }),
-          from: sent,
-          to: step,
-          bend: self ? 24 : 0,
-        },
-      ]
+      return [{ ...curve, journey, kind, ignored: !handled, ...(order && { order }), from: journey.sent, to: step }]
+    }),
+  )
+  return withStubs(arrived, inFlight, lanes, marks, yOf, boxAt)
+}
+
+/** A lost message ends in the last gap before its receiver. */
+const shortOf = (receiver: Lane, sender: Lane): number =>
+  receiver.x + (receiver === sender ? 24 : receiver.x > sender.x ? -0.3 * receiver.left : 0.3 * receiver.right)
+
+/** A message from a node to itself curves to the right, and further if it takes longer, so that such curves nest. */
+const loopBows = ({ right }: Lane, drop: number): number[] =>
+  [0, 12, 24, 36].map((more) => Math.min(right - 6, Math.min(48, 16 + drop / 8) + more))
+
+const avoids = (curve: Curve, marks: readonly Mark[]): boolean =>
+  marks.length === 0 ||
+  piecesOf(curve)
+    .map(shapeOfLine)
+    .every((piece) => marks.every(({ box }) => areClear(piece, shapeOfBox(box), 3)))
+
+/** The curve between two points, without its parts inside the marks there. */
+function curveOf(start: Point, end: Point, bow: number, boxAt: (point: Point) => Box): Curve {
+  const [across, down] = [end.x - start.x, end.y - start.y]
+  const scale = (2 * bow) / Math.hypot(across, down)
+  const middle = { x: start.x + across / 2 + down * scale, y: start.y + down / 2 - across * scale }
+  // Time never runs backwards along an arrow.
+  const via = { x: middle.x, y: Math.max(start.y, Math.min(end.y, middle.y)) }
+  const [from, to] = [start, end].map((point) => exitOf(grown(boxAt(point), 1), point, via))
+  return { x1: from.x, y1: from.y, x2: to.x, y2: to.y, via: bow ? via : undefined }
+}
+
+/** The point at which the way from a point inside a box to a goal leaves the box. */
+function exitOf({ x, y, width, height }: Box, inside: Point, goal: Point): Point {
+  const shareTo = (from: number, to: number, low: number, high: number) =>
+    to === from ? 1 : ((to > from ? high : low) - from) / (to - from)
+  const share = Math.min(0.9, shareTo(inside.x, goal.x, x, x + width), shareTo(inside.y, goal.y, y, y + height))
+  return { x: inside.x + (goal.x - inside.x) * share, y: inside.y + (goal.y - inside.y) * share }
+}
+
+/** Adds a stub for each message in flight. It points to a place where its label has room. */
+function withStubs(
+  arrived: readonly Arrow[],
+  inFlight: ReadonlySet<Journey>,
+  lanes: readonly Lane[],
+  marks: readonly Mark[],
+  yOf: (step: number) => number,
+  boxAt: (point: Point) => Box,
+): Arrow[] {
+  const leaving = [...inFlight].flatMap((journey) => {
+    const [sender, receiver] = endsOf(journey, lanes)
+    return sender && receiver ? [{ journey, sender, side: receiver.x < sender.x ? -1 : 1 }] : []
+  })
+  const broadcasts = groupBy(leaving, ({ journey: { sent, message }, sender, side }) =>
+    JSON.stringify([sent, sender.x, side, message.event]),
+  )
+  const arrows = [...arrived]
+  const boxes = marks.map(({ box }) => box)
+  for (const copies of broadcasts.values()) {
+    const [{ journey, sender, side }] = copies
+    const start = { x: sender.x, y: yOf(journey.sent) }
+    const box = boxAt(start)
+    const extent = { top: start.y - 10, bottom: start.y + 120 }
+    const near = arrows.filter(({ y1, y2 }) => meets(extent, y1, y2)).flatMap(piecesOf)
+    const taken = boxes.filter(({ y, height }) => meets(extent, y, y + height))
+    const shapes = [...near.map(shapeOfLine), ...taken.map((each) => shapeOfBox(each))]
+    const choices = stubEnds
+      .filter(({ across }, index) => index === 0 || across < (side < 0 ? sender.left : sender.right) - 12)
+      .map(({ across, down }) => {
+        const end = { x: start.x + side * across, y: box.y + box.height + down }
+        return {
+          end,
+          label: around(end.x + side * (stubLabel.width / 2 - 4), end.y, stubLabel.width, stubLabel.height),
+        }
+      })
+    const { end, label } =
+      choices.find(({ label }) => shapes.every((shape) => areClear(shapeOfBox(label), shape, 0))) ?? choices[0]
+    const from = exitOf(box, start, end)
+    boxes.push(label)
+    arrows.push({
+      ...{ x1: from.x, y1: from.y, x2: end.x, y2: end.y },
+      ...{ journey, kind: 'inFlight', ignored: false, from: journey.sent, to: journey.sent },
+      receivers: [...new Set(copies.map(({ journey }) => journey.message.to))],
     })
-    if (!inFlight.has(journey)) return arrows
-    const edge = start ? (direction > 0 ? start.x + start.width : start.x) : x1
-    const stub: Arrow = {
-      x1: edge,
-      y1: yOf(sent),
-      x2: edge + direction * Math.min(0.3 * lanes.spacing, 34),
-      y2: yOf(sent) + stubs.share(journey) * stubDropPx,
-      journey,
-      kind: 'inFlight',
-      ignored: false,
-      from: sent,
-      to: sent,
-      bend: 0,
-    }
-    return [...arrows, stub]
+  }
+  return arrows
+}
+
+/** The point at a share of a curve, and the direction there, in radians. */
+export function pointOn({ x1, y1, x2, y2, via }: Curve, share: number): Point & { readonly angle: number } {
+  const { x, y } = via ?? { x: (x1 + x2) / 2, y: (y1 + y2) / 2 }
+  const between = (from: number, to: number) => from + (to - from) * share
+  const [fromX, fromY, toX, toY] = [between(x1, x), between(y1, y), between(x, x2), between(y, y2)]
+  return { x: between(fromX, toX), y: between(fromY, toY), angle: Math.atan2(toY - fromY, toX - fromX) }
+}
+
+const piecesOfCurve = 10
+
+/** Straight lines that follow a curve closely. */
+export function piecesOf(curve: Curve): Line[] {
+  if (!curve.via) return [curve]
+  return Array.from({ length: piecesOfCurve }, (_, index) => {
+    const [from, to] = [index, index + 1].map((each) => pointOn(curve, each / piecesOfCurve))
+    return { x1: from.x, y1: from.y, x2: to.x, y2: to.y }
   })
 }
 
-type Ends = readonly [from?: number, to?: number]
-
-/**
- * The x coordinates of the lanes that a message connects; `undefined` for a hidden one.
- * @param arrives the step in which it does, since each copy of a message may begin another run
- */
-function endsOf({ message: { from, to, awaited }, sent }: Journey, { lanes }: Lanes, arrives?: number): Ends {
-  const xOf = (node: NodeId, step: number | undefined) =>
-    lanes.find((lane) => {
-      if (lane.id !== node || !lane.run) return lane.id === node
-      return awaited?.node === node ? lane.run === awaited.run : step === undefined || takes(lane, step)
-    })?.x
-  return [xOf(from, sent), xOf(to, arrives)]
-}
-
-/** Spreads the arrows of messages in flight that a node sends to the same side in one step, like a fan. */
-class Fans {
-  readonly #fans = new Map<string, Journey[]>()
-
-  constructor(
-    journeys: Iterable<Journey>,
-    readonly endsOf: (journey: Journey) => Ends,
-  ) {
-    for (const journey of journeys) {
-      const key = this.#key(journey)
-      const fan = this.#fans.get(key)
-      if (fan) fan.push(journey)
-      else this.#fans.set(key, [journey])
-    }
-  }
-
-  /** Height at which the message's arrow ends, as a share of the largest drop: more than 0, at most 1. */
-  share(journey: Journey): number {
-    const fan = this.#fans.get(this.#key(journey)) ?? [journey]
-    return (fan.indexOf(journey) + 1) / Math.max(2, fan.length)
-  }
-
-  #key(journey: Journey): string {
-    const [from = 0, to = 0] = this.endsOf(journey)
-    return `${journey.sent} ${from} ${to < from}`
-  }
-}
-
-/** The part of a line between the centres of two boxes that lies outside of both. */
-function clipped(line: Line, start: Box | undefined, end: Box | undefined): Line {
-  const { x1, y1, x2, y2 } = line
-  const first = start ? leaves(line, start) : 0
-  const last = end ? 1 - leaves({ x1: x2, y1: y2, x2: x1, y2: y1 }, end) : 1
-  if (first >= last) return line
-  const at = (share: number) => [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share] as const
-  const [[fromX, fromY], [toX, toY]] = [at(first), at(last)]
-  return { x1: fromX, y1: fromY, x2: toX, y2: toY }
-}
-
-/** Share of a line that lies inside the box in which the line starts. */
-function leaves({ x1, y1, x2, y2 }: Line, { x, y, width, height }: Box): number {
-  const share = (from: number, to: number, low: number, high: number) =>
-    to === from ? Number.POSITIVE_INFINITY : ((to > from ? high : low) - from) / (to - from)
-  return Math.max(0, Math.min(share(x1, x2, x - 1, x + width + 1), share(y1, y2, y - 1, y + height + 1)))
+/** The end of an arrow, which shows what became of the message: a tip, a ring, or a cross. */
+export function tipOf(arrow: Arrow): Shape {
+  const { x, y, angle } = pointOn(arrow, 1)
+  if (arrow.kind === 'inFlight') return shapeOfBox(around(x, y, 7, 7))
+  if (arrow.kind === 'lost') return shapeOfBox(around(x, y, 12, 12))
+  return shapeOfBox(around(x - 4.5 * Math.cos(angle), y - 4.5 * Math.sin(angle), 9, 7), angle)
 }

@@ -1,138 +1,139 @@
-/** The ways to write a label, each with the cost of what it leaves out. */
+/** The ways to write a label, the best first, each with what it leaves out. */
+import { getOrMake } from '../../../../server/wire/collections.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
 import type { Trace, TraceMessage } from '../../../../server/wire/trace/trace.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import type { Note } from '../reading/notes.js'
 import type { Arrow } from './arrows.js'
+import type { Mark } from './marks.js'
+import type { Size } from './spots.js'
 
 export interface TextLine {
   readonly text: string
   readonly tone: Note['tone'] | 'message' | 'absent'
 }
 
-export interface Wording {
+export interface Wording extends Size {
   readonly lines: readonly TextLine[]
-  readonly cost: number
+  /** Sum of the {@link losses} of what it leaves out. */
+  readonly loss: number
 }
 
-/** The widths to which a long text may be broken into lines. */
-export interface Breaking {
-  readonly widths: readonly number[]
-  readonly measure: Measure
-}
+/** What a label may leave out, by rank. The hover and the step's panel have all of it. */
+export const losses = {
+  /** A field of a message, or its receiver. */
+  detail: 1,
+  /** A note, or what became of a message. */
+  note: 100,
+  /** Something without which the trace cannot be understood. */
+  deciding: 10_000,
+  /** The name of a message. */
+  name: 100_000,
+} as const
 
-/** Penalty for truncating a label mid-word. It is high, so that almost any position for the whole text wins. */
-const cutCost = 20
-/** Cost of a note without its value. */
-const briefCost = 15
-/** Cost of a label that does not say what became of its message. */
-const fatelessCost = 9
+/** Distance between the lines of a label, and its padding at the sides. In CSS pixels, as are all sizes below. */
+export const lineHeight = 13
+export const padding = 2
+/** Widths to which a text is wrapped, from the one that reads best. */
+const wrapsPx = [250, 200, 165, 135, 110, 90, 70, 50, 0]
+/** Lines that one note or message may take, and that a message may take for the sake of details. */
+const mostLines = 3
+const mostDetailedLines = 2
 
-/** Cost of leaving out what decides the trace. Any place for the whole text is cheaper. */
-export const decidingCost = 80
-
-/** Does a wording have the whole type of its message, and its fate? */
-export const isWhole = ({ cost }: Wording): boolean => cost < fatelessCost
+type Draft = Pick<Wording, 'lines' | 'loss'>
 
 /**
- * Returns a function for the wordings of an arrow's label. They say what became of the message, so that no legend is
- * needed.
+ * Returns a function for the wordings of a mark's notes or an arrow's label, in the order of their losses.
  *
  * @param isBrief does a label need only the shortest text of the message?
  */
-export function labelTextsOf(
+export function wordingsOf(
   trace: Trace,
   textsOf: (message: TraceMessage) => readonly string[],
   isBrief: (arrow: Arrow) => boolean,
-  { widths, measure }: Breaking,
-): (arrow: Arrow) => Wording[] {
-  return (arrow) => {
-    const { kind, journey } = arrow
-    const all = textsOf(journey.message)
-    const type = all[all.length - 1]
-    const texts = isBrief(arrow) ? [type] : all
-    const tone = kind === 'lost' ? 'fault' : kind === 'inFlight' ? 'absent' : 'message'
-    const fates = fatesOf(arrow, trace)
-    const decides = Boolean(journey.message.deciding?.length)
-    const line = (text: string): TextLine => ({ text, tone })
-    const wordings = texts.flatMap((text, index) => {
-      // The first field is the most informative, so dropping it costs most. Long labels are penalised too.
-      const omitted = index > 0 && text === type ? 3.6 : Math.min(2, 0.7 * index)
-      const cost = omitted + Math.max(0, text.length - 28) / 8
-      if (fates.length === 0) return [{ lines: [line(text)], cost }]
-      return fates.flatMap((fate, shortened) => [
-        { lines: [line(`${text}, ${fate}`)], cost: cost + shortened },
-        { lines: [line(text), line(fate)], cost: cost + shortened + 0.4 },
-      ])
-    })
-    const narrow = (decides ? widths : []).map((width) => {
-      const lines = [...brokenLines(type, width, measure), ...fates.slice(-1)].map(line)
-      return { lines, cost: 3 + lines.length / 2 }
-    })
-    return [
-      ...wordings,
-      ...narrow,
-      ...(fates.length > 0 ? [{ lines: [line(type)], cost: fatelessCost }] : []),
-      ...(decides ? [{ lines: [line(journey.message.type)], cost: decidingCost }] : []),
-    ]
+  measure: Measure,
+): (of: Arrow | Mark) => readonly Wording[] {
+  // Rows are tried in several heights, but the texts stay the same.
+  const known = new Map<unknown, Wording[]>()
+  const draftsOf = (of: Arrow | Mark) => {
+    if (!('journey' in of)) return noteDrafts(of.notes, measure)
+    const texts = textsOf(of.journey.message)
+    return messageDrafts(of, isBrief(of) ? texts.slice(-1) : texts, fatesOf(of, trace), measure)
   }
+  return (of) =>
+    getOrMake(known, 'journey' in of ? `${of.to} ${of.journey.message.id}` : of.notes, () => {
+      const distinct = new Map<string, Draft>()
+      for (const draft of draftsOf(of).sort((a, b) => a.loss - b.loss))
+        getOrMake(distinct, JSON.stringify(draft.lines), () => draft)
+      return [...distinct.values()].map(({ lines, loss }) => ({
+        lines,
+        loss,
+        width: Math.max(...lines.map(({ text }) => measure(text))) + 2 * padding,
+        height: lines.length * lineHeight,
+      }))
+    })
+}
+
+/** A label says what became of its message, so that no legend is needed. @param texts the longest first */
+function messageDrafts(arrow: Arrow, texts: readonly string[], fates: readonly string[], measure: Measure): Draft[] {
+  const { kind, journey } = arrow
+  const tone = kind === 'lost' ? 'fault' : kind === 'inFlight' ? 'absent' : 'message'
+  const drafts = (text: string, fate: string | undefined, loss: number, most: number): Draft[] =>
+    wrapsPx
+      .map((width) => {
+        if (!fate) return wrap(text, width, measure)
+        return measure(`${text}, ${fate}`) <= width ? [`${text}, ${fate}`] : [...wrap(text, width, measure), fate]
+      })
+      .filter(({ length }) => length <= most)
+      .map((lines) => ({ lines: lines.map((text) => ({ text, tone })), loss }))
+  const shortest = texts[texts.length - 1]
+  const { type, deciding } = journey.message
+  return [
+    ...texts.flatMap((text, shortened) =>
+      (fates.length > 0 ? fates : [undefined]).flatMap((fate, vaguer) => {
+        const most = text === shortest ? mostLines + 1 : mostDetailedLines
+        return drafts(text, fate, (shortened + vaguer) * losses.detail, most)
+      }),
+    ),
+    ...drafts(shortest, undefined, losses.note, mostLines),
+    ...drafts(type, undefined, deciding?.length ? losses.deciding : 2 * losses.note, 1),
+  ]
 }
 
 /** Words for what is special about a message, the longest first. Empty for one that simply arrives. */
-function fatesOf({ kind, order, to, journey }: Arrow, { steps }: Trace): string[] {
-  if (kind === 'inFlight') return [l10n.t('in flight to {0}', journey.message.to), l10n.t('in flight')]
+function fatesOf({ kind, order, to, receivers = [] }: Arrow, { steps }: Trace): string[] {
+  if (kind === 'inFlight') return [l10n.t('in flight to {0}', receivers.join(', ')), l10n.t('in flight')]
   if (kind === 'lost') return [l10n.t('node' in steps[to - 1].action ? 'queue full' : 'lost')]
   return order ? [l10n.t(order === 'duplicate' ? 'duplicate' : 'overtaken')] : []
 }
 
-/** Wordings of a mark's notes. The last notes are left out first, then values, and last of all what decides. */
-export function noteWordings(notes: readonly Note[], { widths, measure }: Breaking): Wording[] {
-  const decides = notes.some((note) => note.decides)
-  // The first note may give way, too, if another one decides.
-  const counts = [...notes.keys(), notes.length].slice(decides ? 0 : 1)
-  const wordings = counts.flatMap((count) => {
-    const kept = notes.filter((note, at) => at < count || note.decides)
-    const omitted = notes.reduce((sum, note, at) => sum + (kept.includes(note) ? 0 : at > 0 ? 4 / at : briefCost), 0)
-    const wording = (lines: readonly (readonly Note[])[], cost: number) => ({
-      lines: lines.map(lineOf),
-      cost: omitted + cost,
-    })
-    // Many changes share their lines.
-    const parts = kept.length > 3 ? [kept[0], { ...kept[1], text: lineOf(kept.slice(1)).text }] : kept
-    const broken = widths
-      .map((width) =>
-        parts.flatMap((note) => brokenLines(note.text, width, measure).map((text) => [{ ...note, text }])),
-      )
-      .filter(({ length }) => decides || length <= 3)
-    return [
-      // A cause reads best in a line of its own.
-      wording([kept], kept[0].tone === 'cause' && kept.length > 1 ? 0.7 : 0),
-      ...kept.slice(1).map((_, at) => wording([kept.slice(0, at + 1), kept.slice(at + 1)], at > 0 ? 0.5 : 0.2)),
-      ...broken.map((lines) => wording(lines, 0.7 * lines.length - 0.4 * parts.length)),
-    ]
+export const lossOf = (lost: readonly Note[]): number =>
+  lost.reduce((sum, { decides }) => sum + losses[decides ? 'deciding' : 'note'], 0)
+
+/** The last notes are left out first, then values, and last of all what decides. */
+function noteDrafts(notes: readonly Note[], measure: Measure): Draft[] {
+  const ranked = [...notes].sort((a, b) => Number(b.decides ?? false) - Number(a.decides ?? false))
+  const whole = ranked.flatMap((_, dropped) => {
+    const count = notes.length - dropped
+    const kept = notes.filter((note) => ranked.indexOf(note) < count)
+    const loss = lossOf(ranked.slice(count))
+    const [stacked, ...wrapped] = wrapsPx.map((width) =>
+      kept.flatMap(({ text, tone }) => wrap(text, width, measure).map((text) => ({ text, tone }))),
+    )
+    const joined = lineOf(kept)
+    const forms = [stacked, ...(measure(joined.text) <= wrapsPx[0] ? [[joined]] : []), ...wrapped]
+    return forms.filter(({ length }) => length <= mostLines + count).map((lines) => ({ lines, loss }))
   })
-  const [{ text, brief = text, tone }] = notes
-  return [...wordings, { lines: [{ text: brief, tone }], cost: decides ? decidingCost : briefCost }]
-}
-
-/** Where a line may end. A name is never parted from its value, nor a number from its unit. */
-const breaks = new RegExp(
-  [
-    /(?<=, )(?!…)/, // after a comma
-    /(?<=\w)(?=\([^)]{8})/, // before long arguments
-    /(?<=[^=:+−] )(?<![([{][^)\]}]*)(?![=+−]|ms\b|[^([{]*[)\]}])/, // after a space outside of brackets
-  ]
-    .map(({ source }) => source)
-    .join('|'),
-)
-
-function brokenLines(text: string, width: number, measure: Measure): string[] {
-  const lines: string[] = []
-  for (const piece of text.split(breaks)) {
-    if (lines.length > 0 && measure((lines.at(-1) + piece).trim()) <= width) lines[lines.length - 1] += piece
-    else lines.push(piece)
+  const [{ text, brief = text, tone }] = ranked
+  const beginning = (text: string, width: number) => {
+    const [first, ...rest] = wrap(text, width, measure)
+    const lines = [first, ...(rest.length > 0 ? [rest.join(' ')] : [])].map((line) => fitting(line, width, measure))
+    return { lines: lines.map((text) => ({ text, tone })), loss: lossOf(notes) }
   }
-  return lines.map((line) => line.trim())
+  const cut = [...new Set([text, brief])].flatMap((each) =>
+    wrapsPx.filter(Boolean).map((width) => beginning(each, width)),
+  )
+  return [...whole, ...cut.filter(({ lines }) => brief === text || !lines.at(-1)!.text.endsWith('…')), ...cut]
 }
 
 const lineOf = (notes: readonly Note[]): TextLine => ({
@@ -140,19 +141,28 @@ const lineOf = (notes: readonly Note[]): TextLine => ({
   tone: notes.some(({ tone }) => tone === 'fault') ? 'fault' : notes[notes.length - 1].tone,
 })
 
-/** The wordings that fit into a width. As a last resort, the shortest is cut to each of the widths. */
-export function within(wordings: readonly Wording[], widths: readonly number[], measure: Measure): Wording[] {
-  const whole = wordings.filter(({ lines }) => lines.every(({ text }) => measure(text) <= widths[0]))
-  // Truncate the last wording, which is the shortest one that is still meaningful.
-  const {
-    lines: [shortest],
-    cost: least,
-  } = wordings[wordings.length - 1]
-  const cut = widths.flatMap((width, index) => {
-    const text = fitting(shortest.text, width, measure)
-    return text && text !== shortest.text
-      ? [{ lines: [{ ...shortest, text }], cost: Math.max(cutCost, least + 1) + index }]
-      : []
-  })
-  return [...whole, ...cut]
+/** Where a line may end. A name is never parted from its value, nor a number from its unit. */
+const breaks = new RegExp(
+  [
+    /(?<=, )(?!…)/, // after a comma
+    /(?<=\w)(?=\([^)]{6})/, // before long arguments
+    /(?<= = )(?=.{8})/, // before a long value
+    /(?<=[^=:+−] )(?<![([{][^)\]}]*)(?![=+−]|ms\b|[^([{]*[)\]}])/, // after a space outside of brackets
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+)
+
+/** Width of a text that is wrapped wherever it can be. */
+export const widestPiece = (text: string, measure: Measure): number =>
+  Math.max(...text.split(breaks).map((piece) => measure(piece.trim())))
+
+function wrap(text: string, width: number, measure: Measure): string[] {
+  if (measure(text) <= width) return [text]
+  const lines: string[] = []
+  for (const piece of text.split(breaks)) {
+    if (lines.length > 0 && measure((lines.at(-1) + piece).trim()) <= width) lines[lines.length - 1] += piece
+    else lines.push(piece)
+  }
+  return lines.map((line) => line.trim())
 }

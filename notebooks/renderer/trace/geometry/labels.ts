@@ -1,212 +1,229 @@
-/** Places the labels: each on its arrow or beside its mark, without overlaps. */
+/**
+ * Places the labels of arrows and the notes of marks. A text only ever takes a place that is clear of all arrows, marks
+ * and other texts; if there is none, it gets shorter. First each takes the least that it must say, and then more.
+ */
 
-import type { Note } from '../reading/notes.js'
-import type { Arrow } from './arrows.js'
+import { type Arrow, piecesOf, tipOf } from './arrows.js'
 import { type Box, type Extent, everywhere, meets } from './box.js'
-import {
-  type Breaking,
-  decidingCost,
-  isWhole,
-  noteWordings,
-  type TextLine,
-  type Wording,
-  within,
-} from './labelTexts.js'
+import { losses, lossOf, type TextLine, type Wording } from './labelTexts.js'
 import { gutter, type Lanes } from './lanes.js'
 import type { Mark } from './marks.js'
-import { Places } from './places.js'
-import { bestShare, rowsOf, type Size, type Spot, spotsAlong, spotsBeside } from './spots.js'
+import type { Row } from './rows.js'
+import { areClear, reach, type Shape, shapeOfBox, shapeOfLine } from './shape.js'
+import { type Spot, spotsAlong, spotsBeside } from './spots.js'
 
-export interface Label {
-  readonly lines: readonly TextLine[]
-  readonly box: Box
-  /** True if the label overlaps a line, and so needs an opaque background. */
-  readonly covers: boolean
-  /** True if there was no room for something that decides the trace. */
-  readonly lacks: boolean
-  /** Arrow or mark of the label. */
+/** An arrow or a mark that has something to say. */
+interface Subject {
   readonly of: Arrow | Mark
-  /** Index of the labelled arrow or mark in `Layout.arrows` or `Layout.marks`. */
+  /** Its index in `Layout.arrows` or `Layout.marks`. */
   readonly index: number
 }
 
-/** Parts of the drawing that have labels, and parts that labels must not cover. */
-interface Scene extends Breaking {
-  readonly arrows: readonly Arrow[]
-  readonly marks: readonly Mark[]
-  /** Areas that must stay free, apart from the marks. */
-  readonly taken: readonly Box[]
-  /** Walls of partitions, which a label should avoid. */
-  readonly walls: readonly Box[]
-  readonly lanes: Lanes
-  readonly height: number
-  /** Distance between rows, in CSS pixels. */
-  readonly rowHeight: number
-  readonly textsOf: (arrow: Arrow) => readonly Wording[]
-  /** The shortest text of an arrow's message. */
-  readonly briefOf: (arrow: Arrow) => string
+export interface Label extends Subject, Spot {
+  readonly lines: readonly TextLine[]
+  /** Sum of the {@link losses} of what it leaves out. */
+  readonly loss: number
+  readonly shape: Shape
+  /** The mark beside which it stands. For an arrow, only if there is no room along it. */
+  readonly mark?: Mark | undefined
 }
 
-/** Distance between the lines of a label, in CSS pixels. */
-export const lineHeight = 13
-/** Horizontal padding of a label, in CSS pixels. */
-export const padding = 3
-const widestNotePx = 300
+interface Scene extends Lanes {
+  readonly height: number
+  readonly rows: readonly Row[]
+  readonly slotOf: readonly number[]
+  readonly arrows: readonly Arrow[]
+  readonly marks: readonly Mark[]
+  /** Marks, notices and the caption of a loop. */
+  readonly taken: readonly Box[]
+  readonly wordings: (of: Arrow | Mark) => readonly Wording[]
+}
+
 /** Number of rows whose labels are placed together. */
-const blockRows = 24
-const maxRounds = 3
+const blockRows = 32
+/** How far a label may be outside of its block. Less than half a block, so that it meets only the next one's labels. */
+const overhangPx = 400
+const mostRounds = 3
 /** If more labels of a block find no place, it is too crowded for another round to help. */
-const maxRetried = 6
+const mostRetried = 6
+
+/** Least distances of a text from other things, in CSS pixels. A label is plainly nearer to its arrow than to others. */
+const clearances = { solid: 1.5, fromNote: 2.5, fromAlong: 5, fromLevel: 8 }
 
 /**
- * Labels of a drawing. They are placed when they are needed, because a long trace has thousands and few
- * are ever visible. Each label stays within its block of rows, so its place does not depend on the
- * blocks that were placed before.
+ * Labels of a drawing. They are placed when they are needed, because a long trace has thousands and few are ever
+ * visible. Every other block of rows gives way to its neighbours, so no place depends on what was visible first.
  */
 export class Labels {
   readonly #scene: Scene
-  readonly #arrows: readonly (readonly Numbered<Arrow>[])[]
-  readonly #marks: readonly (readonly Numbered<Mark>[])[]
+  readonly #blocks: Subject[][]
   readonly #placed: (readonly Label[])[] = []
 
   constructor(scene: Scene) {
     this.#scene = scene
-    const count = Math.max(1, Math.ceil(scene.height / this.#blockHeight))
-    const byBlock = <T>(items: readonly T[], yOf: (item: T) => number) => {
-      const blocks = Array.from({ length: count }, (): Numbered<T>[] => [])
-      items.forEach((of, index) => {
-        blocks[Math.min(count - 1, Math.floor(yOf(of) / this.#blockHeight))].push({ of, index })
-      })
-      return blocks
-    }
-    this.#arrows = byBlock(scene.arrows, ({ kind, y1, y2 }) =>
-      kind === 'inFlight' ? y2 : y1 + (y2 - y1) * bestShare(rowsOf(y1, y2, scene.rowHeight)),
-    )
-    this.#marks = byBlock(scene.marks, ({ y }) => y)
+    const { rows, slotOf, marks, arrows } = scene
+    this.#blocks = Array.from({ length: Math.ceil(rows.length / blockRows) }, () => [])
+    const add = (step: number, subject: Subject) => this.#blocks[Math.floor(slotOf[step] / blockRows)].push(subject)
+    for (const [index, of] of marks.entries()) if (of.notes.length > 0) add(of.step, { of, index })
+    for (const [index, of] of arrows.entries()) add(of.to, { of, index })
   }
 
-  /** All labels in a vertical range, plus the others in the same blocks of rows. */
+  /** All labels in a vertical range, and some around it. */
   near(extent: Extent): Label[] {
-    return this.#arrows.flatMap((_, block) =>
-      meets(extent, block * this.#blockHeight, (block + 1) * this.#blockHeight)
-        ? (this.#placed[block] ??= this.#place(block))
-        : [],
-    )
-  }
-
-  /** Number of things that decide the trace, and have no room. It places all labels, unless nothing decides. */
-  get lacking(): number {
-    const wanted = [...this.#scene.arrows, ...this.#scene.marks].filter(decides)
-    return wanted.length && untold(wanted, this.near(everywhere)).length
-  }
-
-  get #blockHeight(): number {
-    return blockRows * this.#scene.rowHeight
-  }
-
-  /** A deciding message that has no room on its arrow is noted where it arrives, since a note may cover arrows. */
-  #place(block: number): Label[] {
-    const marks = this.#marks[block]
-    const all = [...marks, ...this.#arrows[block]].map(({ of }) => of)
-    const first = this.#arrange(block, marks)
-    const stranded = untold(all, first).filter((of) => 'journey' in of)
-    if (stranded.length === 0) return first
-    const noted = marks.map(({ of, index }) => {
-      const notes = stranded
-        .filter(({ to, journey }) => to === of.step && journey.message.to === of.node)
-        .map((arrow): Note => ({ text: this.#scene.briefOf(arrow), tone: 'change', decides: true, of: keyOf(arrow) }))
-      return { of: notes.length > 0 ? { ...of, notes: [...notes, ...of.notes] } : of, index }
+    return this.#blocks.flatMap((_, block) => {
+      const { top, bottom } = this.#extentOf(block)
+      return meets(extent, top, bottom) ? this.#labelsOf(block) : []
     })
-    const second = this.#arrange(block, noted)
-    return untold(all, second).length < untold(all, first).length ? second : first
   }
 
-  #arrange(block: number, marks: readonly Numbered<Mark>[]): Label[] {
-    const { taken, lanes, height, ...all } = this.#scene
-    const extent = { top: block * this.#blockHeight, bottom: Math.min(height, (block + 1) * this.#blockHeight) }
-    const isHere = (top: number, bottom: number) => bottom >= extent.top && top <= extent.bottom
-    const arrows = all.arrows.filter(({ y1, y2 }) => isHere(Math.min(y1, y2), Math.max(y1, y2)))
-    const boxes = [...taken, ...all.marks.map(({ box }) => box)]
-    const [fixed, walls] = [boxes, all.walls].map((some) => some.filter(({ y, height }) => isHere(y, y + height)))
-    let queue: Numbered<Arrow | Mark>[] = [
-      ...marks.filter(({ of }) => of.notes.length > 0),
-      ...[...this.#arrows[block]].sort((a, b) => order(a.of, b.of)),
-    ].sort((a, b) => Number(decides(b.of)) - Number(decides(a.of)))
-    let best: Label[] = []
-    // Labels that found no place choose first in the next round.
-    for (let round = 0; round < maxRounds; round++) {
-      const places = new Places(arrows, fixed, walls, lanes, extent)
-      const found = queue.map((each) => this.#labelOf(each, places))
-      const labels = found.flatMap((label) => label ?? [])
-      if (worthOf(labels) > worthOf(best)) best = labels
-      const missing = queue.filter((_, at) => found[at]?.lacks ?? true)
-      if (missing.length === 0 || missing.length > maxRetried) break
-      queue = [...new Set([...missing, ...queue])]
+  /** What each arrow and mark has had to leave out. `id` is the same in all layouts of a trace. */
+  get losses(): { readonly of: Arrow | Mark; readonly id: number; readonly loss: number }[] {
+    const placed = new Map(this.near(everywhere).map(({ of, loss }) => [of, loss]))
+    const whole = (of: Arrow | Mark) => ('journey' in of ? losses.name : lossOf(of.notes) + losses.note)
+    return this.#blocks.flat().map(({ of }, id) => ({ of, id, loss: placed.get(of) ?? whole(of) }))
+  }
+
+  #extentOf(block: number): Extent {
+    const { rows, height } = this.#scene
+    const bottom = rows[(block + 1) * blockRows]?.top ?? height
+    return { top: Math.max(0, rows[block * blockRows].top - overhangPx), bottom: Math.min(height, bottom + overhangPx) }
+  }
+
+  #labelsOf(block: number): readonly Label[] {
+    if (!this.#blocks[block]) return []
+    const neighbours = () => (block % 2 ? [block - 1, block + 1].flatMap((other) => this.#labelsOf(other)) : [])
+    this.#placed[block] ??= placed(this.#blocks[block], new Room(this.#scene, this.#extentOf(block), neighbours()))
+    return this.#placed[block]
+  }
+}
+
+function placed(subjects: readonly Subject[], room: Room): Label[] {
+  // Those with the fewest places choose first.
+  let queue = [...subjects].sort((a, b) => freedomOf(a.of) - freedomOf(b.of))
+  let labels = new Map<Subject, Label>()
+  for (let round = 0; round < mostRounds; round++) {
+    const found = new Map<Subject, Label>()
+    for (const subject of queue) {
+      const label = room.labelFor(subject, leastOf(room.wordingsOf(subject)), [...found.values()])
+      if (label) found.set(subject, label)
     }
-    return best
+    if (found.size > labels.size) labels = found
+    const missing = queue.filter((subject) => !found.has(subject))
+    if (missing.length === 0 || missing.length > mostRetried) break
+    queue = [...new Set([...missing, ...queue])]
+  }
+  for (const subject of new Set([...queue.filter((subject) => !labels.has(subject)), ...subjects])) {
+    const others = [...labels.values()].filter(({ of }) => of !== subject.of)
+    const label = room.labelFor(subject, room.wordingsOf(subject), others) ?? room.noteFor(subject, others)
+    if (label) labels.set(subject, label)
+  }
+  return subjects.flatMap((subject) => labels.get(subject) ?? [])
+}
+
+const freedomOf = (of: Arrow | Mark): number => (!('journey' in of) || of.kind === 'inFlight' ? 0 : of.y2 - of.y1)
+
+/** The shortest wordings that leave out nothing but details, or else the best that there are. */
+function leastOf(wordings: readonly Wording[]): readonly Wording[] {
+  const least = wordings.filter(({ loss }) => loss < losses.note).at(-1)?.loss
+  return wordings.filter(({ loss }) => loss === least)
+}
+
+interface Obstacle extends Extent {
+  readonly shape: Shape
+  /** The arrow of which it is a piece. */
+  readonly arrow?: Arrow | undefined
+}
+
+const obstacleOf = (shape: Shape, arrow?: Arrow): Obstacle => {
+  const half = reach(shape, 0, 1) + clearances.fromLevel
+  return { shape, arrow, top: shape.y - half, bottom: shape.y + half }
+}
+
+/** A part of the drawing, with all that a text has to stay clear of. */
+class Room {
+  readonly #obstacles: readonly Obstacle[]
+
+  constructor(
+    readonly scene: Scene,
+    readonly extent: Extent,
+    neighbours: readonly Label[],
+  ) {
+    const arrows = scene.arrows.filter(({ y1, y2 }) => meets(extent, y1 - 16, y2 + 16))
+    const boxes = scene.taken.filter(({ y, height }) => meets(extent, y - 2, y + height + 2))
+    const solids = [...boxes.map((box) => shapeOfBox(box)), ...neighbours.map(({ shape }) => shape)]
+    this.#obstacles = [
+      ...arrows.flatMap((arrow) =>
+        [...piecesOf(arrow).map(shapeOfLine), tipOf(arrow)].map((shape) => obstacleOf(shape, arrow)),
+      ),
+      ...solids.map((shape) => obstacleOf(shape)),
+    ]
   }
 
-  #labelOf({ of, index }: Numbered<Arrow | Mark>, places: Places): Label | undefined {
-    const { lanes, rowHeight, measure, textsOf } = this.#scene
-    const { spacing, width } = lanes
+  wordingsOf({ of }: Subject): readonly Wording[] {
+    return this.scene.wordings(of)
+  }
+
+  /** The first wording that has a free place. Among equally complete ones, one that crosses no lane comes first. */
+  labelFor(
+    subject: Subject,
+    wordings: readonly Wording[],
+    others: readonly Label[],
+    of = subject.of,
+  ): Label | undefined {
+    const { rows, slotOf, width } = this.scene
     const isArrow = 'journey' in of
-    const put = (wordings: readonly Wording[], spotsOf: (size: Size) => Spot[]) => {
-      const spots = wordings.flatMap(({ lines, cost: omitted }) => {
-        const width = Math.max(...lines.map(({ text }) => measure(text))) + 2 * padding
-        const size = { width, height: lines.length * lineHeight + 1 }
-        return spotsOf(size).map(({ box, cost }) => ({
-          box,
-          cost: cost + omitted,
-          lines,
-          lacks: omitted >= decidingCost,
-        }))
-      })
-      const found = places.best(spots, of, decides(of))
-      return found && { ...found, covers: found.covers || isArrow, of, index }
+    const tallest = Math.max(...wordings.map(({ width, height }) => (isArrow ? width / 2 + height : height))) + 16
+    const [top, bottom] = isArrow ? [of.y1, of.y2] : [of.y, of.y]
+    const obstacles = [...this.#obstacles, ...others.map(({ shape }) => obstacleOf(shape))].filter((obstacle) =>
+      meets(obstacle, top - tallest, bottom + tallest),
+    )
+    let crossing: Label | undefined
+    for (const wording of wordings) {
+      const { lines, loss } = wording
+      if (crossing && (loss >= crossing.loss + losses.note || lines.length > crossing.lines.length + 1)) continue
+      const spots = isArrow
+        ? spotsAlong(of, wording, this.extent)
+        : spotsBeside(of, wording, rows[slotOf[of.step]], width)
+      for (const spot of spots) {
+        const shape = shapeOfBox(spot.box, spot.angle)
+        const half = reach(shape, 1, 0)
+        const crosses = isArrow && this.scene.lanes.some(({ x }) => Math.abs(x - shape.x) < half + 3)
+        if ((crosses && crossing) || !this.#isFree(shape, of, obstacles)) continue
+        const label = { ...subject, ...spot, lines, loss, shape, mark: isArrow ? undefined : of }
+        if (!crosses) return label
+        crossing = label
+      }
     }
-    if (!isArrow) {
-      const widths = [Math.min(width - gutter, widestNotePx), spacing, spacing / 2]
-      return put(within(noteWordings(of.notes, this.#scene), widths, measure), (size) => spotsBeside(of, size, width))
-    }
-    const widths = [Math.max(1.5 * spacing, Math.abs(of.x2 - of.x1), 130), Math.max(spacing, 56), 40, 32]
-    const wordings = within(textsOf(of), widths, measure)
-    return (
-      put(wordings.filter(isWhole), (size) => spotsAlong(of, size, rowHeight, false)) ??
-      put(decides(of) ? wordings : wordings.slice(-5), (size) => spotsAlong(of, size, rowHeight, true))
+    return crossing
+  }
+
+  /** Names a message beside the mark at which it arrives, or else leaves. */
+  noteFor(subject: Subject, others: readonly Label[]): Label | undefined {
+    const { of: arrow } = subject
+    if (!('journey' in arrow)) return undefined
+    const { from, to } = arrow.journey.message
+    const { marks, slotOf } = this.scene
+    const [node, step] = arrow.kind === 'lost' || arrow.kind === 'inFlight' ? [from, arrow.from] : [to, arrow.to]
+    const mark = marks.find((each) => each.node === node && slotOf[each.step] === slotOf[step])
+    const wordings = this.wordingsOf(subject).map((each) => ({ ...each, loss: each.loss + 3 * losses.note }))
+    return mark && this.labelFor(subject, wordings, others, mark)
+  }
+
+  #isFree(shape: Shape, of: Arrow | Mark, obstacles: readonly Obstacle[]): boolean {
+    const [across, down] = [reach(shape, 1, 0), reach(shape, 0, 1)]
+    const [top, bottom] = [shape.y - down, shape.y + down]
+    if (top < this.extent.top || bottom > this.extent.bottom) return false
+    if (shape.x - across < gutter - 0.01 || shape.x + across > this.scene.width) return false
+    const fromArrows =
+      clearances[!('journey' in of) ? 'fromNote' : shape.sin || of.kind === 'inFlight' ? 'fromAlong' : 'fromLevel']
+    return obstacles.every(
+      (obstacle) =>
+        !meets(obstacle, top, bottom) ||
+        areClear(
+          shape,
+          obstacle.shape,
+          !obstacle.arrow || obstacle.arrow === of ? clearances.solid - 0.01 : fromArrows,
+        ),
     )
   }
 }
-
-interface Numbered<T> {
-  readonly of: T
-  readonly index: number
-}
-
-/** Must the label of an arrow or mark say something that decides the trace? */
-const decides = (of: Arrow | Mark): boolean =>
-  'journey' in of ? Boolean(of.journey.message.deciding?.length) : of.notes.some((note) => note.decides)
-
-/** What a label is about. One label is enough for all arrows of a broadcast. */
-const keyOf = (of: Arrow | Mark): string =>
-  JSON.stringify('journey' in of ? [of.from, of.journey.message.event] : [of.x, of.y])
-
-/** The arrows and marks that decide the trace, and that no label tells in full. */
-function untold(all: readonly (Arrow | Mark)[], labels: readonly Label[]): (Arrow | Mark)[] {
-  const whole = labels.filter(({ of, lacks }) => decides(of) && !lacks)
-  const told = new Set(
-    whole.flatMap(({ of }) => [keyOf(of), ...('notes' in of ? of.notes.map((note) => note.of) : [])]),
-  )
-  return all.filter((of) => decides(of) && !told.has(keyOf(of)))
-}
-
-/** What decides counts most, and then notes. The labels of messages in flight tell the least. */
-const worthOf = (labels: readonly Label[]): number =>
-  labels.reduce((sum, { of, lacks }) => {
-    if (decides(of) && !lacks) return sum + 20 * maxRetried
-    return sum + ('journey' in of ? 2 - rank(of) : 3 * maxRetried)
-  }, 0)
-
-const order = (a: Arrow, b: Arrow): number => rank(a) - rank(b) || a.to - b.to || a.to - a.from - (b.to - b.from)
-
-/** Messages that arrived get their labels first, because they explain the trace. */
-const rank = ({ kind }: Arrow): number => (kind === 'inFlight' ? 1 : 0)

@@ -1,16 +1,14 @@
-/**
- * Lanes of the space-time diagram, side by side, with a gap between roles: one for each node, or for each run of a
- * handler whose runs overlap.
- */
+/** Lanes of the space-time diagram: one for each node, or for each run of a handler whose runs overlap. */
 
 import { colours, type Palette } from '../../../../server/wire/chart/stateColours.js'
 import { groupBy } from '../../../../server/wire/collections.js'
 import type { NodeId, NodeState, Trace } from '../../../../server/wire/trace/trace.js'
 import type { ColourOf } from '../reading/colours.js'
+import type { Journey } from '../reading/journeys.js'
 import { type Runs, runsOf } from '../reading/runs.js'
 import type { TraceState } from '../reading/states.js'
 
-export interface Lane {
+export interface UnplacedLane {
   readonly id: NodeId
   readonly role: string
   /** Text of the head: `api1`, or `api1 #2` for a run. */
@@ -18,32 +16,29 @@ export interface Lane {
   /** Number of the lane's run, and all runs of its node. Both are absent if the node has only one lane. */
   readonly run?: number
   readonly runs?: Runs
+}
+
+export interface Lane extends UnplacedLane {
   readonly x: number
+  /** Distances to the neighbouring lanes, or else to the edges of the drawing. */
+  readonly left: number
+  readonly right: number
+  /** Width that the lane's head may take while those of its neighbours take theirs. */
+  readonly width: number
 }
 
 export interface Lanes {
   readonly lanes: readonly Lane[]
-  /** Distance between neighbouring lanes of a role. */
-  readonly spacing: number
   /** Width of the drawing. Larger than the available width if that is too narrow for the lanes. */
   readonly width: number
 }
 
 /** Space for the row numbers, to the left of the first lane. */
 export const gutter = 38
-const minLanePx = 48
-/** Least widths to which lanes shrink for the notes of the last one: if these decide the trace, and otherwise. */
-const tightLanePx = 72
-const roomyLanePx = 130
-const maxLanePx = 300
-/** Room to the right of the last lane. */
-const lastNotesPx = 92
-/** Gap between roles, as a share of a lane's width. */
-const gap = 0.15
 
-/** The lanes of some nodes of a trace, from left to right. */
-export function orderedLanes(trace: Trace, nodes: Trace['nodes']): Omit<Lane, 'x'>[] {
-  const lanes = [...groupBy(nodes, ({ role }) => role).values()].flat().flatMap((node): Omit<Lane, 'x'>[] => {
+/** The lanes of some nodes of a trace, role by role. */
+export const lanesOfNodes = (trace: Trace, nodes: Trace['nodes']): UnplacedLane[] =>
+  [...groupBy(nodes, ({ role }) => role).values()].flat().flatMap((node): UnplacedLane[] => {
     const runs = runsOf(trace, node.id)
     if (!runs) return [{ ...node, name: node.id }]
     return Array.from({ length: runs.count }, (_, at) => ({
@@ -53,38 +48,26 @@ export function orderedLanes(trace: Trace, nodes: Trace['nodes']): Omit<Lane, 'x
       runs,
     }))
   })
-  const shared = lanes.filter(({ run }) => !run)
-  // A single service goes between the runs that race for it, so that their arrows do not cross.
-  if (shared.length !== 1) return lanes
-  const racing = lanes.filter(({ run }) => run)
-  const half = Math.ceil(racing.length / 2)
-  return [...racing.slice(0, half), ...shared, ...racing.slice(half)]
-}
 
 /**
- * @param available available width, in CSS pixels
- * @param isLastDeciding do the notes of the last lane decide the trace?
+ * The lanes that a message connects; `undefined` for a hidden one.
+ * @param arrives the step in which it does, since each copy of a message may begin another run
  */
-export function lanesOf(ordered: readonly Omit<Lane, 'x'>[], available: number, isLastDeciding: boolean): Lanes {
-  let units = 0
-  const centres = ordered.map(({ role }, at) => {
-    units += at > 0 && ordered[at - 1].role !== role ? 1 + gap : 1
-    return units - 0.5
-  })
-  units ||= 1
-  const even = (available - gutter) / units
-  // The last lane keeps room for its notes, as long as the others can spare it.
-  const squeezed = Math.max(
-    isLastDeciding ? tightLanePx : roomyLanePx,
-    (available - gutter - lastNotesPx) / (units - 0.5),
-  )
-  const spacing = Math.min(maxLanePx, Math.max(minLanePx, Math.min(even, squeezed)))
-  const lanes = ordered.map((lane, at) => ({ ...lane, x: gutter + centres[at] * spacing }))
-  return { lanes, spacing, width: Math.max(gutter + units * spacing, spacing < maxLanePx ? available : 0) }
+export function endsOf<L extends UnplacedLane>(
+  { message: { from, to, awaited }, sent }: Journey,
+  lanes: readonly L[],
+  arrives?: number,
+): readonly [from: L | undefined, to: L | undefined] {
+  const laneOf = (node: NodeId, step: number | undefined) =>
+    lanes.find((lane) => {
+      if (lane.id !== node || !lane.run) return lane.id === node
+      return awaited?.node === node ? lane.run === awaited.run : step === undefined || takes(lane, step)
+    })
+  return [laneOf(from, sent), laneOf(to, arrives)]
 }
 
 /** Is a step of the lane's node drawn in this lane? */
-export const takes = ({ run, runs }: Lane, step: number): boolean => run === runs?.acting[step]
+export const takes = ({ run, runs }: UnplacedLane, step: number): boolean => run === runs?.acting[step]
 
 /** Part of a lane in which the shown state of the node stays the same. */
 export interface Stretch {

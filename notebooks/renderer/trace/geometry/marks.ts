@@ -9,7 +9,7 @@ import { type Slot, slotOfSteps } from '../reading/slots.js'
 import { actsOn } from '../reading/states.js'
 import { transactionNames } from '../reading/transactions.js'
 import { around, type Box } from './box.js'
-import { gutter, type Lanes, type Stretch, takes } from './lanes.js'
+import { gutter, type Lane, type Lanes, type Stretch, takes } from './lanes.js'
 
 export type MarkKind =
   | 'state'
@@ -24,6 +24,7 @@ export interface Mark {
   /** Number of the step. */
   readonly step: number
   readonly node: NodeId
+  readonly lane: Lane
   readonly kind: MarkKind
   /** Point where lane and row meet. Arrows point at its centre. */
   readonly x: number
@@ -42,12 +43,15 @@ export interface Mark {
 /** Height of a mark, in CSS pixels. */
 const markHeight = 18
 
+/** Moves a mark from the top of the drawing to its row. */
+export const markAt = (mark: Mark, y: number): Mark => ({ ...mark, y, box: { ...mark.box, y: mark.box.y + y } })
+
+/** The marks, all at the top of the drawing: the heights of the rows depend on them. */
 export function marksOf(
   trace: Trace,
   slots: readonly Slot[],
   lanes: Lanes,
   stretches: readonly Stretch[],
-  yOf: (step: number) => number,
   measure: Measure,
 ): Mark[] {
   const slotOf = slotOfSteps(slots)
@@ -77,8 +81,8 @@ export function marksOf(
       const kind = action && acting === lane ? kindOf(action) : 'state'
       if (kind === 'state' && (!stretch?.state || stretch.absent)) return []
       const icon = kind === 'state' || kind === 'delivery' ? 0 : 15
-      // A mark that is alone in its row may extend into the neighbouring lanes.
-      const room = (isAlone ? Math.min(2, lanes.lanes.length) : 1) * lanes.spacing - 4 - icon - 12
+      // A mark that is alone in its row may extend towards the neighbouring lanes.
+      const room = (isAlone ? 1.3 : 1) * lane.width - 4 - icon - 12
       const name =
         action?.type === 'crash' && kind === 'crash'
           ? actionKinds[actionName(action)].words.label()
@@ -90,12 +94,11 @@ export function marksOf(
       const text = [...inCycle, name !== 'up' && name].filter(Boolean).join(' · ')
       const state = text && fittingState(text, Math.min(room, 200), measure)
       const width = state ? measure(state) + 12 + icon : icon ? markHeight : 9
-      const y = yOf(step)
-      const plain = around(x, y, width, state || icon ? markHeight : 9)
+      const plain = around(x, 0, width, state || icon ? markHeight : 9)
       const left = Math.max(gutter - 4, Math.min(plain.x, lanes.width - width - 1))
       return [
         {
-          ...{ step, node: id, kind, x, y },
+          ...{ step, node: id, lane, kind, x, y: 0 },
           box: { ...plain, x: left },
           ...(state && { state }),
           isInCycle: inCycle.length > 0,

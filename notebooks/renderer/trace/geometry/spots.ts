@@ -1,113 +1,126 @@
-/** Possible places for a label. All of them touch its arrow or its mark. */
-import type { Arrow } from './arrows.js'
-import { around, type Box } from './box.js'
+/** Possible places for a label, the best first. All of them are right beside its arrow or its mark. */
+import { type Arrow, pointOn } from './arrows.js'
+import { around, type Box, type Extent, type Line } from './box.js'
 import { gutter } from './lanes.js'
 import type { Mark } from './marks.js'
+import type { Row } from './rows.js'
+import { reach, shapeOfBox } from './shape.js'
 
 export type Size = Pick<Box, 'width' | 'height'>
 
-/** A possible place for a label, with its cost. */
 export interface Spot {
   readonly box: Box
-  readonly cost: number
+  /** By which the box is turned around its centre, clockwise and in radians. */
+  readonly angle: number
+  /** Leads from a mark to a note that stands beyond the arrows next to it. */
+  readonly leader?: Line
 }
 
-/** Places for the notes of a mark: to its right or left, else below or above it. @param edge width of the drawing */
-export function spotsBeside({ box, y, notes }: Mark, { width, height }: Size, edge: number): Spot[] {
-  const [right, left] = [box.x + box.width + 2 + width / 2, box.x - 2 - width / 2]
-  const middle = box.x + box.width / 2
-  const [below, above] = [box.y + box.height + 1 + height / 2, box.y - 1 - height / 2]
-  const spot = (x: number, centre: number, cost: number) => ({ box: around(x, centre, width, height), cost })
-  const edges = notes.some(({ decides }) => decides) ? [gutter + width / 2, edge - 1 - width / 2] : []
-  return [
-    // A little higher or lower, a note can avoid an arrow that begins or ends at the mark.
-    ...[0, -6, 6].flatMap((shift) => [
-      spot(right, y + shift, shift ? 0.5 : 0),
-      spot(left, y + shift, shift ? 0.6 : 0.1),
-    ]),
-    ...[below, above].flatMap((centre) => [
-      // A wide note that decides moves away from the edge of the drawing.
-      ...edges.flatMap((x) => (Math.abs(x - middle) < width / 2 ? spot(x, centre, 3.5) : [])),
-      spot(middle + 3 + width / 2, centre, 3),
-      spot(middle - 3 - width / 2, centre, 3),
-      spot(middle, centre, 3),
-    ]),
-  ]
-}
+/** Distance of a label from its arrow. In CSS pixels, as are all sizes below. */
+const gapPx = 2.5
+/** Room for the lane itself, which is a bar while its node is down or waits for an answer. */
+const lanePx = 6
+/** A note ends this far before the next lane. */
+const aislePx = 12
+/** Slopes in radians. A label stands along an arrow that is not too steep, and level beside one that is steep enough. */
+const slopes = { leastLevel: 0.7, ratherLevel: 0.9, mostAlong: 1.25 }
+/** How far a note may reach out of its row. */
+const spillPx = 9
+/** Distance between the places that are tried along an arrow, and their largest number. */
+const stridePx = 7
+const mostStrides = 40
 
-export const rowsOf = (y1: number, y2: number, height: number): number => Math.max(1, Math.abs(y2 - y1) / height)
+/** Widths that a note may have to the left and to the right of its lane. */
+const roomBeside = ({ lane }: Mark, width: number): readonly [left: number, right: number] => [
+  lane.left - (lane.x - lane.left < gutter + 1 ? 0 : aislePx),
+  lane.right - (lane.x + lane.right > width - 1 ? 1 : aislePx),
+]
 
-/** Number of pieces into which a thorough search cuts an arrow. */
-const thoroughParts = 60
-/** Share of an arrow that its label may cover without cost. */
-const freeHiddenFraction = 0.5
-/** Cost per fraction of its own arrow that a label hides beyond {@link freeHiddenFraction}. */
-const hiddenArrowCost = 6
-
-/** Best place for a label, as a share of the arrow's length. */
-export const bestShare = (rows: number): number => (rows <= 3 ? 0.5 : 1 - 1.2 / rows)
-
-/**
- * Places for the label of an arrow. The best one is near the middle of a short arrow, near the end of a long one, or
- * at the end of one that does not arrive.
- *
- * @param isThorough tries many more places, for a crowded diagram
- */
-export function spotsAlong(arrow: Arrow, size: Size, rowHeight: number, isThorough: boolean): Spot[] {
-  const { kind, x1, y1, x2, y2, bend } = arrow
-  if (kind === 'inFlight') return atEnd(arrow, size, 4)
-  const { width, height } = size
-  const rows = rowsOf(y1, y2, rowHeight)
-  const parts = isThorough ? thoroughParts : Math.ceil(rows <= 2 ? 8 * rows : 4 * Math.min(rows, 6))
-  // For an arrow over very many rows, only places in the last ones are tried.
-  const first = Math.max(0, 1 - (isThorough ? 24 : 6) / rows)
-  const hidden = Math.min(1, width / Math.max(1, Math.abs(x2 - x1)), height / Math.max(1, y2 - y1))
-  const covering = Math.max(0, hiddenArrowCost * (hidden - freeHiddenFraction))
-  const direction = x2 < x1 ? -1 : 1
-  const spots = kind === 'lost' ? atEnd(arrow, size, 8) : []
-  for (let part = 1; part < parts; part++) {
-    const share = first + (1 - first) * (part / parts)
-    const [x, y] = [x1 + (x2 - x1) * share + 4 * share * (1 - share) * bend, y1 + (y2 - y1) * share]
-    const cost = Math.abs(share - bestShare(rows)) * (isThorough ? 2 : Math.max(2, rows)) + (kind === 'lost' ? 1 : 0)
-    const add = (across: number, down: number, more: number) =>
-      spots.push({ box: around(x + across, y + down, width, height), cost: cost + more })
-    if (bend) add(width / 2 + 1, 0, 0)
-    add(0, 0, covering + (bend ? 1 : 0))
-    for (const side of [-1, 1]) {
-      add((side * width) / 3, 0, covering + 0.7)
-      // With only its corner on the arrow, the label hides nothing of it.
-      add(side * direction * (width / 2 - 2), (-side * height) / 2, 2.2)
-      if (!isThorough) continue
-      add(0, side * (height / 2 - 1), 2)
-      add((side * direction * width) / 2, (-side * height) / 2, 2.4)
+/** Places for the notes of a mark, between its lane and the next. @param edge width of the drawing */
+export function* spotsBeside(mark: Mark, { width, height }: Size, row: Row, edge: number): Generator<Spot> {
+  const { x, y, box, lane } = mark
+  const [left, right] = roomBeside(mark, edge)
+  // In a margin, a note is out of the way of all arrows.
+  const sides = left === lane.left && lane.x + lane.right < edge - 1 ? [-1, 1] : [1, -1]
+  const isInRow = (shift: number) => Math.abs(shift) + height / 2 <= row.height / 2 + spillPx
+  const spots = (inset: (side: number) => number, shifts: readonly number[]) =>
+    sides
+      .filter((side) => inset(side) + width <= (side < 0 ? left : right))
+      .flatMap((side) =>
+        shifts.filter(isInRow).map((shift) => level(x + side * (inset(side) + width / 2), y + shift, width, height)),
+      )
+  const besideMark = (side: number) => 2 + (side < 0 ? x - box.x : box.x + box.width - x)
+  // A little higher or lower, a note avoids the arrows that begin or end at the mark.
+  const clear = (height + box.height) / 2
+  for (let shift = 0; shift < clear; shift += 3) yield* spots(besideMark, shift ? [-shift, shift] : [0])
+  // Under or over a wide mark, there is more room.
+  yield* spots(() => lanePx, [clear + 1.5, -clear - 1.5])
+  for (let away = 14; away < Math.max(left, right); away += 8) {
+    for (const spot of spots((side) => besideMark(side) + away, [0, 5 - height / 2, height / 2 - 5])) {
+      const [x1, x2] = spot.box.x > x ? [box.x + box.width, spot.box.x] : [box.x, spot.box.x + width]
+      yield { ...spot, leader: { x1, y1: y, x2, y2: y } }
     }
   }
-  return spots
 }
+
+const level = (x: number, y: number, width: number, height: number): Spot => ({
+  box: around(x, y, width, height),
+  angle: 0,
+})
+
+/**
+ * Places for the label of an arrow: along a gentle one, level beside a steep one, or behind the end of one that does
+ * not arrive.
+ *
+ * @param extent the part of the drawing in which to look
+ */
+export function* spotsAlong(arrow: Arrow, size: Size, extent: Extent): Generator<Spot> {
+  const { kind, x1, y1, x2, y2 } = arrow
+  if (kind === 'inFlight') return yield* behindEnd(arrow, size, 5)
+  const first = Math.max(0, (extent.top - y1) / (y2 - y1))
+  const length = Math.hypot(x2 - x1, y2 - y1) * (1 - first)
+  const strides = Math.min(mostStrides, Math.ceil(length / stridePx))
+  // The label of a long arrow is read together with the arrival.
+  const best = Math.max(0.5, 1 - 90 / (y2 - y1))
+  const places = Array.from({ length: strides - 1 }, (_, index) => first + ((1 - first) * (index + 1)) / strides)
+    .flatMap((share) => [-1, 1].map((side) => ({ share, side, cost: Math.abs(share - best) + (side > 0 ? 0.2 : 0) })))
+    .sort((a, b) => a.cost - b.cost)
+  for (const isFirstChoice of [true, false]) {
+    for (const { share, side } of places) {
+      const { x, y, angle } = pointOn(arrow, share)
+      const slope = angle > Math.PI / 2 ? angle - Math.PI : angle
+      const isGentle = Math.abs(slope) <= slopes.ratherLevel
+      const isAlong = isGentle === isFirstChoice
+      if (isAlong ? Math.abs(slope) > slopes.mostAlong : Math.abs(slope) < slopes.leastLevel) continue
+      const [across, down] = [-side * Math.sin(slope), side * Math.cos(slope)]
+      const turn = isAlong ? slope : 0
+      const distance = gapPx + reach(shapeOfBox({ x, y, ...size }, turn), across, down)
+      if (isAlong) yield { ...level(x + across * distance, y + down * distance, size.width, size.height), angle: turn }
+      // A level label has its nearest corner at the arrow.
+      else
+        yield level(
+          x + Math.sign(across) * (size.width / 2) + across * gapPx,
+          y + cornerDrop(down, size),
+          size.width,
+          size.height,
+        )
+    }
+    if (kind === 'lost' && isFirstChoice) yield* behindEnd(arrow, size, 8)
+  }
+}
+
+/** Beside an upright arrow, the middle of a label's side is as near as its corner. */
+const cornerDrop = (down: number, { height }: Size): number =>
+  Math.abs(down) < 0.05 ? 0 : Math.sign(down) * (height / 2) + down * gapPx
 
 /** @param gap distance from the end of the arrow, which leaves room for its ring or cross */
-function atEnd({ x1, x2, y2 }: Arrow, { width, height }: Size, gap: number): Spot[] {
+function behindEnd({ x1, x2, y2 }: Arrow, { width, height }: Size, gap: number): Spot[] {
   const direction = x2 < x1 ? -1 : 1
-  const spot = (across: number, down: number, cost: number) => ({
-    box: around(x2 + direction * across, y2 + down, width, height),
-    cost,
-  })
+  const spot = (across: number, down: number) => level(x2 + direction * across, y2 + down, width, height)
   const [beyond, below] = [gap + width / 2, gap + height / 2]
   return [
-    ...[0, 1 - height / 2, height / 2 - 1].map((down) => spot(beyond, down, down ? 0.3 : 0)),
-    ...[0, width / 2 - 4, 4 - width / 2].flatMap((across) => [spot(across, below, 0.8), spot(across, -below, 1.2)]),
-    spot(-beyond, height / 2 - 1, 1.5),
+    ...[0, height / 2 - 6, 6 - height / 2, height / 2, -height / 2].map((down) => spot(beyond, down)),
+    ...[width / 2 - 4, width / 2 - 18, 0, 4 - width / 2].map((across) => spot(across, below)),
+    spot(-beyond, height / 2),
   ]
 }
-
-/** Area at the end of an arrow that shows what became of the message: a tip, or the cross of a lost one. */
-export function endOf({ kind, x1, y1, x2, y2, bend }: Arrow): Box[] {
-  if (kind === 'inFlight') return [around(x2, y2, 7, 7)]
-  if (kind === 'lost') return [around(x2, y2, 14, 14)]
-  const [across, down] = [x2 - x1 - 2 * bend, y2 - y1]
-  const share = tipLengthPx / 2 / Math.max(1, Math.hypot(across, down))
-  return [around(x2 - across * share, y2 - down * share, tipLengthPx, 8)]
-}
-
-/** Length of an arrow's tip with a piece of its line. */
-const tipLengthPx = 14

@@ -9,12 +9,6 @@ interface Window {
   readonly onScroll: (event: { readonly currentTarget: HTMLElement }) => void
   /** The vertical range to render: the visible area plus the overscan. */
   readonly extent: Extent
-  /**
-   * Indices of the first and the last row near the visible area.
-   * @param height height of a row
-   * @param count number of rows
-   */
-  readonly rows: (height: number, count: number) => readonly [first: number, last: number]
 }
 
 /**
@@ -27,7 +21,6 @@ export function useWindow(height: number, bottom: number): Window {
   return {
     onScroll: ({ currentTarget }) => setScrolled(rounded(currentTarget.scrollTop)),
     extent: { top: from, bottom: to },
-    rows: (height, count) => [Math.max(0, Math.floor(from / height)), Math.min(count - 1, Math.ceil(to / height))],
   }
 }
 

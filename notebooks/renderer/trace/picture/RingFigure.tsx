@@ -55,7 +55,6 @@ export function RingDrawing(props: DrawingProps) {
             y1={from.y}
             x2={to.x}
             y2={to.y}
-            bend={0}
             kind={isMoving && isLost ? 'lost' : 'delivered'}
             ignored={false}
             arriving={isMoving}

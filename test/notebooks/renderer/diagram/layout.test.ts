@@ -2,9 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { fitting, roughly } from '../../../../notebooks/renderer/textWidth.js'
-import { crosses, everywhere, overlap } from '../../../../notebooks/renderer/trace/geometry/box.js'
+import { everywhere } from '../../../../notebooks/renderer/trace/geometry/box.js'
 import type { Label } from '../../../../notebooks/renderer/trace/geometry/labels.js'
-import { centreOf, layoutOf } from '../../../../notebooks/renderer/trace/geometry/layout.js'
+import { layoutOf } from '../../../../notebooks/renderer/trace/geometry/layout.js'
+import { areClear, shapeOfBox, shapeOfLine } from '../../../../notebooks/renderer/trace/geometry/shape.js'
 import { journeysOf } from '../../../../notebooks/renderer/trace/reading/journeys.js'
 import { wholeView } from '../../../../notebooks/renderer/trace/reading/view.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
@@ -49,13 +50,13 @@ test('every arrival has an arrow from the row of the sending to the row of the a
 test('an arrow begins at its sender and ends at its receiver, going down', () => {
   fc.assert(
     fc.property(traces, widths, (trace, width) => {
-      const { arrows, lanes, marks, spacing } = layout(trace, width)
+      const { arrows, lanes, marks, rows } = layout(trace, width)
       for (const { journey, kind, from, to, x1, y1, x2, y2 } of arrows) {
         const near = (id: string, row: number, x: number, y: number) => {
           const lane = lanes.find((other) => other.id === id)
           const mark = marks.find((other) => other.node === id && other.step === row)
           assert.ok(lane && mark)
-          assert.ok(Math.abs(y - centreOf(row, 40)) <= 10, 'height of the row')
+          assert.ok(Math.abs(y - rows[row].y) <= 10.001, 'height of the row')
           assert.ok(x === lane.x || (x >= mark.box.x - 2 && x <= mark.box.x + mark.box.width + 2), 'at the mark')
         }
         near(journey.message.from, from, x1, y1)
@@ -63,7 +64,7 @@ test('an arrow begins at its sender and ends at its receiver, going down', () =>
         if (kind === 'delivered' || kind === 'duplicated') near(journey.message.to, to, x2, y2)
         if (kind === 'lost')
           assert.ok(
-            lanes.every(({ x }) => Math.abs(x - x2) >= Math.min(20, spacing / 4)),
+            lanes.every(({ x }) => Math.abs(x - x2) >= 12),
             'between lanes',
           )
       }
@@ -122,11 +123,11 @@ test('the text about a loop is below the last row, free of labels', () => {
   fc.assert(
     fc.property(traces, widths, fc.nat(40), (trace, width, any) => {
       const loop = any % (trace.steps.length + 1)
-      const { labels, loop: told, slots, height } = layout({ ...trace, loop }, width)
+      const { labels, loop: told, slots, rows, height } = layout({ ...trace, loop }, width)
       assert.ok(told)
       assert.equal(told.to, loop)
-      assert.ok(told.box.y >= slots.length * 40 && told.box.y + told.box.height <= height)
-      for (const { box } of labels) assert.ok(!overlap(box, told.box))
+      assert.ok(told.box.y >= rows[slots.length].top && told.box.y + told.box.height <= height)
+      for (const { shape } of labels) assert.ok(areClear(shape, shapeOfBox(told.box), 0))
     }),
     { seed: 1 },
   )
@@ -173,7 +174,7 @@ test('a line crosses a box where one of its points lies inside', () => {
         const [px, py] = [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share]
         return px > x && px < x + 20 && py > y && py < y + 10
       })
-      if (inside) assert.ok(crosses({ x1, y1, x2, y2 }, box))
+      if (inside) assert.ok(!areClear(shapeOfLine({ x1, y1, x2, y2 }), shapeOfBox(box), 0))
     }),
     { seed: 1 },
   )

@@ -1,38 +1,131 @@
-/** What every diagram must satisfy, for samples, random traces and the gallery. */
+/** What every diagram must satisfy, for samples, random traces and the gallery. It measures with a geometry of its own. */
 import assert from 'node:assert/strict'
 import { type Measure, roughly } from '../../../../notebooks/renderer/textWidth.js'
-import { crosses, everywhere, grown, overlap } from '../../../../notebooks/renderer/trace/geometry/box.js'
-import { fittedLayout } from '../../../../notebooks/renderer/trace/geometry/fitting.js'
+import type { Arrow } from '../../../../notebooks/renderer/trace/geometry/arrows.js'
+import { around, type Box, everywhere, type Point } from '../../../../notebooks/renderer/trace/geometry/box.js'
 import type { Label } from '../../../../notebooks/renderer/trace/geometry/labels.js'
+import { losses } from '../../../../notebooks/renderer/trace/geometry/labelTexts.js'
+import { layoutOf } from '../../../../notebooks/renderer/trace/geometry/layout.js'
 import { optionsFor, viewOf } from '../../../../notebooks/renderer/trace/reading/options.js'
 import { readingOf } from '../../../../notebooks/renderer/trace/reading/reading.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
 
+export const firstViewOf = (trace: Trace) => viewOf(readingOf(trace), optionsFor(trace))
+
 export function drawn(trace: Trace, width = 600, measure: Measure = roughly) {
-  const layout = fittedLayout(trace, { width, height: 480 }, measure, viewOf(readingOf(trace), optionsFor(trace)))
-  return { ...layout, labels: layout.labels.near(everywhere), lacking: layout.labels.lacking }
+  const layout = layoutOf(trace, { width }, measure, firstViewOf(trace))
+  return { ...layout, labels: layout.labels.near(everywhere) }
 }
+
+type Drawn = ReturnType<typeof drawn>
 
 export const textOf = ({ lines }: Label): string => lines.map(({ text }) => text).join(' ')
 
-/** A label touches its own arrow and no other, and a note its mark. No texts overlap, and all are inside the drawing. */
-export function assertLegible(
-  { labels, arrows, marks, notices, width, height }: ReturnType<typeof drawn>,
-  about = '',
-): void {
-  for (const label of labels) {
-    const { of, box } = label
-    const where = `“${textOf(label)}” at width ${width} ${about}`
-    if ('journey' in of) {
-      // The label of a message that does not arrive stands behind its cross or ring.
-      assert.ok(crosses(of, grown(box, of.bend + (of.kind === 'lost' ? 9 : of.kind === 'inFlight' ? 5 : 1))), where)
-      assert.ok(!arrows.some((other) => other !== of && crosses(other, box)), `on another arrow: ${where}`)
-    } else assert.ok(overlap(grown(box, 3), of.box), where)
-  }
-  const boxes = [...labels, ...marks, ...notices].map(({ box }) => box)
-  boxes.forEach((box, index) => {
-    const where = `${JSON.stringify(box)} at width ${width} ${about}`
-    assert.ok(!boxes.slice(index + 1).some((other) => overlap(box, other)), where)
-    assert.ok(box.x >= 0 && box.y >= 0 && box.x + box.width <= width + 0.001 && box.y + box.height <= height, where)
+/**
+ * No text covers an arrow, a mark or another text, and all are inside the drawing. A label is right beside its arrow,
+ * and plainly further from all others. A note is right beside its mark, and reaches no lane.
+ */
+export function assertLegible({ labels, arrows, marks, notices, loop, lanes, width, height }: Drawn, about = ''): void {
+  const inks = new Map(arrows.map((arrow) => [arrow, inkOf(arrow)]))
+  const others = [...marks, ...notices, ...(loop ? [loop] : [])].map(({ box }) => ({ box, angle: 0 }))
+  const areas = [...labels, ...others]
+  areas.forEach((area, index) => {
+    const where = `${index < labels.length ? `“${textOf(labels[index])}”` : JSON.stringify(area.box)} at width ${width} ${about}`
+    const outline = outlineOf(area)
+    assert.ok(
+      outline.every(({ x, y }) => x >= 0 && y >= 0 && x <= width + 0.001 && y <= height + 0.001),
+      `outside: ${where}`,
+    )
+    const near = areas.filter((other) => other !== area && Math.abs(other.box.y - area.box.y) < 300)
+    assert.ok(!near.some((other) => distance(other, outline) === 0), `overlaps: ${where}`)
   })
+  for (const { box, title } of notices) {
+    const isClear = [...inks.values()].every((ink) => distance({ box, angle: 0 }, ink) > 0)
+    assert.ok(isClear, `covers an arrow: “${title}” at width ${width} ${about}`)
+  }
+  for (const label of labels) {
+    const { of, mark, box, leader } = label
+    const where = `“${textOf(label)}” at width ${width} ${about}`
+    const distances = new Map([...inks].map(([arrow, ink]) => [arrow, distance(label, ink)]))
+    assert.ok(Math.min(...distances.values()) >= 1, `covers an arrow: ${where}`)
+    if (!mark) {
+      assert.ok('journey' in of)
+      const own = distances.get(of)!
+      distances.delete(of)
+      assert.ok(own <= 4, `far from its arrow: ${where}`)
+      assert.ok(Math.min(...distances.values()) >= own + 2, `as near to another arrow: ${where}`)
+    } else {
+      const touches = (area: Area, points: readonly Point[]) => distance(area, points) <= 4
+      const own = { box: mark.box, angle: 0 }
+      const isLed =
+        leader && touches(own, [{ x: leader.x1, y: leader.y1 }]) && touches(label, [{ x: leader.x2, y: leader.y2 }])
+      assert.ok(isLed || touches(label, outlineOf(own)), `far from its mark: ${where}`)
+      assert.ok(!lanes.some(({ x }) => (x - mark.x) * (x - box.x) < 0), `beyond another lane: ${where}`)
+      for (const { x } of lanes) {
+        const gap = Math.max(box.x - x, x - box.x - box.width)
+        assert.ok(gap >= (x === mark.x ? 4 : 10), `on a lane: ${where}`)
+      }
+    }
+  }
+}
+
+/** Every message has its name, and all that decides the trace is said in full. */
+export function assertComplete({ labels, arrows, marks, width }: Drawn, about = ''): void {
+  const lossOf = new Map(labels.map(({ of, loss }) => [of, loss]))
+  for (const of of [...arrows, ...marks.filter(({ notes }) => notes.some(({ decides }) => decides))]) {
+    const what = 'journey' in of ? `${of.journey.message.type} of step ${of.from}` : `the notes of step ${of.step}`
+    assert.ok((lossOf.get(of) ?? losses.name) < losses.deciding, `no room for ${what} at width ${width} ${about}`)
+  }
+}
+
+type Area = Pick<Label, 'box' | 'angle'>
+
+/** Points of an arrow's line and of its end, at most a pixel apart. */
+function inkOf({ x1, y1, x2, y2, via, kind }: Arrow): Point[] {
+  const { x, y } = via ?? { x: (x1 + x2) / 2, y: (y1 + y2) / 2 }
+  const line = shares(2 * Math.hypot(x2 - x1, y2 - y1)).map((t) => ({
+    x: (1 - t) ** 2 * x1 + 2 * t * (1 - t) * x + t ** 2 * x2,
+    y: (1 - t) ** 2 * y1 + 2 * t * (1 - t) * y + t ** 2 * y2,
+  }))
+  if (kind === 'lost' || kind === 'inFlight') {
+    const size = kind === 'lost' ? 11 : 6
+    return [...line, ...outlineOf({ box: around(x2, y2, size, size), angle: 0 })]
+  }
+  const barbs = [-0.42, 0.42].map((turn) => Math.atan2(y2 - y, x2 - x) + turn)
+  return [...line, ...barbs.map((angle) => ({ x: x2 - 9 * Math.cos(angle), y: y2 - 9 * Math.sin(angle) }))]
+}
+
+function shares(length: number): number[] {
+  const count = Math.ceil(length)
+  return Array.from({ length: count + 1 }, (_, index) => index / count)
+}
+
+function outlineOf({ box, angle }: Area): Point[] {
+  const { x, y, width, height } = box
+  return [
+    ...shares(width).flatMap((share) => [y, y + height].map((y) => ({ x: x + share * width, y }))),
+    ...shares(height).flatMap((share) => [x, x + width].map((x) => ({ x, y: y + share * height }))),
+  ].map((point) => turned(point, box, angle))
+}
+
+function turned(point: Point, { x, y, width, height }: Box, angle: number): Point {
+  if (angle === 0) return point
+  const [across, down] = [point.x - x - width / 2, point.y - y - height / 2]
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)]
+  return { x: x + width / 2 + across * cos - down * sin, y: y + height / 2 + across * sin + down * cos }
+}
+
+/** Distance of the nearest point from an area. */
+function distance({ box, angle }: Area, points: readonly Point[]): number {
+  let least = Number.POSITIVE_INFINITY
+  for (const point of points) {
+    if (Math.abs(point.y - box.y) > box.width + box.height + 20) continue
+    const { x, y } = turned(point, box, -angle)
+    const [across, down] = [
+      Math.max(0, box.x - x, x - box.x - box.width),
+      Math.max(0, box.y - y, y - box.y - box.height),
+    ]
+    least = Math.min(least, Math.sqrt(across ** 2 + down ** 2))
+  }
+  return least
 }

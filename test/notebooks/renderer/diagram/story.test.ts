@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { roughly } from '../../../../notebooks/renderer/textWidth.js'
-import { headsHeight } from '../../../../notebooks/renderer/trace/geometry/fitting.js'
+import { headsHeight } from '../../../../notebooks/renderer/trace/geometry/layout.js'
 import { messageTextsOf } from '../../../../notebooks/renderer/trace/reading/messageTexts.js'
 import { notesOf } from '../../../../notebooks/renderer/trace/reading/notes.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
@@ -28,7 +28,7 @@ function forAllDrawings(judge: (drawing: ReturnType<typeof drawn>) => void): voi
   )
 }
 
-test('labels touch only their own arrows, do not overlap, and have room for all their text', () => {
+test('labels cover nothing, stay with their own arrows and lanes, and have room for all their text', () => {
   forAllDrawings((drawing) => {
     assertLegible(drawing)
     for (const { lines, box } of drawing.labels) assert.ok(lines.every(({ text }) => roughly(text) < box.width))

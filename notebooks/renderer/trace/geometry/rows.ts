@@ -1,0 +1,92 @@
+/** Heights of the rows. All begin alike, and a row grows if that makes room for a text. */
+import { walked } from '../../../../server/wire/exploring/exploring.js'
+import type { Trace } from '../../../../server/wire/trace/trace.js'
+import type { Arrow } from './arrows.js'
+import type { Labels } from './labels.js'
+import { losses } from './labelTexts.js'
+import type { Mark } from './marks.js'
+
+/** In CSS pixels, as are all sizes below. */
+export interface Row {
+  readonly top: number
+  readonly height: number
+  /** The centre, where the row's marks are. */
+  readonly y: number
+}
+
+/** Rows are as high as this total allows, which a laptop shows below a title and a short cell. */
+const screenPx = 400
+const lowestPx = 32
+const highestPx = 42
+/** What a row may gain, in the order of trying. */
+const growthsPx = [10, 22, 40, 70]
+/** Each try places all labels, which takes too long for more rows. Those are high from the start. */
+const mostGrowingRows = 80
+/** Number of tries, times the number of rows. */
+const effort = 1000
+
+/** The heights of `count` rows, and of the space below them, for messages in flight and the text of a loop. */
+export function leastHeights({ loop, property }: Trace, count: number, given: number | undefined): number[] {
+  const isSteady = count > mostGrowingRows || property === walked
+  const fitting = Math.max(lowestPx, Math.min(highestPx, Math.floor(screenPx / count)))
+  const foot = loop === undefined && property !== walked ? 8 : 24
+  return [...Array<number>(count).fill(given ?? (isSteady ? highestPx : fitting)), foot]
+}
+
+export function rowsOf(heights: readonly number[]): Row[] {
+  let bottom = 0
+  return heights.map((height) => {
+    const top = bottom
+    bottom += height
+    return { top, height, y: top + height / 2 }
+  })
+}
+
+/** Index of the row at a y coordinate, or of the nearest one. */
+export const rowAt = (rows: readonly Row[], y: number): number =>
+  rows.filter(({ top }, row) => row > 0 && top <= y).length
+
+interface Laid {
+  readonly labels: Labels
+  readonly slotOf: readonly number[]
+}
+
+/** Lets rows grow for each text that has lost something, the worst loss first. Growth that does not help is undone. */
+export function withRoom<L extends Laid>(least: readonly number[], layOut: (heights: readonly number[]) => L): L {
+  let heights = least
+  let best = layOut(heights)
+  if (heights.length > mostGrowingRows + 1) return best
+  const tried = new Set<number>()
+  let tries = effort / heights.length
+  while (tries > 0) {
+    const flaws = flawsOf(best)
+    const flaw = flaws.find(({ id }) => !tried.has(id))
+    if (!flaw) break
+    tried.add(flaw.id)
+    const choices = growthsPx.flatMap((growth) => rowsFor(flaw.of, best.slotOf).map((rows) => ({ growth, rows })))
+    for (const { growth, rows } of choices) {
+      tries--
+      const taller = heights.map((height, row) => (rows.includes(row) ? height + growth : height))
+      const next = layOut(taller)
+      if (totalOf(flawsOf(next)) >= totalOf(flaws)) continue
+      ;[heights, best] = [taller, next]
+      // What is left of the loss gets another turn.
+      tried.delete(flaw.id)
+      break
+    }
+  }
+  return best
+}
+
+const flawsOf = ({ labels }: Laid) =>
+  labels.losses.filter(({ loss }) => loss >= losses.note).sort((a, b) => b.loss - a.loss)
+
+const totalOf = (flaws: readonly { readonly loss: number }[]): number =>
+  flaws.reduce((sum, { loss }) => sum + Math.floor(loss / losses.note), 0)
+
+/** The sets of rows whose growth may make room for the label of a mark or an arrow. */
+function rowsFor(of: Arrow | Mark, slotOf: readonly number[]): number[][] {
+  if (!('journey' in of)) return [[slotOf[of.step]]]
+  const [from, to] = [slotOf[of.from], slotOf[of.to]]
+  return from === to ? [[from + 1], [from]] : [[to], [from], [from, to]]
+}
