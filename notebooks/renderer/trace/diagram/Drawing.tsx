@@ -9,7 +9,7 @@ import { type Extent, meets } from '../geometry/box.js'
 import type { Label } from '../geometry/labels.js'
 import type { Layout } from '../geometry/layout.js'
 import { rowAt } from '../geometry/rows.js'
-import { cornersOf } from '../geometry/shape.js'
+import { cornersOf, type Shape, shapeOfBox } from '../geometry/shape.js'
 import { Arrows } from './Arrows.js'
 import { Background } from './Background.js'
 import type { Highlights } from './highlights.js'
@@ -29,13 +29,15 @@ export interface DrawingProps extends Highlights {
 
 export function Drawing({ trace, layout, hatch, extent, onSelect, ...highlights }: DrawingProps) {
   const { selected, chain, emphasis } = highlights
-  const { rows, width, height, slots, marks, arrows, notices } = layout
+  const { rows, width, height, slots, marks, arrows } = layout
   const labels = layout.labels.near(extent).filter(({ shape }) => meets(extent, shape.y, shape.y))
+  const near = (top: number, bottom: number) => meets(extent, top, bottom)
+  const notices = layout.notices.filter(({ box }) => near(box.y, box.y))
+  const texts = [...labels.map(({ shape }) => shape), ...notices.map(({ box }) => shapeOfBox(box))]
   const behindTexts = `url(#${hatch}-texts)`
   const now = slots[selected]
   const isNow = (step: number) => now !== undefined && step >= now.first && step <= now.last
   const isDimmed = (...steps: number[]) => !!emphasis && !steps.every((step) => emphasis.has(step))
-  const near = (top: number, bottom: number) => meets(extent, top, bottom)
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the box around it takes the keys
     <svg
@@ -59,15 +61,15 @@ export function Drawing({ trace, layout, hatch, extent, onSelect, ...highlights 
           <path d="M0 0V6" />
         </pattern>
         <clipPath id={`${hatch}-texts`}>
-          <path clip-rule="evenodd" d={`M0 0H${width}V${height}H0Z${labels.map(outlineOf).join('')}`} />
+          <path clip-rule="evenodd" d={`M0 0H${width}V${height}H0Z${texts.map(outlineOf).join('')}`} />
         </clipPath>
       </defs>
       <Background trace={trace} layout={layout} {...{ hatch, behindTexts, extent }} {...highlights} />
       <g clip-path={behindTexts}>
         <LaneLines layout={layout} hatch={hatch} extent={extent} />
+        <FoldedRows layout={layout} extent={extent} />
       </g>
       {chain && <Chain layout={layout} steps={chain} />}
-      <FoldedRows layout={layout} extent={extent} />
       <Arrows arrows={arrows} extent={extent} isNow={isNow} isDimmed={isDimmed} />
       {marks.map((mark, index) =>
         near(mark.y, mark.y) ? (
@@ -79,18 +81,15 @@ export function Drawing({ trace, layout, hatch, extent, onSelect, ...highlights 
           />
         ) : null,
       )}
-      {notices.map((notice) =>
-        near(notice.box.y, notice.box.y) ? (
-          <NoticeBar notice={notice} width={width} selected={notice.slot === selected} />
-        ) : null,
-      )}
+      {notices.map((notice) => (
+<NoticeBar notice={notice} width={width} selected={notice.slot === selected} />))}
       <Labels labels={labels} isNow={isNow} isDimmed={isDimmed} />
     </svg>
   )
 }
 
-/** A lane is interrupted where the label of an arrow crosses it. A patch of the background would show on a tinted row. */
-const outlineOf = ({ shape }: Label): string =>
+/** A lane is interrupted where a text crosses it. A patch of the background would show on a tinted row. */
+const outlineOf = (shape: Shape): string =>
   `M${cornersOf(shape)
     .map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`)
     .join('L')}Z`

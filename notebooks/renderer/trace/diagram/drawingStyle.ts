@@ -71,11 +71,11 @@ export const drawingStyle = `
 .pn-notice .pn-icon { color: var(--pn-open); }
 .pn-notice.pn-selected rect { stroke-width: 2.4; }
 .pn-notice .pn-passing { stroke: var(--pn-muted); stroke-dasharray: 1 4; opacity: .6; }
-.pn-notice.pn-tick rect { stroke: none; opacity: .88; }
+.pn-notice.pn-tick rect { stroke: none; fill-opacity: 0; }
 .pn-notice.pn-tick.pn-selected rect { stroke: var(--pn-muted); stroke-width: 1.3; }
 .pn-notice.pn-tick text { fill: var(--pn-muted); }
 .pn-notice.pn-tick .pn-icon { color: var(--pn-muted); }
-.pn-notice.pn-folded rect { stroke: none; } .pn-notice.pn-folded text { fill: var(--pn-muted); font-style: italic; }
+.pn-notice.pn-folded rect { stroke: none; fill-opacity: 0; } .pn-notice.pn-folded text { fill: var(--pn-muted); font-style: italic; }
 .pn-label rect { fill: var(--pn-bg); opacity: .9; }
 .pn-label .pn-leader { stroke: var(--pn-muted); stroke-dasharray: 1 2; }
 .pn-label text { text-rendering: geometricPrecision; }

@@ -53,7 +53,8 @@ interface LabelProps {
   readonly dimmed: boolean
 }
 
-export function LabelText({ label: { lines, box, angle, shape, leader, mark }, place, selected, dimmed }: LabelProps) {
+export function LabelText({ label: { lines, box, angle, shape, leader, of }, place, selected, dimmed }: LabelProps) {
+  const mark = 'journey' in of ? undefined : of
   // Align a note's text towards its mark. Arrow labels are centred.
   const anchor = !mark ? 'middle' : box.x + box.width / 2 < mark.x ? 'end' : 'start'
   const x = box.x + { start: padding, middle: box.width / 2, end: box.width - padding }[anchor]
@@ -77,7 +78,7 @@ export function NoticeBar({ notice, width, selected }: { notice: Notice; width: 
   return (
     <g class={`pn-notice pn-${kind}${flags(selected, false)}`}>
       <title>{title}</title>
-      {kind === 'tick' && <path class="pn-passing" d={`M${gutter} ${box.y + box.height / 2}H${width}`} />}
+      {kind === 'tick' && <path class="pn-passing" d={`M${gutter} ${box.y + box.height / 2}H${box.x}m${box.width} 0H${width}`} />}
       <rect x={box.x} y={box.y} width={box.width} height={box.height} rx={3} />
       {kind !== 'folded' && <Icon name={noticeIcons[kind]} at={{ x: box.x + 6, y: box.y + 4 }} size={13} />}
       <text x={box.x + box.width - 6} y={box.y + 14} text-anchor="end">

@@ -24,6 +24,8 @@ export interface Arrow extends Curve {
   readonly from: number
   /** Number of the step in which the message arrives. For a message in flight, the step that sends it. */
   readonly to: number
+  /** Box of the mark at which the message arrives. */
+  readonly target?: Box | undefined
   /** The copies of a broadcast that are in flight share an arrow. These are their receivers. */
   readonly receivers?: readonly NodeId[]
 }
@@ -63,9 +65,11 @@ export function arrowsOf(
       const curveWith = (bow: number) => curveOf(start, end, bow, boxAt)
       const curve = curveWith(bows.find((bow) => avoids(curveWith(bow), passed)) ?? bows[0])
       const order = lost ? undefined : earlier > 0 ? 'duplicate' : overtaken.has(journey) ? 'overtaken' : undefined
-      return [{ ...curve, journey, kind, ignored: !handled, ...(order && { order }), from: journey.sent, to: step }]
+      const target = lost ? undefined : boxAt(end)
+      return [{ ...curve, target, journey, kind, ignored: !handled, ...(order && { order }), from: journey.sent, to: step }]
     }),
   )
+  arrived.sort((a, b) => a.to - b.to)
   return withStubs(arrived, inFlight, lanes, marks, yOf, boxAt)
 }
 

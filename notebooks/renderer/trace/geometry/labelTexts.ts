@@ -36,6 +36,8 @@ export const lineHeight = 13
 export const padding = 2
 /** Widths to which a text is wrapped, from the one that reads best. */
 const wrapsPx = [250, 200, 165, 135, 110, 90, 70, 50, 0]
+/** A text that is cut to less than this says nothing. */
+const leastCutPx = 70
 /** Lines that one note or message may take, and that a message may take for the sake of details. */
 const mostLines = 3
 const mostDetailedLines = 2
@@ -113,27 +115,27 @@ export const lossOf = (lost: readonly Note[]): number =>
 /** The last notes are left out first, then values, and last of all what decides. */
 function noteDrafts(notes: readonly Note[], measure: Measure): Draft[] {
   const ranked = [...notes].sort((a, b) => Number(b.decides ?? false) - Number(a.decides ?? false))
-  const whole = ranked.flatMap((_, dropped) => {
-    const count = notes.length - dropped
-    const kept = notes.filter((note) => ranked.indexOf(note) < count)
-    const loss = lossOf(ranked.slice(count))
+  const selections = [...ranked.map((_, dropped) => ranked.slice(0, ranked.length - dropped)), ...ranked.slice(1).map((note) => [note])]
+  const whole = selections.flatMap((selection) => {
+    const kept = notes.filter((note) => selection.includes(note))
+    const loss = lossOf(notes.filter((note) => !selection.includes(note)))
     const [stacked, ...wrapped] = wrapsPx.map((width) =>
       kept.flatMap(({ text, tone }) => wrap(text, width, measure).map((text) => ({ text, tone }))),
     )
     const joined = lineOf(kept)
     const forms = [stacked, ...(measure(joined.text) <= wrapsPx[0] ? [[joined]] : []), ...wrapped]
-    return forms.filter(({ length }) => length <= mostLines + count).map((lines) => ({ lines, loss }))
+    return forms.filter(({ length }) => length <= mostLines + kept.length).map((lines) => ({ lines, loss }))
   })
-  const [{ text, brief = text, tone }] = ranked
-  const beginning = (text: string, width: number) => {
+  const [{ text, brief, tone, decides }] = ranked
+  const beginning = (width: number) => {
     const [first, ...rest] = wrap(text, width, measure)
-    const lines = [first, ...(rest.length > 0 ? [rest.join(' ')] : [])].map((line) => fitting(line, width, measure))
-    return { lines: lines.map((text) => ({ text, tone })), loss: lossOf(notes) }
+    return [first, ...(rest.length > 0 ? [rest.join(' ')] : [])].map((line) => fitting(line, width, measure))
   }
-  const cut = [...new Set([text, brief])].flatMap((each) =>
-    wrapsPx.filter(Boolean).map((width) => beginning(each, width)),
-  )
-  return [...whole, ...cut.filter(({ lines }) => brief === text || !lines.at(-1)!.text.endsWith('…')), ...cut]
+  const partial = [
+    ...(decides ? wrapsPx.filter((width) => width >= leastCutPx).map(beginning) : []),
+    ...(brief ? wrapsPx.map((width) => wrap(brief, width, measure)) : []),
+  ]
+  return [...whole, ...partial.map((lines) => ({ lines: lines.map((text) => ({ text, tone })), loss: lossOf(notes) }))]
 }
 
 const lineOf = (notes: readonly Note[]): TextLine => ({
@@ -141,12 +143,12 @@ const lineOf = (notes: readonly Note[]): TextLine => ({
   tone: notes.some(({ tone }) => tone === 'fault') ? 'fault' : notes[notes.length - 1].tone,
 })
 
-/** Where a line may end. A name is never parted from its value, nor a number from its unit. */
+/** Where a line may end. A field is never parted from a short value, nor a number from its unit. */
 const breaks = new RegExp(
   [
     /(?<=, )(?!…)/, // after a comma
     /(?<=\w)(?=\([^)]{6})/, // before long arguments
-    /(?<= = )(?=.{8})/, // before a long value
+    /(?<= = )(?=.{5})/, // before a long value
     /(?<=[^=:+−] )(?<![([{][^)\]}]*)(?![=+−]|ms\b|[^([{]*[)\]}])/, // after a space outside of brackets
   ]
     .map(({ source }) => source)

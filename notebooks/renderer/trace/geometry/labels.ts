@@ -4,13 +4,13 @@
  */
 
 import { type Arrow, piecesOf, tipOf } from './arrows.js'
-import { type Box, type Extent, everywhere, meets } from './box.js'
+import { around, type Box, type Extent, everywhere, meets } from './box.js'
 import { losses, lossOf, type TextLine, type Wording } from './labelTexts.js'
 import { gutter, type Lanes } from './lanes.js'
 import type { Mark } from './marks.js'
 import type { Row } from './rows.js'
 import { areClear, reach, type Shape, shapeOfBox, shapeOfLine } from './shape.js'
-import { type Spot, spotsAlong, spotsBeside } from './spots.js'
+import { type Spot, spotsAlong, spotsBeside, spotsLedFrom } from './spots.js'
 
 /** An arrow or a mark that has something to say. */
 interface Subject {
@@ -24,8 +24,6 @@ export interface Label extends Subject, Spot {
   /** Sum of the {@link losses} of what it leaves out. */
   readonly loss: number
   readonly shape: Shape
-  /** The mark beside which it stands. For an arrow, only if there is no room along it. */
-  readonly mark?: Mark | undefined
 }
 
 interface Scene extends Lanes {
@@ -43,12 +41,14 @@ interface Scene extends Lanes {
 const blockRows = 32
 /** How far a label may be outside of its block. Less than half a block, so that it meets only the next one's labels. */
 const overhangPx = 400
+/** No text reaches further above or below its subject. */
+const furthestPx = 160
 const mostRounds = 3
 /** If more labels of a block find no place, it is too crowded for another round to help. */
 const mostRetried = 6
 
 /** Least distances of a text from other things, in CSS pixels. A label is plainly nearer to its arrow than to others. */
-const clearances = { solid: 1.5, fromNote: 2.5, fromAlong: 5, fromLevel: 8 }
+const clearances = { solid: 1.4, fromNote: 2.5, fromAlong: 5, fromLevel: 8 }
 
 /**
  * Labels of a drawing. They are placed when they are needed, because a long trace has thousands and few are ever
@@ -114,7 +114,7 @@ function placed(subjects: readonly Subject[], room: Room): Label[] {
   }
   for (const subject of new Set([...queue.filter((subject) => !labels.has(subject)), ...subjects])) {
     const others = [...labels.values()].filter(({ of }) => of !== subject.of)
-    const label = room.labelFor(subject, room.wordingsOf(subject), others) ?? room.noteFor(subject, others)
+    const label = room.labelFor(subject, room.wordingsOf(subject), others) ?? room.ledLabelFor(subject, others)
     if (label) labels.set(subject, label)
   }
   return subjects.flatMap((subject) => labels.get(subject) ?? [])
@@ -139,6 +139,8 @@ const obstacleOf = (shape: Shape, arrow?: Arrow): Obstacle => {
   return { shape, arrow, top: shape.y - half, bottom: shape.y + half }
 }
 
+const shapesOf = ({ shape, leader }: Label): Shape[] => (leader ? [shape, shapeOfLine(leader)] : [shape])
+
 /** A part of the drawing, with all that a text has to stay clear of. */
 class Room {
   readonly #obstacles: readonly Obstacle[]
@@ -150,7 +152,7 @@ class Room {
   ) {
     const arrows = scene.arrows.filter(({ y1, y2 }) => meets(extent, y1 - 16, y2 + 16))
     const boxes = scene.taken.filter(({ y, height }) => meets(extent, y - 2, y + height + 2))
-    const solids = [...boxes.map((box) => shapeOfBox(box)), ...neighbours.map(({ shape }) => shape)]
+    const solids = [...boxes.map((box) => shapeOfBox(box)), ...neighbours.flatMap(shapesOf)]
     this.#obstacles = [
       ...arrows.flatMap((arrow) =>
         [...piecesOf(arrow).map(shapeOfLine), tipOf(arrow)].map((shape) => obstacleOf(shape, arrow)),
@@ -163,33 +165,23 @@ class Room {
     return this.scene.wordings(of)
   }
 
-  /** The first wording that has a free place. Among equally complete ones, one that crosses no lane comes first. */
-  labelFor(
-    subject: Subject,
-    wordings: readonly Wording[],
-    others: readonly Label[],
-    of = subject.of,
-  ): Label | undefined {
+  /** The first wording that has a free place beside its subject. */
+  labelFor(subject: Subject, wordings: readonly Wording[], others: readonly Label[]): Label | undefined {
+    const { of } = subject
     const { rows, slotOf, width } = this.scene
-    const isArrow = 'journey' in of
-    const tallest = Math.max(...wordings.map(({ width, height }) => (isArrow ? width / 2 + height : height))) + 16
-    const [top, bottom] = isArrow ? [of.y1, of.y2] : [of.y, of.y]
-    const obstacles = [...this.#obstacles, ...others.map(({ shape }) => obstacleOf(shape))].filter((obstacle) =>
-      meets(obstacle, top - tallest, bottom + tallest),
-    )
+    const obstacles = this.#near(of, others)
     let crossing: Label | undefined
     for (const wording of wordings) {
       const { lines, loss } = wording
+      // To cross no lane is worth some details, or one more line.
       if (crossing && (loss >= crossing.loss + losses.note || lines.length > crossing.lines.length + 1)) continue
-      const spots = isArrow
-        ? spotsAlong(of, wording, this.extent)
-        : spotsBeside(of, wording, rows[slotOf[of.step]], width)
+      const spots =
+        'journey' in of ? spotsAlong(of, wording, this.extent) : spotsBeside(of, wording, rows[slotOf[of.step]], width)
       for (const spot of spots) {
         const shape = shapeOfBox(spot.box, spot.angle)
-        const half = reach(shape, 1, 0)
-        const crosses = isArrow && this.scene.lanes.some(({ x }) => Math.abs(x - shape.x) < half + 3)
-        if ((crosses && crossing) || !this.#isFree(shape, of, obstacles)) continue
-        const label = { ...subject, ...spot, lines, loss, shape, mark: isArrow ? undefined : of }
+        const crosses = this.#crossesLane(shape)
+        if ((crosses && crossing) || !this.#isFree(shape, spot, of, obstacles)) continue
+        const label = { ...subject, ...spot, lines, loss, shape }
         if (!crosses) return label
         crossing = label
       }
@@ -197,33 +189,47 @@ class Room {
     return crossing
   }
 
-  /** Names a message beside the mark at which it arrives, or else leaves. */
-  noteFor(subject: Subject, others: readonly Label[]): Label | undefined {
-    const { of: arrow } = subject
-    if (!('journey' in arrow)) return undefined
-    const { from, to } = arrow.journey.message
-    const { marks, slotOf } = this.scene
-    const [node, step] = arrow.kind === 'lost' || arrow.kind === 'inFlight' ? [from, arrow.from] : [to, arrow.to]
-    const mark = marks.find((each) => each.node === node && slotOf[each.step] === slotOf[step])
-    const wordings = this.wordingsOf(subject).map((each) => ({ ...each, loss: each.loss + 3 * losses.note }))
-    return mark && this.labelFor(subject, wordings, others, mark)
+  /** The last resort for the label of an arrow: anywhere in the row of its end. No arrow passes through the margins. */
+  ledLabelFor(subject: Subject, others: readonly Label[]): Label | undefined {
+    const { of } = subject
+    if (!('journey' in of)) return undefined
+    const end = of.target ?? around(of.x2, of.y2, 10, 10)
+    const obstacles = this.#near(of, others)
+    for (const { lines, loss, ...size } of this.wordingsOf(subject).filter(({ lines }) => lines.length <= 2)) {
+      for (const spot of spotsLedFrom(end, size, gutter, this.scene.width)) {
+        const shape = shapeOfBox(spot.box)
+        if (!this.#crossesLane(shape) && this.#isFree(shape, spot, of, obstacles))
+          return { ...subject, ...spot, lines, loss: loss + 3 * losses.note, shape }
+      }
+    }
+    return undefined
   }
 
-  #isFree(shape: Shape, of: Arrow | Mark, obstacles: readonly Obstacle[]): boolean {
+  #near(of: Arrow | Mark, others: readonly Label[]): Obstacle[] {
+    const [top, bottom] = 'journey' in of ? [of.y1, of.y2] : [of.y, of.y]
+    const texts = others.flatMap(shapesOf)
+    return [...this.#obstacles, ...texts.map((shape) => obstacleOf(shape))].filter((obstacle) =>
+      meets(obstacle, top - furthestPx, bottom + furthestPx),
+    )
+  }
+
+  #crossesLane(shape: Shape): boolean {
+    const half = reach(shape, 1, 0) + 3
+    return this.scene.lanes.some(({ x }) => Math.abs(x - shape.x) < half)
+  }
+
+  #isFree(shape: Shape, { leader }: Spot, of: Arrow | Mark, obstacles: readonly Obstacle[]): boolean {
     const [across, down] = [reach(shape, 1, 0), reach(shape, 0, 1)]
     const [top, bottom] = [shape.y - down, shape.y + down]
     if (top < this.extent.top || bottom > this.extent.bottom) return false
     if (shape.x - across < gutter - 0.01 || shape.x + across > this.scene.width) return false
-    const fromArrows =
-      clearances[!('journey' in of) ? 'fromNote' : shape.sin || of.kind === 'inFlight' ? 'fromAlong' : 'fromLevel']
-    return obstacles.every(
-      (obstacle) =>
-        !meets(obstacle, top, bottom) ||
-        areClear(
-          shape,
-          obstacle.shape,
-          !obstacle.arrow || obstacle.arrow === of ? clearances.solid - 0.01 : fromArrows,
-        ),
-    )
+    const isAlong = 'journey' in of && (shape.sin !== 0 || of.kind === 'inFlight')
+    const fromArrows = clearances[!('journey' in of) ? 'fromNote' : isAlong ? 'fromAlong' : 'fromLevel']
+    const isClear = (obstacle: Obstacle) =>
+      !meets(obstacle, top, bottom) ||
+      areClear(shape, obstacle.shape, obstacle.arrow && obstacle.arrow !== of ? fromArrows : clearances.solid)
+    // A dotted line may cross arrows, but no text.
+    const line = leader && shapeOfLine(leader)
+    return obstacles.every(isClear) && (!line || obstacles.every(({ arrow, shape }) => arrow || areClear(line, shape, -0.5)))
   }
 }

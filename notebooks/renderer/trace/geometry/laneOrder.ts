@@ -26,15 +26,20 @@ export function untangled(
   const links = [...arrows, ...walls, ...walls]
   const crossings = (order: readonly UnplacedLane[]) =>
     links.reduce((sum, [from, to]) => sum + (from && to ? Math.abs(order.indexOf(from) - order.indexOf(to)) : 0), 0)
+  const cost = (order: readonly UnplacedLane[]) => crossings(order) + changesOfRole(order)
   let order = lanes
   for (;;) {
     const [best] = movesOf(order)
-      .map((moved) => ({ moved, gain: crossings(order) - crossings(moved) }))
+      .map((moved) => ({ moved, gain: cost(order) - cost(moved) }))
       .sort((a, b) => b.gain - a.gain)
     if (!best || best.gain < leastGain) return order
     order = best.moved
   }
 }
+
+/** A role is easier to find in one piece. The runs of a handler are rivals, and may stand apart. */
+const changesOfRole = (order: readonly UnplacedLane[]): number =>
+  order.filter(({ run }) => !run).filter(({ role }, at, all) => role !== all[at - 1]?.role).length
 
 /** The orders in which one lane has passed some lanes of other roles. */
 const movesOf = (order: readonly UnplacedLane[]): UnplacedLane[][] =>

@@ -92,7 +92,7 @@ export function marksOf(
       )
       // Omit the label "up" of a machine without states: the lane already shows that.
       const text = [...inCycle, name !== 'up' && name].filter(Boolean).join(' · ')
-      const state = text && fittingState(text, Math.min(room, 200), measure)
+      const state = text && fittingState(text, Math.min(room, 200, lanes.width - gutter - icon - 12), measure)
       const width = state ? measure(state) + 12 + icon : icon ? markHeight : 9
       const plain = around(x, 0, width, state || icon ? markHeight : 9)
       const left = Math.max(gutter - 4, Math.min(plain.x, lanes.width - width - 1))

@@ -20,6 +20,9 @@ const lowestPx = 32
 const highestPx = 42
 /** What a row may gain, in the order of trying. */
 const growthsPx = [10, 22, 40, 70]
+/** Only a name or what decides is worth a row that is higher than this. */
+const highestForNotePx = 60
+const highestOfAllPx = 130
 /** Each try places all labels, which takes too long for more rows. Those are high from the start. */
 const mostGrowingRows = 80
 /** Number of tries, times the number of rows. */
@@ -65,6 +68,8 @@ export function withRoom<L extends Laid>(least: readonly number[], layOut: (heig
     tried.add(flaw.id)
     const choices = growthsPx.flatMap((growth) => rowsFor(flaw.of, best.slotOf).map((rows) => ({ growth, rows })))
     for (const { growth, rows } of choices) {
+      const limit = flaw.loss < losses.deciding ? highestForNotePx : highestOfAllPx
+      if (rows.some((row) => heights[row] + growth > limit)) continue
       tries--
       const taller = heights.map((height, row) => (rows.includes(row) ? height + growth : height))
       const next = layOut(taller)

@@ -42,10 +42,10 @@ export function spaced(ordered: readonly UnplacedLane[], available: number, cont
     const [left, right] = [widths[at], widths[at + 1]]
     x += left
     // Nobody else needs the margins.
-    const width = Math.min(at === 0 ? 2 * left + 8 : left, at === ordered.length - 1 ? 2 * right : right)
+    const width = Math.min(at === 0 ? 2 * left : left, at === ordered.length - 1 ? 2 * right : right)
     return { ...lane, x, left, right, width }
   })
-  return { lanes, width: Math.round(x + widths[ordered.length]) }
+  return { lanes, width: Math.ceil(x + widths[ordered.length] - 1e-6) }
 }
 
 /** The needs of the spaces to the left of each lane, and to the right of the last. */

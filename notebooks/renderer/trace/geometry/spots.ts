@@ -1,4 +1,4 @@
-/** Possible places for a label, the best first. All of them are right beside its arrow or its mark. */
+/** Possible places for a label, the best first. */
 import { type Arrow, pointOn } from './arrows.js'
 import { around, type Box, type Extent, type Line } from './box.js'
 import { gutter } from './lanes.js'
@@ -12,7 +12,7 @@ export interface Spot {
   readonly box: Box
   /** By which the box is turned around its centre, clockwise and in radians. */
   readonly angle: number
-  /** Leads from a mark to a note that stands beyond the arrows next to it. */
+  /** A dotted line to a text that has no room right beside its mark or arrow. */
   readonly leader?: Line
 }
 
@@ -55,12 +55,23 @@ export function* spotsBeside(mark: Mark, { width, height }: Size, row: Row, edge
   for (let shift = 0; shift < clear; shift += 3) yield* spots(besideMark, shift ? [-shift, shift] : [0])
   // Under or over a wide mark, there is more room.
   yield* spots(() => lanePx, [clear + 1.5, -clear - 1.5])
-  for (let away = 14; away < Math.max(left, right); away += 8) {
-    for (const spot of spots((side) => besideMark(side) + away, [0, 5 - height / 2, height / 2 - 5])) {
-      const [x1, x2] = spot.box.x > x ? [box.x + box.width, spot.box.x] : [box.x, spot.box.x + width]
-      yield { ...spot, leader: { x1, y1: y, x2, y2: y } }
+  yield* spotsLedFrom(box, { width, height }, x - left, x + right).filter(({ box }) => isInRow(box.y + height / 2 - y))
+}
+
+/** Places between two x coordinates to which a level, dotted line leads from a box, the nearest first. */
+export function spotsLedFrom(box: Box, { width, height }: Size, left: number, right: number): Spot[] {
+  const spots: Spot[] = []
+  const y = box.y + box.height / 2
+  for (let away = 14; away < right - left; away += stridePx) {
+    for (const side of [1, -1]) {
+      const x1 = side > 0 ? box.x + box.width : box.x
+      const leader = { x1, y1: y, x2: x1 + side * away, y2: y }
+      const x = leader.x2 + (side * width) / 2
+      if (x - width / 2 < left || x + width / 2 > right) continue
+      for (const shift of [0, height / 2, -height / 2]) spots.push({ ...level(x, y + shift, width, height), leader })
     }
   }
+  return spots
 }
 
 const level = (x: number, y: number, width: number, height: number): Spot => ({

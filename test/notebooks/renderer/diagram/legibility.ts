@@ -26,7 +26,9 @@ export const textOf = ({ lines }: Label): string => lines.map(({ text }) => text
  * and plainly further from all others. A note is right beside its mark, and reaches no lane.
  */
 export function assertLegible({ labels, arrows, marks, notices, loop, lanes, width, height }: Drawn, about = ''): void {
-  const inks = new Map(arrows.map((arrow) => [arrow, inkOf(arrow)]))
+  const inks = arrows.map((arrow) => [arrow, inkOf(arrow)] as const)
+  const inksNear = ({ y, width, height }: Box) =>
+    inks.filter(([{ y1, y2 }]) => y1 < y + height + width + 20 && y2 > y - width - 20)
   const others = [...marks, ...notices, ...(loop ? [loop] : [])].map(({ box }) => ({ box, angle: 0 }))
   const areas = [...labels, ...others]
   areas.forEach((area, index) => {
@@ -36,35 +38,33 @@ export function assertLegible({ labels, arrows, marks, notices, loop, lanes, wid
       outline.every(({ x, y }) => x >= 0 && y >= 0 && x <= width + 0.001 && y <= height + 0.001),
       `outside: ${where}`,
     )
-    const near = areas.filter((other) => other !== area && Math.abs(other.box.y - area.box.y) < 300)
+    const near = areas.filter((other) => other !== area && Math.abs(other.box.y - area.box.y) < 200)
     assert.ok(!near.some((other) => distance(other, outline) === 0), `overlaps: ${where}`)
   })
   for (const { box, title } of notices) {
-    const isClear = [...inks.values()].every((ink) => distance({ box, angle: 0 }, ink) > 0)
+    const isClear = inksNear(box).every(([, ink]) => distance({ box, angle: 0 }, ink) > 0)
     assert.ok(isClear, `covers an arrow: “${title}” at width ${width} ${about}`)
   }
   for (const label of labels) {
-    const { of, mark, box, leader } = label
+    const { of, box, leader } = label
     const where = `“${textOf(label)}” at width ${width} ${about}`
-    const distances = new Map([...inks].map(([arrow, ink]) => [arrow, distance(label, ink)]))
+    const distances = new Map(inksNear(box).map(([arrow, ink]) => [arrow, distance(label, ink)]))
     assert.ok(Math.min(...distances.values()) >= 1, `covers an arrow: ${where}`)
-    if (!mark) {
-      assert.ok('journey' in of)
-      const own = distances.get(of)!
+    if (leader) {
+      const source = 'journey' in of ? (of.target ?? around(of.x2, of.y2, 0, 0)) : of.box
+      assert.ok(distance({ box: source, angle: 0 }, [{ x: leader.x1, y: leader.y1 }]) <= 6, `misled: ${where}`)
+      assert.ok(distance(label, [{ x: leader.x2, y: leader.y2 }]) <= 1, `misled: ${where}`)
+    }
+    if ('journey' in of) {
+      const own = leader ? 4 : (distances.get(of) ?? Number.POSITIVE_INFINITY)
       distances.delete(of)
       assert.ok(own <= 4, `far from its arrow: ${where}`)
-      assert.ok(Math.min(...distances.values()) >= own + 2, `as near to another arrow: ${where}`)
+      assert.ok(Math.min(...distances.values()) >= own + (leader ? 0 : 2), `as near to another arrow: ${where}`)
     } else {
-      const touches = (area: Area, points: readonly Point[]) => distance(area, points) <= 4
-      const own = { box: mark.box, angle: 0 }
-      const isLed =
-        leader && touches(own, [{ x: leader.x1, y: leader.y1 }]) && touches(label, [{ x: leader.x2, y: leader.y2 }])
-      assert.ok(isLed || touches(label, outlineOf(own)), `far from its mark: ${where}`)
-      assert.ok(!lanes.some(({ x }) => (x - mark.x) * (x - box.x) < 0), `beyond another lane: ${where}`)
-      for (const { x } of lanes) {
-        const gap = Math.max(box.x - x, x - box.x - box.width)
-        assert.ok(gap >= (x === mark.x ? 4 : 10), `on a lane: ${where}`)
-      }
+      assert.ok(leader || distance(label, outlineOf({ box: of.box, angle: 0 })) <= 4, `far from its mark: ${where}`)
+      const [left, right] = [Math.min(of.x, box.x), Math.max(of.x, box.x + box.width)]
+      assert.ok(box.x >= of.x + 4 || box.x + box.width <= of.x - 4, `on its lane: ${where}`)
+      assert.ok(lanes.every(({ x }) => x === of.x || x <= left - 10 || x >= right + 10), `at another lane: ${where}`)
     }
   }
 }
@@ -73,7 +73,7 @@ export function assertLegible({ labels, arrows, marks, notices, loop, lanes, wid
 export function assertComplete({ labels, arrows, marks, width }: Drawn, about = ''): void {
   const lossOf = new Map(labels.map(({ of, loss }) => [of, loss]))
   for (const of of [...arrows, ...marks.filter(({ notes }) => notes.some(({ decides }) => decides))]) {
-    const what = 'journey' in of ? `${of.journey.message.type} of step ${of.from}` : `the notes of step ${of.step}`
+    const what = 'journey' in of ? `${of.journey.message.type} of step ${of.from}` : `“${of.notes.map(({ text }) => text).join("; ")}”`
     assert.ok((lossOf.get(of) ?? losses.name) < losses.deciding, `no room for ${what} at width ${width} ${about}`)
   }
 }
