@@ -4,10 +4,12 @@ import { measureAt } from '../../../notebooks/renderer/svg/widths.js'
 import { panelWidth } from '../../../notebooks/renderer/trace/geometry/panel.js'
 import { readingOf } from '../../../notebooks/renderer/trace/reading/reading.js'
 import { type Reported, tracesOfReport } from '../../../server/wire/outputTraces.js'
-import { assertComplete, assertLegible, drawn, firstViewOf } from '../renderer/diagram/legibility.js'
+import { assertDecisive, assertLegible, assertNamed, drawn, firstViewOf } from '../renderer/diagram/legibility.js'
 
 /** Widths of an output in windows of 900 and 1440 pixels, the wider one with and without the side bar. */
 const outputWidths = [760, 1000, 1300]
+/** In a longer trace, a crowded row may leave a value to the hover. */
+const mostFullRows = 16
 
 /** Every counterexample is legible, narrow and wide, and each of its states has its own colour. */
 export function assertDiagrams(reports: readonly Reported[]): void {
@@ -17,7 +19,8 @@ export function assertDiagrams(reports: readonly Reported[]): void {
     for (const output of outputWidths) {
       const drawing = drawn(trace, output - panelWidth(trace, firstViewOf(trace), output), measureAt(11))
       assertLegible(drawing, about)
-      assertComplete(drawing, about)
+      assertNamed(drawing, about)
+      if (drawing.slots.length <= mostFullRows) assertDecisive(drawing, about)
       for (const { name } of trace.cycle?.edges ?? []) {
         assert.ok(
           drawing.marks.some(({ state }) => state?.includes(name)),

@@ -38,6 +38,8 @@ export const padding = 2
 const wrapsPx = [250, 200, 165, 135, 110, 90, 70, 50, 0]
 /** A text that is cut to less than this says nothing. */
 const leastCutPx = 70
+/** In a very narrow diagram, the beginning of a name is better than nothing. */
+const cutNamesPx = [70, 50, 36]
 /** Lines that one note or message may take, and that a message may take for the sake of details. */
 const mostLines = 3
 const mostDetailedLines = 2
@@ -99,6 +101,7 @@ function messageDrafts(arrow: Arrow, texts: readonly string[], fates: readonly s
     ),
     ...drafts(shortest, undefined, losses.note, mostLines),
     ...drafts(type, undefined, deciding?.length ? losses.deciding : 2 * losses.note, 1),
+    ...cutNamesPx.map((width) => ({ lines: [{ text: fitting(type, width, measure), tone } as const], loss: losses.name / 2 })),
   ]
 }
 

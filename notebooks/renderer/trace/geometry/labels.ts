@@ -44,8 +44,6 @@ const overhangPx = 400
 /** No text reaches further above or below its subject. */
 const furthestPx = 160
 const mostRounds = 3
-/** If more labels of a block find no place, it is too crowded for another round to help. */
-const mostRetried = 6
 
 /** Least distances of a text from other things, in CSS pixels. A label is plainly nearer to its arrow than to others. */
 const clearances = { solid: 1.4, fromNote: 2.5, fromAlong: 5, fromLevel: 8 }
@@ -79,8 +77,7 @@ export class Labels {
   /** What each arrow and mark has had to leave out. `id` is the same in all layouts of a trace. */
   get losses(): { readonly of: Arrow | Mark; readonly id: number; readonly loss: number }[] {
     const placed = new Map(this.near(everywhere).map(({ of, loss }) => [of, loss]))
-    const whole = (of: Arrow | Mark) => ('journey' in of ? losses.name : lossOf(of.notes) + losses.note)
-    return this.#blocks.flat().map(({ of }, id) => ({ of, id, loss: placed.get(of) ?? whole(of) }))
+    return this.#blocks.flat().map(({ of }, id) => ({ of, id, loss: placed.get(of) ?? wholeLossOf(of) }))
   }
 
   #extentOf(block: number): Extent {
@@ -98,27 +95,36 @@ export class Labels {
 }
 
 function placed(subjects: readonly Subject[], room: Room): Label[] {
-  // Those with the fewest places choose first.
+  // Those with the fewest places choose first, and in the next round those that have found none.
   let queue = [...subjects].sort((a, b) => freedomOf(a.of) - freedomOf(b.of))
+  const unlucky = new Set<Subject>()
   let labels = new Map<Subject, Label>()
+  const lossIn = (found: ReadonlyMap<Subject, Label>) =>
+    subjects.reduce((sum, subject) => sum + (found.has(subject) ? 0 : wholeLossOf(subject.of)), 0)
   for (let round = 0; round < mostRounds; round++) {
     const found = new Map<Subject, Label>()
     for (const subject of queue) {
-      const label = room.labelFor(subject, leastOf(room.wordingsOf(subject)), [...found.values()])
+      const others = [...found.values()]
+      const label = unlucky.has(subject)
+        ? room.bestFor(subject, others)
+        : room.labelFor(subject, leastOf(room.wordingsOf(subject)), others)
       if (label) found.set(subject, label)
     }
-    if (found.size > labels.size) labels = found
+    if (lossIn(found) < lossIn(labels)) labels = found
     const missing = queue.filter((subject) => !found.has(subject))
-    if (missing.length === 0 || missing.length > mostRetried) break
-    queue = [...new Set([...missing, ...queue])]
+    if (missing.length === 0) break
+    for (const subject of missing) unlucky.add(subject)
+    queue = [...new Set([...missing.sort((a, b) => wholeLossOf(b.of) - wholeLossOf(a.of)), ...queue])]
   }
   for (const subject of new Set([...queue.filter((subject) => !labels.has(subject)), ...subjects])) {
     const others = [...labels.values()].filter(({ of }) => of !== subject.of)
-    const label = room.labelFor(subject, room.wordingsOf(subject), others) ?? room.ledLabelFor(subject, others)
+    const label = room.bestFor(subject, others)
     if (label) labels.set(subject, label)
   }
   return subjects.flatMap((subject) => labels.get(subject) ?? [])
 }
+
+const wholeLossOf = (of: Arrow | Mark): number => ('journey' in of ? losses.name : lossOf(of.notes) + losses.note)
 
 const freedomOf = (of: Arrow | Mark): number => (!('journey' in of) || of.kind === 'inFlight' ? 0 : of.y2 - of.y1)
 
@@ -130,13 +136,15 @@ function leastOf(wordings: readonly Wording[]): readonly Wording[] {
 
 interface Obstacle extends Extent {
   readonly shape: Shape
+  readonly left: number
+  readonly right: number
   /** The arrow of which it is a piece. */
   readonly arrow?: Arrow | undefined
 }
 
 const obstacleOf = (shape: Shape, arrow?: Arrow): Obstacle => {
-  const half = reach(shape, 0, 1) + clearances.fromLevel
-  return { shape, arrow, top: shape.y - half, bottom: shape.y + half }
+  const [across, down] = [reach(shape, 1, 0) + clearances.fromLevel, reach(shape, 0, 1) + clearances.fromLevel]
+  return { shape, arrow, top: shape.y - down, bottom: shape.y + down, left: shape.x - across, right: shape.x + across }
 }
 
 const shapesOf = ({ shape, leader }: Label): Shape[] => (leader ? [shape, shapeOfLine(leader)] : [shape])
@@ -165,16 +173,26 @@ class Room {
     return this.scene.wordings(of)
   }
 
+  bestFor(subject: Subject, others: readonly Label[]): Label | undefined {
+    const beside = this.labelFor(subject, this.wordingsOf(subject), others)
+    if (beside && beside.loss < losses.deciding) return beside
+    const led = this.#ledLabelFor(subject, others)
+    return led && (!beside || led.loss < beside.loss) ? led : beside
+  }
+
   /** The first wording that has a free place beside its subject. */
   labelFor(subject: Subject, wordings: readonly Wording[], others: readonly Label[]): Label | undefined {
     const { of } = subject
     const { rows, slotOf, width } = this.scene
     const obstacles = this.#near(of, others)
     let crossing: Label | undefined
+    const tried: Wording[] = []
     for (const wording of wordings) {
       const { lines, loss } = wording
+      if (tried.some(({ width, height }) => width <= wording.width && height === wording.height)) continue
       // To cross no lane is worth some details, or one more line.
       if (crossing && (loss >= crossing.loss + losses.note || lines.length > crossing.lines.length + 1)) continue
+      tried.push(wording)
       const spots =
         'journey' in of ? spotsAlong(of, wording, this.extent) : spotsBeside(of, wording, rows[slotOf[of.step]], width)
       for (const spot of spots) {
@@ -190,12 +208,12 @@ class Room {
   }
 
   /** The last resort for the label of an arrow: anywhere in the row of its end. No arrow passes through the margins. */
-  ledLabelFor(subject: Subject, others: readonly Label[]): Label | undefined {
+  #ledLabelFor(subject: Subject, others: readonly Label[]): Label | undefined {
     const { of } = subject
     if (!('journey' in of)) return undefined
     const end = of.target ?? around(of.x2, of.y2, 10, 10)
     const obstacles = this.#near(of, others)
-    for (const { lines, loss, ...size } of this.wordingsOf(subject).filter(({ lines }) => lines.length <= 2)) {
+    for (const { lines, loss, ...size } of this.wordingsOf(subject).filter(({ lines }) => lines.length <= 3)) {
       for (const spot of spotsLedFrom(end, size, gutter, this.scene.width)) {
         const shape = shapeOfBox(spot.box)
         if (!this.#crossesLane(shape) && this.#isFree(shape, spot, of, obstacles))
@@ -207,10 +225,12 @@ class Room {
 
   #near(of: Arrow | Mark, others: readonly Label[]): Obstacle[] {
     const [top, bottom] = 'journey' in of ? [of.y1, of.y2] : [of.y, of.y]
-    const texts = others.flatMap(shapesOf)
-    return [...this.#obstacles, ...texts.map((shape) => obstacleOf(shape))].filter((obstacle) =>
-      meets(obstacle, top - furthestPx, bottom + furthestPx),
-    )
+    const range = { top: top - furthestPx, bottom: bottom + furthestPx }
+    const texts = others.filter(({ shape }) => meets(range, shape.y - furthestPx, shape.y + furthestPx)).flatMap(shapesOf)
+    return [
+      ...this.#obstacles.filter((obstacle) => meets(range, obstacle.top, obstacle.bottom)),
+      ...texts.map((shape) => obstacleOf(shape)),
+    ]
   }
 
   #crossesLane(shape: Shape): boolean {
@@ -227,6 +247,8 @@ class Room {
     const fromArrows = clearances[!('journey' in of) ? 'fromNote' : isAlong ? 'fromAlong' : 'fromLevel']
     const isClear = (obstacle: Obstacle) =>
       !meets(obstacle, top, bottom) ||
+      obstacle.right < shape.x - across ||
+      obstacle.left > shape.x + across ||
       areClear(shape, obstacle.shape, obstacle.arrow && obstacle.arrow !== of ? fromArrows : clearances.solid)
     // A dotted line may cross arrows, but no text.
     const line = leader && shapeOfLine(leader)

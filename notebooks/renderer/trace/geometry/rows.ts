@@ -20,9 +20,8 @@ const lowestPx = 32
 const highestPx = 42
 /** What a row may gain, in the order of trying. */
 const growthsPx = [10, 22, 40, 70]
-/** Only a name or what decides is worth a row that is higher than this. */
-const highestForNotePx = 60
-const highestOfAllPx = 130
+/** How high a row may get, and by which factor all of them may grow: for a note, and for a name or what decides. */
+const limits = { note: { rowPx: 60, factor: 1.07 }, deciding: { rowPx: 130, factor: 2 } }
 /** Each try places all labels, which takes too long for more rows. Those are high from the start. */
 const mostGrowingRows = 80
 /** Number of tries, times the number of rows. */
@@ -66,12 +65,12 @@ export function withRoom<L extends Laid>(least: readonly number[], layOut: (heig
     const flaw = flaws.find(({ id }) => !tried.has(id))
     if (!flaw) break
     tried.add(flaw.id)
+    const { rowPx, factor } = limits[flaw.loss < losses.deciding ? 'note' : 'deciding']
     const choices = growthsPx.flatMap((growth) => rowsFor(flaw.of, best.slotOf).map((rows) => ({ growth, rows })))
     for (const { growth, rows } of choices) {
-      const limit = flaw.loss < losses.deciding ? highestForNotePx : highestOfAllPx
-      if (rows.some((row) => heights[row] + growth > limit)) continue
-      tries--
       const taller = heights.map((height, row) => (rows.includes(row) ? height + growth : height))
+      if (rows.some((row) => taller[row] > rowPx) || sumOf(taller) > factor * Math.max(screenPx, sumOf(least))) continue
+      tries--
       const next = layOut(taller)
       if (totalOf(flawsOf(next)) >= totalOf(flaws)) continue
       ;[heights, best] = [taller, next]
@@ -83,11 +82,13 @@ export function withRoom<L extends Laid>(least: readonly number[], layOut: (heig
   return best
 }
 
+const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0)
+
 const flawsOf = ({ labels }: Laid) =>
   labels.losses.filter(({ loss }) => loss >= losses.note).sort((a, b) => b.loss - a.loss)
 
 const totalOf = (flaws: readonly { readonly loss: number }[]): number =>
-  flaws.reduce((sum, { loss }) => sum + Math.floor(loss / losses.note), 0)
+  sumOf(flaws.map(({ loss }) => Math.floor(loss / losses.note)))
 
 /** The sets of rows whose growth may make room for the label of a mark or an arrow. */
 function rowsFor(of: Arrow | Mark, slotOf: readonly number[]): number[][] {

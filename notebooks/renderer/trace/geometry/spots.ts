@@ -1,10 +1,10 @@
 /** Possible places for a label, the best first. */
+import { getOrMake } from '../../../../server/wire/collections.js'
 import { type Arrow, pointOn } from './arrows.js'
-import { around, type Box, type Extent, type Line } from './box.js'
+import { around, type Box, type Extent, type Line, type Point } from './box.js'
 import { gutter } from './lanes.js'
 import type { Mark } from './marks.js'
 import type { Row } from './rows.js'
-import { reach, shapeOfBox } from './shape.js'
 
 export type Size = Pick<Box, 'width' | 'height'>
 
@@ -27,8 +27,8 @@ const slopes = { leastLevel: 0.7, ratherLevel: 0.9, mostAlong: 1.25 }
 /** How far a note may reach out of its row. */
 const spillPx = 9
 /** Distance between the places that are tried along an arrow, and their largest number. */
-const stridePx = 7
-const mostStrides = 40
+const stridePx = 8
+const mostStrides = 32
 
 /** Widths that a note may have to the left and to the right of its lane. */
 const roomBeside = ({ lane }: Mark, width: number): readonly [left: number, right: number] => [
@@ -55,12 +55,12 @@ export function* spotsBeside(mark: Mark, { width, height }: Size, row: Row, edge
   for (let shift = 0; shift < clear; shift += 3) yield* spots(besideMark, shift ? [-shift, shift] : [0])
   // Under or over a wide mark, there is more room.
   yield* spots(() => lanePx, [clear + 1.5, -clear - 1.5])
-  yield* spotsLedFrom(box, { width, height }, x - left, x + right).filter(({ box }) => isInRow(box.y + height / 2 - y))
+  for (const spot of spotsLedFrom(box, { width, height }, x - left, x + right))
+    if (isInRow(spot.box.y + height / 2 - y)) yield spot
 }
 
 /** Places between two x coordinates to which a level, dotted line leads from a box, the nearest first. */
-export function spotsLedFrom(box: Box, { width, height }: Size, left: number, right: number): Spot[] {
-  const spots: Spot[] = []
+export function* spotsLedFrom(box: Box, { width, height }: Size, left: number, right: number): Generator<Spot> {
   const y = box.y + box.height / 2
   for (let away = 14; away < right - left; away += stridePx) {
     for (const side of [1, -1]) {
@@ -68,10 +68,9 @@ export function spotsLedFrom(box: Box, { width, height }: Size, left: number, ri
       const leader = { x1, y1: y, x2: x1 + side * away, y2: y }
       const x = leader.x2 + (side * width) / 2
       if (x - width / 2 < left || x + width / 2 > right) continue
-      for (const shift of [0, height / 2, -height / 2]) spots.push({ ...level(x, y + shift, width, height), leader })
+      for (const shift of [0, height / 2, -height / 2]) yield { box: around(x, y + shift, width, height), angle: 0, leader }
     }
   }
-  return spots
 }
 
 const level = (x: number, y: number, width: number, height: number): Spot => ({
@@ -86,38 +85,51 @@ const level = (x: number, y: number, width: number, height: number): Spot => ({
  * @param extent the part of the drawing in which to look
  */
 export function* spotsAlong(arrow: Arrow, size: Size, extent: Extent): Generator<Spot> {
-  const { kind, x1, y1, x2, y2 } = arrow
-  if (kind === 'inFlight') return yield* behindEnd(arrow, size, 5)
-  const first = Math.max(0, (extent.top - y1) / (y2 - y1))
-  const length = Math.hypot(x2 - x1, y2 - y1) * (1 - first)
-  const strides = Math.min(mostStrides, Math.ceil(length / stridePx))
-  // The label of a long arrow is read together with the arrival.
-  const best = Math.max(0.5, 1 - 90 / (y2 - y1))
-  const places = Array.from({ length: strides - 1 }, (_, index) => first + ((1 - first) * (index + 1)) / strides)
-    .flatMap((share) => [-1, 1].map((side) => ({ share, side, cost: Math.abs(share - best) + (side > 0 ? 0.2 : 0) })))
-    .sort((a, b) => a.cost - b.cost)
+  if (arrow.kind === 'inFlight') return yield* behindEnd(arrow, size, 5)
+  const { width, height } = size
+  const anchors = getOrMake(knownAnchors, arrow, () => anchorsOf(arrow, extent))
   for (const isFirstChoice of [true, false]) {
-    for (const { share, side } of places) {
+    for (const { x, y, slope, across, down } of anchors) {
+      const steepness = Math.abs(slope)
+      if (steepness <= slopes.ratherLevel === isFirstChoice) {
+        const distance = gapPx + height / 2
+        const box = around(x + across * distance, y + down * distance, width, height)
+        if (steepness <= slopes.mostAlong) yield { box, angle: slope }
+      } else if (steepness >= slopes.leastLevel) {
+        // A level label has its nearest corner at the arrow.
+        yield level(x + Math.sign(across) * (width / 2) + across * gapPx, y + cornerDrop(down, size), width, height)
+      }
+    }
+    if (arrow.kind === 'lost' && isFirstChoice) yield* behindEnd(arrow, size, 8)
+  }
+}
+
+/** A point of an arrow, its slope there, and the direction to one of its sides. */
+interface Anchor extends Point {
+  readonly slope: number
+  readonly across: number
+  readonly down: number
+}
+
+/** Each wording of a label tries the same points. */
+const knownAnchors = new WeakMap<Arrow, Anchor[]>()
+
+/** From the middle outwards, and rather above than below. The label of a long arrow belongs near the arrival. */
+function anchorsOf(arrow: Arrow, { top }: Extent): Anchor[] {
+  const { x1, y1, x2, y2 } = arrow
+  const first = Math.max(0, (top - y1) / (y2 - y1))
+  const strides = Math.min(mostStrides, Math.ceil((Math.hypot(x2 - x1, y2 - y1) * (1 - first)) / stridePx))
+  const best = Math.max(0.5, 1 - 90 / (y2 - y1))
+  return Array.from({ length: strides - 1 }, (_, index) => first + ((1 - first) * (index + 1)) / strides)
+    .flatMap((share) => {
       const { x, y, angle } = pointOn(arrow, share)
       const slope = angle > Math.PI / 2 ? angle - Math.PI : angle
-      const isGentle = Math.abs(slope) <= slopes.ratherLevel
-      const isAlong = isGentle === isFirstChoice
-      if (isAlong ? Math.abs(slope) > slopes.mostAlong : Math.abs(slope) < slopes.leastLevel) continue
-      const [across, down] = [-side * Math.sin(slope), side * Math.cos(slope)]
-      const turn = isAlong ? slope : 0
-      const distance = gapPx + reach(shapeOfBox({ x, y, ...size }, turn), across, down)
-      if (isAlong) yield { ...level(x + across * distance, y + down * distance, size.width, size.height), angle: turn }
-      // A level label has its nearest corner at the arrow.
-      else
-        yield level(
-          x + Math.sign(across) * (size.width / 2) + across * gapPx,
-          y + cornerDrop(down, size),
-          size.width,
-          size.height,
-        )
-    }
-    if (kind === 'lost' && isFirstChoice) yield* behindEnd(arrow, size, 8)
-  }
+      return [-1, 1].map((side) => {
+        const rank = Math.abs(share - best) + (side > 0 ? 0.2 : 0)
+        return { x, y, slope, across: -side * Math.sin(slope), down: side * Math.cos(slope), rank }
+      })
+    })
+    .sort((a, b) => a.rank - b.rank)
 }
 
 /** Beside an upright arrow, the middle of a label's side is as near as its corner. */

@@ -8,7 +8,7 @@ import { check, type Message, type NodeId, type NodeInput, protocol, reply, send
 import type { Trace } from '../../../../server/wire/trace/trace.js'
 import { longTest } from '../../../effort.js'
 import { doubleVote } from '../samples/samples.js'
-import { assertComplete, assertLegible, drawn, textOf } from './legibility.js'
+import { assertDecisive, assertLegible, drawn, textOf } from './legibility.js'
 
 const client = setup({
   types: { context: {} as { seen: number }, events: {} as Message<{ type: 'ack' | 'value'; version: number }> },
@@ -62,7 +62,7 @@ longTest('a late write in a chain shows its version, and so does the replica tha
   for (const width of [400, 480, 600, 860]) {
     const drawing = drawn(trace, width, measureAt(11))
     assertLegible(drawing)
-    assertComplete(drawing)
+    assertDecisive(drawing)
     const { labels } = drawing
     const overtaken = labels.filter(({ of }) => 'journey' in of && of.order === 'overtaken')
     assert.match(overtaken.map(textOf).join(), /^write ?\(version 1\)/)

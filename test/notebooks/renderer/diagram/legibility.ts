@@ -69,11 +69,20 @@ export function assertLegible({ labels, arrows, marks, notices, loop, lanes, wid
   }
 }
 
-/** Every message has its name, and all that decides the trace is said in full. */
-export function assertComplete({ labels, arrows, marks, width }: Drawn, about = ''): void {
+/** Every message has its whole name. */
+export function assertNamed({ labels, arrows, width }: Drawn, about = ''): void {
+  const texts = new Map(labels.map((label) => [label.of, label]))
+  for (const arrow of arrows) {
+    const where = `${arrow.journey.message.type} of step ${arrow.from} at width ${width} ${about}`
+    assert.ok((texts.get(arrow)?.loss ?? losses.name) < losses.name / 2, `no name for ${where}`)
+  }
+}
+
+/** All payloads and notes that decide the trace are said in full. */
+export function assertDecisive({ labels, arrows, marks, width }: Drawn, about = ''): void {
   const lossOf = new Map(labels.map(({ of, loss }) => [of, loss]))
   for (const of of [...arrows, ...marks.filter(({ notes }) => notes.some(({ decides }) => decides))]) {
-    const what = 'journey' in of ? `${of.journey.message.type} of step ${of.from}` : `“${of.notes.map(({ text }) => text).join("; ")}”`
+    const what = 'journey' in of ? `the message of step ${of.from}` : `the notes of step ${of.step}`
     assert.ok((lossOf.get(of) ?? losses.name) < losses.deciding, `no room for ${what} at width ${width} ${about}`)
   }
 }
