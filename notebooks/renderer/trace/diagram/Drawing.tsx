@@ -82,7 +82,8 @@ export function Drawing({ trace, layout, hatch, extent, onSelect, ...highlights 
         ) : null,
       )}
       {notices.map((notice) => (
-<NoticeBar notice={notice} width={width} selected={notice.slot === selected} />))}
+        <NoticeBar notice={notice} width={width} selected={notice.slot === selected} />
+      ))}
       <Labels labels={labels} isNow={isNow} isDimmed={isDimmed} />
     </svg>
   )

@@ -78,7 +78,9 @@ export function NoticeBar({ notice, width, selected }: { notice: Notice; width: 
   return (
     <g class={`pn-notice pn-${kind}${flags(selected, false)}`}>
       <title>{title}</title>
-      {kind === 'tick' && <path class="pn-passing" d={`M${gutter} ${box.y + box.height / 2}H${box.x}m${box.width} 0H${width}`} />}
+      {kind === 'tick' && (
+        <path class="pn-passing" d={`M${gutter} ${box.y + box.height / 2}H${box.x}m${box.width} 0H${width}`} />
+      )}
       <rect x={box.x} y={box.y} width={box.width} height={box.height} rx={3} />
       {kind !== 'folded' && <Icon name={noticeIcons[kind]} at={{ x: box.x + 6, y: box.y + 4 }} size={13} />}
       <text x={box.x + box.width - 6} y={box.y + 14} text-anchor="end">

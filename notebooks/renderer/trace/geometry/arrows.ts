@@ -66,7 +66,9 @@ export function arrowsOf(
       const curve = curveWith(bows.find((bow) => avoids(curveWith(bow), passed)) ?? bows[0])
       const order = lost ? undefined : earlier > 0 ? 'duplicate' : overtaken.has(journey) ? 'overtaken' : undefined
       const target = lost ? undefined : boxAt(end)
-      return [{ ...curve, target, journey, kind, ignored: !handled, ...(order && { order }), from: journey.sent, to: step }]
+      return [
+        { ...curve, target, journey, kind, ignored: !handled, ...(order && { order }), from: journey.sent, to: step },
+      ]
     }),
   )
   arrived.sort((a, b) => a.to - b.to)

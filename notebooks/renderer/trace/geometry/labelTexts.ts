@@ -25,6 +25,8 @@ export const losses = {
   detail: 1,
   /** A note, or what became of a message. */
   note: 100,
+  /** A note that says what is lost or wrong. */
+  fault: 500,
   /** Something without which the trace cannot be understood. */
   deciding: 10_000,
   /** The name of a message. */
@@ -101,7 +103,10 @@ function messageDrafts(arrow: Arrow, texts: readonly string[], fates: readonly s
     ),
     ...drafts(shortest, undefined, losses.note, mostLines),
     ...drafts(type, undefined, deciding?.length ? losses.deciding : 2 * losses.note, 1),
-    ...cutNamesPx.map((width) => ({ lines: [{ text: fitting(type, width, measure), tone } as const], loss: losses.name / 2 })),
+    ...cutNamesPx.map((width) => ({
+      lines: [{ text: fitting(type, width, measure), tone } as const],
+      loss: losses.name / 2,
+    })),
   ]
 }
 
@@ -113,12 +118,15 @@ function fatesOf({ kind, order, to, receivers = [] }: Arrow, { steps }: Trace): 
 }
 
 export const lossOf = (lost: readonly Note[]): number =>
-  lost.reduce((sum, { decides }) => sum + losses[decides ? 'deciding' : 'note'], 0)
+  lost.reduce((sum, { decides, tone }) => sum + losses[decides ? 'deciding' : tone === 'fault' ? 'fault' : 'note'], 0)
 
 /** The last notes are left out first, then values, and last of all what decides. */
 function noteDrafts(notes: readonly Note[], measure: Measure): Draft[] {
   const ranked = [...notes].sort((a, b) => Number(b.decides ?? false) - Number(a.decides ?? false))
-  const selections = [...ranked.map((_, dropped) => ranked.slice(0, ranked.length - dropped)), ...ranked.slice(1).map((note) => [note])]
+  const selections = [
+    ...ranked.map((_, dropped) => ranked.slice(0, ranked.length - dropped)),
+    ...ranked.slice(1).map((note) => [note]),
+  ]
   const whole = selections.flatMap((selection) => {
     const kept = notes.filter((note) => selection.includes(note))
     const loss = lossOf(notes.filter((note) => !selection.includes(note)))
@@ -151,7 +159,7 @@ const breaks = new RegExp(
   [
     /(?<=, )(?!…)/, // after a comma
     /(?<=\w)(?=\([^)]{6})/, // before long arguments
-    /(?<= = )(?=.{5})/, // before a long value
+    /(?<= = |^[^([{]*: )(?=.{5})/, // before a long value
     /(?<=[^=:+−] )(?<![([{][^)\]}]*)(?![=+−]|ms\b|[^([{]*[)\]}])/, // after a space outside of brackets
   ]
     .map(({ source }) => source)

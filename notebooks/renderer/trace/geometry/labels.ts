@@ -226,7 +226,9 @@ class Room {
   #near(of: Arrow | Mark, others: readonly Label[]): Obstacle[] {
     const [top, bottom] = 'journey' in of ? [of.y1, of.y2] : [of.y, of.y]
     const range = { top: top - furthestPx, bottom: bottom + furthestPx }
-    const texts = others.filter(({ shape }) => meets(range, shape.y - furthestPx, shape.y + furthestPx)).flatMap(shapesOf)
+    const texts = others
+      .filter(({ shape }) => meets(range, shape.y - furthestPx, shape.y + furthestPx))
+      .flatMap(shapesOf)
     return [
       ...this.#obstacles.filter((obstacle) => meets(range, obstacle.top, obstacle.bottom)),
       ...texts.map((shape) => obstacleOf(shape)),
@@ -252,6 +254,8 @@ class Room {
       areClear(shape, obstacle.shape, obstacle.arrow && obstacle.arrow !== of ? fromArrows : clearances.solid)
     // A dotted line may cross arrows, but no text.
     const line = leader && shapeOfLine(leader)
-    return obstacles.every(isClear) && (!line || obstacles.every(({ arrow, shape }) => arrow || areClear(line, shape, -0.5)))
+    return (
+      obstacles.every(isClear) && (!line || obstacles.every(({ arrow, shape }) => arrow || areClear(line, shape, -0.5)))
+    )
   }
 }

@@ -92,7 +92,11 @@ const totalOf = (flaws: readonly { readonly loss: number }[]): number =>
 
 /** The sets of rows whose growth may make room for the label of a mark or an arrow. */
 function rowsFor(of: Arrow | Mark, slotOf: readonly number[]): number[][] {
-  if (!('journey' in of)) return [[slotOf[of.step]]]
+  if (!('journey' in of)) {
+    // A taller neighbour moves the arrows that pass the mark.
+    const row = slotOf[of.step]
+    return [[row], [row + 1], [row - 1]]
+  }
   const [from, to] = [slotOf[of.from], slotOf[of.to]]
   return from === to ? [[from + 1], [from]] : [[to], [from], [from, to]]
 }

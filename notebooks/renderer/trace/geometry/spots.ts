@@ -68,7 +68,8 @@ export function* spotsLedFrom(box: Box, { width, height }: Size, left: number, r
       const leader = { x1, y1: y, x2: x1 + side * away, y2: y }
       const x = leader.x2 + (side * width) / 2
       if (x - width / 2 < left || x + width / 2 > right) continue
-      for (const shift of [0, height / 2, -height / 2]) yield { box: around(x, y + shift, width, height), angle: 0, leader }
+      for (const shift of [0, height / 2, -height / 2])
+        yield { box: around(x, y + shift, width, height), angle: 0, leader }
     }
   }
 }

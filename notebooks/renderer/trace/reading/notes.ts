@@ -27,8 +27,6 @@ export interface Note {
   readonly tone: 'cause' | 'change' | 'fault'
   /** True if the trace cannot be understood without the whole text. */
   readonly decides?: boolean
-  /** Key of the arrow whose label the note replaces. */
-  readonly of?: string
 }
 
 /** Largest number of initial values that are noted at a node. */

@@ -64,7 +64,10 @@ export function assertLegible({ labels, arrows, marks, notices, loop, lanes, wid
       assert.ok(leader || distance(label, outlineOf({ box: of.box, angle: 0 })) <= 4, `far from its mark: ${where}`)
       const [left, right] = [Math.min(of.x, box.x), Math.max(of.x, box.x + box.width)]
       assert.ok(box.x >= of.x + 4 || box.x + box.width <= of.x - 4, `on its lane: ${where}`)
-      assert.ok(lanes.every(({ x }) => x === of.x || x <= left - 10 || x >= right + 10), `at another lane: ${where}`)
+      assert.ok(
+        lanes.every(({ x }) => x === of.x || x <= left - 10 || x >= right + 10),
+        `at another lane: ${where}`,
+      )
     }
   }
 }
