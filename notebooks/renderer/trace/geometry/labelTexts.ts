@@ -27,6 +27,8 @@ export const losses = {
   note: 100,
   /** A note that says what is lost or wrong. */
   fault: 500,
+  /** The place beside its arrow, so that a dotted line has to lead to it. */
+  place: 1000,
   /** Something without which the trace cannot be understood. */
   deciding: 10_000,
   /** The name of a message. */
@@ -170,12 +172,30 @@ const breaks = new RegExp(
 export const widestPiece = (text: string, measure: Measure): number =>
   Math.max(...text.split(breaks).map((piece) => measure(piece.trim())))
 
+/** Breaks a text into as few lines as fit, and rather outside of brackets than inside. */
 function wrap(text: string, width: number, measure: Measure): string[] {
   if (measure(text) <= width) return [text]
-  const lines: string[] = []
-  for (const piece of text.split(breaks)) {
-    if (lines.length > 0 && measure((lines.at(-1) + piece).trim()) <= width) lines[lines.length - 1] += piece
-    else lines.push(piece)
+  const pieces = text.split(breaks)
+  const [outside, inside, anywhere] = [0, 1, Number.POSITIVE_INFINITY].map((depth) => {
+    const lines: string[] = []
+    for (const piece of joinedBelow(depth, pieces)) {
+      if (lines.length > 0 && measure((lines.at(-1) + piece).trim()) <= width) lines[lines.length - 1] += piece
+      else lines.push(piece)
+    }
+    return lines.map((line) => line.trim())
+  })
+  const isAsGood = (lines: string[]) => lines.length <= anywhere.length && lines.every((line) => measure(line) <= width)
+  return [outside, inside].find(isAsGood) ?? anywhere
+}
+
+/** Joins the pieces of a text wherever more than `depth` brackets are open. */
+function joinedBelow(depth: number, pieces: readonly string[]): string[] {
+  const joined: string[] = []
+  let open = 0
+  for (const piece of pieces) {
+    if (open > depth) joined[joined.length - 1] += piece
+    else joined.push(piece)
+    open += piece.split(/[([{]/).length - piece.split(/[)\]}]/).length
   }
-  return lines.map((line) => line.trim())
+  return joined
 }

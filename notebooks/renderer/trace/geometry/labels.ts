@@ -217,7 +217,7 @@ class Room {
       for (const spot of spotsLedFrom(end, size, gutter, this.scene.width)) {
         const shape = shapeOfBox(spot.box)
         if (!this.#crossesLane(shape) && this.#isFree(shape, spot, of, obstacles))
-          return { ...subject, ...spot, lines, loss: loss + 3 * losses.note, shape }
+          return { ...subject, ...spot, lines, loss: loss + losses.place, shape }
       }
     }
     return undefined

@@ -7,13 +7,14 @@ import { gutter, lanesOfNodes } from './lanes.js'
 /** In CSS pixels. */
 const narrowestPx = 250
 const widestPx = 400
-const lanePx = 170
+/** Width for each lane, below which the panel gets narrower, and below which it gives way. */
+const lanePx = { ample: 220, least: 170 }
 /** In a walk, the panel has the next steps, so it gives way only to a diagram that would be narrower than this. */
 const leastWalkPx = 410
 
 /** The panel takes what the lanes can spare. 0 if that is too little, so that it has to go below the diagram. */
 export function panelWidth(trace: Trace, view: View, width: number): number {
-  const needed = gutter + lanePx * Math.max(2.5, lanesOfNodes(trace, view.nodes).length)
-  if (width - narrowestPx < (trace.property === walked ? leastWalkPx : needed)) return 0
-  return Math.round(Math.max(narrowestPx, Math.min(widestPx, 0.32 * width, width - needed)))
+  const lanes = Math.max(2.5, lanesOfNodes(trace, view.nodes).length)
+  if (width - narrowestPx < (trace.property === walked ? leastWalkPx : gutter + lanes * lanePx.least)) return 0
+  return Math.round(Math.max(narrowestPx, Math.min(widestPx, 0.32 * width, width - gutter - lanes * lanePx.ample)))
 }

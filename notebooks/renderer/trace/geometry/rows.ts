@@ -20,8 +20,8 @@ const lowestPx = 32
 const highestPx = 42
 /** What a row may gain, in the order of trying. */
 const growthsPx = [10, 22, 40, 70]
-/** How high a row may get, and by which factor all of them may grow: for a note, and for a name or what decides. */
-const limits = { note: { rowPx: 60, factor: 1.07 }, deciding: { rowPx: 130, factor: 2 } }
+/** How high a row may get, and by which factor all of them may grow: for a note, and for what weighs more. */
+const limits = { note: { rowPx: 60, factor: 1.07 }, more: { rowPx: 130, factor: 2 } }
 /** Each try places all labels, which takes too long for more rows. Those are high from the start. */
 const mostGrowingRows = 80
 /** Number of tries, times the number of rows. */
@@ -65,7 +65,7 @@ export function withRoom<L extends Laid>(least: readonly number[], layOut: (heig
     const flaw = flaws.find(({ id }) => !tried.has(id))
     if (!flaw) break
     tried.add(flaw.id)
-    const { rowPx, factor } = limits[flaw.loss < losses.deciding ? 'note' : 'deciding']
+    const { rowPx, factor } = limits[flaw.loss < losses.fault ? 'note' : 'more']
     const choices = growthsPx.flatMap((growth) => rowsFor(flaw.of, best.slotOf).map((rows) => ({ growth, rows })))
     for (const { growth, rows } of choices) {
       const taller = heights.map((height, row) => (rows.includes(row) ? height + growth : height))
