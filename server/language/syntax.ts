@@ -178,3 +178,11 @@ export function propertyOf(node: ts.Node, key: string): ts.Expression | undefine
   const found = propertyNamed(node, key)
   return found && ts.isPropertyAssignment(found) ? found.initializer : undefined
 }
+
+/** Keys of the entries whose values contain a node, the innermost first. */
+export function keysAround(node: ts.Node): string[] {
+  const { parent } = node
+  if (!parent) return []
+  const key = ts.isPropertyAssignment(parent) && parent.initializer === node ? plainName(parent.name) : undefined
+  return [...(key === undefined ? [] : [key]), ...keysAround(parent)]
+}

@@ -5,11 +5,13 @@
 import type ts from 'typescript'
 import { getOrMake } from '../../wire/collections.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
-import type { Place } from '../machines/reading/place.js'
+import { encloses, type Place } from '../machines/reading/place.js'
 import { isUnparsed, statementAt, withUsedStatements } from '../statements.js'
+import { keysAround, nodeAt } from '../syntax.js'
 import { firstParseErrorIn } from '../syntaxFault.js'
 import type { Problem } from './lint.js'
 import { unknownKey } from './rules/unknownKey.js'
+import { unknownTarget } from './rules/unknownTarget.js'
 import { sameFault } from './sameFault.js'
 
 /** An error of TypeScript. */
@@ -27,12 +29,22 @@ const missCounterpart = /^PN(?:104|106|107|109|112|136|137)$/
 /** Rules that miss a guard or a result, which a slip may have cut off. */
 const missCondition = /^PN(?:102|116|117|141)$/
 
+/** Rules that miss a node. Of a protocol they read only `nodes`. */
+const missNode = /^PN(?:107|136|137)$/
+
+/** Options that declare no state, handler, sender or implementation. */
+const declaresNothing = /^(?:target|properties|network|timing)$/
+
+/** Rules that miss a state or a handler, and the options that declare neither. */
+const missStructure = /^PN(?:101|103|104|120)$/
+const isBehaviour = /^(?:actions|entry|exit|guards?|faults)$/
+
 export class Causes {
   readonly #index: MachineIndex
   readonly #problems: readonly Problem[]
   readonly #used = new Map<ts.Statement, ReadonlySet<ts.Statement>>()
 
-  /** @param problems findings in the cells, without the ignored ones */
+  /** @param problems findings in the cells and in the user's files, without the ignored ones */
   constructor(index: MachineIndex, problems: readonly Problem[]) {
     this.#index = index
     const isParsed = [...index.files.values()].every((file) => firstParseErrorIn(file) === undefined)
@@ -66,15 +78,30 @@ export class Causes {
       const isWarning = problem.rule.severity !== 'error'
       const suspects = [
         ...causes,
-        ...shown.filter((other) => other.severity === 'error' && (isWarning || other.rule === unknownKey)),
+        ...shown.filter(
+          ({ severity, rule }) => severity === 'error' && rule !== unknownTarget && (isWarning || rule === unknownKey),
+        ),
       ]
-      if (missesSomething(problem) && suspects.some((cause) => this.#isIn(scope, cause))) continue
+      const mayFollow = (cause: Place) => this.#isIn(scope, cause) && this.#mayHide(cause, problem)
+      if (missesSomething(problem) && suspects.some(mayFollow)) continue
       const isRepeated =
         missDeclaration.test(problem.rule.code) &&
         shown.some((other) => other.message === problem.message && this.#isIn(scope, other))
       if (!isRepeated) shown.push(problem)
     }
     return shown
+  }
+
+  /** True if a fault lies where a rule looks for what it misses, or is at the finding itself. */
+  #mayHide(fault: Place, problem: Problem): boolean {
+    const { code } = problem.rule
+    const file = this.#index.files.get(fault.source)
+    // The range of a name is without its quotes.
+    const isAtFinding = encloses({ ...problem, start: problem.start - 1, end: problem.end + 1 }, fault)
+    if (!file || isAtFinding || missCondition.test(code)) return true
+    const keys = keysAround(nodeAt(file, fault.start))
+    if (missNode.test(code)) return keys.length === 0 || keys.includes('nodes')
+    return !keys.some((key) => declaresNothing.test(key) || (missStructure.test(code) && isBehaviour.test(key)))
   }
 
   /** The statements in which a fault could lead to a finding. */

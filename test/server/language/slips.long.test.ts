@@ -174,6 +174,24 @@ test('two slips give two messages', async () => {
   assert.equal((await shownAfter(["guard: 'fresh'", "guard: 'frsh'"], ['runs: 3', 'rnus: 3'])).length, 2)
 })
 
+test('slips that do not follow from each other are all underlined at once', async () => {
+  const shown = await underlinedAfter(
+    ["send('desk1',", "send('desk',"],
+    ["target: 'holding'", "target: 'holdng'"],
+    ['enqueueActions, raise', 'enqueueActions'],
+    ["raise({ type: 'poke', n: 1 })", "raise({ type: 'poke', n: count })"],
+    ["reply({ type: 'deny' })", "reply({ type: 'denny' })"],
+    ['loss: { max: 1 }', 'drop: true'],
+    ["node.matches('holding')", "node.state === 'holding'"],
+    ['node.context.held > 0', 'holder.context.held > 0'],
+    ['runs: 3', 'rnus: 3'],
+  )
+  assert.deepEqual(
+    shown.map(({ marked }) => marked).sort(),
+    ['desk', 'holdng', 'raise', 'count', 'denny', 'drop', 'state', 'context', 'rnus'].sort(),
+  )
+})
+
 const constants = [
   '// constants',
   `const tell = send('desk1', ({ context }) => ({ type: 'ask', want: context.held }))

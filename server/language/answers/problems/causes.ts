@@ -5,7 +5,7 @@
 import ts from 'typescript'
 import { nearest } from '../../../../protocols/model/validation/nearest.js'
 import { isUnparsed, statementAt, withUsedStatements } from '../../statements.js'
-import { contains, containsName, nodeAt } from '../../syntax.js'
+import { contains, containsName, keysAround, nodeAt } from '../../syntax.js'
 import type { NotebookProgram } from '../../types/notebookProgram.js'
 import { isAsyncMaker } from './wording/asyncCode.js'
 import { isCallOfLibrary, isInMachine } from './wording/found.js'
@@ -47,21 +47,29 @@ function causesIn(program: NotebookProgram, statement: ts.Statement, files: read
   const isEarlier = (other: ts.Statement) => other.parent !== statement.parent || other.pos < statement.pos
   const earlier = files.flatMap(({ statements }) => statements.filter(isEarlier))
   const broken = [...withUsedStatements(statement, files)].filter(
-    (used) => isEarlier(used) && (isUnparsed(used) || errorsOf(program, used).length > 0),
+    (used) => isEarlier(used) && (isUnparsed(used) || !errorsOf(program, used).every(leavesTypes)),
   )
   const isOfLibrary = contains(statement, infersTypes)
   const hasLostTypes = broken.some((used) => isOfLibrary || isUnparsed(used) || contains(used, infersTypes))
   const follows = (error: ts.Diagnostic): boolean => {
     const name = unknownNameOf(error)
     if (name) return earlier.some((other) => explainsName(program, other, name))
+    if (isOfFixedType(program, error)) return false
     return hasLostTypes ? !isUnknownOption(error) : broken.length > 0 && rankOf(error) >= ranks.lostType
   }
   const errors = errorsOf(program, statement)
   const best = Math.min(...errors.map(rankOf))
   const kept = errors.filter((error) => rankOf(error) === best || (!isOfLibrary && rankOf(error) < ranks.lostType))
-  const causes = kept.filter((error) => !follows(error))
+  const likely = kept.filter((error) => !follows(error)).slice(0, isOfLibrary && best !== ranks.local ? 1 : undefined)
+  const standsAlone = (error: ts.Diagnostic): boolean => {
+    const name = unknownNameOf(error)
+    return name ? error === errors.find((each) => unknownNameOf(each) === name) : isOfFixedType(program, error)
+  }
+  const causes = errors.filter(
+    (error) => likely.includes(error) || (best !== ranks.unknownOption && standsAlone(error) && !follows(error)),
+  )
   const messages = new Set<string>()
-  return (isOfLibrary && best !== ranks.local ? causes.slice(0, 1) : causes).flatMap((error) => {
+  return causes.flatMap((error) => {
     const short = worded(program, error)
     const message = linesOf(short).join()
     return short !== error && messages.has(message) ? [] : messages.add(message) && [short]
@@ -100,6 +108,35 @@ function isUnknownOption(error: ts.Diagnostic): boolean {
   return linesOf(error)[0].startsWith('Object literal may only') && !!call && isCallOfLibrary(call)
 }
 
+/** An unknown member or key of a library's type, such as a node or the network. No inference decides its members. */
+function isOfFixedType({ program }: NotebookProgram, error: ts.Diagnostic): boolean {
+  const [message] = linesOf(error)
+  if (!unknownMember.test(message) && !message.startsWith('Object literal may only')) return false
+  const checker = program.getTypeChecker()
+  const { parent } = markedBy(error)
+  const owner = ts.isPropertyAccessExpression(parent)
+    ? checker.getTypeAtLocation(parent.expression)
+    : ts.isObjectLiteralExpression(parent.parent) && checker.getContextualType(parent.parent)
+  if (!owner) return false
+  const type = checker.getNonNullableType(owner)
+  // A failed inference falls back to a constraint, which has no type arguments or is one of XState's types.
+  const isGeneric = type.aliasTypeArguments !== undefined || (type as ts.TypeReference).typeArguments !== undefined
+  const parts = type.isIntersection() ? type.types : [type]
+  return isGeneric && parts.some((part) => part.getSymbol()?.declarations?.some(listsMembers))
+}
+
+function listsMembers(declaration: ts.Declaration): boolean {
+  const { isDeclarationFile, fileName } = declaration.getSourceFile()
+  const isListing = ts.isInterfaceDeclaration(declaration) || ts.isTypeLiteralNode(declaration)
+  return isListing && isDeclarationFile && !fileName.includes('/xstate/')
+}
+
+/** An unknown name or member within an action or a guard. It counts as `any`, so the machine keeps its types. */
+const leavesTypes = (error: ts.Diagnostic): boolean =>
+  (unknownNameOf(error) !== undefined || isImplicitAny(error.code) || unknownMember.test(linesOf(error)[0])) &&
+  isInMachine(markedBy(error)) &&
+  keysAround(markedBy(error)).some((key) => /^(?:actions|entry|exit|guards?)$/.test(key))
+
 /** An error in the `types` of a machine, from which all its other types follow. */
 function isOfSetup(error: ts.Diagnostic): boolean {
   const types = ts.findAncestor(
@@ -108,6 +145,8 @@ function isOfSetup(error: ts.Diagnostic): boolean {
   )
   return !!types && isInMachine(types)
 }
+
+const unknownMember = /^Property '.*' does not exist on/
 
 /** A condition in the place of a function, whose parameters it lacks. */
 const lacksFunction = /^Argument of type 'boolean' is not assignable to parameter of type '\(/
