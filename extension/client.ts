@@ -26,6 +26,7 @@ import {
   themeChanged,
   trustChanged,
 } from '../server/wire/editor/messages.js'
+import { informServer, newCompletions } from './importedFiles.js'
 import { targetsInCells } from './notebook/cellPlaces.js'
 import { PromptLenses } from './promptLenses.js'
 import { upToDate } from './staleEdits.js'
@@ -62,19 +63,27 @@ export function startServer(context: ExtensionContext): Server {
     { run: process, debug: { ...process, options: { execArgv: ['--nolazy', '--inspect=6017'] } } },
     clientOptions(file, (document, asked) => lenses.of(document, asked, () => refreshLenses(document))),
   )
+  const notify = <Params>({ method }: NotificationOf<Params>, params: Params) => {
+    if (client.isRunning()) void client.sendNotification(method, params)
+  }
   let started: Promise<void> | undefined
   const start = () => {
     started ??= startClient(client)
     return started
   }
+  let informing: Disposable | undefined
   context.subscriptions.push(
+    { dispose: () => informing?.dispose() },
+    // A server that is started again knows nothing.
+    client.onDidChangeState(({ newState }) => {
+      informing?.dispose()
+      informing = newState === State.Running ? informServer(notify, uriOf) : undefined
+    }),
     workspace.onDidChangeTextDocument(({ document }) => document.languageId === languageId && lenses.edited()),
     workspace.onDidGrantWorkspaceTrust(() => {
       if (started) void client.sendNotification(trustChanged.method, { trusted: true })
     }),
-    window.onDidChangeActiveColorTheme(() => {
-      if (client.isRunning()) void client.sendNotification(themeChanged.method, { theme: themeNow() })
-    }),
+    window.onDidChangeActiveColorTheme(() => notify(themeChanged, { theme: themeNow() })),
   )
   return {
     start,
@@ -168,6 +177,13 @@ function clientOptions(
         const answer = await next(type, params, token)
         const textAt = (uri: string) => workspace.textDocuments.find((document) => uriOf(document.uri) === uri)
         return upToDate(typeof type === 'string' ? type : type.method, answer, textAt) as typeof answer
+      },
+      provideCompletionItem(document, position, context, token, next) {
+        if (document.uri.scheme !== 'file') return next(document, position, context, token)
+        return newCompletions(document, position, async () => {
+          const found = (await next(document, position, context, token)) ?? []
+          return Array.isArray(found) ? found : found.items
+        })
       },
       async provideDefinition(document, position, token, next) {
         const found = await next(document, position, token)

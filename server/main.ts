@@ -30,6 +30,7 @@ import * as files from './lsp/files.js'
 import { FileTexts } from './lsp/fileTexts.js'
 import * as firstNotebook from './lsp/firstNotebook.js'
 import * as handlerNotebook from './lsp/handlerNotebook.js'
+import { Importers } from './lsp/importers.js'
 import { LastReports, TypedReports } from './lsp/lastReports.js'
 import * as lint from './lsp/lint.js'
 import { machineNames } from './lsp/machineNames.js'
@@ -92,10 +93,11 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   exportTrace.register(connection, { viewerPath: places.viewer, layout: (asked) => chartThread.layout(asked) })
   const settings = new Settings(connection, capabilities)
   const asker = new Asker(notebooks, types)
-  const publisher = new DiagnosticPublisher(connection, notebooks)
   const texts = new FileTexts()
+  const publisher = new DiagnosticPublisher(connection, notebooks, texts)
   const { parts } = typesLayout(typesRoot)
-  const machines = new Machines(notebooks, texts, parts)
+  const importers = new Importers()
+  const machines = new Machines(notebooks, texts, importers, parts)
   const edits = new WorkspaceEdits(
     machines,
     capabilities,
@@ -110,13 +112,13 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
     stateHover(machines, followTheme(connection, options?.theme)),
     machineNames(machines, edits),
     roleNames(machines, edits),
-    lint.register(machines, edits, publisher, settings, places.rules),
+    lint.register(connection, machines, edits, publisher, settings, places.rules),
     refactorings(machines, edits),
     acceptFindings(machines, edits, reports, typedReports),
   ]
   diagnostics.register(connection, notebooks, types, publisher, texts)
   cells.register(connection, asker, edits, settings, contributors)
-  const followFiles = files.register(connection, types, texts, capabilities)
+  const followFiles = files.register(connection, types, texts, importers, capabilities)
   const runOptions = {
     kernelPath: options?.kernelPath ?? places.kernel,
     memoryLimitBytes: options?.memoryLimit ?? 2 * 1024 ** 3,

@@ -1,5 +1,5 @@
 /**
- * "Protocol: Show Statechart": shows a machine in a panel beside the notebook. The panel follows the
+ * "Protocol: Show Statechart": shows a machine in a panel beside its notebook or file. The panel follows the
  * cursor and the selected trace.
  */
 import {
@@ -15,23 +15,39 @@ import {
   workspace,
 } from 'vscode'
 import type { CheckedMachine, MachineOfRole, StatechartAt } from '../../server/wire/chart/chart.js'
-import { languageId, notebookType, statechartAt, statechartOf } from '../../server/wire/editor/messages.js'
+import {
+  languageId,
+  notebookType,
+  showStatechart,
+  statechartAt,
+  statechartOf,
+} from '../../server/wire/editor/messages.js'
+import type { SourceOffset } from '../../server/wire/editor/places.js'
 import type { ViewerCommand } from '../../server/wire/editor/viewer.js'
 import type { NodeId } from '../../server/wire/trace/trace.js'
 import type { Server } from '../client.js'
 import type { SelectedTrace } from '../traces/selectedTrace.js'
 import { render, type Viewers } from '../viewers/viewers.js'
+import { answerChart } from './answers.js'
 import { checkedMachine } from './checkedMachine.js'
 import { actingAt, machineMoment } from './machineMoment.js'
 
 /** The panel follows the cursor when cursor and text have been idle this long. */
 const debounceMs = 150
 
+interface InSource {
+  readonly uri: string
+  readonly position: SourceOffset
+}
+
 export function registerStatechart(server: Server, viewers: Viewers, selected: SelectedTrace): Disposable {
   const view = new Statechart(server, viewers, selected)
   return Disposable.from(
     view,
-    commands.registerCommand('protocolNotebook.showStatechart', () => view.open()),
+    // A toolbar passes an argument of its own.
+    commands.registerCommand(showStatechart, (at?: Partial<InSource>) =>
+      view.open(at?.uri && at.position ? { uri: at.uri, position: at.position } : undefined),
+    ),
     viewers.onMessage(({ message }) => message.type === 'nodeChosen' && view.followNode(message.node)),
     selected.onChange(() => void view.followTrace()),
     workspace.onDidChangeNotebookDocument(({ cellChanges }) => {
@@ -64,10 +80,12 @@ class Statechart implements Disposable {
     this.#selected = selected
   }
 
-  async open(): Promise<void> {
+  /** @param at default: the cursor */
+  async open(at?: InSource): Promise<void> {
     const editor = window.activeTextEditor
     const cell = window.activeNotebookEditor?.notebook.notebookType === notebookType ? this.#selectedCell() : undefined
     const found =
+      (at && (await this.#server.request(statechartAt, at))) ??
       (editor && (await this.#at(editor))) ??
       (cell && (await this.#atStart(cell))) ??
       (await this.#ofTrace()) ??
@@ -191,6 +209,8 @@ class Statechart implements Disposable {
     const panel = window.createWebviewPanel('protocolNotebook.statechart', l10n.t('Statechart'), column)
     this.#viewers.add(panel, {
       notebook: () => workspace.notebookDocuments.find(({ uri }) => this.#server.uriOf(uri) === this.#shown?.notebook),
+      withoutNotebook: (message, reply) =>
+        void answerChart(this.#server, { message, reply }, this.#shown?.notebook ?? ''),
       ready: () => this.#shown && this.#show(this.#shown, true),
     })
     panel.onDidDispose(() => {

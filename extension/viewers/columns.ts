@@ -37,15 +37,15 @@ export async function showBeside(uri: Uri): Promise<NotebookDocument> {
 export async function showSource(
   uri: Uri,
   selection: Range,
-  notebook: NotebookDocument,
+  notebook: NotebookDocument | undefined,
   preserveFocus = false,
 ): Promise<void> {
   const owner = workspace.notebookDocuments.find((each) =>
     each.getCells().some(({ document }) => document.uri.toString() === uri.toString()),
   )
-  const isPreview = (tab: Tab) => tab.isPreview && shows(notebook.uri)(tab)
-  if (window.tabGroups.all.some(({ tabs }) => tabs.some(isPreview))) await showNotebook(notebook, true)
-  const viewColumn = columnOf(owner?.uri ?? uri, notebook.uri)
+  const isPreview = (tab: Tab) => tab.isPreview && notebook && shows(notebook.uri)(tab)
+  if (notebook && window.tabGroups.all.some(({ tabs }) => tabs.some(isPreview))) await showNotebook(notebook, true)
+  const viewColumn = columnOf(owner?.uri ?? uri, notebook?.uri ?? uri)
   try {
     await window.showTextDocument(uri, { selection, viewColumn, preserveFocus })
   } catch (error) {

@@ -26,6 +26,8 @@ export interface Received {
 /** What a panel shows. */
 export interface PanelContent {
   notebook(): NotebookDocument | undefined
+  /** Gets the page's messages while no notebook is open for it. */
+  withoutNotebook?(message: ViewerMessage, reply: Received['reply']): void
   /** Called whenever the page has loaded, and is empty. */
   ready(): void
 }
@@ -74,6 +76,7 @@ export class Viewers implements Disposable {
       const notebook = content.notebook()
       const reply = (command: ViewerCommand) => void webview.postMessage(command)
       if (notebook) this.#received.fire({ message, notebook, source: panel, reply })
+      else content.withoutNotebook?.(message, reply)
     })
     webview.options = { enableScripts: true, localResourceRoots: [this.#scripts] }
     webview.html = pageOf({

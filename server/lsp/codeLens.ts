@@ -1,4 +1,4 @@
-/** Code lenses: actions above a protocol, and verdicts above a property. */
+/** Code lenses: actions above a protocol, verdicts above a property, and the statechart of a machine in a file. */
 
 import { basename } from 'node:path'
 import type { ClientCapabilities, CodeLens, Command, Connection } from 'vscode-languageserver/node'
@@ -14,6 +14,7 @@ import {
   checkProtocol,
   doubtProtocol,
   exploreProtocol,
+  showStatechart,
 } from '../wire/editor/messages.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../wire/report.js'
@@ -41,6 +42,7 @@ export function register(
   reports.onChange(refresh)
   typed.onChange(refresh)
   unsaved.onChange(refresh)
+  machines.importers.onChange(refresh)
   const indexing = new Map<string, 'waiting' | 'done'>()
   notebooks.onClose((notebook) => indexing.delete(notebook))
   const indexLater = async (notebook: string) => {
@@ -53,7 +55,7 @@ export function register(
   }
   connection.onCodeLens(async ({ textDocument }) => {
     const asked = notebooks.findCell(textDocument.uri)?.notebook
-    if (asked === undefined) return null
+    if (asked === undefined) return l10n.within(translations, () => lensesInFile(machines, textDocument.uri))
     // After an edit, VS Code delays its request by as long as earlier responses took, and shows the old verdict
     // meanwhile. So the first response does not wait for the notebook to be rendered.
     if (canRefresh && indexing.get(asked) !== 'done') {
@@ -91,6 +93,28 @@ export function register(
           return command ? [lens(property.name, command)] : []
         }),
     ])
+  })
+}
+
+/** A file has no toolbar and no outputs that show its machines, so each has a lens for its statechart. */
+function lensesInFile(machines: Machines, uri: string): CodeLens[] | null {
+  const found = machines.find(uri)
+  if (!found) return null
+  const { document, notebook } = found
+  const own = machines.of(notebook).index.origins.filter(({ source }) => source === document.uri)
+  return onePerPlace(own).map((machine) => {
+    const { variable } = machine
+    const position = document.positionAt(
+      machine.root.body.source === document.uri ? machine.root.body.start : machine.start,
+    )
+    const title = `$(type-hierarchy) ${l10n.t('Statechart')}`
+    return {
+      range: rangeOf(
+        document,
+        variable?.source === document.uri && variable.start < machine.start ? variable : machine,
+      ),
+      command: { title, command: showStatechart, arguments: [{ uri: document.uri, position }] },
+    }
   })
 }
 

@@ -17,11 +17,17 @@ export function registerHover(connection: Connection, asker: Asker, contributors
   connection.onHover(async (params, token) => {
     const { textDocument, position } = params
     const contributed = await firstAnswer(contributors, (each) => each.hover?.(params, token))
-    const described = await asker.ask('hover', textDocument, at(position), token)
+    const summaryOf = () => firstAnswer(contributors, (each) => each.summary?.(params))
     const document = asker.notebooks.findCell(textDocument.uri)?.document
-    if (!described || !document) return contributed ?? null
+    if (!document) {
+      // In a file, the editor's own TypeScript shows the type.
+      const value = await summaryOf()
+      return contributed ?? (value ? { contents: { kind: MarkupKind.Markdown, value } } : null)
+    }
+    const described = await asker.ask('hover', textDocument, at(position), token)
+    if (!described) return contributed ?? null
     const { signature, documentation } = described
-    const summary = (await firstAnswer(contributors, (each) => each.summary?.(params))) ?? described.summary
+    const summary = (await summaryOf()) ?? described.summary
     const parts = [contributed && markdownOf(contributed), `\`\`\`ts\n${signature}\n\`\`\``, summary, documentation]
     const value = parts.filter((part) => part).join('\n\n')
     return {

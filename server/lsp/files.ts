@@ -1,26 +1,43 @@
-/** Tracks the open files that cells may import, including their unsaved changes. */
+/** Tracks the open files that cells may import, including their unsaved changes, and asks for their requests. */
 import {
   type ClientCapabilities,
+  CodeActionKind,
+  CodeActionRequest,
+  CodeLensRequest,
+  CompletionRequest,
   type Connection,
+  DefinitionRequest,
   DidChangeTextDocumentNotification,
   DidCloseTextDocumentNotification,
   DidOpenTextDocumentNotification,
   type DocumentSelector,
+  HoverRequest,
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import type { TypeService } from '../language/types/typeServiceThread.js'
 import { filePath } from '../wire/editor/fileAddress.js'
+import { notebooksOnDisk } from '../wire/editor/messages.js'
 import type { FileTexts } from './fileTexts.js'
+import type { Importers } from './importers.js'
 
-/** This server only needs the texts of these files. Another server provides their language features. */
 const documentSelector: DocumentSelector = [{ scheme: 'file', pattern: '**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs,json}' }]
+
+/**
+ * These files have the editor's own TypeScript, so only the contributors answer. The selector names languages as that
+ * one does, because VS Code takes completions only from the providers whose selectors fit best.
+ */
+const code: DocumentSelector = ['typescript', 'typescriptreact', 'javascript', 'javascriptreact'].map((language) => ({
+  scheme: 'file',
+  language,
+}))
 
 /** @returns a function that asks the editor for the texts. To be called when the editor is ready for requests. */
 export function register(
   connection: Connection,
   types: TypeService,
   texts: FileTexts,
+  importers: Importers,
   { textDocument }: ClientCapabilities,
 ): () => void {
   const documents = new Map<string, TextDocument>()
@@ -30,7 +47,9 @@ export function register(
     // TypeScript gets the text first, because listeners of `texts` ask TypeScript about it.
     types.fileEdited(path, documents.get(uri)?.getText())
     texts.set(uri, documents.get(uri))
+    importers.fileEdited(path, documents.get(uri)?.getText())
   }
+  connection.onNotification(notebooksOnDisk.method, ({ uris }: { uris: string[] }) => importers.notebooksChanged(uris))
   connection.onDidOpenTextDocument(({ textDocument: { uri, languageId, version, text } }) => {
     documents.set(uri, TextDocument.create(uri, languageId, version, text))
     update(uri)
@@ -51,5 +70,10 @@ export function register(
     void client.register(DidCloseTextDocumentNotification.type, { documentSelector })
     const syncKind = TextDocumentSyncKind.Incremental
     void client.register(DidChangeTextDocumentNotification.type, { documentSelector, syncKind })
+    void client.register(CompletionRequest.type, { documentSelector: code, triggerCharacters: ['.', '"', "'", '#'] })
+    void client.register(HoverRequest.type, { documentSelector: code })
+    void client.register(DefinitionRequest.type, { documentSelector: code })
+    void client.register(CodeActionRequest.type, { documentSelector: code, codeActionKinds: [CodeActionKind.QuickFix] })
+    void client.register(CodeLensRequest.type, { documentSelector: code })
   }
 }

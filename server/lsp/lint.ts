@@ -2,12 +2,22 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { type CodeAction, CodeActionKind, type Diagnostic, DiagnosticSeverity } from 'vscode-languageserver/node'
+import {
+  type CodeAction,
+  CodeActionKind,
+  type Connection,
+  type Diagnostic,
+  DiagnosticSeverity,
+} from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import { Causes, type CompilerError } from '../language/lint/causes.js'
 import { inEditor, isIgnored, lookForProblems, type Problem, severitiesFrom } from '../language/lint/lint.js'
 import type { Edit, Fix } from '../language/lint/rule.js'
+import { sameFault } from '../language/lint/sameFault.js'
+import type { MachineIndex } from '../language/machines/machineIndex.js'
 import { fileAddress } from '../wire/editor/fileAddress.js'
+import { type TypeErrorInFile, typeErrorsInFile } from '../wire/editor/messages.js'
+import { brokenImportsIn } from './brokenImports.js'
 import type { Contributor } from './contributor.js'
 import { type Edited, editOrReason, type WorkspaceEdits } from './edits.js'
 import type { Machines } from './machines.js'
@@ -20,11 +30,18 @@ const debounceMs = 300
 
 const source = 'protocol'
 
+/** What the lint has found in the present text of a notebook and its files. */
+interface Linted {
+  readonly index: MachineIndex
+  readonly causes: Causes
+}
+
 /**
- * Runs the lint after each change of a notebook.
+ * Runs the lint after each change of a notebook, or of a file that it imports.
  * @returns the contributor of the quick fixes
  */
 export function register(
+  connection: Connection,
   machines: Machines,
   edits: WorkspaceEdits,
   publisher: DiagnosticPublisher,
@@ -33,8 +50,9 @@ export function register(
 ): Contributor {
   const { notebooks } = machines
   const runs = new Map<string, AbortController>()
-  /** What the lint has found in the present text of each notebook. */
-  const found = new Map<string, Causes>()
+  const found = new Map<string, Linted>()
+  /** Errors of the editor's own TypeScript, by the URI of their file. */
+  const errorsInFiles = new Map<string, readonly TypeErrorInFile[]>()
   const schedule = (notebook: string, delay: number) => {
     found.delete(notebook)
     runs.get(notebook)?.abort()
@@ -43,13 +61,29 @@ export function register(
     const timer = setTimeout(() => void publish(notebook, latest.signal), delay)
     latest.signal.addEventListener('abort', () => clearTimeout(timer))
   }
-  const isHeeded = (problem: Problem): boolean => {
-    const text = notebooks.findCell(problem.source)?.document.getText()
-    return text !== undefined && !isIgnored(text, problem)
+  const end = (notebook: string) => {
+    runs.get(notebook)?.abort()
+    runs.delete(notebook)
+    found.delete(notebook)
+    publisher.setInFiles('lint', notebook, new Map())
   }
-  const atCause = (problem: Problem): Problem => {
-    const moved = problem.cause && { ...problem.cause, rule: problem.rule, severity: problem.severity }
-    return moved && isHeeded(moved) ? moved : problem
+  /** Of the closed notebooks, lints those that an open file needs, because no open notebook imports it. */
+  const followClosed = () => {
+    const needed = machines.importers.all.filter((each) => !notebooks.has(each) && filesOf(each).length > 0)
+    for (const notebook of runs.keys()) if (!notebooks.has(notebook) && !needed.includes(notebook)) end(notebook)
+    for (const notebook of needed) {
+      if (runs.has(notebook)) show(notebook)
+      else schedule(notebook, 0)
+    }
+  }
+  /** The files in which a notebook's findings are shown. */
+  const filesOf = (notebook: string): TextDocument[] =>
+    [...machines.of(notebook).index.ownFiles.keys()]
+      .filter((uri) => notebooks.has(notebook) || machines.find(uri)?.notebook === notebook)
+      .flatMap((uri) => machines.documentOf(uri) ?? [])
+  const isHeeded = (notebook: string, { files, ownFiles }: MachineIndex, problem: Problem): boolean => {
+    const isOwn = problem.source === notebook || notebooks.findCell(problem.source) || ownFiles.has(problem.source)
+    return Boolean(isOwn) && !isIgnored(files.get(problem.source)?.text ?? '', problem)
   }
   const publish = async (notebook: string, signal: AbortSignal): Promise<void> => {
     const severities = severitiesFrom((await settings.section('protocolNotebook')).lint)
@@ -57,42 +91,54 @@ export function register(
     const { index } = machines.of(notebook)
     const problems = await inSlices(lookForProblems(index, severities), signal)
     if (!problems) return
-    const heeded = problems.filter(isHeeded)
-    const causes = new Causes(
-      index,
-      heeded.map((problem) => inEditor(problem, severities)),
-    )
-    found.set(notebook, causes)
-    show(notebook, causes)
+    const heeded = problems.filter((each) => isHeeded(notebook, index, each)).map((each) => inEditor(each, severities))
+    found.set(notebook, { index, causes: new Causes(index, heeded) })
+    show(notebook)
+    if (notebooks.has(notebook)) followClosed()
   }
-  const show = (notebook: string, causes: Causes): void => {
-    const documents = notebooks.cellsOf(notebook).flatMap(({ id }) => notebooks.findCell(id)?.document ?? [])
-    const errors = documents.flatMap((document) =>
-      publisher.typeErrorsOf(document.uri).map((error) => placed(document, error)),
-    )
+  const show = (notebook: string): void => {
+    const { index, causes } = found.get(notebook) ?? {}
+    if (!index || !causes) return
+    const cells = notebooks.cellsOf(notebook).flatMap(({ id }) => notebooks.findCell(id)?.document ?? [])
+    const errors = cells.flatMap((cell) => publisher.typeErrorsOf(cell.uri).map((error) => placed(cell, error)))
+    const atCause = (problem: Problem): Problem => {
+      const moved = problem.cause && { ...problem.cause, rule: problem.rule, severity: problem.severity }
+      return moved && isHeeded(notebook, index, moved) ? moved : problem
+    }
     const shown = causes
       .shownWith(errors)
       .map(atCause)
       .sort((a, b) => a.start - b.start)
-    for (const document of documents) {
-      const diagnostics = shown
+    const diagnosticsIn = (document: TextDocument, adjust = (problem: Problem) => problem) =>
+      shown
         .filter((problem) => problem.source === document.uri)
-        .map((problem) => diagnosticOf(machines, problem, pages, rangeOf(document, problem)))
-      const hides: Hides = (other) => other.source === 'ts' && causes.explains(placed(document, other))
-      publisher.set('lint', document.uri, document.version, diagnostics, causes.mayExplain ? hides : undefined)
+        .map((problem) => diagnosticOf(machines, adjust(problem), pages, rangeOf(document, problem)))
+    for (const cell of cells) {
+      const diagnostics = [...brokenImportsIn(cell, machines, index, shown), ...diagnosticsIn(cell)]
+      const hides: Hides = (other) => other.source === 'ts' && causes.explains(placed(cell, other))
+      publisher.set('lint', cell.uri, cell.version, diagnostics, causes.mayExplain ? hides : undefined)
     }
+    const inFiles = filesOf(notebook).map((file) => {
+      const underlined = (errorsInFiles.get(file.uri) ?? []).map((error) => placed(file, error))
+      // We cannot hide another server's error. A hint is no second underline, but keeps the advice and the quick fix.
+      const adjust = (problem: Problem): Problem =>
+        underlined.some(sameFault(index, problem)) ? { ...problem, severity: 'hint' } : problem
+      return [file.uri, diagnosticsIn(file, adjust)] as const
+    })
+    publisher.setInFiles('lint', notebook, new Map(inFiles))
   }
-  publisher.onTypeErrors((cell) => {
-    const notebook = notebooks.findCell(cell)?.notebook ?? ''
-    const causes = found.get(notebook)
-    if (causes) show(notebook, causes)
+  publisher.onTypeErrors((cell) => show(notebooks.findCell(cell)?.notebook ?? ''))
+  connection.onNotification(typeErrorsInFile.method, ({ uri, errors }: { uri: string; errors: TypeErrorInFile[] }) => {
+    if (errors.length > 0) errorsInFiles.set(uri, errors)
+    else errorsInFiles.delete(uri)
+    for (const [notebook, { index }] of found) if (index.ownFiles.has(uri)) show(notebook)
   })
   notebooks.onChange((notebook) => schedule(notebook, runs.has(notebook) ? debounceMs : firstDelayMs))
   notebooks.onClose((notebook) => {
-    runs.get(notebook)?.abort()
-    runs.delete(notebook)
-    found.delete(notebook)
+    end(notebook)
+    followClosed()
   })
+  machines.importers.onChange(followClosed)
   settings.onChange(() => {
     for (const notebook of runs.keys()) schedule(notebook, debounceMs)
   })
@@ -103,14 +149,14 @@ export function register(
     codeActions({ context, textDocument }) {
       return context.diagnostics.flatMap((diagnostic): CodeAction[] => {
         if (diagnostic.source !== source || !/^PN\d+$/.test(String(diagnostic.code))) return []
-        const cell = notebooks.findCell(textDocument.uri)
-        if (!cell) return []
-        const { index } = machines.of(cell.notebook)
+        const text = machines.find(textDocument.uri)
+        if (!text) return []
+        const { index } = machines.of(text.notebook)
         const { fix, stamps } = (diagnostic.data ?? {}) as Partial<FixOfTexts>
         // Offer the fix only if its texts are unchanged since the lint ran. Otherwise its offsets are stale.
         const isCurrent = Object.entries(stamps ?? {}).every(([source, stamp]) => machines.stampOf(source) === stamp)
         const quickFix = fix && isCurrent && offered(fix.title, diagnostic, edits.ofIndex(index, fix.edits))
-        const ignore = ignoring(cell.document, diagnostic)
+        const ignore = ignoring(text.document, diagnostic)
         return [
           ...(quickFix ? [{ ...quickFix, isPreferred: true }] : []),
           offered(`Ignore ${diagnostic.code} here`, diagnostic, edits.ofIndex(index, [ignore])),
@@ -148,7 +194,7 @@ function diagnosticOf(
 const stampsOf = (machines: Machines, { edits }: Fix) =>
   Object.fromEntries(edits.map(({ source }) => [source, machines.stampOf(source)]))
 
-const placed = (document: TextDocument, { range, code, message }: Diagnostic): CompilerError => ({
+const placed = (document: TextDocument, { range, code, message }: Diagnostic | TypeErrorInFile): CompilerError => ({
   source: document.uri,
   start: document.offsetAt(range.start),
   end: document.offsetAt(range.end),

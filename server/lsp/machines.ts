@@ -1,9 +1,10 @@
-/** Indexes of the machines in open notebooks. They always match the current texts. */
+/** Indexes of the machines in open notebooks, and in those that import an open file. They always match the current texts. */
 
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
 import type { Location, Range, TextDocumentPositionParams } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
+import type { CellSource } from '../language/cell.js'
 import { libraryFiles } from '../language/machines/libraryFiles.js'
 import { indexMachines, type MachineIndex, ParsedTexts } from '../language/machines/machineIndex.js'
 import { Occurrences } from '../language/machines/names/occurrences.js'
@@ -16,6 +17,7 @@ import { isXState } from '../language/project/xstateCopy.js'
 import { getOrMake } from '../wire/collections.js'
 import { documentName, fileAddress, filePath } from '../wire/editor/fileAddress.js'
 import type { FileTexts } from './fileTexts.js'
+import type { Importers } from './importers.js'
 import { type OpenNotebooks, rangeOf } from './notebooks.js'
 
 /** Machines and names of one notebook. */
@@ -33,25 +35,39 @@ interface Known extends NotebookMachines {
 export class Machines {
   readonly notebooks: OpenNotebooks
   readonly files: FileTexts
+  readonly importers: Importers
   readonly #known = new Map<string, Known>()
   readonly #texts = new Map<string, ParsedTexts>()
   /** Folder with the sources of the library's machines. */
   readonly #parts: string
 
   /** @param parts folder with the sources of the library's machines */
-  constructor(notebooks: OpenNotebooks, files: FileTexts, parts: string) {
+  constructor(notebooks: OpenNotebooks, files: FileTexts, importers: Importers, parts: string) {
     this.notebooks = notebooks
     this.files = files
+    this.importers = importers
     this.#parts = parts
-    notebooks.onClose((notebook) => {
-      this.#known.delete(notebook)
-      this.#texts.delete(notebook)
-    })
+    notebooks.onClose(() => this.#forgetOthers())
+    importers.onChange(() => this.#forgetOthers())
   }
 
-  /** Index of the notebook at a position of the editor, with the cell and the offset; `undefined` outside cells. */
+  /** URIs of the notebooks that have an index. The open ones come first. */
+  get all(): string[] {
+    return [...new Set([...this.notebooks.all, ...this.importers.all])]
+  }
+
+  /** Document of a cell with its notebook, or of an open file with the first notebook that imports it. */
+  find(uri: string): { readonly document: TextDocument; readonly notebook: string } | undefined {
+    const cell = this.notebooks.findCell(uri)
+    if (cell || !this.files.isEdited(uri)) return cell
+    const document = this.files.documentOf(uri)
+    const notebook = document && this.all.find((each) => this.of(each).index.ownFiles.has(document.uri))
+    return document && notebook ? { document, notebook } : undefined
+  }
+
+  /** Index of the notebook at a position of the editor, with the document and the offset. See {@link find}. */
   at({ textDocument, position }: TextDocumentPositionParams) {
-    const found = this.notebooks.findCell(textDocument.uri)
+    const found = this.find(textDocument.uri)
     if (!found) return undefined
     const { index, occurrences } = this.of(found.notebook)
     return { index, occurrences, ...found, offset: found.document.offsetAt(position) }
@@ -63,7 +79,7 @@ export class Machines {
     if (before?.revision === revision && this.#areUnchanged(before.files)) return before
     const texts = getOrMake(this.#texts, notebook, () => new ParsedTexts())
     const files = new Map<string, string>()
-    const cells = this.notebooks.cellsOf(notebook)
+    const cells = this.notebooks.has(notebook) ? this.notebooks.cellsOf(notebook) : this.#onDisk(notebook, files)
     const find = libraryFiles(this.#parts, (specifier, importer) => this.#find(notebook, specifier, importer, files))
     const index = indexMachines(cells, find, texts)
     const known = { revision, files, index, occurrences: new Occurrences(index) }
@@ -104,6 +120,22 @@ export class Machines {
   locationOf(place: Place): Location | undefined {
     const range = this.rangeOf(place)
     return range && { uri: place.source, range }
+  }
+
+  #forgetOthers(): void {
+    const { all } = this
+    for (const notebook of this.#known.keys()) {
+      if (all.includes(notebook)) continue
+      this.#known.delete(notebook)
+      this.#texts.delete(notebook)
+    }
+  }
+
+  /** The code of a closed notebook, as one text whose positions are those of its file. */
+  #onDisk(notebook: string, files: Map<string, string>): CellSource[] {
+    files.set(notebook, this.files.stampOf(notebook))
+    const document = this.files.documentOf(notebook)
+    return document ? [{ id: notebook, text: codeOf(document.getText()) }] : []
   }
 
   #areUnchanged(files: ReadonlyMap<string, string>): boolean {

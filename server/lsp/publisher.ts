@@ -1,6 +1,8 @@
-/** Sends diagnostics to the editor. For each cell it joins the diagnostics of all sources. */
+/** Sends diagnostics to the editor. For each cell and file it joins the diagnostics of all sources. */
+import { isDeepStrictEqual } from 'node:util'
 import { type Connection, type Diagnostic, DiagnosticSeverity } from 'vscode-languageserver/node'
-import { getOrMake } from '../wire/collections.js'
+import { appendTo, getOrMake } from '../wire/collections.js'
+import type { FileTexts } from './fileTexts.js'
 import type { OpenNotebooks } from './notebooks.js'
 
 /** Source of diagnostics. */
@@ -10,7 +12,7 @@ export type DiagnosticSource = 'typescript' | 'lint' | 'check' | 'doubt'
 const staticSources: readonly DiagnosticSource[] = ['typescript', 'lint']
 
 export interface Found extends Diagnostic {
-  /** Selects the type errors and lint problems, in any cell, that may have caused this one. They hide it. */
+  /** Selects the type errors and lint problems, in any cell or imported file, that may have caused this one. They hide it. */
   readonly followsFrom?: (cell: string, other: Diagnostic) => boolean
 }
 
@@ -21,22 +23,37 @@ interface SourceDiagnostics {
   readonly hides?: Hides | undefined
 }
 
+/** What a source has found for one notebook in the files that it imports. */
+interface InFiles {
+  readonly source: DiagnosticSource
+  readonly notebook: string
+  /** By the URI of the file. */
+  readonly found: Map<string, readonly Found[]>
+}
+
 /** Returns true for a diagnostic of another source that is hidden, because this source explains the fault better. */
 export type Hides = (other: Diagnostic) => boolean
 
 const isError = ({ severity }: Diagnostic): boolean => severity === DiagnosticSeverity.Error
 
+const isRepeated = (one: Diagnostic, other: Diagnostic): boolean =>
+  one.code === other.code && one.message === other.message && isDeepStrictEqual(one.range, other.range)
+
 export class DiagnosticPublisher {
   readonly #connection: Connection
   readonly #notebooks: OpenNotebooks
+  readonly #texts: FileTexts
   readonly #published = new Map<string, Map<DiagnosticSource, SourceDiagnostics>>()
-  /** Diagnostics in imported files, by the source and notebook that have found them, and by the URI of the file. */
-  readonly #inFiles = new Map<string, ReadonlyMap<string, readonly Found[]>>()
+  readonly #inFiles = new Map<string, InFiles>()
+  /** What the editor shows in each file that has diagnostics. */
+  readonly #sentToFiles = new Map<string, readonly Diagnostic[]>()
   #typeErrorsChanged: ((cell: string) => void) | undefined
 
-  constructor(connection: Connection, notebooks: OpenNotebooks) {
+  constructor(connection: Connection, notebooks: OpenNotebooks, texts: FileTexts) {
     this.#connection = connection
     this.#notebooks = notebooks
+    this.#texts = texts
+    texts.onChange(() => this.#sendFiles())
   }
 
   /**
@@ -57,11 +74,16 @@ export class DiagnosticPublisher {
     if (source === 'typescript' && [...diagnostics, ...(before?.diagnostics ?? [])].some(isError))
       this.#typeErrorsChanged?.(cell)
     this.#send(cell)
-    if (!staticSources.includes(source)) return
-    for (const other of this.#published.keys()) {
-      const mayChange = this.#current(other, 'check')?.diagnostics.some(({ followsFrom }) => followsFrom)
-      if (other !== cell && mayChange) this.#send(other)
+    if (staticSources.includes(source)) this.#causesChanged(cell)
+  }
+
+  /** Sends again what may follow from a type error or a lint problem. */
+  #causesChanged(sent?: string): void {
+    for (const cell of this.#published.keys()) {
+      const mayChange = this.#current(cell, 'check')?.diagnostics.some(({ followsFrom }) => followsFrom)
+      if (cell !== sent && mayChange) this.#send(cell)
     }
+    this.#sendFiles()
   }
 
   #send(cell: string): void {
@@ -76,10 +98,15 @@ export class DiagnosticPublisher {
 
   /** Also true until the types of the cell have been checked, so that no diagnostic flashes up. */
   #mayHaveCause(cell: string, isCause: NonNullable<Found['followsFrom']>): boolean {
-    if (!this.#current(cell, 'typescript')) return true
-    return [...this.#published.keys()].some((other) =>
-      staticSources.some((source) => this.#current(other, source)?.diagnostics.some((each) => isCause(other, each))),
+    return !this.#current(cell, 'typescript') || this.#hasCause(this.#notebooks.findCell(cell)?.notebook, isCause)
+  }
+
+  #hasCause(notebook: string | undefined, isCause: NonNullable<Found['followsFrom']>): boolean {
+    const inCells = [...this.#published.keys()].flatMap((cell) =>
+      staticSources.map((source) => [cell, this.#current(cell, source)?.diagnostics ?? []] as const),
     )
+    const inFiles = this.#inFiles.get(`lint ${notebook}`)?.found ?? []
+    return [...inCells, ...inFiles].some(([uri, diagnostics]) => diagnostics.some((each) => isCause(uri, each)))
   }
 
   /** What a source has found in the present text of a cell. */
@@ -101,13 +128,39 @@ export class DiagnosticPublisher {
   /** Replaces the diagnostics of a source in the files that a notebook imports. @param found by file */
   setInFiles(source: DiagnosticSource, notebook: string, found: ReadonlyMap<string, readonly Found[]>): void {
     const key = `${source} ${notebook}`
-    const changed = new Set([...(this.#inFiles.get(key)?.keys() ?? []), ...found.keys()])
-    if (found.size > 0) this.#inFiles.set(key, found)
-    else this.#inFiles.delete(key)
-    for (const uri of changed) {
-      const diagnostics = [...this.#inFiles.values()].flatMap((byFile) => byFile.get(uri) ?? [])
+    if (found.size > 0) this.#inFiles.set(key, { source, notebook, found: new Map(found) })
+    else if (!this.#inFiles.delete(key)) return
+    if (staticSources.includes(source)) this.#causesChanged()
+    else this.#sendFiles()
+  }
+
+  /** Sends the diagnostics of the files in which they have changed. */
+  #sendFiles(): void {
+    const present = this.#presentInFiles()
+    for (const uri of new Set([...this.#sentToFiles.keys(), ...present.keys()])) {
+      const diagnostics = present.get(uri) ?? []
+      if (isDeepStrictEqual(diagnostics, this.#sentToFiles.get(uri))) continue
+      if (diagnostics.length > 0) this.#sentToFiles.set(uri, diagnostics)
+      else this.#sentToFiles.delete(uri)
       void this.#connection.sendDiagnostics({ uri, diagnostics })
     }
+  }
+
+  /** The diagnostics of each file. One that several notebooks have found occurs once. */
+  #presentInFiles(): Map<string, Diagnostic[]> {
+    const present = new Map<string, Diagnostic[]>()
+    for (const { source, notebook, found } of this.#inFiles.values()) {
+      for (const [uri, diagnostics] of found) {
+        // A kernel runs the file on disk, so what it has found is not about an unsaved text.
+        if (!staticSources.includes(source) && this.#texts.isUnsaved(uri)) found.delete(uri)
+        else
+          for (const { followsFrom, ...diagnostic } of diagnostics) {
+            const isShown = present.get(uri)?.some((other) => isRepeated(diagnostic, other))
+            if (!isShown && !(followsFrom && this.#hasCause(notebook, followsFrom))) appendTo(present, uri, diagnostic)
+          }
+      }
+    }
+    return present
   }
 
   /** TypeScript's errors in the present text of a cell, including the hidden ones. */

@@ -12,12 +12,15 @@ import type { Machines } from './machines.js'
 export function refactorings(machines: Machines, edits: WorkspaceEdits): Contributor {
   return {
     codeActions({ textDocument: { uri }, range, context: { only } }) {
-      const found = machines.notebooks.findCell(uri)
+      const found = machines.find(uri)
       if (!found) return undefined
       const { document, notebook } = found
       const { index } = machines.of(notebook)
+      // In a file, refactorings are left to the editor's own TypeScript, which also does the renaming that follows them.
+      const isOffered = ({ kind }: Refactoring) => kind === 'quickfix' || !index.ownFiles.has(document.uri)
       const span = { source: uri, start: document.offsetAt(range.start), end: document.offsetAt(range.end) }
       return refactoringsAt(index, span)
+        .filter(isOffered)
         .filter(({ kind }) => !only || only.some((wanted) => kind === wanted || kind.startsWith(`${wanted}.`)))
         .map((refactoring) => actionOf(index, edits, refactoring))
     },

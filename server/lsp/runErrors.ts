@@ -82,7 +82,7 @@ export function causesOf(
   }
 }
 
-/** Selects the slips in the statements of a stack, and in the code that ran before them. */
+/** Selects the slips in the statements of a stack, and in the code that ran before them, such as imported files. */
 export function slipsBefore(
   cells: readonly LinkedCell[],
   stack: readonly SourcePosition[],
@@ -95,5 +95,6 @@ export function slipsBefore(
   const lastLines = new Map(withUsedCells(cells, onStack).map(({ id }) => [id, Number.POSITIVE_INFINITY]))
   const last = onStack.at(-1)?.id
   if (last) lastLines.set(last, Math.max(...stack.filter(({ uri }) => uri === last).map(lastLineOf)))
-  return (uri, other) => isSlip(other) && other.range.start.line <= (lastLines.get(uri) ?? -1)
+  const lastLineIn = (uri: string) => lastLines.get(uri) ?? (uri.startsWith('file:') ? Number.POSITIVE_INFINITY : -1)
+  return (uri, other) => isSlip(other) && other.range.start.line <= lastLineIn(uri)
 }

@@ -13,6 +13,7 @@ import { answer } from './requests.js'
 
 export function register(connection: Connection, machines: Machines, thread: ChartThread): void {
   const { notebooks } = machines
+  const isIndexed = (notebook: string) => machines.all.includes(notebook)
   const logFailure = (what: string) => (error: unknown) => {
     connection.console.error(`${what} was not laid out: ${String(error)}`)
     return null
@@ -23,21 +24,21 @@ export function register(connection: Connection, machines: Machines, thread: Cha
   answer(connection, statechartAt, async ({ uri, position }) => {
     const cell = notebooks.findCell(uri)
     // Any of the notebooks may import the file.
-    for (const notebook of cell ? [cell.notebook] : notebooks.all) {
+    for (const notebook of cell ? [cell.notebook] : machines.all) {
       await notebooks.drawn(notebook)
-      const found = notebooks.has(notebook) && chartAt(machines, notebook, uri, position)
+      const found = isIndexed(notebook) && chartAt(machines, notebook, uri, position)
       if (found) return found
     }
     return null
   })
 
   answer(connection, statechartOf, ({ notebook, of }) => {
-    const machine = notebooks.has(notebook) && machineOf(machines, notebook, of)
+    const machine = isIndexed(notebook) && machineOf(machines, notebook, of)
     return machine ? chartOf(machines, notebook, machine.origin, []) : null
   })
 
   answer(connection, placeOfPart, ({ notebook, of, part }) => {
-    const machine = notebooks.has(notebook) && machineOf(machines, notebook, of)
+    const machine = isIndexed(notebook) && machineOf(machines, notebook, of)
     const parts = machine ? partsOf(machine) : []
     const found = parts.find(({ id }) => id === part)
     // A name shared by several parts belongs to none of them. The machine itself is located at its variable.

@@ -1,4 +1,4 @@
-/** Runs the lint on the cells of a notebook file. */
+/** Runs the lint on the cells of a notebook file, and on the user's files that they import. */
 import ts from 'typescript'
 import { isIgnored, problemsIn, type Severities, severitiesFrom } from '../language/lint/lint.js'
 import type { Severity as RuleSeverity } from '../language/lint/rule.js'
@@ -7,7 +7,7 @@ import type { FileCell } from './notebookFile.js'
 import type { Finding, Severity } from './reporters/finding.js'
 
 /**
- * Problems that the editor shows, in the order of the lines.
+ * Problems that the editor shows, in the order of the lines: those of the cells, then those of each file.
  * @param parts folder with the sources of the library's machines
  */
 export function lintCells(
@@ -18,7 +18,8 @@ export function lintCells(
 ): readonly Finding[] {
   const index = machineIndexOf(cells, parts)
   const problems = problemsIn(index, severities)
-  return cells.flatMap(({ id, text }) =>
+  const files = [...index.ownFiles.keys()].map((id) => ({ id, text: index.files.get(id)?.text ?? '' }))
+  return [...cells, ...files].flatMap(({ id, text }) =>
     problems
       .filter((problem) => problem.source === id && !isIgnored(text, problem))
       .sort((one, other) => one.start - other.start)

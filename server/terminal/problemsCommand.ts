@@ -53,7 +53,15 @@ type ExamineAll = (find: FindProblems) => Promise<ExaminedNotebook[]>
 
 function lint({ parts }: CommandLineOptions, examineAll: ExamineAll): Promise<ExaminedNotebook[]> {
   const severities = lintSettings()
-  return examineAll(async (file, cells) => lintCells(file, cells, parts, severities))
+  // Several notebooks may import one file. Its problems belong to the first that finds them.
+  const reported = new Set<string>()
+  const isNew = ({ file, line, column, endLine, endColumn, rule }: Finding): boolean => {
+    const key = JSON.stringify([file, line, column, endLine, endColumn, rule])
+    return !reported.has(key) && Boolean(reported.add(key))
+  }
+  return examineAll(async (file, cells) =>
+    lintCells(file, cells, parts, severities).filter((finding) => finding.file === file || isNew(finding)),
+  )
 }
 
 async function checkTypes(

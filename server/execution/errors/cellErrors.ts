@@ -1,7 +1,7 @@
 /** The errors of cells as the author sees them: at their line, and in the words of their code. */
 import { readFileSync } from 'node:fs'
 import ts from 'typescript'
-import { type LinkedCell, type ParsedCell, parseCell } from '../../language/cells.js'
+import { analyseCells, type LinkedCell, type ParsedCell } from '../../language/cells.js'
 import { nodeAt } from '../../language/syntax.js'
 import { syntaxFaultOf } from '../../language/syntaxFault.js'
 import { columnsOf } from '../../text/index.js'
@@ -42,9 +42,7 @@ export function explainError(
   const error = withLaterCell(withCulprit(thrown, cells), cell, layout)
   const position = error.frames[0]?.position
   if (!position) return error
-  const source =
-    cells.find(({ id }) => id === position.uri) ??
-    unlessThrown(() => parseCell({ id: position.uri, text: readFileSync(filePath(position.uri) ?? '', 'utf8') }))
+  const source = sourceAt(position, cells)
   const line = source?.text.split(lineBreak)[position.line]
   const node = source && nodeAtPosition([source], position)
   const unawaited = node && error.name === 'TypeError' ? missingAwaitAt(node, cells) : undefined
@@ -54,6 +52,11 @@ export function explainError(
     ...(line?.trim() && { excerpt: excerptOf(line, position.column) }),
   }
 }
+
+/** The cell at a position, or else the file, which is read like a cell without others. */
+const sourceAt = ({ uri }: SourcePosition, cells: readonly LinkedCell[]): LinkedCell | undefined =>
+  cells.find(({ id }) => id === uri) ??
+  unlessThrown(() => analyseCells([{ id: uri, text: readFileSync(filePath(uri) ?? '', 'utf8') }])[0])
 
 /** `undefined` for a position that is not in the code of a cell. */
 export function nodeAtPosition(
@@ -66,9 +69,12 @@ export function nodeAtPosition(
   return node === tree ? undefined : node
 }
 
-function withCulprit(error: CellError, cells: readonly LinkedCell[]): CellError {
+function withCulprit(error: CellError, notebook: readonly LinkedCell[]): CellError {
   const top = error.frames[0]?.position
-  const node = top && nodeAtPosition(cells, top)
+  const source = top && sourceAt(top, notebook)
+  if (!top || !source) return error
+  const cells = notebook.includes(source) ? notebook : [source]
+  const node = nodeAtPosition(cells, top)
   const call = ts.findAncestor(node, ts.isCallExpression)
   // A frame among the arguments is in a function of the author, which is the right place already.
   const culprit = node && call && node.pos < call.arguments.pos && culpritOf(error, call, cells)

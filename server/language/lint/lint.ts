@@ -33,6 +33,7 @@ export function* lookForProblems(index: MachineIndex, severities: Severities): G
     const severity = severities[rule.code] ?? rule.severity
     if (severity === 'off') continue
     for (const finding of rule.find(notebook)) {
+      if (finding.isUnusedOption && index.ownFiles.has(finding.source)) continue
       // Machines made from the same text have the same problem at the same place.
       const key = `${rule.code} ${finding.source} ${finding.start} ${finding.end}`
       const isLowered = finding.harm === 'none' && severity !== 'hint'

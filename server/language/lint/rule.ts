@@ -33,7 +33,9 @@ export interface Finding extends Place {
   readonly harm?: 'none' | 'possible' | undefined
   /** Set for what is evidently a slip of writing. The editor shows it as an error, unless the settings give a severity. */
   readonly isEvident?: boolean
-  /** The finding at the place that needs the edit, if that is elsewhere. The editor shows it instead, if it is in a cell. */
+  /** Set for an option of a machine that this notebook does not use. In a file it is not reported: another notebook may. */
+  readonly isUnusedOption?: boolean
+  /** The finding at the place that needs the edit, if that is elsewhere. The editor shows it instead, if it is the user's. */
   readonly cause?: Finding | undefined
 }
 

@@ -20,7 +20,7 @@ import { type StateTest, stateTests } from './names/stateTests.js'
 import { Catalog, isPartMaker } from './reading/catalog.js'
 import type { DeclaredCrash, DeclaredProtocol } from './reading/declaredProtocol.js'
 import { argumentOf, type Value } from './reading/follow.js'
-import type { Code, Name, Unfollowed } from './reading/place.js'
+import type { Code, Name, Place, Unfollowed } from './reading/place.js'
 import { crashesOfSimulation, crashesUpTo } from './reading/protocols.js'
 import { Reader } from './reading/reader.js'
 import { type FindFile, ParsedTexts, Sources } from './reading/sources.js'
@@ -34,6 +34,11 @@ export interface MachineIndex {
    * of them.
    */
   readonly files: ReadonlyMap<string, ts.SourceFile>
+  /**
+   * The user's files that the cells import, directly or not: no packages and no notebooks. Each id comes with the
+   * import in a cell that leads to the file.
+   */
+  readonly ownFiles: ReadonlyMap<string, Place>
   /** Follows names to their values, for requests that the lists below do not answer. */
   readonly reader: Reader
   /** All machines, in no order. A machine that a function makes occurs once for each known call. */
@@ -144,6 +149,7 @@ export function indexMachines(
   texts.keep(new Set(files.keys()))
   return {
     files,
+    ownFiles: new Map([...sources.ownFiles].map(([id, specifier]) => [id, reader.place(specifier)])),
     reader,
     eventNames,
     machines,

@@ -196,11 +196,16 @@ export const unsentMessage: Rule = {
         yield {
           ...trigger.type,
           message: `Nobody sends "${name}": no role, no input and no \`raise\`. Send it, or remove this transition.`,
+          isUnusedOption: isInput(machine, name),
         }
       }
     }
   },
 }
+
+/** True for an event that a machine declares, but not as a `Message`: it comes from outside, if a protocol says so. */
+const isInput = ({ setup }: Machine, name: string): boolean =>
+  setup?.events?.members.some(({ type, message }) => type.name === name && !message) === true
 
 /** All strings in calls that simulate, because workloads and timelines name events there. */
 const givenInSimulations = bySyntax((file: ts.SourceFile): readonly string[] =>

@@ -71,7 +71,8 @@ export const neverTaken: Rule = {
         for (const transition of transitions) {
           if (constantOf(index, machine, transition.guard) === false) {
             const { guard } = transition
-            yield { ...guard!, message: 'This transition is never taken: its guard is always false.' }
+            const message = 'This transition is never taken: its guard is always false.'
+            yield { ...guard!, message, isUnusedOption: isSwitch(guard) }
             continue
           }
           const before = transitions.find(
@@ -81,7 +82,7 @@ export const neverTaken: Rule = {
           if (before) {
             const message =
               'This transition is never taken: an earlier transition for the same event has no guard. Put this transition first.'
-            yield { ...transition, message }
+            yield { ...transition, message, isUnusedOption: isSwitch(before.guard) }
           }
         }
       }
@@ -108,6 +109,9 @@ function* neverInParents(index: MachineIndex, machine: Machine) {
     }
   }
 }
+
+/** True for a guard that `.provide(...)` can replace. */
+const isSwitch = (guard: Guard | undefined): boolean => guard?.kind === 'named'
 
 const leadsAway = (state: StateNode, { targets }: Transition): boolean =>
   targets.length > 0 && targets.every(({ state: target }) => target && !isInside(target, state))

@@ -3,6 +3,7 @@
 import ts from 'typescript'
 import { traitsOf } from '../../../wire/globals.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
+import type { Code } from '../../machines/reading/place.js'
 import { nodesIn, unwrapped } from '../../syntax.js'
 import { codeOfAll, isWithin, placeIn, plainActionsOf } from '../codeOf.js'
 import { type Functions, isFunction } from '../functions.js'
@@ -30,6 +31,14 @@ const meanings: { readonly [name: string]: RegExp } = {
   'Date.now': /\b(now|skew)\s*:/,
 }
 
+/** The code that a check may run. A file may also have machines that only the application uses. */
+const checkedCodeIn = (index: MachineIndex): Code[] =>
+  codeOfAll(
+    index.machines.filter(
+      ({ source, origin }) => !index.ownFiles.has(source) || index.protocolsWith(origin).length > 0,
+    ),
+  )
+
 /** Random numbers, clocks, input and output, in code whose result may depend only on context and event. */
 export const impureCode: Rule = {
   code: 'PN110',
@@ -40,7 +49,7 @@ export const impureCode: Rule = {
     const hasMeaning = (called: string) =>
       index.protocols.some(({ node }) => meanings[called]?.test(node.getSourceFile().text))
     const plain = new Set(index.machines.flatMap(plainActionsOf).map(({ node }) => node))
-    for (const code of codeOfAll(index.machines)) {
+    for (const code of checkedCodeIn(index)) {
       const nodes = functions.within(code.node)
       // A check runs neither a plain action that has effects, nor the body of a promise or a stream.
       const notRun = new Set(nodes.flatMap((node) => (plain.has(node) || isLogic(node) ? functions.within(node) : [])))
@@ -93,7 +102,7 @@ export const notPlain: Rule = {
   name: 'context-not-plain',
   severity: 'error',
   *find({ index, functions }) {
-    for (const code of codeOfAll(index.machines)) {
+    for (const code of checkedCodeIn(index)) {
       for (const call of functions.within(code.node)) {
         if (!ts.isCallExpression(call) || call.expression.getText() !== 'assign' || !call.arguments[0]) continue
         for (const node of assigned(call.arguments[0], functions).flatMap((value) => [...valuesIn(value)])) {
@@ -149,7 +158,7 @@ export const unexplorable: Rule = {
   name: 'actor-not-explorable',
   severity: 'error',
   *find({ index }) {
-    for (const code of codeOfAll(index.machines)) {
+    for (const code of checkedCodeIn(index)) {
       for (const node of nodesIn(code.node).filter(ts.isCallExpression)) {
         if (!/(^|\.)spawn(Child)?$/.test(node.expression.getText())) continue
         const logic = node.arguments[0] && unwrapped(node.arguments[0])

@@ -1,8 +1,11 @@
 /** The parsed cells and files of a machine index, and name resolution across them. */
 import ts from 'typescript'
 import { appendTo } from '../../../wire/collections.js'
+import { isOwnModule } from '../../../wire/ownModules.js'
 import type { CellSource } from '../../cell.js'
 import { specifierOf } from '../../imports.js'
+import { isNotebook } from '../../notebookFile.js'
+import { isInstalled } from '../../project/tsconfigs.js'
 import { bySyntax } from '../../syntax.js'
 import { type BindingPath, bindingOf, bindingsOf, exportedFrom, type NameDeclaration } from './scopes.js'
 
@@ -62,8 +65,8 @@ export class Sources {
     const files = new Set(this.#cells.keys())
     // The loop also visits the files that it appends, because files import files.
     for (const file of files) {
-      for (const specifier of specifiersOf(file).filter((each) => !isPackage(each))) {
-        const imported = this.#imported(specifier, file)
+      for (const specifier of specifiersOf(file).filter(({ text }) => !isPackage(text))) {
+        const imported = this.#imported(specifier.text, file)
         if (imported) files.add(imported)
       }
     }
@@ -73,6 +76,23 @@ export class Sources {
   /** All syntax trees by their ids, also those of packages that were followed so far. */
   get all(): ReadonlyMap<string, ts.SourceFile> {
     return new Map([...this.#ids].map(([file, id]) => [id, file]))
+  }
+
+  /** The user's files that were followed so far, by their ids, each with the specifier in a cell that leads to it. */
+  get ownFiles(): ReadonlyMap<string, ts.StringLiteral> {
+    const reached = new Map<ts.SourceFile, ts.StringLiteral | undefined>(
+      [...this.#cells.keys()].map((cell) => [cell, undefined]),
+    )
+    const own = new Map<string, ts.StringLiteral>()
+    for (const [importer, inCell] of reached) {
+      for (const specifier of specifiersOf(importer).filter(({ text }) => !isOwnModule(text))) {
+        const file = this.#imports.get(this.#importKey(specifier.text, importer))
+        if (!file || reached.has(file) || isInstalled(this.idOf(file))) continue
+        reached.set(file, inCell ?? specifier)
+        if (!isNotebook(this.idOf(file))) own.set(this.idOf(file), inCell ?? specifier)
+      }
+    }
+    return own
   }
 
   idOf(file: ts.SourceFile): string {
@@ -118,12 +138,16 @@ export class Sources {
   }
 
   #imported(specifier: string, importer: ts.SourceFile): ts.SourceFile | undefined {
-    const key = `${this.idOf(importer)}\n${specifier}`
+    const key = this.#importKey(specifier, importer)
     if (!this.#imports.has(key)) {
       const found = this.#find(specifier, this.idOf(importer))
       this.#imports.set(key, found && this.#add(found))
     }
     return this.#imports.get(key)
+  }
+
+  #importKey(specifier: string, importer: ts.SourceFile): string {
+    return `${this.idOf(importer)}\n${specifier}`
   }
 
   #add(source: CellSource): ts.SourceFile {
@@ -135,6 +159,6 @@ export class Sources {
 
 const isPackage = (specifier: string): boolean => !/^\.{0,2}\//.test(specifier)
 
-const specifiersOf = bySyntax((file: ts.SourceFile): readonly string[] =>
-  file.statements.flatMap((statement) => specifierOf(statement)?.text ?? []),
+const specifiersOf = bySyntax((file: ts.SourceFile): readonly ts.StringLiteral[] =>
+  file.statements.flatMap((statement) => specifierOf(statement) ?? []),
 )

@@ -1,0 +1,87 @@
+/**
+ * Finds a notebook on disk that imports a file, so that a file which is opened by itself gets help, too. The notebooks
+ * are only read.
+ */
+import { readdirSync } from 'node:fs'
+import { basename, dirname, join, relative, sep } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
+import { Emitter, type Event } from 'vscode-languageserver/node'
+import { fileKey } from '../language/fileKey.js'
+import { outerImportsOf } from '../language/project/importGraph.js'
+import { isInstalled } from '../language/project/tsconfigs.js'
+import { fileAddress, filePath } from '../wire/editor/fileAddress.js'
+import { unlessThrown } from '../wire/errors.js'
+
+/** A cheap test that spares most files of a project the search. */
+const mayBeOfProtocol = (text: string): boolean => /xstate|protocol-notebook|createMachine/.test(text)
+
+interface Search {
+  /** URI of the importing notebook. The result of the previous search stays until this one ends. */
+  notebook: string | undefined
+}
+
+export class Importers {
+  /** Searches by the path of an open file. */
+  readonly #searches = new Map<string, Search>()
+  readonly #changed = new Emitter<void>()
+  #inWorkspace: readonly string[] = []
+
+  /** Fires when {@link all} may have changed. */
+  readonly onChange: Event<void> = this.#changed.event
+
+  /** URIs of the notebooks that import an open file: the nearest for each file. */
+  get all(): string[] {
+    return [...new Set([...this.#searches.values()].flatMap(({ notebook }) => notebook ?? []))]
+  }
+
+  /** @param text text of the file in an editor; `undefined` if it has been closed */
+  fileEdited(path: string, text: string | undefined): void {
+    if (text === undefined) {
+      if (this.#searches.delete(path)) this.#changed.fire()
+    } else if (!this.#searches.has(path) && !isInstalled(path) && mayBeOfProtocol(text)) void this.#search(path)
+  }
+
+  /** To be called with the URIs of the workspace's notebooks, whenever one of them changes on disk. */
+  notebooksChanged(notebooks: readonly string[]): void {
+    this.#inWorkspace = notebooks.flatMap((uri) => filePath(uri) ?? [])
+    for (const path of this.#searches.keys()) void this.#search(path)
+  }
+
+  async #search(path: string): Promise<void> {
+    const search: Search = { notebook: this.#searches.get(path)?.notebook }
+    this.#searches.set(path, search)
+    let found: string | undefined
+    for (const notebook of nearestFirst(path, [...notebooksBeside(path), ...this.#inWorkspace])) {
+      // Requests are answered between two notebooks.
+      await setImmediate()
+      if (this.#searches.get(path) !== search) return
+      if (!unlessThrown(() => imports(notebook, path))) continue
+      found = fileAddress(notebook)
+      break
+    }
+    if (found === search.notebook) return
+    search.notebook = found
+    this.#changed.fire()
+  }
+}
+
+/** A file may be outside of the workspace, as the gallery's copies are in a window without a folder. */
+function notebooksBeside(path: string): string[] {
+  const names = unlessThrown(() => readdirSync(dirname(path))) ?? []
+  return names.filter((name) => name.endsWith('.protocol.md')).map((name) => join(dirname(path), name))
+}
+
+/** Sorts by the distance between the folders. Within a folder, a notebook with the file's name comes first. */
+function nearestFirst(path: string, notebooks: readonly string[]): string[] {
+  const stemOf = (file: string) => basename(file).split('.')[0]
+  const distance = (notebook: string) =>
+    relative(dirname(path), notebook).split(sep).length - (stemOf(notebook) === stemOf(path) ? 0.5 : 0)
+  return [...new Set(notebooks)].sort((a, b) => distance(a) - distance(b) || a.length - b.length)
+}
+
+function imports(notebook: string, path: string): boolean {
+  const consulted = new Set<string>()
+  outerImportsOf(notebook, consulted)
+  const key = fileKey(path)
+  return [...consulted].some((each) => fileKey(each) === key)
+}

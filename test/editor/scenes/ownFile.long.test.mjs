@@ -1,0 +1,110 @@
+/** Edits a machine in a file, beside VS Code's own TypeScript: first without its notebook, and then with it. */
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import path from 'node:path'
+import { repository } from '../../../scripts/locations.mjs'
+import { screenshot } from '../../host/browser.mjs'
+import { frameWith, until } from '../../host/looking.mjs'
+import { cell, scene } from './scene.mjs'
+
+const lamp = `import { setup } from 'xstate'
+
+export const lamp = setup({ guards: { works: () => true } }).createMachine({
+  initial: 'dark',
+  states: {
+    dark: { after: { 100: { guard: 'works', target: 'brigt' } } },
+    bright: {},
+  },
+})
+`
+const notebook = `# A room
+
+\`\`\`ts protocol
+import { check, protocol } from 'protocol-notebook'
+import { lamp } from '../lamp.js'
+
+const room = protocol({
+  name: 'A room',
+  nodes: { lamp: { machine: lamp } },
+  properties: ({ always }) => ({ 'stays dark': always(({ lamp }) => lamp[0].matches('dark')) }),
+})
+await check(room)
+\`\`\`
+`
+
+/** Selects the first occurrence of a text in the file, which it opens. */
+async function select({ window, Uri, Range }, file, text) {
+  const { document } = await window.showTextDocument(Uri.file(file), { preview: false, viewColumn: 1 })
+  const start = document.getText().indexOf(text)
+  const selection = new Range(document.positionAt(start), document.positionAt(start + text.length))
+  await window.showTextDocument(document, { selection, viewColumn: 1 })
+}
+
+const errorsIn = ({ languages, Uri }, file) =>
+  languages
+    .getDiagnostics(Uri.file(file))
+    .filter(({ severity }) => severity === 0)
+    .map(({ source, code }) => code.value ?? source)
+
+scene('a machine in a file gets the help of a cell', async (code, page) => {
+  const file = path.join(code.workspace, 'lamp.ts')
+  for (const folder of ['models', 'node_modules']) fs.mkdirSync(path.join(code.workspace, folder), { recursive: true })
+  const xstate = path.join(code.workspace, 'node_modules', 'xstate')
+  fs.cpSync(path.join(repository, 'node_modules', 'xstate'), xstate, { recursive: true })
+  fs.writeFileSync(path.join(code.workspace, 'models', 'room.protocol.md'), notebook)
+  fs.writeFileSync(file, lamp)
+  const hasErrors = (...wanted) =>
+    until(`the errors are ${wanted}`, async () => `${await code.evaluate(errorsIn, file)}` === `${wanted}`)
+  const replace = async (text, typed) => {
+    await code.evaluate(select, file, text)
+    await page.keyboard.press('Backspace')
+    await page.keyboard.insertText(typed)
+  }
+  const proposals = page.locator('.suggest-widget.visible .monaco-list-row')
+  const proposed = async (name) => {
+    await code.command('editor.action.triggerSuggest')
+    await proposals.filter({ hasText: name }).first().waitFor()
+    return proposals.filter({ hasText: name }).count()
+  }
+
+  await code.evaluate(select, file, 'brigt')
+  await hasErrors('PN103')
+  await code.command('editor.action.showHover')
+  await page.locator('.monaco-hover:visible', { hasText: 'Did you mean "bright"?' }).waitFor()
+  await screenshot(page, 'ui/file-slip')
+  await replace('brigt', 'b')
+  assert.equal(await proposed('bright'), 1)
+  await screenshot(page, 'ui/file-completion')
+  await page.keyboard.press('Enter')
+  await hasErrors()
+
+  // TypeScript knows the guards, too.
+  await replace("'works', target", "'wor', target")
+  await hasErrors('ts')
+  await code.evaluate(select, file, "'wor")
+  await page.keyboard.press('ArrowRight')
+  assert.equal(await proposed('works'), 1)
+  await page.keyboard.press('Enter')
+  await hasErrors()
+
+  await page.locator('.codelens-decoration a:visible', { hasText: 'Statechart' }).click()
+  await frameWith(page, 'svg text:has-text("bright")')
+  await replace('bright: {}', "bright: { after: { 50: 'blown' } },\n    blown: {}")
+  await frameWith(page, 'svg text:has-text("blown")')
+  await screenshot(page, 'ui/file-statechart')
+  await code.evaluate(({ workspace }) => workspace.saveAll())
+
+  await code.open('models/room.protocol.md', notebook)
+  await code.runAll()
+  await code.command('protocolNotebook.showStepInSource', { step: 1 })
+  await until('the step is in the file', () =>
+    code.evaluate(({ window }) => window.activeTextEditor?.document.fileName.endsWith('lamp.ts')),
+  )
+  await screenshot(page, 'ui/file-marks')
+
+  await replace("'blown'", "'blwn'")
+  await code.open('models/room.protocol.md', notebook)
+  await page.locator(`${cell} .squiggly-error`).waitFor()
+  await screenshot(page, 'ui/file-import')
+  fs.rmSync(path.dirname(xstate), { recursive: true })
+})
