@@ -16,12 +16,8 @@ import {
   type Uri,
   workspace,
 } from 'vscode'
-import {
-  type NotificationOf,
-  notebooksOnDisk,
-  type TypeErrorInFile,
-  typeErrorsInFile,
-} from '../server/wire/editor/messages.js'
+import { notebooksOnDisk, type TypeErrorInFile, typeErrorsInFile } from '../server/wire/editor/importedFiles.js'
+import type { NotificationOf } from '../server/wire/editor/messages.js'
 
 type Notify = <Params>(notification: NotificationOf<Params>, params: Params) => void
 type UriOf = (uri: Uri) => string

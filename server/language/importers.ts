@@ -19,13 +19,16 @@ export const importsIn = (cell: CellSource): CellImport[] =>
     .tree.statements.flatMap((statement) => specifierOf(statement) ?? [])
     .map((literal) => ({ literal, isMarked: cell.text.slice(literal.end).split('\n', 1)[0].includes('←') }))
 
-/** The saved notebooks that import a file directly, from its own folder or from the one above. */
-export function importersOf(file: string): Importer[] {
-  const { dir, name } = parse(file)
-  const notebooks = [dir, dirname(dir)].flatMap((folder) =>
+/** Paths of the notebooks in a file's folder, and in the one above. */
+export const notebooksNear = (file: string): string[] =>
+  [dirname(file), dirname(dirname(file))].flatMap((folder) =>
     ts.sys.readDirectory(folder, ['.md'], undefined, ['*.protocol.md']).map((path) => resolve(path)),
   )
-  return notebooks.flatMap((path) => {
+
+/** The saved notebooks near a file that import it directly. */
+export function importersOf(file: string): Importer[] {
+  const { name } = parse(file)
+  return notebooksNear(file).flatMap((path) => {
     const text = ts.sys.readFile(path) ?? ''
     // The editor asks after each edit of the file, so only notebooks that mention its name are parsed.
     if (!text.includes(`/${name}`)) return []

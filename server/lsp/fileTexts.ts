@@ -43,13 +43,6 @@ export class FileTexts {
     return this.#edited.has(fileKey(uri))
   }
 
-  /** True if an editor has another text for the file than the disk. */
-  isUnsaved(uri: string): boolean {
-    const key = fileKey(uri)
-    const edited = this.#edited.get(key)
-    return edited !== undefined && edited.document.getText() !== this.#onDisk(key, uri)?.document.getText()
-  }
-
   /** Change stamp of a file: a string that differs after every change. */
   stampOf(uri: string): string {
     return this.#find(uri)?.stamp ?? ''

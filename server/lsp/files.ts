@@ -17,7 +17,7 @@ import {
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import type { TypeService } from '../language/types/typeServiceThread.js'
 import { filePath } from '../wire/editor/fileAddress.js'
-import { notebooksOnDisk } from '../wire/editor/messages.js'
+import { notebooksOnDisk } from '../wire/editor/importedFiles.js'
 import type { FileTexts } from './fileTexts.js'
 import type { Importers } from './importers.js'
 

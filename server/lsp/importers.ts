@@ -2,12 +2,12 @@
  * Finds a notebook on disk that imports a file, so that a file which is opened by itself gets help, too. The notebooks
  * are only read.
  */
-import { readdirSync } from 'node:fs'
-import { basename, dirname, join, relative, sep } from 'node:path'
+import { basename, dirname, relative, sep } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { Emitter, type Event } from 'vscode-languageserver/node'
 import { fileKey } from '../language/fileKey.js'
-import { outerImportsOf } from '../language/project/importGraph.js'
+import { notebooksNear } from '../language/importers.js'
+import { importsFrom } from '../language/project/importGraph.js'
 import { isInstalled } from '../language/project/tsconfigs.js'
 import { fileAddress, filePath } from '../wire/editor/fileAddress.js'
 import { unlessThrown } from '../wire/errors.js'
@@ -51,7 +51,8 @@ export class Importers {
     const search: Search = { notebook: this.#searches.get(path)?.notebook }
     this.#searches.set(path, search)
     let found: string | undefined
-    for (const notebook of nearestFirst(path, [...notebooksBeside(path), ...this.#inWorkspace])) {
+    // The file may be outside of the workspace, as the gallery's copies are in a window without a folder.
+    for (const notebook of nearestFirst(path, [...notebooksNear(path), ...this.#inWorkspace])) {
       // Requests are answered between two notebooks.
       await setImmediate()
       if (this.#searches.get(path) !== search) return
@@ -65,12 +66,6 @@ export class Importers {
   }
 }
 
-/** A file may be outside of the workspace, as the gallery's copies are in a window without a folder. */
-function notebooksBeside(path: string): string[] {
-  const names = unlessThrown(() => readdirSync(dirname(path))) ?? []
-  return names.filter((name) => name.endsWith('.protocol.md')).map((name) => join(dirname(path), name))
-}
-
 /** Sorts by the distance between the folders. Within a folder, a notebook with the file's name comes first. */
 function nearestFirst(path: string, notebooks: readonly string[]): string[] {
   const stemOf = (file: string) => basename(file).split('.')[0]
@@ -79,9 +74,5 @@ function nearestFirst(path: string, notebooks: readonly string[]): string[] {
   return [...new Set(notebooks)].sort((a, b) => distance(a) - distance(b) || a.length - b.length)
 }
 
-function imports(notebook: string, path: string): boolean {
-  const consulted = new Set<string>()
-  outerImportsOf(notebook, consulted)
-  const key = fileKey(path)
-  return [...consulted].some((each) => fileKey(each) === key)
-}
+const imports = (notebook: string, path: string): boolean =>
+  importsFrom(notebook).some(([, found]) => found.kind === 'file' && fileKey(found.path) === fileKey(path))

@@ -2,7 +2,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Connection, type Diagnostic, DiagnosticSeverity } from 'vscode-languageserver/node'
 import { appendTo, getOrMake } from '../wire/collections.js'
-import type { FileTexts } from './fileTexts.js'
 import type { OpenNotebooks } from './notebooks.js'
 
 /** Source of diagnostics. */
@@ -25,10 +24,9 @@ interface SourceDiagnostics {
 
 /** What a source has found for one notebook in the files that it imports. */
 interface InFiles {
-  readonly source: DiagnosticSource
   readonly notebook: string
   /** By the URI of the file. */
-  readonly found: Map<string, readonly Found[]>
+  readonly found: ReadonlyMap<string, readonly Found[]>
 }
 
 /** Returns true for a diagnostic of another source that is hidden, because this source explains the fault better. */
@@ -42,18 +40,15 @@ const isRepeated = (one: Diagnostic, other: Diagnostic): boolean =>
 export class DiagnosticPublisher {
   readonly #connection: Connection
   readonly #notebooks: OpenNotebooks
-  readonly #texts: FileTexts
   readonly #published = new Map<string, Map<DiagnosticSource, SourceDiagnostics>>()
   readonly #inFiles = new Map<string, InFiles>()
   /** What the editor shows in each file that has diagnostics. */
   readonly #sentToFiles = new Map<string, readonly Diagnostic[]>()
   #typeErrorsChanged: ((cell: string) => void) | undefined
 
-  constructor(connection: Connection, notebooks: OpenNotebooks, texts: FileTexts) {
+  constructor(connection: Connection, notebooks: OpenNotebooks) {
     this.#connection = connection
     this.#notebooks = notebooks
-    this.#texts = texts
-    texts.onChange(() => this.#sendFiles())
   }
 
   /**
@@ -128,7 +123,7 @@ export class DiagnosticPublisher {
   /** Replaces the diagnostics of a source in the files that a notebook imports. @param found by file */
   setInFiles(source: DiagnosticSource, notebook: string, found: ReadonlyMap<string, readonly Found[]>): void {
     const key = `${source} ${notebook}`
-    if (found.size > 0) this.#inFiles.set(key, { source, notebook, found: new Map(found) })
+    if (found.size > 0) this.#inFiles.set(key, { notebook, found })
     else if (!this.#inFiles.delete(key)) return
     if (staticSources.includes(source)) this.#causesChanged()
     else this.#sendFiles()
@@ -149,15 +144,12 @@ export class DiagnosticPublisher {
   /** The diagnostics of each file. One that several notebooks have found occurs once. */
   #presentInFiles(): Map<string, Diagnostic[]> {
     const present = new Map<string, Diagnostic[]>()
-    for (const { source, notebook, found } of this.#inFiles.values()) {
+    for (const { notebook, found } of this.#inFiles.values()) {
       for (const [uri, diagnostics] of found) {
-        // A kernel runs the file on disk, so what it has found is not about an unsaved text.
-        if (!staticSources.includes(source) && this.#texts.isUnsaved(uri)) found.delete(uri)
-        else
-          for (const { followsFrom, ...diagnostic } of diagnostics) {
-            const isShown = present.get(uri)?.some((other) => isRepeated(diagnostic, other))
-            if (!isShown && !(followsFrom && this.#hasCause(notebook, followsFrom))) appendTo(present, uri, diagnostic)
-          }
+        for (const { followsFrom, ...diagnostic } of diagnostics) {
+          const isShown = present.get(uri)?.some((other) => isRepeated(diagnostic, other))
+          if (!isShown && !(followsFrom && this.#hasCause(notebook, followsFrom))) appendTo(present, uri, diagnostic)
+        }
       }
     }
     return present

@@ -1,5 +1,6 @@
 /** Messages about the files that notebooks import. */
-import type { RequestOf } from './messages.js'
+import type { NotificationOf, RequestOf } from './messages.js'
+import type { SourceOffset } from './places.js'
 
 /**
  * Tells the server the paths of all files and notebooks with unsaved edits. Returns those of them that each open
@@ -19,4 +20,21 @@ export interface Importer {
 /** Returns the saved notebooks that import a file directly, from its own folder or from the one above. */
 export const importersOfFile: RequestOf<{ path: string }, readonly Importer[]> = {
   method: 'protocolNotebook/importersOfFile',
+}
+
+/** Client to server: the URIs of the workspace's notebooks. Sent at the start, and whenever one changes on disk. */
+export const notebooksOnDisk: NotificationOf<{ uris: readonly string[] }> = {
+  method: 'protocolNotebook/notebooksOnDisk',
+}
+
+/** An error that the editor's own TypeScript shows in a file. */
+export interface TypeErrorInFile {
+  readonly range: { readonly start: SourceOffset; readonly end: SourceOffset }
+  readonly code: number
+  readonly message: string
+}
+
+/** Client to server: all present errors of the editor's own TypeScript in a file, so that the lint does not repeat them. */
+export const typeErrorsInFile: NotificationOf<{ uri: string; errors: readonly TypeErrorInFile[] }> = {
+  method: 'protocolNotebook/typeErrorsInFile',
 }

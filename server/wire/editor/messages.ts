@@ -82,23 +82,6 @@ export const walk: RequestOf<{ notebook: string; asked: WalkRequest }, WalkAnswe
 /** Client to server: the workspace has become trusted (the extension sends it from `onDidGrantWorkspaceTrust`). */
 export const trustChanged: NotificationOf<{ trusted: boolean }> = { method: 'protocolNotebook/trustChanged' }
 
-/** Client to server: the URIs of the workspace's notebooks. Sent at the start, and whenever one changes on disk. */
-export const notebooksOnDisk: NotificationOf<{ uris: readonly string[] }> = {
-  method: 'protocolNotebook/notebooksOnDisk',
-}
-
-/** An error that the editor's own TypeScript shows in a file. */
-export interface TypeErrorInFile {
-  readonly range: { readonly start: SourceOffset; readonly end: SourceOffset }
-  readonly code: number
-  readonly message: string
-}
-
-/** Client to server: all present errors of the editor's own TypeScript in a file, so that the lint does not repeat them. */
-export const typeErrorsInFile: NotificationOf<{ uri: string; errors: readonly TypeErrorInFile[] }> = {
-  method: 'protocolNotebook/typeErrorsInFile',
-}
-
 /** Client to server: the user has chosen another colour theme. */
 export const themeChanged: NotificationOf<{ theme: ThemeKind }> = { method: 'protocolNotebook/themeChanged' }
 

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
-import { repository } from '../../../scripts/locations.mjs'
 import { screenshot } from '../../host/browser.mjs'
 import { frameWith, until } from '../../host/looking.mjs'
 import { cell, scene } from './scene.mjs'
@@ -48,9 +47,7 @@ const errorsIn = ({ languages, Uri }, file) =>
 
 scene('a machine in a file gets the help of a cell', async (code, page) => {
   const file = path.join(code.workspace, 'lamp.ts')
-  for (const folder of ['models', 'node_modules']) fs.mkdirSync(path.join(code.workspace, folder), { recursive: true })
-  const xstate = path.join(code.workspace, 'node_modules', 'xstate')
-  fs.cpSync(path.join(repository, 'node_modules', 'xstate'), xstate, { recursive: true })
+  fs.mkdirSync(path.join(code.workspace, 'models'), { recursive: true })
   fs.writeFileSync(path.join(code.workspace, 'models', 'room.protocol.md'), notebook)
   fs.writeFileSync(file, lamp)
   const hasErrors = (...wanted) =>
@@ -106,5 +103,4 @@ scene('a machine in a file gets the help of a cell', async (code, page) => {
   await code.open('models/room.protocol.md', notebook)
   await page.locator(`${cell} .squiggly-error`).waitFor()
   await screenshot(page, 'ui/file-import')
-  fs.rmSync(path.dirname(xstate), { recursive: true })
 })

@@ -17,7 +17,8 @@ import {
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import type { StatechartAt } from '../../../server/wire/chart/chart.js'
 import { fileAddress } from '../../../server/wire/editor/fileAddress.js'
-import { notebooksOnDisk, statechartAt, typeErrorsInFile } from '../../../server/wire/editor/messages.js'
+import { notebooksOnDisk, typeErrorsInFile } from '../../../server/wire/editor/importedFiles.js'
+import { statechartAt } from '../../../server/wire/editor/messages.js'
 import { longTest, test } from '../../effort.js'
 import { Editor } from './editor.js'
 import { acquireEditor, releaseEditor } from './sharedEditor.js'
@@ -77,7 +78,7 @@ class File {
   }
 
   open(): Promise<void> {
-    if (this.#editor === editor) opened.push(this)
+    opened.push(this)
     const textDocument = { uri: this.uri, languageId: 'typescript', version: 1, text: this.#document.getText() }
     return this.#editor.connection.sendNotification('textDocument/didOpen', { textDocument })
   }
@@ -207,7 +208,7 @@ test("what the editor's own TypeScript underlines is only a hint", async () => {
   assert.equal(editor.latest(file.uri)[1].severity, DiagnosticSeverity.Error)
 })
 
-longTest('the error of a check while typing waits for the slip in the file, and for the file to be saved', async () => {
+longTest('the error of a check while typing is at the slip in the file, unless the lint shows that slip', async () => {
   const own = await Editor.start()
   try {
     const file = await File.write('sender.ts', wrong.replace('      on:', '      // protocol-ignore\n      on:'), own)
@@ -215,9 +216,6 @@ longTest('the error of a check while typing waits for the slip in the file, and 
     await notebook.type(0, `${cell()}\n`)
     const [{ range }] = await shown(file.uri, ['failed'], own)
     assert.equal(range.start.line, 9)
-    await file.open()
-    await file.type(right)
-    await shown(file.uri, [], own)
 
     const other = await File.write('other.ts', wrong, own)
     await notebook.type(0, cell('./other.js'))
