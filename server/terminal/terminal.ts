@@ -126,9 +126,12 @@ export class Terminal {
       case 'stream':
         this.#write(output.stream === 'stdout' ? this.#out : this.#errors, this.#printed[output.stream](output.text))
         break
-      case 'value':
-        this.#print(this.#out, `${displayText(output, this.#layout())}\n`)
+      case 'value': {
+        // As after a report, an empty line sets a machine or a table off from what follows.
+        const isBlock = output.display?.form === 'machine' || output.display?.form === 'table'
+        this.#print(this.#out, `${displayText(output, this.#layout())}\n${isBlock ? '\n' : ''}`)
         break
+      }
       case 'simulation':
         this.#held = { place, report: output.report }
         break

@@ -8,7 +8,7 @@ import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { after } from 'node:test'
 import { marksCell } from '../../notebooks/format/fences.js'
-import { plain, textOfReport, widest } from '../../server/text/index.js'
+import { displayText, plain, textOfReport, widest } from '../../server/text/index.js'
 import type { CellOutput } from '../../server/wire/output.js'
 import { longTest, test } from '../effort.js'
 import { projectWith } from '../protocols/drivers/clients.js'
@@ -80,7 +80,8 @@ function assertShown(cell: string, printed: readonly CellOutput[], shown: string
     const isUnexpected = 'report' in output && 'asExpected' in output.report && !output.report.asExpected
     assert.ok(!isUnexpected || shown, `${cell}: the page does not show this result:\n${output.text}`)
     const layout = { style: plain, width: widest, verbose: false }
-    const text = 'report' in output ? textOfReport(output.type, output.report, layout) : output.text
+    const own = output.type === 'value' ? displayText(output, layout) : output.text
+    const text = 'report' in output ? textOfReport(output.type, output.report, layout) : own
     lines.push(...text.split('\n').map((line) => line.trim()))
   }
   let from = 0

@@ -1,13 +1,13 @@
 /** Nested data. A part that does not fit into a line is folded, and drawn when it is opened. */
 import { useState } from 'preact/hooks'
-import { number } from '../../../server/wire/text/amounts.js'
+import { number, shortened } from '../../../server/wire/text/amounts.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
 import { type Compound, type Datum, isCompound } from '../../../server/wire/value/display.js'
 import { keyText, lineOf } from '../../../server/wire/value/notation.js'
 
 /** Data that is no longer than this is not worth folding. */
 const maxFlatLength = 60
-const maxPreviewLength = 240
+const maxPreviewLength = 100
 
 interface Props {
   readonly datum: Datum
@@ -42,7 +42,7 @@ const titleOf = ({ kind, label, entries, omitted }: Compound): string =>
   kind === 'array' ? `${label ?? 'Array'}(${entries.length + omitted})` : (label ?? 'Object')
 
 const previewOf = (compound: Compound): string =>
-  (compound.kind === 'array' ? `${titleOf(compound)} ` : '') + lineOf(compound, 2).slice(0, maxPreviewLength)
+  (compound.kind === 'array' ? `${titleOf(compound)} ` : '') + shortened(lineOf(compound, 2), maxPreviewLength)
 
 function Entries({ compound }: { compound: Compound }) {
   return (

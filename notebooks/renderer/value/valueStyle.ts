@@ -11,7 +11,7 @@ export const valueStyle = `
 .pn .pn-records thead :is(th, td) { vertical-align: bottom; border-bottom: 1px solid var(--pn-muted); }
 .pn .pn-records tbody tr { border-bottom: 1px solid var(--pn-border); }
 .pn .pn-records tbody tr:hover { background: var(--pn-hover); }
-.pn .pn-records .pn-numeric { text-align: right; } .pn .pn-records td.pn-numeric { white-space: nowrap; }
+.pn .pn-records .pn-numeric { text-align: right; } .pn .pn-records td.pn-numeric { overflow-wrap: normal; }
 .pn .pn-records td > .pn-datum { padding-left: 0; max-width: 48ch; }
 .pn .pn-rowcount { padding: 4px 2px 0; font-size: 12px; }
 

@@ -57,7 +57,8 @@ function columnOf(title: string, cells: readonly (Datum | null)[]) {
   // Numbers that `toFixed` has formatted are aligned, too.
   const isNumber = (cell: Datum | null) =>
     cell?.kind === 'number' || (cell?.kind === 'string' && /^-?\d[\d,]*(?:\.\d+)?%?$/.test(cell.plain ?? ''))
-  const isNumeric = present.length > 0 && present.every(isNumber)
+  // A column of numbers may have an exception, such as 'never'.
+  const isNumeric = present.filter(isNumber).length > present.length / 2
   return { title, isNumeric, cells: isNumeric ? withSameDecimals(cells) : cells }
 }
 

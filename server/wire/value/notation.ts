@@ -69,7 +69,8 @@ function filled(items: readonly string[], columns: number): string[] {
 /** Text of a table's cell: a string without quotes, a list of atoms without brackets. `undefined` for deeper data. */
 export function cellText(datum: Datum): string | undefined {
   if (!isCompound(datum)) return datum.plain ?? datum.text
-  if (datum.kind !== 'array' || datum.omitted > 0 || datum.entries.length === 0) return undefined
+  if (datum.kind !== 'array' || datum.omitted > 0) return undefined
+  if (datum.entries.length === 0) return '—'
   const items = datum.entries.map(({ value }) => (isCompound(value) ? '' : (value.plain ?? value.text)))
   // Without quotes, one could not count items that are empty or contain the separator.
   return items.every((item) => item !== '' && !item.includes(', ')) ? items.join(', ') : undefined

@@ -36,6 +36,8 @@ scene('folded cells show their values and errors, and the menu edits one word', 
   }
   const foldedAre = (...wanted) => until(`${wanted} are folded`, async () => String(await titles()) === String(wanted))
   const isDirty = () => code.evaluate(({ window }) => window.visibleNotebookEditors[0].notebook.isDirty)
+  // VS Code draws only the cells that are in view.
+  await page.setViewportSize({ width: 1440, height: 1200 })
   await code.open(file, notebook)
   await foldedAre('// A door', '// A mistake')
   await code.runAll()

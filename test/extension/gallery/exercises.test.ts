@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { agrees, isChanged } from '../../../extension/gallery/exercises.js'
 import { exerciseAt, exercisesIn } from '../../../notebooks/format/index.js'
+import { valueMime } from '../../../server/wire/value/display.js'
 
 const given = `const answer = 2 // ←
 
@@ -56,4 +57,7 @@ test('outputs agree if every report is as expected and no value says that the an
   assert.equal(agrees([report(true), value('{ sent: 20, right: true }')]), true)
   assert.equal(agrees([report(true), report(false)]), false)
   assert.equal(agrees([value('{ sent: 15, right: false }')]), false)
+  const table = (text: string) => output(valueMime, JSON.stringify({ type: 'value', text }))
+  assert.equal(agrees([table('[ { right: true } ]')]), true)
+  assert.equal(agrees([table('[ { right: true }, { right: false } ]')]), false)
 })

@@ -19,6 +19,7 @@ import { markdownText } from '../../../server/terminal/reporters/markdown.js'
 import { ReportPlaces } from '../../../server/terminal/reporters/reportPlaces.js'
 import { sarifText } from '../../../server/terminal/reporters/sarif.js'
 import { fileAddress } from '../../../server/wire/editor/fileAddress.js'
+import { markup } from '../../../server/wire/text/markup.js'
 import { cli } from '../../bundles.js'
 import { pingPong } from '../execution/protocols.js'
 import { run } from './program.js'
@@ -30,6 +31,28 @@ function folderOf(context: TestContext): string {
   context.after(() => rmSync(folder, { recursive: true }))
   return folder
 }
+
+test('the page folds code and has the values of cells, also from the cache', (context) => {
+  const folder = folderOf(context)
+  const machine = `// A <lamp>
+import { createMachine } from 'xstate'
+const lamp = createMachine({ initial: 'off', states: { off: {} } })
+lamp`
+  const cells = [` folded\n${machine}`, '\n[{ watts: 40 }]', `\n['<b>']`]
+  writeFileSync(join(folder, 'lamp.protocol.md'), cells.map((cell) => `\`\`\`ts protocol${cell}\n\`\`\`\n`).join('\n'))
+  const command = [cli, 'run', '--types', 'ignore', '--reporter', 'html=lamp.html', 'lamp.protocol.md']
+  for (const _ of ['fresh', 'cached']) {
+    const { status, stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' })
+    assert.equal(status, 0)
+    assert.match(stdout, /^lamp\n {2}off \(initial\)\n+watts\n─+\n +40\n/m)
+    const page = readFileSync(join(folder, 'lamp.html'), 'utf8')
+    const data = (id: string) => JSON.parse(new RegExp(`id="${id}">(.*?)</script>`).exec(page)?.[1] ?? '')
+    assert.deepEqual(page.match(/(?<=<details><summary>).*?(?=<)/g), [markup('A <lamp>')])
+    assert.deepEqual([data('report').display.form, data('report2').display.form], ['machine', 'table'])
+    assert.ok(data('charts').lamp.length > 0)
+    assert.ok(page.includes(`<pre>${markup("[ '<b>' ]")}</pre>`))
+  }
+})
 
 test('a property that may test nothing passes, with a warning at its line', (context) => {
   const folder = folderOf(context)
