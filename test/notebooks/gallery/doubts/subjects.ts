@@ -90,9 +90,10 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   'lock-sessions': [['exact, orders', 'orders.with(exact)', 6000]],
   // Only the shuffle tests fetching, the partitioning of words and a second reduce task. Neither subject needs
   // `isMine`, which drops a late answer for another part. No property limits retries, backup tasks or fetches, or reads
-  // the gauge or a worker's cleanup. The job ends without `noteFailed`, or without `giveUpWaiting`. In the shuffle, a
-  // master that reassigns running tasks exceeds the limit.
+  // the gauge or a worker's cleanup. The next timeout makes up for a missing `noteFailed`, `released` or `handOut`.
+  // A master that retries in vain has infinitely many states. In `oneWord`, counting a text again does no harm.
   'map-reduce': [
+    ['oneWord', 'oneWord', 1000],
     ['timely', 'timely.with({ timing: kit.synchronous({ delta: 0 }) })', 5000],
     [
       'exchange, shuffle',
@@ -129,8 +130,11 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   ],
   // With one backup, the primary need not count or match answers. Retries go to the backup, so the primary never sees a
   // write twice. Some branches serve only the wrong variants. The next request overwrites what `forgetNext` clears.
-  // There are no heartbeats and no duplicates here.
-  'primary-backup': [['failover', 'failover']],
+  // There are no heartbeats and no duplicates here. In `lastSeat`, no property asks that the loser is told.
+  'primary-backup': [
+    ['lastSeat', 'lastSeat'],
+    ['failover', 'failover'],
+  ],
   // With two replicas a quorum is all of them, so neither the round numbers nor the wait for the write-back matter.
   // Without a duplicate, no answer is counted twice.
   // `writesBack` is always true, which makes `forget` redundant. With one write, equal stamps mean equal values.
