@@ -7,8 +7,10 @@ import {
   Disposable,
   type NotebookCell,
   NotebookCellKind,
+  type NotebookDocument,
   NotebookEdit,
   type NotebookEditor,
+  type NotebookRange,
   WorkspaceEdit,
   window,
   workspace,
@@ -19,6 +21,7 @@ export function registerFolding(): Disposable {
   showMarks()
   return Disposable.from(
     window.onDidChangeVisibleNotebookEditors(showMarks),
+    window.onDidChangeNotebookEditorVisibleRanges(showMarks),
     workspace.onDidChangeNotebookDocument(({ contentChanges, cellChanges }) => {
       if (contentChanges.length > 0 || cellChanges.some(({ metadata }) => metadata)) showMarks()
     }),
@@ -34,21 +37,26 @@ const isFolded = ({ kind, metadata }: NotebookCell): boolean =>
 const collapsed = new WeakSet<NotebookCell>()
 
 function showMarks(): void {
-  const notebooks = window.visibleNotebookEditors
-    .map(({ notebook }) => notebook)
-    .filter((notebook) => notebook.notebookType === notebookType)
-  const cells = notebooks.flatMap((notebook) => notebook.getCells())
-  for (const cell of cells) {
-    if (isFolded(cell) === collapsed.has(cell)) continue
+  // An editor ignores the commands until it shows some cells.
+  const changed = window.visibleNotebookEditors
+    .filter(({ visibleRanges }) => visibleRanges.length > 0)
+    .flatMap(({ notebook }) => cellsOf(notebook))
+    .filter((cell) => isFolded(cell) !== collapsed.has(cell))
+  if (changed.length === 0) return
+  for (const cell of changed) {
     collapsed[isFolded(cell) ? 'add' : 'delete'](cell)
     void commands.executeCommand(`notebook.cell.${isFolded(cell) ? 'collapse' : 'expand'}CellInput`, {
       document: cell.notebook.uri,
       ranges: [{ start: cell.index, end: cell.index + 1 }],
     })
   }
-  const folded = cells.filter(isFolded).map(({ document }) => document.uri)
-  void commands.executeCommand('setContext', 'protocolNotebook.foldedCells', folded)
+  const folded = workspace.notebookDocuments.flatMap((notebook) => cellsOf(notebook)).filter(isFolded)
+  const uris = folded.map(({ document }) => document.uri)
+  void commands.executeCommand('setContext', 'protocolNotebook.foldedCells', uris)
 }
+
+const cellsOf = (notebook: NotebookDocument, range?: NotebookRange): NotebookCell[] =>
+  notebook.notebookType === notebookType ? notebook.getCells(range) : []
 
 /** @param given the cell whose menu has called the command. Default: the selected cells */
 async function mark(given: NotebookCell | undefined, folded: boolean): Promise<void> {
@@ -61,6 +69,4 @@ async function mark(given: NotebookCell | undefined, folded: boolean): Promise<v
 }
 
 const selectedCells = (editor: NotebookEditor | undefined): NotebookCell[] =>
-  editor?.notebook.notebookType === notebookType
-    ? editor.selections.flatMap((range) => editor.notebook.getCells(range))
-    : []
+  editor?.selections.flatMap((range) => cellsOf(editor.notebook, range)) ?? []
