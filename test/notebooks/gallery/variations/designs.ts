@@ -149,7 +149,7 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     wrong('orders.with({ delays: { listening: 0 } })', 'server', 'one server at a time'),
   ],
   'map-reduce': [
-    right('timely.with({ faults: { crash: { max: 0 } } })', 'worker', ['limit', 'limit', 'limit'], {
+    right('timely.with({ faults: { crash: { max: 0 } } })', 'worker', ['holds', 'holds', 'holds'], {
       only: ['the count is right', 'committed once', 'done is committed', 'the job ends'],
     }),
     wrong('trusting', 'worker', 'the job ends'),
