@@ -44,7 +44,6 @@ test('the table also shows a decision for 0', async () => {
   await flp
     .edit('Value] = [0, 1, 1]', 'Value] = [0, 0, 1]')
     .edit('[0, 10, 15, 20, 30, 50, 100]', '[50]')
-    .edit('console.table(', 'const rows = Array.from(')
     .edit("'never'", "assert.fail('The table says never.')")
     .runCell('const nights')
 })
