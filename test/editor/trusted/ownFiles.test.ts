@@ -75,6 +75,8 @@ describe('the files that a notebook imports', () => {
     await replaceText(target, "export const target = 'done'")
     await replaceText(unrelated, '// half a thought')
     await lensOf(file, '1 of 2 passed before your edit')
+    // VS Code has no lenses for a cell that it has not drawn.
+    await showText(editor.notebook.cellAt(0).document.uri)
     await lensOf(editor.notebook.cellAt(0).document, 'not checked: target.ts is not saved')
     assert.ok(target.isDirty)
 
