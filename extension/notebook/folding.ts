@@ -45,14 +45,21 @@ function showMarks(): void {
   if (changed.length === 0) return
   for (const cell of changed) {
     collapsed[isFolded(cell) ? 'add' : 'delete'](cell)
-    void commands.executeCommand(`notebook.cell.${isFolded(cell) ? 'collapse' : 'expand'}CellInput`, {
-      document: cell.notebook.uri,
-      ranges: [{ start: cell.index, end: cell.index + 1 }],
-    })
+    void setCollapsed(cell, isFolded(cell))
   }
   const folded = workspace.notebookDocuments.flatMap((notebook) => cellsOf(notebook)).filter(isFolded)
   const uris = folded.map(({ document }) => document.uri)
   void commands.executeCommand('setContext', 'protocolNotebook.foldedCells', uris)
+}
+
+/** Collapses or expands the code of a cell in a visible editor. The file stays as it is. */
+export async function setCollapsed({ notebook, index }: NotebookCell, isCollapsed: boolean): Promise<void> {
+  // Without an editor of the notebook, the command would act on the active one.
+  if (!window.visibleNotebookEditors.some((editor) => editor.notebook === notebook)) return
+  await commands.executeCommand(`notebook.cell.${isCollapsed ? 'collapse' : 'expand'}CellInput`, {
+    document: notebook.uri,
+    ranges: [{ start: index, end: index + 1 }],
+  })
 }
 
 const cellsOf = (notebook: NotebookDocument, range?: NotebookRange): NotebookCell[] =>

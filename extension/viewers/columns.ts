@@ -13,6 +13,7 @@ import {
   window,
   workspace,
 } from 'vscode'
+import { setCollapsed } from '../notebook/folding.js'
 
 /**
  * Shows a notebook, and keeps its tab open: a file that is opened over a preview would close the notebook, and end its
@@ -40,12 +41,15 @@ export async function showSource(
   notebook: NotebookDocument | undefined,
   preserveFocus = false,
 ): Promise<void> {
-  const owner = workspace.notebookDocuments.find((each) =>
-    each.getCells().some(({ document }) => document.uri.toString() === uri.toString()),
-  )
+  const cell = workspace.notebookDocuments
+    .flatMap((each) => each.getCells())
+    .find(({ document }) => document.uri.toString() === uri.toString())
+  const owner = cell?.notebook
   const isPreview = (tab: Tab) => tab.isPreview && notebook && shows(notebook.uri)(tab)
   if (notebook && window.tabGroups.all.some(({ tabs }) => tabs.some(isPreview))) await showNotebook(notebook, true)
   const viewColumn = columnOf(owner?.uri ?? uri, notebook?.uri ?? uri)
+  // VS Code would select the text in a collapsed cell, and leave it collapsed.
+  if (cell) await setCollapsed(cell, false)
   try {
     await window.showTextDocument(uri, { selection, viewColumn, preserveFocus })
   } catch (error) {
