@@ -54,14 +54,15 @@ scene('a machine in a file gets the help of a cell', async (code, page) => {
     until(`the errors are ${wanted}`, async () => `${await code.evaluate(errorsIn, file)}` === `${wanted}`)
   const replace = async (text, typed) => {
     await code.evaluate(select, file, text)
-    await page.keyboard.press('Backspace')
-    await page.keyboard.insertText(typed)
+    await code.command('editor.action.insertSnippet', { snippet: typed })
   }
   const proposals = page.locator('.suggest-widget.visible .monaco-list-row')
-  const proposed = async (name) => {
+  const completeTo = async (name) => {
     await code.command('editor.action.triggerSuggest')
-    await proposals.filter({ hasText: name }).first().waitFor()
-    return proposals.filter({ hasText: name }).count()
+    const named = proposals.filter({ hasText: name })
+    await named.first().waitFor()
+    assert.equal(await named.count(), 1)
+    await named.click()
   }
 
   await code.evaluate(select, file, 'brigt')
@@ -70,22 +71,18 @@ scene('a machine in a file gets the help of a cell', async (code, page) => {
   await page.locator('.monaco-hover:visible', { hasText: 'Did you mean "bright"?' }).waitFor()
   await screenshot(page, 'ui/file-slip')
   await replace('brigt', 'b')
-  assert.equal(await proposed('bright'), 1)
-  await screenshot(page, 'ui/file-completion')
-  await page.keyboard.press('Enter')
+  await completeTo('bright')
   await hasErrors()
 
   // TypeScript knows the guards, too.
-  await replace("'works', target", "'wor', target")
+  await replace("'works'", "'wor'")
   await hasErrors('ts')
-  await code.evaluate(select, file, "'wor")
-  await page.keyboard.press('ArrowRight')
-  assert.equal(await proposed('works'), 1)
-  await page.keyboard.press('Enter')
+  await page.keyboard.press('ArrowLeft')
+  await completeTo('works')
   await hasErrors()
 
   await page.locator('.codelens-decoration a:visible', { hasText: 'Statechart' }).click()
-  await frameWith(page, 'svg text:has-text("bright")')
+  await frameWith(page, 'svg:has-text("bright")')
   await replace('bright: {}', "bright: { after: { 50: 'blown' } },\n    blown: {}")
   await frameWith(page, 'svg text:has-text("blown")')
   await screenshot(page, 'ui/file-statechart')
