@@ -273,6 +273,8 @@ export class Modules {
       try {
         await file.ready
       } catch (error) {
+        // The error is stale once the file is corrected.
+        note(file)
         if (isInstalled(file)) blamePackage(error)
         const isOfItsCode =
           error instanceof UnknownValueError ||
