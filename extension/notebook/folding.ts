@@ -30,7 +30,7 @@ export function registerFolding(): Disposable {
   )
 }
 
-const isFolded = ({ kind, metadata }: NotebookCell): boolean =>
+export const isFolded = ({ kind, metadata }: NotebookCell): boolean =>
   kind === NotebookCellKind.Code && metadata.folded === true
 
 /** The cells that have been collapsed. Each is collapsed only once, so that it stays open if the reader expands it. */

@@ -21,6 +21,7 @@ import type { ViewerCommand, ViewerMessage } from '../../server/wire/editor/view
 import { liveMime, outputKinds } from '../../server/wire/output.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import { failedCellBefore } from '../notebook/cellExecution.js'
+import { isFolded } from '../notebook/folding.js'
 import { showNotebook, showSource } from './columns.js'
 
 /** A cell with more lines leaves too little of the window for its output. */
@@ -81,7 +82,6 @@ export async function revealResult(
   reveal = revealOutput,
 ): Promise<void> {
   const { notebook, document } = cell
-  const isShort = document.lineCount <= shortCellLines
   await reveal(cell)
   const messaging = notebooks.createRendererMessaging(notebookType)
   const keepInView = () => {
@@ -91,7 +91,7 @@ export async function revealResult(
       if (editor.notebook !== notebook || editor.selection.start !== index || !isInView) continue
       // VS Code's API scrolls only to whole cells, so for a long cell ask the webview to scroll to the output.
       const command: ViewerCommand = { type: 'revealResult', cell: document.uri.toString() }
-      if (isShort) editor.revealRange(editor.selection, alignmentOf(cell))
+      if (isShort(cell)) editor.revealRange(editor.selection, alignmentOf(cell))
       else void messaging.postMessage(command, editor)
     }
   }
@@ -123,8 +123,10 @@ async function scrollTo({ notebook, index }: NotebookCell): Promise<void> {
   }
 }
 
+const isShort = (cell: NotebookCell): boolean => isFolded(cell) || cell.document.lineCount <= shortCellLines
+
 function revealOutput(cell: NotebookCell): Promise<void> {
   const { uri, lineCount } = cell.document
-  if (lineCount <= shortCellLines) return revealCell(cell)
+  if (isShort(cell)) return revealCell(cell)
   return showSource(uri, new Range(lineCount - 1, 0, lineCount - 1, 0), cell.notebook)
 }
