@@ -72,7 +72,6 @@ const optionsOf = (direction: Direction) => ({
   'elk.edgeRouting': 'ORTHOGONAL',
   // Keeps the user's order of states in the drawing, as far as the arrows allow it.
   'elk.layered.considerModelOrder.strategy': 'NODES_AND_EDGES',
-  'elk.layered.cycleBreaking.strategy': 'MODEL_ORDER',
   'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX',
   'elk.layered.mergeEdges': 'false',
   ...spacing,
@@ -126,6 +125,8 @@ class Builder {
     if (!inside) return Object.assign(node, { width, height: header + 10 })
     node.layoutOptions = {
       'elk.padding': `[top=${header + 14},left=${14 + missing / 2},bottom=14,right=${14 + missing / 2}]`,
+      // Arrows then lead away from the initial state. Nested states do not inherit this option.
+      'elk.layered.cycleBreaking.strategy': 'DEPTH_FIRST',
       ...spacing,
     }
     node.children = state.states.map((child) =>

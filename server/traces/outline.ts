@@ -7,6 +7,7 @@ import { memoize } from '../code/syntax.js'
 import { type AnyStateNode, type Fitted, transitionParts, transitionsOf } from '../semantics/index.js'
 import { stateOrderOf } from '../wire/chart/stateColours.js'
 import type { StateOutline } from '../wire/outline.js'
+import { valueText } from '../wire/text/values.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { actionTexts } from './actionTexts.js'
 
@@ -25,6 +26,12 @@ interface Config {
   readonly target?: unknown
   readonly entry?: unknown
   readonly exit?: unknown
+}
+
+/** The parameters that tell the uses of a named guard apart, unless a function computes them. */
+function paramsText(guard: unknown): string {
+  const { params } = Object(guard)
+  return params === undefined || typeof params === 'function' ? '' : `(${valueText(params)})`
 }
 
 function outline(node: AnyStateNode): StateOutline {
@@ -48,7 +55,7 @@ function outline(node: AnyStateNode): StateOutline {
       const { actions, reenter } = transition
       return {
         on,
-        ...(guard && { guard }),
+        ...(guard && { guard: guard + paramsText(transition.guard) }),
         target,
         ...(showsActions && actions.length > 0 && { actions: actionTexts(actions) }),
         ...(reenter && target.length > 0 && { reenter: true }),

@@ -27,8 +27,7 @@ export function ReportPlots({ report }: { report: SimulationReport | SweepReport
     [unseen],
   )
   const isDrawn = report.plotted || (report.type === 'simulation' && report.run.trace)
-  const isOnlyResult = report.type === 'sweep' && all.length === 1
-  const first = (!isDrawn || isOnlyResult) && unseen.length > 0 && unseen[0] === all[0] ? 1 : 0
+  const first = !isDrawn && unseen.length > 0 && unseen[0] === all[0] ? 1 : 0
   const more = plots.slice(first)
   return (
     <>

@@ -2,11 +2,14 @@
 import ts from 'typescript'
 import type { LinkedCell } from '../../language/cells.js'
 import { contains, nodesIn } from '../../language/syntax.js'
+import { plotsOf } from '../../plots/plotsOf.js'
 import type { CellOutput } from '../../wire/output.js'
 
 /** The output of a cell, marked as `plotted` if it is a simulation or a sweep that the notebook plots. */
 export function withPlotted(output: CellOutput, cell: LinkedCell, cells: readonly LinkedCell[]): CellOutput {
   if ((output.type !== 'simulation' && output.type !== 'sweep') || !isPlotted(cell, cells)) return output
+  // A sweep would have nothing to show until the later cell has run.
+  if (output.type === 'sweep' && !makesPlots(cell) && plotsOf(output.report).length === 1) return output
   return { ...output, report: { ...output.report, plotted: true } } as CellOutput
 }
 

@@ -49,6 +49,7 @@ export function messagesSentBy(roles: readonly KnownRole[]): RoleMessage[] {
 
 /** The roles of a protocol, and the messages that they send. */
 interface Conversation {
+  readonly protocol: DeclaredProtocol
   readonly roles: readonly KnownRole[]
   readonly sent: readonly RoleMessage[]
 }
@@ -57,7 +58,7 @@ interface Conversation {
 export const conversationsIn = ({ protocols }: MachineIndex): Conversation[] =>
   protocols.flatMap((protocol) => {
     const roles = knownRoles(protocol)
-    return roles ? [{ roles, sent: messagesSentBy(roles) }] : []
+    return roles ? [{ protocol, roles, sent: messagesSentBy(roles) }] : []
   })
 
 /** Types of the events that a machine raises for itself. */

@@ -204,3 +204,18 @@ const outlines = fc
       return filled(machine, '')
     })
   })
+
+test('a cycle begins with its initial state', async () => {
+  const states = { idle: { on: { ask: {}, work: 'busy' } }, busy: { on: { done: 'idle' } } }
+  const machine = outlineOf(createMachine({ initial: 'idle', states }))
+  const [, idle, busy] = (await layoutOf({ name: 'worker', machine, room: 800 })).states
+  assert.ok(idle.x + idle.width < busy.x)
+})
+
+test('a guard is shown with its parameters', () => {
+  const always = [{ guard: { type: 'wrote', params: 'commit' } }, { guard: { type: 'wrote', params: () => 'abort' } }]
+  assert.deepEqual(
+    outlineOf(createMachine({ always })).transitions.map(({ guard }) => guard),
+    ['wrote(commit)', 'wrote'],
+  )
+})

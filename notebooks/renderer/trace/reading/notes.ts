@@ -38,7 +38,7 @@ export function notesOf(trace: Trace, step: number, node: NodeId): Note[] {
   // A cycle says itself what its transactions read and wrote.
   if (trace.cycle) return all.filter(({ tone }) => tone !== 'change')
   if (step !== falseSince(trace) || actsOn(trace.steps[step - 1].action) !== node) return all
-  return [...all.slice(0, 1), { text: l10n.t('false from here on'), tone: 'fault' }, ...all.slice(1)]
+  return [...all.slice(0, 1), { text: l10n.t('violation begins'), tone: 'fault' }, ...all.slice(1)]
 }
 
 function allNotesOf(trace: Trace, step: number, node: NodeId): Note[] {

@@ -111,7 +111,9 @@ export const ignoredInState: Rule = {
   name: 'message-ignored-in-state',
   severity: 'hint',
   *find({ index }) {
-    for (const { roles, sent } of conversationsIn(index)) {
+    for (const { protocol, roles, sent } of conversationsIn(index)) {
+      // Such a network keeps the message for a later state.
+      if (/\bunhandled: ['"]keep['"]/.test(protocol.settings.get('network')?.node.getText() ?? '')) continue
       for (const { machine } of roles) {
         const types = new Set(
           sent

@@ -128,7 +128,7 @@ test('the step after which the predicate stays false is marked, unless it is the
     const values = [0, ...changes].map((state, index) => ({ state, truth: index % 2 === 0 }))
     const expressions = [{ ...explanation!.expressions[0], decides: true, values }]
     const { labels } = drawn({ ...doubleVote(), explanation: { ...explanation!, expressions } })
-    return labels.filter((label) => /false from here on/.test(textOf(label))).map(({ of }) => 'step' in of && of.step)
+    return labels.filter((label) => /violation begins/.test(textOf(label))).map(({ of }) => 'step' in of && of.step)
   }
   assert.deepEqual([marked(1, 2, 5), marked(1, 2), marked(doubleVote().steps.length)], [[5], [], []])
 })
