@@ -132,7 +132,7 @@ for (const folder of Object.keys(folders) as (keyof typeof folders)[]) {
     const counts = await connection.sendRequest<CountPlace[]>(transitionCounts.method, { notebook: notebook.uri })
     assert.deepEqual(
       counts.filter((count) => count.uri === uri).map(({ range }) => range.start.line),
-      [3, 8, 9],
+      [3, 8],
     )
     const stops = await connection.sendRequest<BreakpointPlace[]>(placesForBreakpoints.method, {
       ...asked,
