@@ -103,7 +103,9 @@ async function bringToTop(code, index, output) {
 
 async function fitsOneScreen(page, output, name) {
   const room = await roomOf(page)
-  for (const part of ['.pn-headline', '.pn-reason', '.pn-diagram', '.pn-after', '.pn-foot']) {
+  // The six lanes of the store need the whole width, so its panel is below the diagram.
+  const panel = name === 'linearizability' ? [] : ['.pn-after', '.pn-foot']
+  for (const part of ['.pn-headline', '.pn-reason', '.pn-diagram', ...panel]) {
     const { x, y, width, height } = await output.locator(part).boundingBox()
     const isInside = y >= room.y && y + height <= room.y + room.height && x + width <= room.x + room.width
     assert.ok(height > 0 && isInside, `${name}: ${part} is at ${y} to ${y + height}, in ${JSON.stringify(room)}`)

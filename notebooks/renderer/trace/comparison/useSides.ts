@@ -8,7 +8,7 @@ import { type Reading, readingOf } from '../reading/reading.js'
 import type { Slot } from '../reading/slots.js'
 import { wholeView } from '../reading/view.js'
 
-export const rowHeight = 48
+export const rowHeight = 42
 
 export interface Side {
   readonly reading: Reading

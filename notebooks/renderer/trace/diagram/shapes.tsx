@@ -54,15 +54,16 @@ interface LabelProps {
 }
 
 export function LabelText({ label: { lines, box, angle, shape, leader, of }, place, selected, dimmed }: LabelProps) {
-  const mark = 'journey' in of ? undefined : of
-  // Align a note's text towards its mark. Arrow labels are centred.
-  const anchor = !mark ? 'middle' : box.x + box.width / 2 < mark.x ? 'end' : 'start'
+  const isNote = !('journey' in of)
+  // A text is aligned towards its mark or its dotted line. Other labels of arrows are centred.
+  const source = isNote ? of.x : leader?.x1
+  const anchor = source === undefined ? 'middle' : shape.x < source ? 'end' : 'start'
   const x = box.x + { start: padding, middle: box.width / 2, end: box.width - padding }[anchor]
   const turn = angle
     ? `rotate(${((angle * 180) / Math.PI).toFixed(2)} ${shape.x.toFixed(1)} ${shape.y.toFixed(1)})`
     : undefined
   return (
-    <g transform={turn} class={`pn-label${mark ? ' pn-caption' : ''}${flags(selected, dimmed)}`} {...place}>
+    <g transform={turn} class={`pn-label${isNote ? ' pn-caption' : ''}${flags(selected, dimmed)}`} {...place}>
       {leader && <line class="pn-leader" {...leader} />}
       {lines.map(({ text, tone }, line) => (
         <text class={`pn-says-${tone}`} x={x} y={box.y + 10 + line * lineHeight} text-anchor={anchor}>

@@ -31,7 +31,7 @@ export interface Arrow extends Curve {
 }
 
 /** Distances of an arrow's middle from the straight line, in the order of trying. In CSS pixels, as are all sizes. */
-const bowsPx = [0, 8, -8, 15, -15, 22, -22]
+const bowsPx = [0, 8, -8, 15, -15, 22, -22, 32, -32]
 /** An arrow that passes more marks stays straight: it is one of a crowd, or the reader sees only a piece of it. */
 const mostPassedMarks = 16
 /** Where the stub of a message in flight may end, from the bottom of its mark, in the order of trying. */

@@ -185,26 +185,29 @@ class Room {
     const { of } = subject
     const { rows, slotOf, width } = this.scene
     const obstacles = this.#near(of, others)
-    let crossing: Label | undefined
+    let awkward: Label | undefined
     const tried: Wording[] = []
     for (const wording of wordings) {
       const { lines, loss } = wording
       if (tried.some(({ width, height }) => width <= wording.width && height === wording.height)) continue
-      // To cross no lane is worth some details, or one more line.
-      if (crossing && (loss >= crossing.loss + losses.note || lines.length > crossing.lines.length + 1)) continue
+      // A better place is worth some details, or one more line.
+      if (awkward && (loss >= awkward.loss + losses.note || lines.length > awkward.lines.length + 1)) continue
       tried.push(wording)
       const spots =
         'journey' in of ? spotsAlong(of, wording, this.extent) : spotsBeside(of, wording, rows[slotOf[of.step]], width)
       for (const spot of spots) {
         const shape = shapeOfBox(spot.box, spot.angle)
         const crosses = this.#crossesLane(shape)
-        if ((crosses && crossing) || !this.#isFree(shape, spot, of, obstacles)) continue
+        // A level text on a lane would seem to belong to the lane.
+        if (crosses && !spot.angle) continue
+        const isAwkward = crosses || spot.isAside
+        if ((isAwkward && awkward) || !this.#isFree(shape, spot, of, obstacles)) continue
         const label = { ...subject, ...spot, lines, loss, shape }
-        if (!crosses) return label
-        crossing = label
+        if (!isAwkward) return label
+        awkward = label
       }
     }
-    return crossing
+    return awkward
   }
 
   /** The last resort for the label of an arrow: anywhere in the row of its end. No arrow passes through the margins. */
@@ -216,8 +219,11 @@ class Room {
     for (const { lines, loss, ...size } of this.wordingsOf(subject).filter(({ lines }) => lines.length <= 3)) {
       for (const spot of spotsLedFrom(end, size, gutter, this.scene.width)) {
         const shape = shapeOfBox(spot.box)
-        if (!this.#crossesLane(shape) && this.#isFree(shape, spot, of, obstacles))
-          return { ...subject, ...spot, lines, loss: loss + losses.place, shape }
+        if (this.#crossesLane(shape) || !this.#isFree(shape, spot, of, obstacles)) continue
+        // Beyond other lanes, a label is easily taken for theirs.
+        const { x1, x2 } = spot.leader!
+        const passed = this.scene.lanes.filter(({ x }) => (x - x1) * (x - x2) < 0).length
+        return { ...subject, ...spot, lines, loss: loss + (passed > 0 ? 5 : 1) * losses.place, shape }
       }
     }
     return undefined

@@ -8,7 +8,7 @@ import { gutter, lanesOfNodes } from './lanes.js'
 const narrowestPx = 250
 const widestPx = 400
 /** Width for each lane, below which the panel gets narrower, and below which it gives way. */
-const lanePx = { ample: 220, least: 170 }
+const lanePx = { ample: 200, least: 170 }
 /** In a walk, the panel has the next steps, so it gives way only to a diagram that would be narrower than this. */
 const leastWalkPx = 410
 

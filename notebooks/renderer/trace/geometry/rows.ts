@@ -20,12 +20,16 @@ const lowestPx = 32
 const highestPx = 42
 /** What a row may gain, in the order of trying. */
 const growthsPx = [10, 22, 40, 70]
-/** How high a row may get, and by which factor all of them may grow: for a note, and for what weighs more. */
-const limits = { note: { rowPx: 60, factor: 1.07 }, more: { rowPx: 130, factor: 2 } }
+/** For a loss up to `below`: how high a row may get, and by which factor all of them may grow. */
+const limits = [
+  { below: losses.fault, rowPx: 60, factor: 1.07 },
+  { below: losses.deciding, rowPx: 130, factor: 1.35 },
+  { below: Number.POSITIVE_INFINITY, rowPx: 130, factor: 2 },
+]
 /** Each try places all labels, which takes too long for more rows. Those are high from the start. */
 const mostGrowingRows = 80
-/** Number of tries, times the number of rows. */
-const effort = 1000
+/** Bounds the work of all tries. A try costs one for each row, and more for each text that searches in vain. */
+const effort = { total: 1600, perFlaw: 3 }
 
 /** The heights of `count` rows, and of the space below them, for messages in flight and the text of a loop. */
 export function leastHeights({ loop, property }: Trace, count: number, given: number | undefined): number[] {
@@ -59,18 +63,18 @@ export function withRoom<L extends Laid>(least: readonly number[], layOut: (heig
   let best = layOut(heights)
   if (heights.length > mostGrowingRows + 1) return best
   const tried = new Set<number>()
-  let tries = effort / heights.length
-  while (tries > 0) {
+  let spent = 0
+  while (spent < effort.total) {
     const flaws = flawsOf(best)
     const flaw = flaws.find(({ id }) => !tried.has(id))
     if (!flaw) break
     tried.add(flaw.id)
-    const { rowPx, factor } = limits[flaw.loss < losses.fault ? 'note' : 'more']
+    const { rowPx, factor } = limits.find(({ below }) => flaw.loss < below)!
     const choices = growthsPx.flatMap((growth) => rowsFor(flaw.of, best.slotOf).map((rows) => ({ growth, rows })))
     for (const { growth, rows } of choices) {
       const taller = heights.map((height, row) => (rows.includes(row) ? height + growth : height))
       if (rows.some((row) => taller[row] > rowPx) || sumOf(taller) > factor * Math.max(screenPx, sumOf(least))) continue
-      tries--
+      spent += heights.length + effort.perFlaw * flaws.length
       const next = layOut(taller)
       if (totalOf(flawsOf(next)) >= totalOf(flaws)) continue
       ;[heights, best] = [taller, next]

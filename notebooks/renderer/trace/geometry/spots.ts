@@ -14,6 +14,8 @@ export interface Spot {
   readonly angle: number
   /** A dotted line to a text that has no room right beside its mark or arrow. */
   readonly leader?: Line
+  /** True for a note that is not right beside its mark. */
+  readonly isAside?: boolean
 }
 
 /** Distance of a label from its arrow. In CSS pixels, as are all sizes below. */
@@ -23,7 +25,7 @@ const lanePx = 6
 /** A note ends this far before the next lane. */
 const aislePx = 12
 /** Slopes in radians. A label stands along an arrow that is not too steep, and level beside one that is steep enough. */
-const slopes = { leastLevel: 0.7, ratherLevel: 0.9, mostAlong: 1.25 }
+const slopes = { leastLevel: 0.75, ratherLevel: 1, mostAlong: 1.25 }
 /** How far a note may reach out of its row. */
 const spillPx = 9
 /** Distance between the places that are tried along an arrow, and their largest number. */
@@ -54,7 +56,7 @@ export function* spotsBeside(mark: Mark, { width, height }: Size, row: Row, edge
   const clear = (height + box.height) / 2
   for (let shift = 0; shift < clear; shift += 3) yield* spots(besideMark, shift ? [-shift, shift] : [0])
   // Under or over a wide mark, there is more room.
-  yield* spots(() => lanePx, [clear + 1.5, -clear - 1.5])
+  yield* spots(() => lanePx, [clear + 1.5, -clear - 1.5]).map((spot) => ({ ...spot, isAside: true }))
   for (const spot of spotsLedFrom(box, { width, height }, x - left, x + right))
     if (isInRow(spot.box.y + height / 2 - y)) yield spot
 }
@@ -69,7 +71,7 @@ export function* spotsLedFrom(box: Box, { width, height }: Size, left: number, r
       const x = leader.x2 + (side * width) / 2
       if (x - width / 2 < left || x + width / 2 > right) continue
       for (const shift of [0, height / 2, -height / 2])
-        yield { box: around(x, y + shift, width, height), angle: 0, leader }
+        yield { box: around(x, y + shift, width, height), angle: 0, leader, isAside: true }
     }
   }
 }
