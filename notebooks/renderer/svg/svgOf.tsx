@@ -60,7 +60,7 @@ function drawingOf(trace: Trace, protocol: string) {
   const view = viewOf(reading, optionsFor(trace))
   const layout = layoutOf(
     trace,
-    { width: Math.max(560, 40 + 190 * lanesOfNodes(trace, view.nodes).length), rowHeight },
+    { width: Math.max(560, 40 + 230 * lanesOfNodes(trace, view.nodes).length), rowHeight },
     measureAt(11),
     view,
   )
