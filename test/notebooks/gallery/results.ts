@@ -16,6 +16,9 @@ const root = fileURLToPath(new URL('../../../../', import.meta.url))
 /** File with the expected results of a notebook. `accept.ts` writes it. */
 export const expectedFile = (name: string): string => join(root, 'test/notebooks/gallery/results', `${name}.txt`)
 
+/** Nested data that takes several lines, or parts of it that are cut short. */
+const dump = /^(\w+(\(\d+\))? )?[[{]$|<ref \*|\[(Function|Object|Array|Circular)\b|characters left out/m
+
 type NotebookResult = RunDocument['notebooks'][number]
 
 /**
@@ -41,6 +44,7 @@ export async function resultsOf(names: readonly string[]): Promise<(name: string
       /reads nothing|never entered/,
     )
     assertRightDesigns(notebook.checks)
+    assert.doesNotMatch(stderr, dump, 'A lesson shows a dump. Show a machine, a table or a text instead.')
     assertDiagrams([...notebook.checks, ...notebook.frontiers, ...notebook.simulations])
     const text = readFileSync(fileOf(name), 'utf8')
     const lines = [
