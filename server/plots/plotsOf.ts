@@ -155,8 +155,8 @@ function ofSweep(report: SweepReport): readonly Plot[] {
   )
   return [
     ...(violated.length > 0 ? [sweepCurves(report, violated)] : []),
-    ...each((metric) => isOwn(metric) && !isOfNode(metric)),
     ...outages.map((name) => sweepCurves(report, name)),
+    ...each((metric) => isOwn(metric) && !isOfNode(metric)),
     ...(latencies.length > 0 ? [sweepCurves(report, latencies)] : []),
     ...(chosen.includes(throughput) ? [sweepCurves(report, throughput)] : []),
     ...each((metric) => metric === 'time to <property>'),

@@ -104,6 +104,20 @@ longTest('a stale epoch is shown although nothing reads it, and no step has more
 
 const nodeWith = (context: JsonValue): NodeState => ({ up: true, value: {}, context, timers: [] }) as never
 
+test('a sum that the property reads is noted each time, although its first value repeats the message', async () => {
+  const add = send('store1', { type: 'commit', total: 2 })
+  const store = createMachine({
+    context: { total: 0 },
+    on: { commit: { actions: assign({ total: ({ context, event }) => context.total + event.total }) } },
+  })
+  const twice = protocol({
+    name: 'Twice',
+    nodes: { worker: { machine: createMachine({ entry: add as never }), count: 2 }, store: { machine: store } },
+    properties: ({ always }) => ({ once: always(({ store: [one] }) => one.context.total <= 2) }),
+  })
+  assert.deepEqual(told(await traceOf(twice)), ['commit(total 2); total = 2', 'commit(total 2); total = 4'])
+})
+
 test('changes read as code', () => {
   const many = ['first item', 'second item', 'third item']
   const cases: [before: JsonValue, after: JsonValue, ...said: string[]][] = [

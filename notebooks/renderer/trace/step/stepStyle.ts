@@ -14,7 +14,8 @@ export const stepStyle = `
 .pn-after { padding: 4px 12px 10px; overflow: auto; } .pn-after > :not(:first-child) { margin-top: 12px !important; }
 .pn-after .pn-picture { padding: 0; overflow: visible; } .pn-after .pn-picture > .pn-muted { display: none; }
 .pn-screen:not(.pn-columns) .pn-after .pn-picture { display: flex; flex-wrap: wrap; gap: 8px 32px; }
-.pn-screen:not(.pn-columns) .pn-after figure { max-width: 100%; margin-top: 4px; }
+.pn-screen:not(.pn-columns) .pn-after figure { flex: 0 1 100%; min-width: 0; margin-top: 4px; }
+.pn-screen:not(.pn-columns) .pn-after figure:has(table) { flex-basis: auto; }
 .pn-order { padding: 2px 8px !important; border-left: 3px double var(--pn-focus) !important; font-size: 12px !important; }
 
 .pn-summary { display: grid; grid-template-columns: fit-content(40%) minmax(0, 1fr); gap: 7px 12px; }

@@ -129,7 +129,9 @@ class Ranking {
     const isJudged = judged.some((path) => overlaps(pathText(path), name))
     // The value that the property sees is worth saying twice, if that is quickly done.
     const isBrief = itemText(write.after).length <= shortValueChars
-    if (isJudged && isBrief && write === history.findLast((other) => other.name === name)) return 'judged'
+    // So are the earlier values, if no message explains the last one, as with a sum.
+    const last = history.findLast((other) => other.name === name)!
+    if (isJudged && isBrief && (write === last || !this.#isEcho(last))) return 'judged'
     if (this.#isEcho(write) || step.action.type === 'restart') return undefined
     if (judged.length > 0) return isJudged ? 'judged' : 'besideJudged'
     if (this.#isClutter(write)) return undefined
