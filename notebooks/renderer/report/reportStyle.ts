@@ -6,7 +6,9 @@ export const reportStyle = `
 .pn-headline > svg { align-self: flex-start; margin-top: 2px; stroke-width: 2.2; }
 .pn-headline > span, .pn-headline h3 { color: var(--pn-fg); } .pn-headline h3 { font-size: 15px; line-height: 22px; }
 .pn-headline > p { flex: 1 1 120px; min-width: 120px; margin-left: 4px; font-size: 12px; color: var(--pn-muted); overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.pn-check > .pn-headline:not(.pn-bad) > p { white-space: normal; }
+/* Notes that do not fit beside the heading go below it as a whole. */
+.pn-check > .pn-headline:not(.pn-bad) { flex-wrap: wrap; padding-left: 26px; } .pn-check > .pn-headline:not(.pn-bad) > :first-child { margin-left: -26px; }
+.pn .pn-check > .pn-headline:not(.pn-bad) > p { flex: 0 1 auto; margin-left: 0; white-space: normal; } .pn-check > .pn-headline:not(.pn-bad) > h3 { margin-right: 4px; }
 .pn .pn-reason { font-size: 14px; line-height: 21px; margin: 2px 0 8px; }
 .pn .pn-aftermath { margin: 2px 0 6px; }
 .pn code { font: .92em var(--pn-code); color: inherit; padding: 1px 3px; border-radius: 3px; background: var(--vscode-textCodeBlock-background, #8882); }

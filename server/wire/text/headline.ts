@@ -36,6 +36,7 @@ export function headlineOf({ properties, statistics }: CheckReport): Headline {
   if (verdict === 'unknown') return say(l10n.t(isOne ? '{0} is unknown' : '{0} are unknown', list))
   if (asExpected && first.mayBeVacuous)
     return say(l10n.t(isOne ? '{0} holds, but may test nothing' : '{0} hold, but may test nothing', list))
+  if (asExpected && names.length === 2 && !fits(names)) return say(l10n.t('Both properties hold'))
   if (asExpected)
     return say(
       names.length > 2
@@ -98,10 +99,14 @@ export const expectationNote = (property: PropertyReport): string =>
 /** Longest list of names in a headline, in characters. A longer list is replaced by a count. */
 const maxListChars = 64
 
+const quote = (name: string): string => `“${name}”`
+
+const fits = (names: readonly string[]): boolean => names.length <= 3 && names.map(quote).join().length <= maxListChars
+
 export function listed(names: readonly string[]): string {
-  const quoted = names.map((name) => `“${name}”`)
+  const quoted = names.map(quote)
   if (quoted.length === 1) return quoted[0]
-  if (quoted.length > 3 || quoted.join().length > maxListChars) return l10n.t('{0} properties', quoted.length)
+  if (!fits(names)) return l10n.t('{0} properties', quoted.length)
   return l10n.t('{0} and {1}', quoted.slice(0, -1).join(', '), quoted[quoted.length - 1])
 }
 
