@@ -335,7 +335,10 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   links: { text: linksText, brief: () => 'only the declared links' },
   messageFault: {
     text: ({ fault, max }) => atMost(max, fault),
-    brief: ({ fault, max }) => upTo(max, fault),
+    brief: ({ fault, max }, all) =>
+      all.filter((each) => each.kind === 'messageFault' && each.max === 'unbounded').length > 1
+        ? 'any number of losses and duplicates'
+        : upTo(max, fault),
   },
   crash: {
     text: (crash) => `at most ${crashesText(crash)}`,

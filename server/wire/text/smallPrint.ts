@@ -38,12 +38,13 @@ function assumptionWarnings(report: CheckReport): string[] {
   if (!assumed) return storedWarnings(report)
   const impossible = assumptions.filter((_, index) => assumed[index].kind === 'impossibleFault')
   const isRounded = assumed.some(({ kind }) => kind === 'roundedTimes')
-  const findings = Object.values(properties)
-    .filter(({ trace }) => isRounded && trace?.steps.length)
-    .map(({ verdict }) => (verdict === 'violated' ? 'the violation' : 'this run'))
+  // The line of a witness says itself that it needs rounded times.
+  const isViolated = Object.values(properties).some(
+    ({ verdict, trace }) => verdict === 'violated' && trace?.steps.length,
+  )
   return [
     ...impossible.map((fault) => `${capital(fault)}.`),
-    ...[...new Set(findings)].map((finding) => `With a smaller \`tick\` ${finding} may disappear.`),
+    ...(isRounded && isViolated ? ['With a smaller `tick` the violation may disappear.'] : []),
   ]
 }
 
