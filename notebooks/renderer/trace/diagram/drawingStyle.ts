@@ -47,8 +47,8 @@ export const drawingStyle = `
 .pn-copy .pn-stroke { stroke-width: 3.8; } .pn-copy .pn-core { stroke: var(--pn-bg); stroke-width: 1.8; }
 .pn-lost .pn-stroke { stroke-dasharray: 7 4; stroke: var(--pn-bad); }
 .pn-arrow.pn-lost .pn-end { stroke: var(--pn-bad); stroke-width: 2.4; stroke-linecap: round; }
-.pn-inFlight .pn-stroke { stroke-dasharray: 3 3; stroke: var(--pn-muted); }
-.pn-arrow.pn-inFlight .pn-end { fill: var(--pn-bg); fill-opacity: 1; stroke: var(--pn-muted); stroke-width: 1.5; }
+.pn-inFlight .pn-stroke { stroke-dasharray: 4 3; stroke: var(--pn-open); stroke-width: 2; }
+.pn-arrow.pn-inFlight .pn-end { fill: var(--pn-bg); fill-opacity: 1; stroke: var(--pn-open); stroke-width: 2; }
 .pn-arrow .pn-flight { display: none; }
 @media (prefers-reduced-motion: no-preference) {
   .pn-arrow .pn-flight { display: inline; stroke: var(--pn-focus); stroke-width: 4; stroke-linecap: round; stroke-dasharray: .12 2; opacity: 0; animation: pn-flight .45s ease-out; }
@@ -80,6 +80,6 @@ export const drawingStyle = `
 .pn-label .pn-leader { stroke: var(--pn-muted); stroke-dasharray: 1 2; }
 .pn-label text { text-rendering: geometricPrecision; }
 .pn-label.pn-caption text { font-style: italic; }
-.pn-label .pn-says-cause, .pn-label .pn-says-absent { fill: var(--pn-muted); }
+.pn-label .pn-says-cause { fill: var(--pn-muted); }
 .pn-label .pn-says-fault { fill: var(--pn-bad); }
 `

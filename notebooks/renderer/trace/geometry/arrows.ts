@@ -35,7 +35,7 @@ const bowsPx = [0, 8, -8, 15, -15, 22, -22, 32, -32]
 /** An arrow that passes more marks stays straight: it is one of a crowd, or the reader sees only a piece of it. */
 const mostPassedMarks = 16
 /** Where the stub of a message in flight may end, from the bottom of its mark, in the order of trying. */
-const stubEnds = [14, 26, 38, 50, 62, 86].flatMap((down) => [26, 46, 70].map((across) => ({ across, down })))
+const stubEnds = [14, 26, 38, 50, 62, 86].flatMap((down) => [46, 26, 70].map((across) => ({ across, down })))
 /** The room that a stub leaves behind its end for a label. */
 const stubLabel = { width: 64, height: 22 }
 
@@ -135,7 +135,7 @@ function withStubs(
     const taken = boxes.filter(({ y, height }) => meets(extent, y, y + height))
     const shapes = [...near.map(shapeOfLine), ...taken.map((each) => shapeOfBox(each))]
     const choices = stubEnds
-      .filter(({ across }, index) => index === 0 || across < (side < 0 ? sender.left : sender.right) - 12)
+      .filter(({ across }, index) => index === 1 || across < (side < 0 ? sender.left : sender.right) - 12)
       .map(({ across, down }) => {
         const end = { x: start.x + side * across, y: box.y + box.height + down }
         return {

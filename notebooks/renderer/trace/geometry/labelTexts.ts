@@ -10,7 +10,7 @@ import type { Size } from './spots.js'
 
 export interface TextLine {
   readonly text: string
-  readonly tone: Note['tone'] | 'message' | 'absent'
+  readonly tone: Note['tone'] | 'message'
 }
 
 export interface Wording extends Size {
@@ -85,7 +85,7 @@ export function wordingsOf(
 /** A label says what became of its message, so that no legend is needed. @param texts the longest first */
 function messageDrafts(arrow: Arrow, texts: readonly string[], fates: readonly string[], measure: Measure): Draft[] {
   const { kind, journey } = arrow
-  const tone = kind === 'lost' ? 'fault' : kind === 'inFlight' ? 'absent' : 'message'
+  const tone = kind === 'lost' ? 'fault' : 'message'
   const drafts = (text: string, fate: string | undefined, loss: number, most: number): Draft[] =>
     wrapsPx
       .map((width) => {

@@ -96,7 +96,10 @@ export function missedOf(trace: Trace, journeys: readonly Journey[]): ReadonlySe
     }
     const node = actsOn(action)
     const journey = latest.get(node)
-    if (journey && (trace.operations || (action.type === 'timer' && addressed.has(node)))) missed.add(journey)
+    // The last step breaks the property, and the message might have prevented it.
+    const isTooLate = before === trace.steps.length - 1 && action.type === 'input'
+    if (journey && (trace.operations || isTooLate || (action.type === 'timer' && addressed.has(node))))
+      missed.add(journey)
     if ('message' in action) addressed.add(node)
   })
   return missed

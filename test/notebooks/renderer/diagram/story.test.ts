@@ -2,10 +2,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import { createMachine } from 'xstate'
 import { roughly } from '../../../../notebooks/renderer/textWidth.js'
 import { headsHeight } from '../../../../notebooks/renderer/trace/geometry/layout.js'
 import { messageTextsOf } from '../../../../notebooks/renderer/trace/reading/messageTexts.js'
 import { notesOf } from '../../../../notebooks/renderer/trace/reading/notes.js'
+import { check, protocol, send } from '../../../../server/api.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
 import { furtherReports } from '../samples/furtherSamples.js'
 import { doubleVote, sampleReports } from '../samples/samples.js'
@@ -147,4 +149,25 @@ test('the transactions of a cycle are named in their lanes, and no note repeats 
   const redrawn = drawn({ ...doubleVote(), operations: today, cycle: { anomaly: 'lost update', edges } })
   const states = redrawn.marks.filter(({ isInCycle }) => isInCycle).map(({ state }) => state)
   assert.deepEqual(states, ['T2 · candidate', 'T1 · leader'])
+})
+
+test('a copy of a broadcast is drawn if its receiver breaks the property before it arrives', async () => {
+  const bank = createMachine({
+    initial: 'open',
+    states: { open: { on: { commit: 'yes', refuse: 'no' } }, yes: {}, no: {} },
+  })
+  const coordinator = createMachine({ entry: ['bank1', 'bank2'].map((to) => send(to, { type: 'commit' })) as never })
+  const { properties } = await check(
+    protocol({
+      name: 'No votes',
+      nodes: { coordinator: { machine: coordinator }, bank: { machine: bank, count: 2 } },
+      inputs: { bank: [{ event: { type: 'refuse' }, max: 1 }] },
+      properties: ({ always }) => ({ agree: always(({ bank: [a, b] }) => !a.matches('yes') || !b.matches('no')) }),
+    }),
+  )
+  const late = drawn(properties.agree.trace!).arrows.filter(({ kind }) => kind === 'inFlight')
+  assert.deepEqual(
+    late.flatMap(({ receivers }) => receivers),
+    ['bank2'],
+  )
 })
