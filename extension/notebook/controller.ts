@@ -185,8 +185,19 @@ export class NotebookController implements Disposable {
   }
 
   async #executeForUser(notebook: NotebookDocument, cells: readonly NotebookCell[]): Promise<void> {
-    if (this.#unattended.has(notebook)) await this.stopUnattended(notebook)
-    await this.#execute(notebook, cells, () => this.#unsaved.saveImportsOf(notebook))
+    const all = this.#unattended.has(notebook) ? await this.#takeOver(notebook, cells) : cells
+    await this.#execute(notebook, all, () => this.#unsaved.saveImportsOf(notebook))
+  }
+
+  /** Stops an unattended run. VS Code leaves its unfinished cells out of *Run All*, so they are put back. */
+  async #takeOver(notebook: NotebookDocument, cells: readonly NotebookCell[]): Promise<readonly NotebookCell[]> {
+    const isLeftOut = ({ document, index }: NotebookCell) =>
+      cells.length > 1 &&
+      index < cells[cells.length - 1].index &&
+      this.#executions.has(this.#server.uriOf(document.uri))
+    const all = notebook.getCells().filter((cell) => cells.includes(cell) || isLeftOut(cell))
+    await this.stopUnattended(notebook)
+    return all
   }
 
   /** @param prepare its error keeps the cells from running, and is shown in them */

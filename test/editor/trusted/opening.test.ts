@@ -46,6 +46,19 @@ describe('opening a notebook', () => {
     assert.deepEqual(withOutputs(other), [])
   })
 
+  it('runs the first cells, too, if Run All interrupts their automatic run @long', async () => {
+    await commands.executeCommand('protocolNotebook.openExample', 'clocks.protocol.md')
+    const document = window.activeNotebookEditor?.notebook ?? assert.fail('no notebook is shown')
+    const code = document.getCells().filter(({ kind }) => kind === NotebookCellKind.Code)
+    await eventually('the first cell has begun', () => code[0].executionSummary?.executionOrder)
+    await commands.executeCommand('notebook.execute', document.uri)
+    await eventually('the last cell has run', () => code.at(-1)!.executionSummary?.success)
+    assert.deepEqual(
+      code.filter(({ executionSummary }) => !executionSummary?.success).map(({ index }) => index),
+      [],
+    )
+  })
+
   it('makes a file of a template, and never over another one @long', async () => {
     for (const name of ['lease', 'lease-2']) {
       await commands.executeCommand('protocolNotebook.new', 'lease.protocol.md')
