@@ -4,7 +4,9 @@
  */
 import {
   commands,
+  DiagnosticSeverity,
   Disposable,
+  languages,
   type NotebookCell,
   NotebookCellKind,
   type NotebookDocument,
@@ -22,8 +24,17 @@ export function registerFolding(): Disposable {
   return Disposable.from(
     window.onDidChangeVisibleNotebookEditors(showMarks),
     window.onDidChangeNotebookEditorVisibleRanges(showMarks),
-    workspace.onDidChangeNotebookDocument(({ contentChanges, cellChanges }) => {
+    workspace.onDidChangeNotebookDocument(({ notebook, contentChanges, cellChanges }) => {
       if (contentChanges.length > 0 || cellChanges.some(({ metadata }) => metadata)) showMarks()
+      if (cellChanges.some(({ executionSummary }) => executionSummary)) revealTypeErrors(cellsOf(notebook))
+    }),
+    languages.onDidChangeDiagnostics(({ uris }) => {
+      const changed = new Set(uris.map(String))
+      // Half-typed code causes passing errors in other cells, so in an edited notebook they wait for a run.
+      const saved = workspace.notebookDocuments.filter(({ isDirty }) => !isDirty)
+      revealTypeErrors(
+        saved.flatMap((notebook) => cellsOf(notebook)).filter(({ document }) => changed.has(String(document.uri))),
+      )
     }),
     commands.registerCommand('protocolNotebook.foldCell', (cell?: NotebookCell) => mark(cell, true)),
     commands.registerCommand('protocolNotebook.unfoldCell', (cell?: NotebookCell) => mark(cell, false)),
@@ -45,12 +56,22 @@ function showMarks(): void {
   if (changed.length === 0) return
   for (const cell of changed) {
     collapsed[isFolded(cell) ? 'add' : 'delete'](cell)
-    void setCollapsed(cell, isFolded(cell))
+    void setCollapsed(cell, isFolded(cell) && !hasTypeError(cell))
   }
   const folded = workspace.notebookDocuments.flatMap((notebook) => cellsOf(notebook)).filter(isFolded)
   const uris = folded.map(({ document }) => document.uri)
   void commands.executeCommand('setContext', 'protocolNotebook.foldedCells', uris)
 }
+
+/** A type error does not stop a run, so it has no output, and collapsed code would hide it behind a green tick. */
+function revealTypeErrors(cells: readonly NotebookCell[]): void {
+  for (const cell of cells) if (isFolded(cell) && hasTypeError(cell)) void setCollapsed(cell, false)
+}
+
+const hasTypeError = ({ document }: NotebookCell): boolean =>
+  languages
+    .getDiagnostics(document.uri)
+    .some(({ source, severity }) => source === 'ts' && severity === DiagnosticSeverity.Error)
 
 /** Collapses or expands the code of a cell in a visible editor. The file stays as it is. */
 export async function setCollapsed({ notebook, index }: NotebookCell, isCollapsed: boolean): Promise<void> {

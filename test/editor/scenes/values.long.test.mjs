@@ -77,3 +77,12 @@ scene('folded cells show their values and errors, and the menu edits one word', 
   await (await frameWith(page, '.pn-chart')).getByRole('columnheader', { name: 'majority' }).waitFor()
   await foldedAre('// A door', '// A mistake')
 })
+
+scene('a folded cell with a type error opens', async (code, page) => {
+  const folded = (text) => `\`\`\`ts protocol folded\n${text}\n\`\`\`\n`
+  const cells = ['// Right\nconst one = 1', "// Mistyped\nimport { chek } from 'protocol-notebook'"]
+  await code.open('mistyped.protocol.md', cells.map(folded).join('\n'))
+  await page.locator(`${cell} .squiggly-error:visible`).first().waitFor()
+  const titles = await page.locator(`${cell} .cell-collapse-preview:visible`).allInnerTexts()
+  assert.match(titles.join(), /^\W*Right\W*$/)
+})
