@@ -24,10 +24,17 @@ interface Repair extends TextSpan {
 const maxParsedCharacters = 200_000
 
 const unterminatedString = 1002
+const expressionExpected = 1109
 
 /** The first syntax error of a cell, with its repair if one is found. */
-export function syntaxFaultOf({ syntax: [first], tree, text }: ParsedCell): SyntaxProblem | undefined {
-  if (!first) return undefined
+export function syntaxFaultOf(cell: ParsedCell): SyntaxProblem | undefined {
+  const {
+    syntax: [first],
+    tree,
+    text,
+  } = cell
+  const bareObject = bareObjectIn(cell)
+  if (bareObject || !first) return bareObject
   const tokens = tokensOf(tree)
   const before = tokens.findLast(({ end }) => end <= first.start)
   const at = ({ start, end }: TextSpan, message: string) => ({ start, end, message, code: first.code })
@@ -51,6 +58,30 @@ export function syntaxFaultOf({ syntax: [first], tree, text }: ParsedCell): Synt
     .slice(0, maxParsedCharacters / text.length)
     .find((each) => parses(text.slice(0, each.start) + each.text + text.slice(each.end)))
   return repair ? at(repair.at, repair.message) : first
+}
+
+/** An object that ends a cell. JavaScript reads its braces as a block, which is a syntax error or shows nothing. */
+export function bareObjectIn({ syntax: [first], tree, text }: ParsedCell): SyntaxProblem | undefined {
+  const start = tree.statements
+    .filter(ts.isBlock)
+    .map((block) => block.getStart())
+    .find((each) => isObject(text.slice(each)))
+  if (start === undefined || (first && first.start < start)) return undefined
+  const message = 'These braces are a block of statements. To show an object, put them in parentheses: `({ ... })`.'
+  return { start, end: start + 1, message, code: expressionExpected }
+}
+
+function isObject(text: string): boolean {
+  const file = ts.createSourceFile('cell.ts', `export default ${text}`, ts.ScriptTarget.ESNext)
+  const [statement, ...others] = file.statements
+  if (firstParseErrorIn(file) !== undefined || others.length > 0 || !ts.isExportAssignment(statement)) return false
+  const [member] = ts.isObjectLiteralExpression(statement.expression) ? statement.expression.properties : []
+  // The parser also takes the blocks `{ if (a) {} }` and `{ a = 1 }` for objects.
+  return (
+    member !== undefined &&
+    !ts.isMethodDeclaration(member) &&
+    !(ts.isShorthandPropertyAssignment(member) && member.equalsToken)
+  )
 }
 
 /** Offset of the parser's first error in a file. */

@@ -10,7 +10,7 @@ import { plugAndPlayFault } from '../../project/plugAndPlay.js'
 import { isXState } from '../../project/xstateCopy.js'
 import type { CellProblem, RelatedPlace } from '../../questions.js'
 import { nodesAround } from '../../syntax.js'
-import { syntaxFaultOf } from '../../syntaxFault.js'
+import { bareObjectIn, syntaxFaultOf } from '../../syntaxFault.js'
 import type { CellModule, NotebookProgram } from '../../types/notebookProgram.js'
 import { errorsIn } from './causes.js'
 import { unusedImportsOf } from './unusedImports.js'
@@ -46,6 +46,8 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
   const problems: CellProblem[] = fault
     ? [{ ...fault, severity: 'error', unnecessary: false, deprecated: false, related: [] }]
     : []
+  // TypeScript would complain about the labels and commas of the block.
+  if (bareObjectIn(cell)) return problems
   const add = (diagnostic: ts.Diagnostic) => {
     const span = isOfNestedImport(diagnostic) ? undefined : spanIn(module, diagnostic)
     if (span) problems.push(withPackageFault(problemOf(program, cell, diagnostic, span), module))
