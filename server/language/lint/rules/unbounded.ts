@@ -8,7 +8,7 @@ import { Endless } from '../endless.js'
 import type { Functions } from '../functions.js'
 import type { Finding, Rule } from '../rule.js'
 
-/** A counter or a list that grows forever, in a protocol without a bound. */
+/** A counter or a list that may grow forever, in a protocol without a bound. */
 export const unbounded: Rule = {
   code: 'PN116',
   name: 'unbounded-growth',
@@ -20,7 +20,7 @@ export const unbounded: Rule = {
       const protocols = index.protocolsWith(machine)
       if (protocols.length === 0 || protocols.some((protocol) => isBounded(index, protocol))) continue
       for (const state of machine.states) {
-        yield* growing(functions, machine, state.entry, `"${state.key}" is entered, which can repeat for ever`, (key) =>
+        yield* growing(functions, machine, state.entry, `"${state.key}" is entered, which may repeat for ever`, (key) =>
           protocols.some((protocol) => loopsOf(protocol).enters(state, key)),
         )
         for (const transition of state.transitions) {
@@ -54,7 +54,7 @@ function* growing(
   for (const write of writesOf(functions, machine, actions)) {
     const { key, at, assign } = write
     if (!grows(functions, write) || !isWithin(assign, at) || isConditional(assign.node) || !isEndless(key)) continue
-    const message = `"${key}" grows each time ${when}, so there are infinitely many states. Bound the model with \`within\`, or add a guard to this transition.`
+    const message = `"${key}" grows each time ${when}, so there may be infinitely many states. If a check does not end, bound the model with \`within\`, or add a guard to this transition.`
     yield { ...placeIn(assign, at), message }
   }
 }
@@ -62,8 +62,8 @@ function* growing(
 function occasionText({ key }: StateNode, { trigger }: Transition): string {
   if (trigger.kind === 'after') return 'this timer fires'
   return trigger.kind === 'event'
-    ? 'this message arrives, which can repeat for ever'
-    : `this transition leaves "${key}", which can repeat for ever`
+    ? 'this message arrives, which may repeat for ever'
+    : `this transition leaves "${key}", which may repeat for ever`
 }
 
 function isBounded(index: MachineIndex, protocol: DeclaredProtocol): boolean {

@@ -97,18 +97,27 @@ export const unknownNode: Rule = {
         const { receiver } = sending
         if (!receiver || receiver.name === '' || receiver.name.startsWith('#') || roleOfNode(roles, receiver.name))
           continue
-        yield missingNode(roles, receiver)
+        yield missingNode(index, roles, receiver)
       }
     }
     yield* unknownInSimulations(index)
   },
 }
 
-function missingNode(roles: readonly KnownRole[], node: Name): Finding {
+function missingNode(index: MachineIndex, roles: readonly KnownRole[], node: Name): Finding {
   const nodes = roles.flatMap(({ name, count = 1 }) =>
     count < 3 ? [`${name.name}1`, `${name.name}2`].slice(0, count) : [`${name.name}1`, '...', `${name.name}${count}`],
   )
-  return { ...node, message: `There is no node "${node.name}" in this protocol. The nodes are ${nodes.join(', ')}.` }
+  const message = `There is no node "${node.name}" in this protocol. The nodes are ${nodes.join(', ')}.`
+  const [, stem = node.name, number = '1'] = /^(.+?)[-_ ]?(\d+)$/.exec(node.name) ?? []
+  const role = nearest(
+    stem,
+    roles.map(({ name }) => name.name),
+  )
+  const meant = `${role}${number}`
+  return role && roleOfNode(roles, meant)
+    ? { ...unknownName(index, node, message, [], meant), message }
+    : { ...node, message }
 }
 
 /** A timeline or a workload may serve several protocols. So only a name that no protocol has is wrong. */
@@ -126,7 +135,7 @@ function* unknownInSimulations(index: MachineIndex): Iterable<Finding> {
     if (!name?.name || groups.includes(name.name) || roleOfNode(known.flat(), name.name)) continue
     const [, role] = /^(.+?)[-_ ]?\d+$/.exec(name.name) ?? []
     const roles = known.findLast((each) => each.some(({ name }) => name.name === role))
-    if (roles) yield { ...missingNode(roles, name), harm: 'possible' }
+    if (roles) yield { ...missingNode(index, roles, name), harm: 'possible' }
     else if (!hasPlaces) {
       // The index lacks the protocols that the library makes, so only a probable typo is reported.
       const stem = role ?? name.name

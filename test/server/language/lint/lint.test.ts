@@ -363,3 +363,19 @@ await simulate(p, { workload: workload.open({ event: { type: 'read' }, arrivals:
       to,
     )
 })
+
+test('a fix of PN107 adds the number of a node, or corrects its role', () => {
+  const fixOf = (node: string) =>
+    problemsOf(textOf(page('PN107').wrong).replace('server3', node)).find(({ rule }) => rule.code === 'PN107')!.fix
+  assert.equal(fixOf('server')?.title, 'Change to "server1"')
+  assert.deepEqual(
+    fixOf('sever2')?.edits.map(({ text }) => text),
+    ['server2'],
+  )
+  assert.equal(fixOf('server3'), undefined)
+})
+
+test('PN116 does not claim what only a check can know', () => {
+  const [{ message }] = problemsOf(textOf(page('PN116').wrong)).filter(({ rule }) => rule.code === 'PN116')
+  assert.match(message, /there may be infinitely many states/)
+})
