@@ -44,7 +44,12 @@ export function cutLines(examined: Pick<Examined, 'notebooks' | 'errors'>): stri
 
 function named({ rule, title, text, ...place }: Finding): string {
   const isError = rule === title
-  return `${isError ? `${title}: ${text.replace(/\.$/, '')}` : title} (${placeText(place)})`
+  const inOneLine = text
+    .trim()
+    .split('\n')
+    .map((line) => line.trim())
+    .join(' ')
+  return `${isError ? `${title}: ${inOneLine.replace(/\.$/, '')}` : title} (${placeText(place)})`
 }
 
 function placesOf(notebooks: readonly ExaminedNotebook[]): string {

@@ -258,6 +258,10 @@ test('the last lines name first what is wrong, and then how to see it', () => {
   assert.deepEqual(closingLines({ notebooks: [{ ...fine, errors: [error, error] }] }), [
     'TypeError: x is not a function (c.md:7), and 1 more',
   ])
+  const twoLines = findingOfError({ file: 'c.md', line: 7, name: 'Error', message: 'Invalid transition:\n  No state.' })
+  assert.deepEqual(closingLines({ notebooks: [{ ...fine, errors: [twoLines] }] }), [
+    'Error: Invalid transition: No state (c.md:7)',
+  ])
 })
 
 test('a summary keeps to its size, and says what is missing', () => {
