@@ -254,12 +254,18 @@ const isOpen = ({ givenUp, reports }: Known): boolean =>
 
 /**
  * Names of the protocols that some cell passes to `check` or extends with `.with`. They need no automatic check where
- * they are declared.
+ * they are declared. Nor does what a notebook with checks marks with `export`: only its importers know what to expect.
  */
 function checkedNames(cells: readonly LinkedCell[]): ReadonlySet<string> {
   const facts = cells.map(factsOf)
   const checks = facts.flatMap(({ runs }) => runs).filter(({ name, subject }) => name === 'check' && isName(subject))
-  return new Set([...checks.map(({ subject }) => subject), ...facts.flatMap(({ varied }) => varied)])
+  const forOthers =
+    checks.length > 0 ? cells.flatMap(({ declarations }) => declarations.filter(({ exported }) => exported)) : []
+  return new Set([
+    ...checks.map(({ subject }) => subject),
+    ...facts.flatMap(({ varied }) => varied),
+    ...forOthers.map(({ name }) => name),
+  ])
 }
 
 const runsWithoutSearch = (cell: LinkedCell): boolean =>

@@ -1,6 +1,7 @@
 /** The quick fix at a violated property that accepts one of its findings. */
 import type { CodeAction } from 'vscode-languageserver/node'
 import { acceptingEdit } from '../init/acceptFix.js'
+import type { Place } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/stepPlaces.js'
 import type { PropertyReport } from '../wire/report.js'
 import { acceptable, entryText } from '../wire/text/exceptions.js'
@@ -8,6 +9,7 @@ import type { Contributor } from './contributor.js'
 import { editOrReason, type WorkspaceEdits } from './edits.js'
 import type { LastReports, TypedReports } from './lastReports.js'
 import type { Machines } from './machines.js'
+import { violationPlace } from './violations.js'
 
 export function acceptFindings(
   machines: Machines,
@@ -22,6 +24,8 @@ export function acceptFindings(
       const { notebook, document } = found
       const { index } = machines.of(notebook)
       const [start, end] = [document.offsetAt(range.start), document.offsetAt(range.end)]
+      // The range of a name is without its quotes.
+      const isAt = (place?: Place) => place?.source === uri && end >= place.start - 1 && start <= place.end
       // A stale report still counts, or accepting one finding would take the fixes for the others away.
       const typed = typedReports
         .of(notebook)
@@ -30,10 +34,11 @@ export function acceptFindings(
       for (const { cell, report } of [...lastReports.of(notebook), ...typed])
         for (const [name, property] of Object.entries<PropertyReport>(report.properties))
           for (const entry of acceptable(property)) {
-            const { properties = [] } = reportedProtocol(index, cell, report.protocol, name) ?? {}
-            const declared = properties.find((each) => each.name.name === name)
-            // The range of a name is without its quotes.
-            if (declared?.value.source !== uri || end < declared.name.start - 1 || start > declared.value.end) continue
+            const protocol = reportedProtocol(index, cell, report.protocol, name)
+            const declared = protocol?.properties.find((each) => each.name.name === name)
+            if (!protocol || !declared || !machines.notebooks.findCell(declared.value.source)) continue
+            const whole = { ...declared.value, start: declared.name.start }
+            if (!isAt(whole) && !isAt(violationPlace(machines, protocol, name))) continue
             const edit = acceptingEdit(declared.value, entry)
             const title = `Accept ${entryText(entry)}`
             if (edit) actions.set(title, { title, kind: 'quickfix', ...editOrReason(edits.ofIndex(index, [edit])) })

@@ -5,9 +5,14 @@ import type { ClientCapabilities, CodeLens, Command, Connection } from 'vscode-l
 import type { CellStanding } from '../execution/lookAhead.js'
 import type { MachineIndex } from '../language/machines/machineIndex.js'
 import { placeKey } from '../language/machines/names/occurrences.js'
-import type { DeclaredProperty, DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
+import {
+  type DeclaredProperty,
+  type DeclaredProtocol,
+  inherits,
+} from '../language/machines/reading/declaredProtocol.js'
 import type { Place } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/stepPlaces.js'
+import { appendTo } from '../wire/collections.js'
 import {
   type CheckProtocol,
   type ChosenProtocol,
@@ -181,6 +186,10 @@ interface Said {
   readonly protocol: string
   /** Icon and verdict. */
   readonly word: string
+  /** How far the verdict goes, such as its bound. */
+  readonly note?: string
+  /** True if the protocol has the property from its base. */
+  readonly isVariant?: boolean
   /** Icon and verdict, followed by the length of the trace or the reason why the verdict is unknown. */
   readonly text: string
   readonly tooltip?: string
@@ -188,8 +197,6 @@ interface Said {
 
 /**
  * The lens above a property: its verdicts for the present text, from runs of cells or from checks while typing.
- * The code lens with a property's verdicts. If several checks have the property, each verdict names its protocol. Three
- * or more would not fit on the line, so they are counted, and the tooltip names them.
  */
 function verdictLens(
   property: DeclaredProperty,
@@ -213,7 +220,8 @@ function verdictLens(
     // The report does not say which of two protocols with one name it is about.
     const isOurs =
       named.length > 0 && named.every((each) => has(each) || !each.properties.some((other) => other.name.name === name))
-    return isOurs && named.some(has) && report.properties[name] ? [said(report, report.properties[name])] : []
+    if (!isOurs || !named.some(has) || !report.properties[name]) return []
+    return [{ ...said(report, report.properties[name]), isVariant: named.every((each) => inherits(each, property)) }]
   }
   const current = ran.filter(({ stale }) => !stale)
   const tried = typed.filter(({ cell }) => !current.some((each) => each.cell === cell) && triedIn(cell).some(has))
@@ -223,7 +231,8 @@ function verdictLens(
     ...tried.flatMap(({ cell, state, reports }) => {
       const found = reports.flatMap((report) => saidBy(report, triedIn(cell)))
       if (found.length > 0 || state !== 'givenUp') return found
-      return [unknown(triedIn(cell).find(has)?.title?.name ?? '', reasonOf('seconds'))]
+      const protocol = triedIn(cell).find(has)!
+      return [{ ...unknown(protocol.title?.name ?? '', reasonOf('seconds')), isVariant: inherits(protocol, property) }]
     }),
   ])
   if (lens || tried.length === 0) return lens
@@ -240,18 +249,38 @@ const unsavedLens = (path: string): Command => ({
   command: '',
 })
 
-function lensOf(results: readonly Said[]): Command | undefined {
+/**
+ * Two verdicts name their protocols. More would not fit on the line, so they are counted after that of the protocol
+ * which declares the property, and the tooltip names them.
+ */
+function lensOf(all: readonly Said[]): Command | undefined {
+  const results = all
+    .toSorted((a, b) => Number(a.isVariant) - Number(b.isVariant))
+    .filter(
+      (each, at, sorted) =>
+        at === sorted.findIndex(({ protocol, text }) => protocol === each.protocol && text === each.text),
+    )
   if (results.length === 0) return undefined
   if (results.length === 1) {
     const [{ text, tooltip }] = results
     return { title: text, ...(tooltip && { tooltip }), command: '' }
   }
   const named = results.map(({ protocol, text }) => `${protocol}: ${text}`)
-  if (results.length === 2) return { title: named.join(' · '), command: '' }
-  const counts = new Map<string, number>()
-  for (const { word } of results) counts.set(word, (counts.get(word) ?? 0) + 1)
-  const title = [...counts].map(([word, count]) => l10n.t('{0} in {1}', word, l10n.count(count, 'check'))).join(' · ')
-  return { title, tooltip: named.join('\n').replaceAll(/\$\([a-z]+\) /g, ''), command: '' }
+  const [first, ...others] = results
+  if (others.length === 1 && first.protocol !== others[0].protocol) return { title: named.join(' · '), command: '' }
+  const hasBase = !first.isVariant && others.every(({ isVariant }) => isVariant)
+  const parts = hasBase ? [first.text, ...counted(others, 'variant')] : counted(results, 'check')
+  return { title: parts.join(' · '), tooltip: named.join('\n').replaceAll(/\$\([a-z]+\) /g, ''), command: '' }
+}
+
+function counted(results: readonly Said[], noun: 'check' | 'variant'): string[] {
+  const groups = new Map<string, Said[]>()
+  for (const each of results) appendTo(groups, `${each.word} ${each.note}`, each)
+  return [...groups.values()].map((group) => {
+    const [{ word, note = '' }] = group
+    const count = noun === 'check' ? l10n.count(group.length, 'check') : l10n.count(group.length, 'variant')
+    return l10n.t('{0} in {1}', word, count) + note
+  })
 }
 
 function said(
@@ -275,7 +304,8 @@ function said(
   const note = bounded ? `${notes ? ':' : ''} ${bounded}` : ''
   const shown = {
     protocol,
-    word: `${icon} ${word}${note}`,
+    word: `${icon} ${word}`,
+    note,
     text: [`${icon} ${result}${note}${suffix}`, ...more].join(' · '),
   }
   return bounded ? { ...shown, tooltip: text } : shown

@@ -1,6 +1,6 @@
 /**
- * Shows violations as diagnostics at the property. Each step of the trace links to its place in the source. Another
- * diagnostic shows where an error was thrown, or where a value grows without end.
+ * Shows violations as diagnostics at the property, or at the variant that inherits it. Each step of the trace links to
+ * its place in the source. Another diagnostic shows where an error was thrown, or where a value grows without end.
  */
 
 import { type Diagnostic, type DiagnosticRelatedInformation, DiagnosticSeverity } from 'vscode-languageserver/node'
@@ -8,7 +8,8 @@ import { inAuthorsWords } from '../execution/errors/authorsWords.js'
 import { nodeAtPosition } from '../execution/errors/cellErrors.js'
 import type { CellReports } from '../execution/lookAhead.js'
 import type { LinkedCell } from '../language/cells.js'
-import type { DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
+import { type DeclaredProtocol, inherits } from '../language/machines/reading/declaredProtocol.js'
+import type { Place } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/stepPlaces.js'
 import { appendTo } from '../wire/collections.js'
 import { endlessText } from '../wire/estimate.js'
@@ -50,14 +51,12 @@ export function violationsIn(
           if (other) addOnce(other)
         }
         if (thrown && machines.notebooks.findCell(thrown.uri)) continue
-        const declared = protocol?.properties.find((each) => each.name.name === name)
-        const places = [declared?.name, protocol?.title, protocol]
-        // If a file declares the property, the diagnostic is at the protocol in the cell.
-        const place = places.find((each) => each && machines.notebooks.findCell(each.source))
+        const place = protocol && violationPlace(machines, protocol, name)
         const range = place && machines.rangeOf(place)
         if (!protocol || !place || !range) continue
-        const message = `"${name}" is violated: ${verdictText(property)}`
-        // The variants of a protocol share its properties.
+        const variant = protocol.base ? ` in "${report.protocol}"` : ''
+        const message = `"${name}" is violated${variant}: ${verdictText(property)}`
+        // Several checks may find the same violation.
         const isSame = (other: Found) => other.message === message && other.range.start.line === range.start.line
         if (found.get(place.source)?.some(isSame)) continue
         const at = { uri: place.source, line: range.start.line, column: range.start.character }
@@ -74,6 +73,23 @@ export function violationsIn(
     }
   }
   return found
+}
+
+/**
+ * Where a cell shows that a protocol violates a property: at the property, unless a file or the protocol's base declares
+ * it. The base may well be right, so nothing in it is marked for a variant.
+ */
+export function violationPlace(
+  { notebooks }: Machines,
+  protocol: DeclaredProtocol,
+  property: string,
+): Place | undefined {
+  const { properties, title, base, variable } = protocol
+  const own = properties.find((each) => each.name.name === property && !inherits(protocol, each))
+  const hasOwnTitle = title?.source !== base?.title?.source || title?.start !== base?.title?.start
+  return [own?.name, hasOwnTitle ? title : undefined, variable, protocol].find(
+    (each) => each && notebooks.findCell(each.source),
+  )
 }
 
 /** Diagnostic at the place that threw an unhandled error. */

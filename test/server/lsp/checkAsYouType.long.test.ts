@@ -167,6 +167,27 @@ test('a violation is reported only if the check does not expect it', async () =>
   await notebook.close()
 })
 
+test('the violation of a variant is at the variant, and what is only exported is left to its importers', async () => {
+  const checked = `import { check } from 'protocol-notebook'\n${lax}\nawait check(request)`
+  const wider = 'within: ({ messages, server }) => messages.length <= 2 && server[0].context.executed <= 4'
+  const variants = `const named = request.with({ name: 'Wider', ${wider} })
+export const exported = request.with({ name: 'For others', ${wider} })`
+  const notebook = await editor.open('variant.protocol.md', [machines, checked, '', ''])
+  await notebook.type(2, variants)
+  const unnamed = `const unnamed = request.with({ ${wider} })`
+  await notebook.type(3, unnamed)
+  const [last] = await shown(editor, notebook, 3, some)
+  assert.equal(at(unnamed, last), 'unnamed')
+  const found = await shown(editor, notebook, 2, some)
+  assert.deepEqual(
+    found.map((each) => at(variants, each)),
+    ['Wider'],
+  )
+  assert.match(String(found[0].message), /^"executed once" is violated in "Wider": /)
+  assert.deepEqual(ofChecks(editor.latest(notebook.cell(1))), [])
+  await notebook.close()
+})
+
 test('nothing but computing is evaluated, and the kernel of the notebook is left alone', async () => {
   const started: string[] = []
   editor.connection.onNotification(cellStarted.method, ({ cell }: { cell: string }) => void started.push(cell))

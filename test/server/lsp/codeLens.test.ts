@@ -147,3 +147,14 @@ longTest(
     assert.equal(await verdictAfter(`${mended}\nhalfTyped`), '$(circle-slash) not checked')
   },
 )
+
+longTest('a lens has the verdict of its own protocol first, and only once', async () => {
+  const variant = (name: string) => `await check(lights.with({ name: '${name}' }))`
+  const cells = [declaration, 'await check(lights)', 'await check(lights)', ['A', 'B'].map(variant).join('\n')]
+  const notebook = await editor.open('own.protocol.md', cells)
+  const title = async () => (await lenses(notebook, 0)).find(([line]) => line === 8)?.[1]
+  await run(notebook, 1, 2)
+  assert.equal(await title(), '$(pass) reached in 1 step')
+  await run(notebook, 3)
+  assert.equal(await title(), '$(pass) reached in 1 step · $(pass) reached in 2 variants')
+})

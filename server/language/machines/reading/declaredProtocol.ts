@@ -72,3 +72,7 @@ export interface DeclaredProperty {
   /** Functions and machines that the property is made of. */
   readonly parts: readonly Code[]
 }
+
+/** True if a variant has this property from its base. */
+export const inherits = ({ base }: DeclaredProtocol, { name }: DeclaredProperty): boolean =>
+  base?.properties.some((each) => each.name.source === name.source && each.name.start === name.start) === true

@@ -1,0 +1,33 @@
+/** A reader who edits a lesson sees no warning that the lesson itself has caused. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { test } from 'node:test'
+import { LookAhead } from '../../../server/execution/lookAhead.js'
+import { kernelPath } from '../../bundles.js'
+import { cellsIn } from '../../server/language/machines/gallery.js'
+import { fileOf } from './notebooks.js'
+
+for (const lesson of ['two-generals', 'primary-backup', 'map-reduce', 'raft']) {
+  test(`checks while typing find no unexpected violation in ${lesson}`, async (context) => {
+    const notebook = fileOf(lesson)
+    const lookAhead = new LookAhead({
+      kernelPath,
+      notebook,
+      folder: dirname(notebook),
+      memoryLimitBytes: 2 ** 29,
+      trusted: () => true,
+    })
+    context.after(() => lookAhead.rest())
+    const cells = cellsIn(readFileSync(notebook, 'utf8'))
+    const known = await lookAhead.check(cells, 1000, false, new AbortController().signal)
+    const reports = known?.flatMap(({ reports }) => reports) ?? []
+    assert.ok(reports.length > 0)
+    const unexpected = reports.flatMap(({ protocol, properties }) =>
+      Object.entries(properties)
+        .filter(([, { verdict, asExpected }]) => verdict === 'violated' && !asExpected)
+        .map(([name]) => `${protocol}: ${name}`),
+    )
+    assert.deepEqual(unexpected, [])
+  })
+}
