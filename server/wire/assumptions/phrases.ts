@@ -23,13 +23,16 @@ export const attemptText = (notTried: AnyMessagesObstacle | undefined): string =
 
 export const quoted = (names: readonly string[]): string => listed(names.map((name) => `"${name}"`))
 export const targets = (nodes: readonly string[] | undefined): string => (nodes ? ` of ${nodes.join(', ')}` : '')
+export const briefTargets = (nodes: readonly string[] | undefined): string =>
+  nodes && nodes.length > 1 ? ' of some nodes' : targets(nodes)
 export const timesText = (count: number): string => (count === 1 ? 'once' : `${count} times`)
 
 export const atMost = (max: number | 'unbounded', noun: string): string =>
   max === 'unbounded' ? `any number of ${pluralOf(noun)}` : `at most ${plural(max, noun)}`
 
 /** The short form of {@link atMost}. */
-export const upTo = (max: number | 'unbounded', noun: string): string => atMost(max, noun).replace('at most', '≤')
+export const upTo = (max: number | 'unbounded', noun: string): string =>
+  max === 'unbounded' ? `unlimited ${pluralOf(noun)}` : `≤ ${plural(max, noun)}`
 
 export const rolesText = (counts: Record<string, number>): string =>
   Object.entries(counts)

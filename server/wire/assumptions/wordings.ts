@@ -6,6 +6,7 @@ import {
   attemptText,
   behaviourText,
   boundedInputsText,
+  briefTargets,
   clockBoundsText,
   clocksText,
   crashesText,
@@ -330,19 +331,19 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   },
   initially: {
     text: () => 'only initial states that `initially` allows',
-    brief: () => 'only starts that `initially` allows',
+    brief: () => 'only some starts',
   },
   links: { text: linksText, brief: () => 'only the declared links' },
   messageFault: {
     text: ({ fault, max }) => atMost(max, fault),
     brief: ({ fault, max }, all) =>
       all.filter((each) => each.kind === 'messageFault' && each.max === 'unbounded').length > 1
-        ? 'any number of losses and duplicates'
+        ? 'unlimited losses and duplicates'
         : upTo(max, fault),
   },
   crash: {
     text: (crash) => `at most ${crashesText(crash)}`,
-    brief: ({ max, nodes, restart }) => `${upTo(max, 'crash')}${targets(nodes)}${restart ? '' : ' for good'}`,
+    brief: ({ max, nodes, restart }) => `${upTo(max, 'crash')}${briefTargets(nodes)}${restart ? '' : ' for good'}`,
   },
   unboundedCrashes: { text: unboundedCrashesText, brief: unboundedCrashesText },
   failedCalls: {
@@ -357,7 +358,7 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   },
   partition: {
     text: (cut) => `at most ${partitionsText(cut)}`,
-    brief: ({ max, nodes }) => `${upTo(max, 'partition')}${targets(nodes)}`,
+    brief: ({ max, nodes }) => `${upTo(max, 'partition')}${briefTargets(nodes)}`,
   },
   byzantine: {
     text: ({ nodes, types, max }) =>
@@ -381,7 +382,7 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   inputs: { text: inputsText, brief: (_, all) => boundedInputsText(all) },
   order: {
     text: ({ fifo }) => (fifo ? 'messages between two nodes stay in order' : 'messages may overtake each other'),
-    brief: ({ fifo }) => fifo && 'messages in order',
+    brief: ({ fifo }) => fifo && 'FIFO',
   },
   timing: {
     text: (timing) =>

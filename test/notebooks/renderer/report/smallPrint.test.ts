@@ -29,8 +29,8 @@ test('the line has the sizes, the faults and the bound on delays', () => {
     }),
   )
   assert.deepEqual(briefOf([...assumptions, { kind: 'probedTick', tick: 5 }]), [
-    ...['3 servers', 'any number of losses', '≤ 1 crash', 'no other faults'],
-    ...['messages in order', 'delays ≤ 20 ms'],
+    ...['3 servers', 'unlimited losses', '≤ 1 crash', 'no other faults'],
+    ...['FIFO', 'delays ≤ 20 ms'],
   ])
 })
 
@@ -48,9 +48,7 @@ test('the line has the bounds on starts and inputs, but not what was skipped', (
     ...assumptionsOf(limited),
     { kind: 'skippedActions', role: 'server', names: ['save'] },
   ]
-  assert.deepEqual(briefOf(assumptions), [
-    ...['3 servers', 'only starts that `initially` allows', 'no faults', '≤ 2 “poke”'],
-  ])
+  assert.deepEqual(briefOf(assumptions), [...['3 servers', 'only some starts', 'no faults', '≤ 2 “poke”']])
 })
 
 test('nodes that leave and clocks that drift are faults', () => {
