@@ -102,6 +102,7 @@ export class CellRun implements CellFunctions {
   /** The stack of each call. */
   readonly #callers: Error[] = []
   readonly #shownReports = new Set<Report>()
+  readonly #checked = new WeakSet<Protocol>()
   /** For each call that threads may help with, a function that returns its digest. Only they need it. */
   readonly identities: (() => string | undefined)[] = []
   #exports: Exports = {}
@@ -141,6 +142,7 @@ export class CellRun implements CellFunctions {
   check(protocol: Protocol, options: CheckOptions = {}): Promise<CheckReport> {
     return this.#call(async (call) => {
       this.#admit('check', protocol)
+      this.#checked.add(protocol)
       this.#identify(call, protocol, options)
       const { trial, hunters, cluster } = this.#settings
       const bounded = trial ? tried(options, trial) : options
@@ -281,9 +283,9 @@ export class CellRun implements CellFunctions {
     for (const value of values) if (isProtocol(value)) this.show(value)
   }
 
-  /** Checks the protocols among the values. */
+  /** Checks the protocols among the values, except those that the cell has checked, for example in a loop. */
   async try(values: readonly unknown[]): Promise<void> {
-    for (const value of values) if (isProtocol(value)) await this.check(value)
+    for (const value of values) if (isProtocol(value) && !this.#checked.has(value)) await this.check(value)
   }
 
   /** Stops all running calls. Their results so far are shown. */

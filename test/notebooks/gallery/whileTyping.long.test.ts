@@ -8,7 +8,7 @@ import { kernelPath } from '../../bundles.js'
 import { cellsIn } from '../../server/language/machines/gallery.js'
 import { fileOf } from './notebooks.js'
 
-for (const lesson of ['two-generals', 'primary-backup', 'map-reduce', 'raft']) {
+for (const lesson of ['two-generals', 'primary-backup', 'map-reduce', 'raft', 'two-balancers']) {
   test(`checks while typing find no unexpected violation in ${lesson}`, async (context) => {
     const notebook = fileOf(lesson)
     const lookAhead = new LookAhead({
