@@ -92,6 +92,7 @@ main .text a { color: inherit; }
 main .text table { border-collapse: collapse; } main .text :is(th, td) { border: 1px solid var(--line); padding: 4px 8px; text-align: left; }
 main :is(code, pre) { font-family: var(--vscode-editor-font-family); font-size: 13px; }
 main .code summary { color: var(--vscode-descriptionForeground); cursor: pointer; }
-main :is(.code, .value) { margin: 12px 0; } main .code details[open] { margin: 0; } main .value > pre { white-space: pre-wrap; }
+main :is(.code, .output) { margin: 12px 0; } main .code details[open] { margin: 0; } main pre.output { white-space: pre-wrap; }
 main .code pre { overflow-x: auto; padding: 12px; border: 1px solid var(--line); border-radius: 4px; }
+main pre.error, main .failed summary { color: var(--vscode-errorForeground); } main .failed pre { border-color: var(--vscode-errorForeground); }
 `

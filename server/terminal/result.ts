@@ -1,10 +1,9 @@
 /** Result of a run: the JSON document and the exit code. */
 import { type DoubtReport, doubtFindings } from '../wire/doubt.js'
 import type { FrontierProperty, FrontierReport } from '../wire/frontier.js'
-import type { OutputKind, Reports } from '../wire/output.js'
+import type { CellOutput, OutputKind, Reports } from '../wire/output.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import type { SimulatedProperty, SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
-import type { ValueOutput } from '../wire/value/display.js'
 import type { FileCell } from './notebookFile.js'
 
 /** Document that `--json` prints. */
@@ -105,11 +104,12 @@ export interface FinishedNotebook {
   readonly result: NotebookResult
   /** Code cells when the run began. Empty if the notebook could not be read. */
   readonly cells: readonly FileCell[]
-  /** The values that its cells have shown. The JSON document does not have them. */
-  readonly values?: readonly ValueResult[]
+  /** All that its cells have shown, in order. Absent after `merge`, because the JSON document has only the reports. */
+  readonly outputs?: readonly PlacedOutput[]
 }
 
-export interface ValueResult extends ValueOutput {
+export interface PlacedOutput {
+  readonly output: CellOutput
   /** First line of the cell, in the notebook's file, from 1. */
   readonly line: number
 }

@@ -117,9 +117,10 @@ export class KnownRun {
   store(outputs: readonly RanOutput[], isTyped: boolean, hasReadFunctions: boolean): void {
     const sources = this.#sources
     if (!sources || !outputs.every(({ output }) => isSteady(output)) || !areUntouched(sources)) return
-    const shown = outputs
-      .filter(({ output }) => output.type !== 'protocol')
-      .map(({ cell, output }) => ({ cell, output: 'report' in output ? { ...output, text: '' } : output }))
+    const shown = outputs.map(({ cell, output }) => ({
+      cell,
+      output: 'report' in output ? { ...output, text: '' } : output,
+    }))
     const layout = namesLine.test(JSON.stringify(shown)) ? this.#layout : undefined
     const dependsOnComments = hasReadFunctions || sources.readsItself || layout !== undefined
     const run: RunOfCode = {

@@ -136,9 +136,9 @@ export class CellsRun implements RunProgress {
       this.result.addFailure('WriteError', message)
       return
     }
-    this.result.removeReports()
-    for (const { cell, output } of update.outputs)
-      if ('report' in output) this.result.addReport(this.#lineOf(this.cells[cell]?.id ?? ''), output)
+    this.result.replaceOutputs(
+      update.outputs.map(({ cell, output }) => ({ line: this.#lineOf(this.cells[cell]?.id ?? ''), output })),
+    )
     this.listener.updated(update)
   }
 
@@ -167,8 +167,7 @@ export class CellsRun implements RunProgress {
 
   #receive(cell: string, output: CellOutput): void {
     const line = this.#lineOf(cell)
-    if ('report' in output) this.result.addReport(line, output)
-    if (output.type === 'value') this.result.addValue({ line, ...output })
+    this.result.addOutput(line, output)
     if (output.type === 'error') this.#fail(line, output.error)
     else {
       this.hasOutput = true

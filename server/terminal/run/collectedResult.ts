@@ -6,8 +6,8 @@ import {
   type ErrorResult,
   type ExitCode,
   type NotebookResult,
+  type PlacedOutput,
   type ReportLists,
-  type ValueResult,
   worstOf,
 } from '../result.js'
 
@@ -19,7 +19,7 @@ export interface ErrorListener {
 
 export class CollectedResult {
   readonly #reports = { checks: [], frontiers: [], doubts: [], simulations: [], sweeps: [] } satisfies ReportLists
-  readonly #values: ValueResult[] = []
+  #outputs: PlacedOutput[] = []
   readonly #errors: ErrorResult[] = []
   readonly #typeErrors: ErrorResult[] = []
   /** Exit codes of errors. */
@@ -32,21 +32,22 @@ export class CollectedResult {
     readonly listener: ErrorListener,
   ) {}
 
-  /** @param line first line of the report's cell */
-  addReport(line: number, output: Extract<CellOutput, { report: unknown }>): void {
+  /** @param line first line of the output's cell */
+  addOutput(line: number, output: CellOutput): void {
+    this.#outputs.push({ line, output })
+    if (!('report' in output)) return
     const list: object[] | undefined = this.#reports[documented[output.type]?.list as keyof ReportLists]
     list?.push({ line, ...output.report })
     this.#reportCodes.push(codeOfReport(output.type, output.report) ?? 0)
   }
 
-  addValue(value: ValueResult): void {
-    this.#values.push(value)
-  }
-
-  /** Forgets all reports, because others take their place. */
-  removeReports(): void {
+  /** Replaces all outputs except errors, which stay the last outputs of their cells. */
+  replaceOutputs(outputs: readonly PlacedOutput[]): void {
+    const errors = this.#outputs.filter(({ output }) => output.type === 'error')
     for (const list of Object.values(this.#reports)) list.length = 0
     this.#reportCodes = []
+    this.#outputs = []
+    for (const { line, output } of [...outputs, ...errors]) this.addOutput(line, output)
   }
 
   /** @param details lines below the message: the code that failed, and its callers */
@@ -75,12 +76,12 @@ export class CollectedResult {
   /** The result so far. @param how whether the run was cached, skipped or cut short */
   end(how: Pick<NotebookResult, 'cached' | 'notRun' | 'unfinishedCells'> = {}): {
     result: NotebookResult
-    values: readonly ValueResult[]
+    outputs: readonly PlacedOutput[]
     code: ExitCode
   } {
     const code = worstOf([...this.#codes, ...this.#reportCodes])
     const about = { file: this.file, seconds: (performance.now() - this.#start) / 1000, ok: code === 0, ...how }
     const result = { ...about, ...this.#reports, errors: this.#errors, typeErrors: this.#typeErrors }
-    return { result, values: this.#values, code }
+    return { result, outputs: this.#outputs, code }
   }
 }

@@ -38,7 +38,7 @@ test('the page folds code and has the values of cells, also from the cache', (co
 import { createMachine } from 'xstate'
 const lamp = createMachine({ initial: 'off', states: { off: {} } })
 lamp`
-  const cells = [` folded\n${machine}`, '\n[{ watts: 40 }]', `\n['<b>']`]
+  const cells = [` folded\n${machine}`, '\n[{ watts: 40 }]', `\n['<b>']`, `\n${pingPong}`]
   writeFileSync(join(folder, 'lamp.protocol.md'), cells.map((cell) => `\`\`\`ts protocol${cell}\n\`\`\`\n`).join('\n'))
   const command = [cli, 'run', '--types', 'ignore', '--reporter', 'html=lamp.html', 'lamp.protocol.md']
   for (const _ of ['fresh', 'cached']) {
@@ -49,8 +49,33 @@ lamp`
     const data = (id: string) => JSON.parse(new RegExp(`id="${id}">(.*?)</script>`).exec(page)?.[1] ?? '')
     assert.deepEqual(page.match(/(?<=<details><summary>).*?(?=<)/g), [markup('A <lamp>')])
     assert.deepEqual([data('report').display.form, data('report2').display.form], ['machine', 'table'])
+    assert.equal(data('report3').type, 'protocol')
     assert.ok(data('charts').lamp.length > 0)
-    assert.ok(page.includes(`<pre>${markup("[ '<b>' ]")}</pre>`))
+    assert.ok(page.includes(`<pre class="output">${markup("[ '<b>' ]")}</pre>`))
+  }
+})
+
+test('the page has all outputs of a cell below it, in their order, and marks a cell that fails', (context) => {
+  const folder = folderOf(context)
+  const cells = [
+    `${pingPong}\nconsole.log('<one>')\nconsole.log('two')\nawait check(pingPong)\nconsole.log('three')`,
+    "throw new RangeError('too far')",
+    'pingPong',
+  ]
+  writeFileSync(join(folder, 'a.protocol.md'), cells.map((cell) => `\`\`\`ts protocol\n${cell}\n\`\`\`\n`).join('\n'))
+  for (const more of [[], ['--update']]) {
+    const command = [cli, 'run', '--types', 'ignore', '--reporter', 'html', ...more, 'a.protocol.md']
+    const { stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' })
+    const [main = ''] = /<main>.*?<\/main>/s.exec(stdout) ?? []
+    assert.deepEqual(main.match(/(?<=class=")[^"]*/g), [
+      ...['code', 'output', 'output', 'output'],
+      ...['code failed', 'output error'],
+      ...['code', 'output'],
+    ])
+    const [first, second, error] = main.match(/(?<=<pre class="output[^>]*>)[^<]*/g) ?? []
+    assert.deepEqual([first, second], [markup('<one>\ntwo\n'), markup('three\n')])
+    assert.match(error, /^RangeError: too far/)
+    assert.doesNotMatch(main, /<summary>/)
   }
 })
 
@@ -78,7 +103,7 @@ test('one run writes all reports, and marks the lines that are wrong', async (co
   const summary = join(folder, 'summary.md')
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [cli, 'run', '--types', 'ignore', ...reporters, file],
+    [cli, 'run', '--types', 'ignore', '--no-cache', ...reporters, file],
     {
       cwd: folder,
       encoding: 'utf8',
@@ -120,8 +145,8 @@ test('one run writes all reports, and marks the lines that are wrong', async (co
   const page = read('run.html')
   assert.match(page, /<h1>1 of 1 notebook failed: 1 property not as expected<\/h1>/)
   // The text of the notebook stands before the results of its cells.
-  assert.match(page, /<pre><code>[^<]*await check\(.*?<details open><summary>✗ line/s)
-  const [, report = ''] = /id="report">(.*?)<\/script>/s.exec(page) ?? []
+  assert.match(page, /<pre><code>[^<]*await check\(.*?<\/div>\n<div class="output"><div data-report="2">/s)
+  const [, report = ''] = /id="report2">(.*?)<\/script>/s.exec(page) ?? []
   assert.equal(JSON.parse(report).properties['never done'].verdict, 'violated')
 
   // The reports of a merged result are those of the run.
