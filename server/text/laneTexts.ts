@@ -29,7 +29,11 @@ export function messageLabels(trace: Trace, message: TraceMessage): string[] {
  * @returns texts that say when it was sent, the longest first; none if that does not matter
  */
 export function latenessTexts(trace: Trace, message: TraceMessage, index: number): string[] {
-  if (!isLate(trace, message, index + 1)) return []
+  return isLate(trace, message, index + 1) ? sentTexts(trace, message) : []
+}
+
+/** Texts that say when a message was sent, the longest first. */
+export function sentTexts(trace: Trace, message: TraceMessage): string[] {
   const sending = evidenceOf(trace).sentIn.get(message.id)
   return sending === 0 ? ['sent at the start', 'sent at 0'] : [`sent in step ${sending}`, `sent at ${sending}`]
 }

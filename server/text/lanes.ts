@@ -8,11 +8,12 @@ import { eventText, nodeText } from '../wire/text/values.js'
 import { actionName, messagesOf } from '../wire/trace/actions.js'
 import { awaitLine, awaitsOf, failedCallText } from '../wire/trace/awaits.js'
 import { numbersText, type ShownStep } from '../wire/trace/mergedTicks.js'
-import type { Trace, TraceStep } from '../wire/trace/trace.js'
+import { stuckTexts } from '../wire/trace/stuck.js'
+import type { Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
 import { loopTexts } from '../wire/trace/traceTexts.js'
 import { columnsOf } from './columns.js'
 import { type Arrow, arrowColumns, LaneRows, type LaneText } from './laneRows.js'
-import { changesNote, deedNotes, enteredText, latenessTexts, messageLabels } from './laneTexts.js'
+import { changesNote, deedNotes, enteredText, latenessTexts, messageLabels, sentTexts } from './laneTexts.js'
 
 /** Lanes are only narrower than `usual` if there is no room. */
 const laneColumns = { least: 10, usual: 14, forTexts: 28, forArrows: 40 }
@@ -44,12 +45,8 @@ export function laneLines(trace: Trace, all: readonly ShownStep[], mostColumns: 
   )
   const margin = Math.max(...all.map(({ first, last }) => numbersText(first, last).length)) + 2
   const texts = [...starts, ...steps.flatMap(({ notes }) => notes)]
-  const width = widthOf(
-    lanes.names,
-    texts,
-    steps.flatMap(({ shapes }) => shapes),
-    mostColumns - margin,
-  )
+  const stuck = lanes.stuckArrows()
+  const width = widthOf(lanes.names, texts, [...steps.flatMap(({ shapes }) => shapes), ...stuck], mostColumns - margin)
   if (width === undefined) return undefined
 
   const rows = new LaneRows(lanes.names.length, width, margin, mostColumns)
@@ -68,6 +65,7 @@ export function laneLines(trace: Trace, all: readonly ShownStep[], mostColumns: 
       for (const lane of lanes.of(id)) rows.down[up ? 'delete' : 'add'](lane)
     rows.texts(notes)
   }
+  for (const arrow of stuck) rows.arrow(arrow)
   if (loop) rows.across(loop.ends)
   return rows.lines
 }
@@ -128,7 +126,10 @@ class Lanes {
   /** @param index of the step in the trace */
   shapeOf(step: Acting, index: number): Shape {
     const { action, failedCalls } = step
-    const arrow = (id: string, remark: string, end: string) => this.#arrow(step, index, id, remark, end)
+    const arrow = (id: string, remark: string, end: string): Shape => {
+      const message = messagesOf(this.trace).get(id)
+      return message ? this.#arrow(step, index, message, remark, end) : { across: id + remark }
+    }
     const mark = (node: string, label: string): Shape => ({ mark: [this.#laneIn(step, node), label] })
     switch (action.type) {
       case 'deliver':
@@ -161,10 +162,24 @@ class Lanes {
     }
   }
 
-  #arrow(step: Acting, index: number, id: string, remark: string, end: string): Shape {
+  /** The messages that never arrive. No step takes them, so they are drawn after the last one. */
+  stuckArrows(): Arrow[] {
     const { trace } = this
-    const message = messagesOf(trace).get(id)
-    if (!message) return { across: id + remark }
+    return [...messagesOf(trace).values()].flatMap((message) => {
+      if (!message.stuck) return []
+      const [, cause] = stuckTexts(message.stuck, [message.to])
+      return { ...this.#arrow({}, trace.steps.length, message, `, ${cause}`, '✗'), remarks: sentTexts(trace, message) }
+    })
+  }
+
+  #arrow(
+    step: Pick<Acting, 'awaits' | 'awaited'>,
+    index: number,
+    message: TraceMessage,
+    remark: string,
+    end: string,
+  ): Arrow {
+    const { trace } = this
     const { from, to, awaited } = message
     const sending = [trace.initial, ...trace.steps].find(({ sent }) => sent.includes(message))!
     const line = from === awaited?.node && awaitLine(awaited)

@@ -68,6 +68,7 @@ import { Pictures } from './pictures.js'
 import { withReason } from './reason/reason.js'
 import { lostText, type ShownAction, shownAction, shownInput, shownTimer } from './shownActions.js'
 import { clockChange, clocksIn, clocksText, relatedChoices, startText } from './stateTexts.js'
+import { withStuckMessages } from './stuckMessages.js'
 
 /**
  * Trace of a finding.
@@ -237,7 +238,8 @@ export class Replay implements Replayed {
    * explains the violation of other properties.
    */
   told(replayed: Trace): Trace {
-    const trace = { ...replayed, steps: replayed.steps.map((step) => this.#awaits.requests.updated(step)) }
+    const steps = replayed.steps.map((step) => this.#awaits.requests.updated(step))
+    const trace = withStuckMessages({ ...replayed, steps }, this)
     const { locals, network } = this.states[this.states.length - 1]
     const mayHaveFailed = trace.purpose === 'violation' && this.#failures.length > 0
     const failure =

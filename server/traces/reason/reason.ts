@@ -5,7 +5,9 @@ import { type KnownProperty, propertyOf } from '../../properties/index.js'
 import { Causality, pure, type Seen, watchObject } from '../../semantics/index.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { eventText, stateText, valueText } from '../../wire/text/values.js'
+import { messagesOf } from '../../wire/trace/actions.js'
 import { failedCallText } from '../../wire/trace/awaits.js'
+import { payloadLabels } from '../../wire/trace/notes/payloads.js'
 import { sentencesOf } from '../../wire/trace/reason.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import { withCauses } from './causes.js'
@@ -39,7 +41,7 @@ export function withReason(trace: Trace, replayed: Story['replayed'], failure: s
   const { reason: written, fault } = authored(story, property, told?.state)
   const more = [unfair, misreportedText(trace)]
   const lead = withError ?? own ?? failure
-  const reason = written ?? (lead && joined(lead, ...more))
+  const reason = written ?? (lead && joined(lead, stuckText(trace), ...more))
   return {
     ...withCauses(trace, story, told?.facts ?? []),
     text: joined(trace.text, fault, ...(written || !lead ? more : [])),
@@ -48,6 +50,19 @@ export function withReason(trace: Trace, replayed: Story['replayed'], failure: s
 }
 
 const joined = (...sentences: (string | undefined)[]): string => sentences.filter(Boolean).join(' ')
+
+/** A sentence about the last message that never arrives, of those from or to a node that decides the verdict. */
+function stuckText(trace: Trace): string | undefined {
+  const decides = (id: string) => trace.cone?.nodes.includes(id) ?? true
+  const message = [...messagesOf(trace).values()].findLast(
+    ({ stuck, from, to }) => stuck && stuck !== 'queued' && (decides(from) || decides(to)),
+  )
+  if (!message) return undefined
+  const { stuck, from, to } = message
+  const what = `${code(payloadLabels(trace, message).at(-1)!)} from ${from}`
+  if (stuck === 'refused') return `${to} does not accept ${what}.`
+  return `${what} cannot reach ${to}, which is ${stuck === 'down' ? 'down' : 'cut off'}.`
+}
 
 /** A sentence about the last call in the cone that takes effect although it fails. */
 function misreportedText({ steps }: Trace): string | undefined {

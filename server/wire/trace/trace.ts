@@ -56,6 +56,12 @@ export interface TraceMessage {
    * none is known to.
    */
   readonly deciding?: readonly string[]
+  /**
+   * Why the message never arrives, in a run after whose last state nothing happens. `refused`: the receiver has no
+   * enabled transition for it. `down`: the receiver is down. `cutOff`: a partition blocks it. `queued`: it waits behind
+   * an earlier message of a FIFO link.
+   */
+  readonly stuck?: 'refused' | 'down' | 'cutOff' | 'queued'
 }
 
 /** A call of a handler that rejects without an answer. */

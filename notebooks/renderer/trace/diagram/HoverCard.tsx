@@ -4,6 +4,7 @@ import { l10n } from '../../../../server/wire/text/l10n.js'
 import { changesText, nodeText, valueText } from '../../../../server/wire/text/values.js'
 import { happeningText } from '../../../../server/wire/trace/happening.js'
 import { numberOf } from '../../../../server/wire/trace/stepNumbers.js'
+import { stuckTexts } from '../../../../server/wire/trace/stuck.js'
 import type { JsonValue, Trace } from '../../../../server/wire/trace/trace.js'
 import type { Arrow } from '../geometry/arrows.js'
 import type { Mark } from '../geometry/marks.js'
@@ -51,7 +52,8 @@ function Message({ journey: { message, sent, arrivals, removed, renews }, trace 
       <p class="pn-muted">
         {l10n.t('Sent {0}', when(sent))}
         {arrivals.map(({ step, kind, handled }) => `; ${fateText(kind, handled, when(step))}`)}
-        {removed === undefined && l10n.t('; still in flight at the end')}
+        {message.stuck && `; ${stuckTexts(message.stuck, [message.to])[0]}`}
+        {removed === undefined && !message.stuck && l10n.t('; still in flight at the end')}
         {renews !== undefined && l10n.t(', in place of the message sent {0}, so the loop can repeat', when(renews))}.
       </p>
     </>

@@ -122,7 +122,7 @@ function withStubs(
     return sender && receiver ? [{ journey, sender, side: receiver.x < sender.x ? -1 : 1 }] : []
   })
   const broadcasts = groupBy(leaving, ({ journey: { sent, message }, sender, side }) =>
-    JSON.stringify([sent, sender.x, side, message.event]),
+    JSON.stringify([sent, sender.x, side, message.event, message.stuck]),
   )
   const arrows = [...arrived]
   const boxes = marks.map(({ box }) => box)

@@ -1,6 +1,7 @@
 /** The ways to write a label, the best first, each with what it leaves out. */
 import { getOrMake } from '../../../../server/wire/collections.js'
 import { l10n } from '../../../../server/wire/text/l10n.js'
+import { stuckTexts } from '../../../../server/wire/trace/stuck.js'
 import type { Trace, TraceMessage } from '../../../../server/wire/trace/trace.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import type { Note } from '../reading/notes.js'
@@ -85,7 +86,7 @@ export function wordingsOf(
 /** A label says what became of its message, so that no legend is needed. @param texts the longest first */
 function messageDrafts(arrow: Arrow, texts: readonly string[], fates: readonly string[], measure: Measure): Draft[] {
   const { kind, journey } = arrow
-  const tone = kind === 'lost' ? 'fault' : 'message'
+  const tone = kind === 'lost' || journey.message.stuck ? 'fault' : 'message'
   const drafts = (text: string, fate: string | undefined, loss: number, most: number): Draft[] =>
     wrapsPx
       .map((width) => {
@@ -113,7 +114,8 @@ function messageDrafts(arrow: Arrow, texts: readonly string[], fates: readonly s
 }
 
 /** Words for what is special about a message, the longest first. Empty for one that simply arrives. */
-function fatesOf({ kind, order, to, receivers = [] }: Arrow, { steps }: Trace): string[] {
+function fatesOf({ kind, order, to, journey, receivers = [] }: Arrow, { steps }: Trace): string[] {
+  if (journey.message.stuck) return stuckTexts(journey.message.stuck, receivers)
   if (kind === 'inFlight') return [l10n.t('in flight to {0}', receivers.join(', ')), l10n.t('in flight')]
   if (kind === 'lost') return [l10n.t('node' in steps[to - 1].action ? 'queue full' : 'lost')]
   return order ? [l10n.t(order === 'duplicate' ? 'duplicate' : 'overtaken')] : []

@@ -78,7 +78,8 @@ export function layoutOf(trace: Trace, size: Size, measure: Measure, view: View 
   const partitions = partitionsOf(trace, lanes.lanes)
   const unplaced = marksOf(trace, slots, lanes, stretches, measure)
   // In a walk, the reader chooses among the messages in flight, and has to tell them apart.
-  const isBrief = ({ kind, from, to }: Arrow) => folded(from) || folded(to) || (kind === 'inFlight' && !isWalk)
+  const isBrief = ({ kind, from, to, journey }: Arrow) =>
+    folded(from) || folded(to) || (kind === 'inFlight' && !isWalk && !journey.message.stuck)
   const wordings = wordingsOf(trace, textsOf, isBrief, measure)
 
   const withHeights = (heights: readonly number[]): Layout => {

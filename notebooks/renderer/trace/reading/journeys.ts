@@ -86,7 +86,7 @@ export function missedOf(trace: Trace, journeys: readonly Journey[]): ReadonlySe
   const lastActs = new Map(trace.steps.map(({ action }, index) => [actsOn(action), index + 1]))
   const isMissed = ({ sent, message: { to } }: Journey) =>
     (lastActs.get(to) ?? 0) > sent || (sent < trace.steps.length && (trace.cone?.nodes.includes(to) ?? true))
-  const missed = new Set(waiting.filter((journey) => isAlone(journey) && isMissed(journey)))
+  const missed = new Set(waiting.filter((journey) => journey.message.stuck || (isAlone(journey) && isMissed(journey))))
   const latest = new Map<string | undefined, Journey>()
   const addressed = new Set<string | undefined>()
   let next = 0

@@ -81,7 +81,7 @@ function ratingsOf(trace: Trace, type: string): ReadonlyMap<string, Rating> {
     const { ofType, sentIn, takenIn, knowsCauses } = evidenceOf(trace)
     const all = ofType.get(type) ?? []
     // Most messages that stay in flight are not drawn, so nobody compares them.
-    const taken = all.filter(({ id, deciding }) => deciding || takenIn.has(id))
+    const taken = all.filter(({ id, deciding, stuck }) => deciding || stuck || takenIn.has(id))
     const messages = knowsCauses && taken.length > 0 ? taken : all
     const isSentOnce = new Set(messages.map(({ id }) => sentIn.get(id))).size === 1
     const uses = messages.flatMap((message) => fieldsOf(message).map((field) => ({ message, field })))
