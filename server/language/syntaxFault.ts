@@ -60,13 +60,14 @@ export function syntaxFaultOf(cell: ParsedCell): SyntaxProblem | undefined {
   return repair ? at(repair.at, repair.message) : first
 }
 
-/** An object that ends a cell. JavaScript reads its braces as a block, which is a syntax error or shows nothing. */
+/** An object that ends a cell. JavaScript reads its braces as a block, which is mostly a syntax error. */
 export function bareObjectIn({ syntax: [first], tree, text }: ParsedCell): SyntaxProblem | undefined {
+  if (!first) return undefined
   const start = tree.statements
     .filter(ts.isBlock)
     .map((block) => block.getStart())
     .find((each) => isObject(text.slice(each)))
-  if (start === undefined || (first && first.start < start)) return undefined
+  if (start === undefined || first.start < start) return undefined
   const message = 'These braces are a block of statements. To show an object, put them in parentheses: `({ ... })`.'
   return { start, end: start + 1, message, code: expressionExpected }
 }

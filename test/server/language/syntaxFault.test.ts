@@ -6,7 +6,7 @@ import { test } from '../../effort.js'
 const faultOf = (text: string) => syntaxFaultOf(parseCell({ id: 'cell', text }))
 
 test('an object that ends a cell asks for parentheses, at its brace', () => {
-  const objects = ['{ a: 1, b: { c: 2 } }', '{ total: n }', '{ a, b };', '{ ...a } // why', "{ 'a b': await f() }"]
+  const objects = ['{ a: 1, b: { c: 2 } }', '{ total: n, b: 2 };', '{ ...a } // why', "{ 'a b': await f() }"]
   for (const before of ['', '// Results\nconst n = 1\n'])
     for (const object of objects) {
       const fault = faultOf(before + object)
