@@ -24,6 +24,7 @@ import type { CheckReport } from '../wire/report.js'
 import { type Attempt, only } from './attempts/attempt.js'
 import { noEvidence } from './attempts/evidence.js'
 import { AttemptLoop, type Helpers } from './attempts/loop.js'
+import { type Thresholds, thresholds } from './attempts/scheduler/thresholds.js'
 import { withBoundTexts } from './bounds.js'
 import type { Cluster } from './cluster/tasks.js'
 import { withWarnings } from './report.js'
@@ -51,7 +52,9 @@ async function noMachines(): Promise<undefined> {
 
 /** Does the same as {@link check}, with helpers. */
 export async function checkWith<R extends Machines, P extends string>(
-  helpers: Partial<Helpers> & Pick<SearchOptions, 'untilViolation'> & Pick<Attempt, 'isSpeculative'>,
+  helpers: Partial<Helpers> &
+    Pick<SearchOptions, 'untilViolation'> &
+    Partial<Pick<Attempt, 'isSpeculative' | 'thresholds'>>,
   protocol: Protocol<R, P>,
   given: CheckOptions<NoInfer<P>>,
 ): Promise<CheckReport<P>> {
@@ -72,7 +75,10 @@ export async function checkWith<R extends Machines, P extends string>(
   let checked: CheckReport
   let sharedVariables: readonly string[] = []
   try {
-    const asked = { ...firstAttempt(declared, { ...options, untilViolation }), isSpeculative }
+    const asked = {
+      ...firstAttempt(declared, { ...options, untilViolation }, helpers.thresholds ?? thresholds),
+      isSpeculative,
+    }
     const loop = new AttemptLoop({ ...helpers, machines, warnings })
     const run = async () => {
       const outsideState = untilViolation ? undefined : watchMachines(declared)
@@ -96,7 +102,7 @@ export async function checkWith<R extends Machines, P extends string>(
 }
 
 /** The search that the options ask for. `attempts/purposes.ts` says which others may follow. */
-function firstAttempt(declared: Protocol, options: SearchOptions): Attempt {
+function firstAttempt(declared: Protocol, options: SearchOptions, thresholds: Thresholds): Attempt {
   const { reductions, checkpoint, cluster } = options
   // A hunt need not be finite.
   const protocol = prepared(
@@ -118,6 +124,7 @@ function firstAttempt(declared: Protocol, options: SearchOptions): Attempt {
       ...(options.everyFailure && { complete: true }),
       ...(typeof reductions === 'object' && { askedFor: reductions }),
     },
+    thresholds,
     premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
     evidence: noEvidence(protocol),
   }

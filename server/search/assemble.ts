@@ -75,7 +75,7 @@ export function directSearch(model: Model, options: SearchOptions, plan: Partial
       if (order === 'breadth-first') return new Levels(search)
       if (order === 'depth-first') return new DepthFirst(search, expander)
       return order === 'hunt'
-        ? new Hunt(search, expander, seed, options.milestones, options.huntTurns !== undefined)
+        ? new Hunt(search, expander, seed, options.milestones, options.takesTurns)
         : new Walks(search, expander, new Random(seed), order)
     },
     ...(order === 'hunt' && { chooseRun: shorterRun }),

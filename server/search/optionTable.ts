@@ -56,7 +56,7 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   messageSets: [],
   proofs: [],
   macroSteps: [],
-  huntTurns: [],
+  takesTurns: [],
   spentSeconds: [],
 }
 

@@ -40,8 +40,8 @@ export interface SearchOptions extends CheckOptions {
   readonly proofs?: ProofTask
   /** Searches in macro steps, which only the core can do. */
   readonly macroSteps?: MacroTask
-  /** Makes a hunt wait whenever it has done the work that it is allowed. */
-  readonly huntTurns?: { allowedWork: number; isOver: boolean }
+  /** Makes a hunt pause by its work, so that it can take turns with another search. */
+  readonly takesTurns?: true
   /** The part of `seconds` that earlier searches of the check have used up. */
   readonly spentSeconds?: number
   /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */

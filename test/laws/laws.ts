@@ -20,6 +20,7 @@ import { handlerSpec, storeSpec, variedBy, withHandlers, withSyncs } from './ran
 import { silentWays } from './random/writes.js'
 import { remembered } from './remembered.js'
 import { runsAreRuns } from './runsAreRuns.js'
+import { scheduler } from './scheduler.js'
 import { type Law, outcomeOf, type Trial } from './support/law.js'
 
 // Random machines only add and compare times and terms, and compare nothing with a constant object. Probing a thousand
@@ -42,6 +43,7 @@ export const laws = {
   lessBehaviour: { law: lessBehaviour, perSeed: 12 },
   macroSteps: { law: macroSteps, perSeed: 15 },
   from: { law: from, perSeed: 12 },
+  scheduler: { law: scheduler, perSeed: 20 },
 } satisfies Record<string, { law: Law; perSeed: number }>
 
 export type LawName = keyof typeof laws

@@ -5,7 +5,9 @@ import { type OrderRead, TimedOut } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { Orders } from '../cluster/tasks.js'
 import type { Evidence } from './evidence.js'
-import type { Share } from './share.js'
+import type { Scheduler } from './scheduler/scheduler.js'
+import type { Thresholds } from './scheduler/thresholds.js'
+import type { Turns } from './scheduler/turns.js'
 
 /** Why an attempt is made; see `purposes.ts`. */
 export type Purpose = Heir | 'asked' | 'incident' | 'sendOrder' | 'reduction' | 'verification' | 'hunt'
@@ -19,8 +21,9 @@ export interface Attempt {
   readonly premises: Premises
   /** The search adds to it. */
   readonly evidence: Evidence
-  /** Set if it belongs to a check that takes turns with the asked one. The attempts that follow it share this. */
-  readonly share?: Share
+  readonly thresholds: Thresholds
+  /** Set if it belongs to a strategy. The attempts that follow it up share these turns. */
+  readonly turns?: Turns
   /** May it, or an attempt that it follows up, run the user's code in states that no run reaches? */
   readonly isSpeculative?: boolean
 }
@@ -51,11 +54,10 @@ export interface Probe {
  * - a proposal. The rule gets the report of that attempt, or its error is thrown.
  * - a probe, which runs until it ends or meets a limit of the rule's attempt. With `hasGrace`, it may overrun
  *   `seconds` a little.
- * - `wait`, in a pause, to suspend the rule's attempt. Its proposer gets `undefined`, and continues it by yielding the
- *   same proposal again.
- * - `endTurn`, to suspend all attempts that have the same `share`, in the same way.
+ * - `suspend`, in a pause, to suspend all attempts that share these turns. Their proposer gets `undefined`, and
+ *   continues them by yielding the same proposal again.
  */
-export type Request = Proposal | { readonly probe: Probe; readonly hasGrace?: true } | 'wait' | 'endTurn'
+export type Request = Proposal | { readonly probe: Probe; readonly hasGrace?: true } | { readonly suspend: Turns }
 
 export type Proposals<Result = CheckReport> = Generator<Request, Result, CheckReport | undefined>
 
@@ -76,7 +78,11 @@ export interface FollowUp {
 }
 
 /** @returns `undefined` if the rule does not apply to the attempt */
-export type Rule = (attempt: Attempt, secondsLeft: () => number | undefined) => FollowUp | undefined
+export type Rule = (
+  attempt: Attempt,
+  secondsLeft: () => number | undefined,
+  scheduler: Scheduler,
+) => FollowUp | undefined
 
 /** Proposes an attempt that never waits. */
 export function* propose(proposal: Proposal): Proposals {

@@ -35,7 +35,7 @@ export async function concludeSearch(
   if (!ended) await inTask(() => pure(() => auditSearch(search)))
   const isUnseen = options.untilViolation || attempt.purpose === 'symmetryGain'
   const advice =
-    isUnseen || driver.isSuperseded || options.proofs || attempt.share
+    isUnseen || driver.isSuperseded || attempt.turns
       ? undefined
       : await inTask(() => advisor.conclude(search, () => driver.isGraceOver))
   const liveness = new Liveness(search)

@@ -23,18 +23,8 @@ export interface Evidence {
   grain?: number
   /** The levels of the last search, if it was breadth-first and kept all states in memory as they are. */
   levelEnds?: readonly number[]
-  /** Have message sets decided all properties, or does the network grow, so that only they can? */
-  isLeftToSets?: boolean
-  /** The properties for which a hunt has a run, and the search of all states is not likely to find a shorter one. */
-  hunted?: readonly string[]
-  /** The properties that message sets or proofs have decided, so that the search of all states has nothing to add. */
-  decidedBySets?: readonly string[]
-  /** The same for macro steps. */
+  /** The properties that macro steps have decided. Their attempt has looked beyond the bound itself. */
   decidedByMacroSteps?: readonly string[]
-  /** Is a search in macro steps under way that can decide all open properties? */
-  awaitsMacroSteps?: boolean
-  /** The work that such searches have done; see `workOf`. */
-  macroWork?: number
 }
 
 export const noEvidence = (protocol: Protocol): Evidence => ({

@@ -13,8 +13,9 @@ import { concludeSearch, withPremises } from './conclusion.js'
 import { EarnedVerdicts } from './earned.js'
 import { JointProgress } from './progress.js'
 import { purposes } from './purposes.js'
-import { keepToShare } from './rules/keepToShare.js'
 import { retryTimeout } from './rules/retryTimeout.js'
+import { Scheduler } from './scheduler/scheduler.js'
+import { takeTurns } from './scheduler/turns.js'
 
 /** Threads and machines that help with a check. */
 export interface Helpers {
@@ -52,8 +53,9 @@ class OpenAttempt {
   ) {
     const timeoutMs = needsTimeout(attempt) ? uncalibratedTimeoutMs : undefined
     this.speculation = proposer?.speculation ?? new Speculation(() => this.secondsLeft, timeoutMs)
-    const rules = [keepToShare, retryTimeout, ...purposes[attempt.purpose].rules]
-    this.followUps = rules.flatMap((rule) => rule(attempt, () => this.secondsLeft) ?? [])
+    const rules = [takeTurns, retryTimeout, ...purposes[attempt.purpose].rules]
+    const scheduler = new Scheduler(attempt, () => this.secondsLeft)
+    this.followUps = [...rules.flatMap((rule) => rule(attempt, () => this.secondsLeft, scheduler) ?? []), scheduler]
   }
 
   get #spentSeconds(): number {
@@ -123,11 +125,8 @@ export class AttemptLoop {
         if (step.done) continue
         const request = step.value
         stack.push(top)
-        if (typeof request === 'string') {
-          const { share } = top.open.attempt
-          const suspended = stack.splice(
-            request === 'wait' ? -1 : stack.findIndex(({ open }) => open.attempt.share === share),
-          )
+        if ('suspend' in request) {
+          const suspended = stack.splice(stack.findIndex(({ open }) => open.attempt.turns === request.suspend))
           waiting.set(suspended[0].proposal, suspended)
           continue
         }
@@ -190,7 +189,7 @@ export class AttemptLoop {
     if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
     const cluster = options.cluster && (await machines())
     const isVerified = attempt.purpose === 'verification' || attempt.options.reductions === 'verify'
-    if (hunters && options.order === 'hunt' && !isVerified && !options.huntTurns)
+    if (hunters && options.order === 'hunt' && !isVerified && !options.takesTurns)
       return huntTogether(hunters, options, (own) =>
         new AttemptLoop({ machines, warnings }).run({ ...attempt, purpose: 'hunt', options: own }),
       )
@@ -201,7 +200,7 @@ export class AttemptLoop {
       return withPremises(report, attempt)
     }
     const growing = premises.shortHorizon && growthOfTime(protocol, premises.shortHorizon)
-    const advisor = new SizeAdvisor(options.checkpoint === undefined && !attempt.share, growing)
+    const advisor = new SizeAdvisor(options.checkpoint === undefined && !attempt.turns, growing)
     const runSlice = open.runnerFor(needsTimeout(attempt))
     const driver = await SearchDriver.begin(
       protocol,

@@ -5,30 +5,26 @@
 
 import type { Heir } from '../../search/index.js'
 import type { Purpose, Rule } from './attempt.js'
-import { tryMessageSets } from './rules/anyMessages.js'
 import { lookBeyondBound } from './rules/beyondBound.js'
 import { seekErrorsBeyondGoals } from './rules/beyondGoals.js'
 import { chooseReductions } from './rules/chooseReductions.js'
 import { dropPremise } from './rules/dropPremise.js'
 import { dropReduction } from './rules/dropReduction.js'
-import { tryEasierVariants } from './rules/easierVariants.js'
 import { showEveryFailure } from './rules/everyFailure.js'
 import { refineTick } from './rules/finerTicks.js'
 import { ignoreMessageBound } from './rules/ignoreMessageBound.js'
 import { prepareForIncident } from './rules/incidents.js'
 import { roundLess } from './rules/lessRounding.js'
-import { tryMacroSteps } from './rules/macroSteps.js'
 import { noteMessageBound } from './rules/messageBound.js'
-import { tryProofs } from './rules/proofs.js'
 import { reuseIds } from './rules/reuseIds.js'
 import { noteRefusal, sayWhy } from './rules/sayWhy.js'
 import { allowAnySendOrder } from './rules/sendOrder.js'
-import { shareWithHunt } from './rules/sharedHunt.js'
-import { shareWithSymmetry } from './rules/sharedSymmetry.js'
 import { measureSymmetry } from './rules/symmetryGain.js'
 import { verifyReductions } from './rules/verifyReductions.js'
 import { liftBound } from './rules/withoutBound.js'
-import { takeTurns } from './turns.js'
+import { beside } from './scheduler/scheduler.js'
+import { strategies } from './scheduler/strategies.js'
+import { repeatInOneThread } from './strategies/macroSteps.js'
 
 /** These decide a protocol in whole ticks of one length. */
 const inTicks: readonly Rule[] = [
@@ -39,10 +35,8 @@ const inTicks: readonly Rule[] = [
   liftBound, // `within` leaves liveness unknown: search with a network that is a set.
   verifyReductions, // `reductions: 'verify'`: search with each reduction, and compare.
   chooseReductions, // The states are many: pause, and try reductions.
-  tryMacroSteps, // The states are many: take turns with a search that skips the steps which nothing can notice.
-  shareWithSymmetry, // They stay many: take turns with a search that uses symmetry.
-  tryMessageSets, // The network grows, is large or is bounded: take turns with a search of message sets.
-  shareWithHunt, // The states multiply: take turns with a hunt, which finds deep bugs sooner.
+  // These take turns with the search, by the table in `scheduler/strategies.ts`. Here their verdicts join its report.
+  ...[strategies.macroSteps, strategies.symmetry, strategies.messageSets, strategies.hunt].map(beside),
   lookBeyondBound, // A property holds, but the bound has cut states: probe for a violation a little beyond it.
   noteMessageBound, // No search: say which verdicts still depend on a bound on messages.
 ]
@@ -53,7 +47,7 @@ const inRealTime: readonly Rule[] = [
 const ofCheck: readonly Rule[] = [
   ...inRealTime,
   roundLess, // A run may exist only because drift was rounded: search with finer ticks.
-  tryEasierVariants, // The search is long: take turns with checks of fewer properties, and of looser models.
+  beside(strategies.variants), // Their verdicts come from whole checks, so no finer tick has to confirm them.
   sayWhy, // No search: say what has ruled out each stronger one.
   showEveryFailure, // `everyFailure`: probe for the other places that throw, hang or break an invariant.
   reuseIds, // A node makes ids without end: search with ids that come again.
@@ -81,11 +75,10 @@ export const purposes: Readonly<Record<Purpose, Traits>> = {
   variant: { rules: ofCheck, inherits: 'variant', isSpeculative: true },
   lessRounding: { rules: inRealTime, inherits: 'lessRounding', isSpeculative: true },
   finerTick: { rules: inTicks, inherits: 'finerTick', isSpeculative: true },
-  // If the sets do not end soon, they share their turns with a search for proofs.
-  messageSets: { rules: [dropPremise, tryProofs, takeTurns], inherits: 'messageSets', isSpeculative: true },
-  proofs: { rules: [dropPremise, takeTurns], inherits: 'proofs', isSpeculative: true },
-  macroSteps: { rules: [dropPremise, takeTurns, lookBeyondBound], inherits: 'macroSteps', isSpeculative: true },
-  sharedHunt: { rules: [dropPremise, takeTurns], inherits: 'sharedHunt', isSpeculative: true },
+  messageSets: { rules: [dropPremise, beside(strategies.proofs)], inherits: 'messageSets', isSpeculative: true },
+  proofs: { rules: [dropPremise], inherits: 'proofs', isSpeculative: true },
+  macroSteps: { rules: [dropPremise, lookBeyondBound, repeatInOneThread], inherits: 'macroSteps', isSpeculative: true },
+  sharedHunt: { rules: [dropPremise], inherits: 'sharedHunt', isSpeculative: true },
   reduction: { rules: [dropPremise, noteRefusal], isSpeculative: true },
   verification: { rules: [dropPremise] },
   withoutBound: { rules: [dropPremise], inherits: 'withoutBound', isSpeculative: true },

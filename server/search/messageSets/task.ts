@@ -10,14 +10,8 @@ export class SetTask {
   hasDoubtfulCuts = false
   /** Work of the searches before the last restart; see `workOf`. */
   earlierWork = 0
-  /** The search waits for its next turn when it has done this much work. */
-  allowedWork = 0
-  /** The part of it that a search for proofs has taken. */
-  proofWork = 0
-  /** Does that search get most of the turns at present? */
+  /** Does a search for proofs get most of the turns at present? */
   isProving = false
-  /** Has the search ended, or is it to end at its next pause? */
-  isOver = false
 
   /** @param within the declared bound */
   constructor(readonly within: Protocol['within']) {}

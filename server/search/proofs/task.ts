@@ -11,10 +11,6 @@ export class ProofTask {
   readonly left = new Map<string, NoProof>()
   /** Properties for which another search has a run, or which it has given up. */
   skipped: ReadonlySet<string> = new Set()
-  /** The search waits for its next turn when it has done this much work. */
-  allowedWork = 0
-  /** Has the search ended, or is it to end at its next pause? */
-  isOver = false
 
   /** @param within the declared bound */
   constructor(readonly within: Protocol['within']) {}

@@ -33,6 +33,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   neutralOptions: ['searches', { 0: 15, [seedOfHandlers]: 3, [seedOfDeadEnds]: 3 }],
   remembered: ['searches', { 0: 5, [seedOfHandlers]: 3 }],
   messageSets: ['searches', { 0: 12, [seedOfHandlers]: 3 }],
+  scheduler: ['searches', { 0: 20, [seedOfHandlers]: 3 }],
   bounds: ['searches', { 0: 6, [seedOfHandlers]: 2 }],
   macroSteps: ['searches', { 0: 19, [seedOfSyncs]: 3, [seedOfHandlers]: 3 }],
 }

@@ -35,7 +35,7 @@ test('a predicate that is terminated leaves no replaced globals', () => {
 test("a search begins again if the time was not spent in the author's code", () => {
   assert.throws(() => withTimeout(20, spin), { isStuck: false })
   const attempt = {} as never
-  const { retry } = retryTimeout(attempt, () => undefined)!
+  const { retry } = retryTimeout(attempt, () => undefined, {} as never)!
   assert.equal(retry!(new TimedOut(true), attempt), undefined)
   assert.equal(retry!(new TimedOut(false), attempt), attempt)
 })

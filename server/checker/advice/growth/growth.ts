@@ -14,8 +14,6 @@ const mostAtOnce = 500
 /** Largest number of fields of an object that are examined, and depth to which values are examined. */
 const mostFields = 64
 const deepest = 4
-/** A value counts as growing once it has set this many records, that is, exceeded all its earlier sizes. */
-const fewestRecords = 32
 /** A value no longer counts as growing after this many measurements without a new maximum. */
 const mostQuietRounds = 8
 
@@ -74,7 +72,11 @@ export class Growth {
   /** Time on the clock of the node that is examined, in milliseconds since the start. */
   #now = 0
 
-  constructor(readonly model: Model) {}
+  /** @param fewestRecords a value counts as growing once it has so often exceeded all its earlier sizes */
+  constructor(
+    readonly model: Model,
+    readonly fewestRecords = 32,
+  ) {}
 
   /** Examines the local states and mailboxes that are new since the last call. */
   measure(): void {
@@ -105,7 +107,7 @@ export class Growth {
   get found(): Growing | undefined {
     const growing = [...this.#roles.values()]
       .flatMap((role) => [...role.all()])
-      .filter(({ records, lastRecord }) => records >= fewestRecords && this.#rounds - lastRecord < mostQuietRounds)
+      .filter(({ records, lastRecord }) => records >= this.fewestRecords && this.#rounds - lastRecord < mostQuietRounds)
     const isMessages = ({ unit }: Growing) => Number(unit === 'messages')
     const [most] = growing.sort((a, b) => isMessages(a) - isMessages(b) || b.records - a.records)
     if (!most) return undefined

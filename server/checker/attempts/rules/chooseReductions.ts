@@ -21,32 +21,23 @@ import {
   type Rule,
 } from '../attempt.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../merge.js'
-
-/**
- * State counts up to which no reduction is tried, with `reductions: 'auto'` (`asked`) and by default. Below them a full
- * search is fast, finds the shortest counterexamples, and reports what was never exercised. The default is higher, so
- * that failed attempts take only a small share of the time.
- */
-const maxFullStates = { asked: 100_000, unasked: 5_000_000 }
+import type { Scheduler } from '../scheduler/scheduler.js'
 
 /** State limits of trial searches: with partial-order reduction (`ordered`), and with symmetry (`probe`). */
 const maxTrialStates = { ordered: 10_000, probe: 500 }
 
-/**
- * Number of renamings from which symmetry alone saves time. It takes five to ten times as long for a state as the
- * search of all states.
- */
-export const minRenamings = 24
+/** Beyond this, a single step or predicate may have to be compared under so many renamings that no turn ends. */
+const maxRenamings = 5040
 
 /** Largest number of renamings that are tried if the author has not asked for reductions. */
 const maxUnaskedRenamings = 24
 
 /** Searches all states. If they are many, the search pauses, and goes on only if no reduction helps. */
-export const chooseReductions: Rule = (attempt) => {
+export const chooseReductions: Rule = (attempt, _, scheduler) => {
   const { reductions, cluster } = attempt.options
   if (cluster || (reductions !== undefined && reductions !== 'auto')) return undefined
   const why = whyNone(attempt.protocol, attempt.options)
-  if (!why) return new ReductionChoice(attempt)
+  if (!why) return new ReductionChoice(attempt, scheduler)
   return reductions && { amend: (report) => noteReductions(report, { refused: [`No reduction is used: ${why}`] }) }
 }
 
@@ -73,6 +64,10 @@ class ReductionChoice implements FollowUp {
   readonly refused = new Set<string>()
   /** Has the author asked for reductions? Otherwise only those are tried that cost little. */
   readonly #isAsked: boolean
+  /**
+   * Up to here no reduction is tried: a full search is fast, finds the shortest counterexamples, and reports what was never
+   * exercised. By default it is higher, so that failed attempts take only a small share of the time.
+   */
   readonly #maxStates: number
   #hasPaused = false
   #hasTried = false
@@ -81,9 +76,12 @@ class ReductionChoice implements FollowUp {
   /** Roles whose nodes seem interchangeable, and the number of their renamings. */
   #symmetry: { readonly roles: readonly string[]; readonly renamings: number } | undefined
 
-  constructor(readonly attempt: Attempt) {
+  constructor(
+    readonly attempt: Attempt,
+    readonly scheduler: Scheduler,
+  ) {
     this.#isAsked = attempt.options.reductions === 'auto'
-    this.#maxStates = this.#isAsked ? maxFullStates.asked : maxFullStates.unasked
+    this.#maxStates = this.#isAsked ? attempt.thresholds.some : attempt.thresholds.large
   }
 
   pauseAbove(): number {
@@ -93,8 +91,7 @@ class ReductionChoice implements FollowUp {
   *onPause({ states, schedule }: Search): Proposals<boolean> {
     if (states.size <= this.pauseAbove()) return false
     this.#hasPaused = true
-    // No reduction makes a growing network finite.
-    if (!this.attempt.evidence.isLeftToSets) this.#chosen ??= yield* this.#tryFaster(schedule.depth)
+    if (!this.scheduler.isLeftToOthers) this.#chosen ??= yield* this.#tryFaster(schedule.depth)
     return this.#chosen !== undefined
   }
 
@@ -126,13 +123,15 @@ class ReductionChoice implements FollowUp {
     if (best) return best
     const whole = ordered && isCutByStates(ordered) && (yield* this.#tryPartialOrder(ordered.statistics.depth > depth))
     if (whole) return whole
-    if (!this.#isAsked || !this.#symmetry || this.#symmetry.renamings < minRenamings) return undefined
+    if (!this.#isAsked || !this.#symmetry || this.#symmetry.renamings < this.attempt.thresholds.renamings)
+      return undefined
     return yield* this.#search({ reductions: { symmetry } })
   }
 
   /** Falls back on a symmetry that saves memory but no time, if the full search has run out of room. */
   *#trySmaller(lacksRoom: boolean): Reduced {
-    if (!this.#isAsked || !this.#symmetry || this.#symmetry.renamings >= minRenamings) return undefined
+    if (!this.#isAsked || !this.#symmetry || this.#symmetry.renamings >= this.attempt.thresholds.renamings)
+      return undefined
     const { roles: symmetry, renamings } = this.#symmetry
     if (lacksRoom) return yield* this.#search({ reductions: { symmetry } })
     this.refused.add(
@@ -190,6 +189,14 @@ class ReductionChoice implements FollowUp {
 
 export const renamingsOf = ({ nodes }: Protocol, roles: readonly string[]): number =>
   roles.reduce((product, role) => product * factorial(nodes[role].count ?? 1), 1)
+
+/** The sets of roles whose nodes may be interchangeable, those with the most renamings first. */
+export function symmetryCandidates(protocol: Protocol): (readonly string[])[] {
+  const several = severalOf(protocol)
+  return [several, ...(several.length > 1 ? several.map((role) => [role]) : [])]
+    .filter((roles) => renamingsOf(protocol, roles) <= maxRenamings)
+    .sort((one, other) => renamingsOf(protocol, other) - renamingsOf(protocol, one))
+}
 
 const isCutByStates = (report: CheckReport | undefined): boolean =>
   report?.limits.some(({ limit }) => limit === 'states') ?? false

@@ -20,7 +20,7 @@ import { type Attempt, only, type Proposals, propose, type Rule } from '../attem
 import { noEvidence } from '../evidence.js'
 import { mergeVerdicts } from '../merge.js'
 import { obstacleToSets } from '../setScope.js'
-import { hasManyNodes } from './proofs.js'
+import { hasManyNodes } from '../strategies/proofs.js'
 
 /**
  * Default limits on the states, which may be endless without the bound. A proof decides many such models with many

@@ -24,7 +24,7 @@ const searchNames: Record<StrongerSearch, string> = {
 }
 
 export const sayWhy: Rule = (attempt) =>
-  attempt.share || attempt.options.untilViolation ? undefined : { amend: (report) => withObstacles(report, attempt) }
+  attempt.turns || attempt.options.untilViolation ? undefined : { amend: (report) => withObstacles(report, attempt) }
 
 /** For the trials of reductions, whose proposers go on after a refusal. */
 export const noteRefusal: Rule = ({ evidence, options: { reductions } }) => ({

@@ -2,10 +2,6 @@
 export class MacroTask {
   /** Work of all rounds so far; see `workOf`. It changes only between levels, so it does not depend on threads. */
   work = 0
-  /** The search waits for its next turn when it has done this much work. */
-  allowedWork = 0
-  /** Has the search ended, or is it to end at its next pause? */
-  isOver = false
 
   /**
    * @param isForced `true` to search even if that saves few states

@@ -5,14 +5,15 @@ import { inspect } from 'node:util'
 import fc from 'fast-check'
 import { type AnyStateMachine, StateMachine } from 'xstate'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { type CheckOptions, check } from '../../../../server/checker/index.js'
+import type { CheckOptions } from '../../../../server/checker/index.js'
 import { longTest } from '../../../effort.js'
 import { protocolSpec } from '../../../laws/random/drawProtocols.js'
 import { type ProtocolSpec, protocolOf } from '../../../laws/random/protocols.js'
 import { assertSameVerdicts, checked, limits, unlessRefused } from '../../../laws/support/law.js'
 import { aimedAt } from '../../../laws/support/probes.js'
 import { Counts, seedOr } from '../../../seeded.js'
-import { Trap, ways, withEarlyMacroSteps } from './traps.js'
+import { checkAt } from '../withThresholds.js'
+import { Trap, ways } from './traps.js'
 
 type Config = AnyStateMachine['config']
 
@@ -60,14 +61,14 @@ async function compare(spec: ProtocolSpec, way: Trap['way'], counts: Counts): Pr
   if (!plain?.statistics.complete) return
   const trap = new Trap(way)
   const trapped = watched(declared, (occasion) => trap.unless(reachable.has(occasion)))
-  const compareWith = async (options: CheckOptions) => {
+  const compareWith = async (options: CheckOptions, sizes = {}) => {
     const before = trap.sprung
-    const report = await check(trapped, { ...limits, ...options })
+    const report = await checkAt(sizes, trapped, { ...limits, ...options })
     assertSameVerdicts(plain, report, `traps and ${inspect(options)}`)
     if (trap.sprung > before) counts.add('sprung')
     return report
   }
-  const reduced = await withEarlyMacroSteps(2, () => compareWith({ reductions: 'auto' }))
+  const reduced = await compareWith({ reductions: 'auto' }, { some: 2 })
   assert.equal(reduced.verdict, plain.verdict)
   await unlessRefused(() => compareWith({ reductions: { partialOrder: true } }))
   // A search that is cut gives the looser models their turn.

@@ -11,6 +11,7 @@ import { now } from '../../../../server/semantics/index.js'
 import type { StrongerSearch } from '../../../../server/wire/obstacles.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
 import { longTest, test } from '../../../effort.js'
+import { checkAt } from '../withThresholds.js'
 import {
   commits,
   counter,
@@ -23,7 +24,6 @@ import {
   oneLeader,
   Trap,
   ways,
-  withEarlyMacroSteps,
 } from './traps.js'
 
 const endless = /a function of the protocol does not seem to end/
@@ -33,18 +33,16 @@ const whyNo = (search: StrongerSearch, { obstacles = [] }: CheckReport): string 
 
 const assumes = ({ assumed = [] }: CheckReport, kind: string): boolean => assumed.some((each) => each.kind === kind)
 
-async function checkTrapped(way: Trap['way'], build: (trap: Trap) => Protocol, options: CheckOptions = {}) {
+async function checkTrapped(way: Trap['way'], build: (trap: Trap) => Protocol, options: CheckOptions = {}, sizes = {}) {
   const trap = new Trap(way)
-  const report = await check(build(trap), { threads: 1, ...options })
+  const report = await checkAt(sizes, build(trap), { threads: 1, ...options })
   assert.ok(trap.sprung > 0, 'no search has reached the trap')
   return report
 }
 
 for (const way of ways) {
   test(`a check holds although a trial of macro steps ${way}`, async () => {
-    const report = await withEarlyMacroSteps(100, () =>
-      checkTrapped(way, (trap) => log(trap, 2), { reductions: 'auto' }),
-    )
+    const report = await checkTrapped(way, (trap) => log(trap, 2), { reductions: 'auto' }, { some: 100 })
     assert.equal(report.verdict, 'holds')
   })
 
@@ -109,7 +107,7 @@ for (const way of ways) {
 }
 
 test('an `unknown` says that a trial of macro steps does not end', async () => {
-  const report = await withEarlyMacroSteps(100, () => checkTrapped('loops', log, { reductions: 'auto', states: 1000 }))
+  const report = await checkTrapped('loops', log, { reductions: 'auto', states: 1000 }, { some: 100 })
   assert.match(whyNo('macroSteps', report), endless)
 })
 

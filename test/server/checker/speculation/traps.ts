@@ -10,7 +10,6 @@ import {
   send,
   synchronous,
 } from '../../../../protocols/model/index.js'
-import { macroSizes } from '../../../../server/checker/attempts/rules/macroSteps.js'
 import { election, voter } from '../../search/proofs/election.js'
 
 export const ways = ['throws', 'loops'] as const
@@ -28,17 +27,6 @@ export class Trap {
     if (this.way === 'throws') throw new Error('unreachable')
     const held: object[] = []
     for (;;) if (this.way === 'allocates') held.push({})
-  }
-}
-
-/** @param states from which `reductions: 'auto'` tries macro steps */
-export async function withEarlyMacroSteps<T>(states: number, work: () => Promise<T>): Promise<T> {
-  const usual = { ...macroSizes }
-  macroSizes.auto = states
-  try {
-    return await work()
-  } finally {
-    Object.assign(macroSizes, usual)
   }
 }
 

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { inspect } from 'node:util'
 import { assign, createMachine, setup } from 'xstate'
 import { protocol } from '../../../../protocols/model/index.js'
-import { macroSizes } from '../../../../server/checker/attempts/rules/macroSteps.js'
 import { check } from '../../../../server/checker/index.js'
 import { withImpliedProperty } from '../../../../server/properties/index.js'
 import { checkClosure } from '../../../../server/search/proofs/checker/checkClosure.js'
@@ -196,12 +195,7 @@ longTest('a proof rules out errors, also if a limit ends the search of all state
 
 longTest('its counterexamples are short runs of the declared network', async () => {
   const declared = election(7, hasty)
-  // Macro steps would find these runs first.
-  const usual = { ...macroSizes }
-  Object.assign(macroSizes, { multiplying: Number.POSITIVE_INFINITY })
-  const { properties, statistics } = await check(declared, { threads: 1 }).finally(() =>
-    Object.assign(macroSizes, usual),
-  )
+  const { properties, statistics } = await check(declared, { threads: 1 })
   assert.ok(statistics.reductions?.proofs)
   for (const { trace } of [properties['one leader'], properties['no second leader']]) {
     assert.equal(trace!.steps.length, 10)

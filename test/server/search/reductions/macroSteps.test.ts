@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol, send } from '../../../../protocols/model/index.js'
-import { macroSizes } from '../../../../server/checker/attempts/rules/macroSteps.js'
 import { type CheckOptions, check } from '../../../../server/checker/check.js'
 import { asOneCheck } from '../../../../server/code/perCheck.js'
 import { inTask, pure } from '../../../../server/semantics/index.js'
@@ -13,19 +12,13 @@ import { lwt } from '../../../models/designs/scylla.js'
 import { slate } from '../../../models/designs/slateDb.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { Counts } from '../../../seeded.js'
+import { checkAt } from '../../checker/withThresholds.js'
 import { compareMacroSteps } from './macroSearches.js'
 import { drawProtocol } from './macroTables.js'
 
 /** A check in which macro steps begin at once, and their runs are not replaced by shortest ones. */
-async function checkEarly(protocol: unknown, options: CheckOptions = {}): Promise<CheckReport> {
-  const usual = { ...macroSizes }
-  Object.assign(macroSizes, { multiplying: 10, large: 10, shortest: 10 })
-  try {
-    return await check(protocol as Protocol, { threads: 1, ...options })
-  } finally {
-    Object.assign(macroSizes, usual)
-  }
-}
+const checkEarly = (protocol: unknown, options: CheckOptions = {}): Promise<CheckReport> =>
+  checkAt({ many: 10, large: 10 }, protocol as Protocol, { threads: 1, ...options })
 
 const withProperties = (protocol: unknown, properties: object) => ({
   ...(protocol as Protocol),

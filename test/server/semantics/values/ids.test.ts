@@ -268,7 +268,7 @@ test('a loop is decided within `depth`, and ids stay fresh if reuse gets no furt
 test('the searches of a loop get only the time that is left', () => {
   const model = node({ go: keep(uuid) }, 'unbounded')
   const attempt = { protocol: model, declared: model, options: { seconds: 10 } } as Attempt
-  const { value } = reuseIds(attempt, () => 3)!.onError!(new NewIncident(['manyIds'])).next()
+  const { value } = reuseIds(attempt, () => 3, {} as never)!.onError!(new NewIncident(['manyIds'])).next()
   assert.equal((value as Attempt).options.seconds, 3)
 })
 

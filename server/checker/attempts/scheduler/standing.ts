@@ -1,0 +1,68 @@
+import { networkGrows, networksPerConfiguration, type Search, workOf } from '../../../search/index.js'
+import { pure } from '../../../semantics/index.js'
+import type { Attempt } from '../attempt.js'
+
+/** A search with this many times the states of a large one is huge. */
+const hugeFactor = 4
+
+/** How a paused search is getting on. Strategies get their shares by this. */
+export class Standing {
+  readonly size: number
+  /** See `workOf`. */
+  readonly work: number
+  #networkGrows: boolean | undefined
+  #networks: number | undefined
+
+  /**
+   * @param isLate is half of the time over?
+   * @param earlier the standing at the last pause
+   */
+  constructor(
+    readonly search: Search,
+    readonly attempt: Attempt,
+    readonly isLate: boolean,
+    earlier: Standing | undefined,
+  ) {
+    this.size = search.states.size
+    this.work = search.schedule.work ?? workOf(search.countsNow())
+    // Once it is known, it stays so.
+    this.#networkGrows = earlier && (earlier.#networkGrows || undefined)
+  }
+
+  /** Do some steps lead back to their configuration with more messages? */
+  get networkGrows(): boolean {
+    const { search, attempt } = this
+    this.#networkGrows ??= search.store.isIndexed && pure(() => networkGrows(search, attempt.options.complete))
+    return this.#networkGrows
+  }
+
+  /** An estimate; 1 if the states cannot be read. */
+  get networksPerConfiguration(): number {
+    this.#networks ??= this.search.store.isIndexed ? pure(() => networksPerConfiguration(this.search)) : 1
+    return this.#networks
+  }
+
+  /** Then `within` may end the growth of the network. */
+  get boundReadsMessages(): boolean {
+    return this.attempt.evidence.borders.read !== undefined
+  }
+
+  get isNetworkEndless(): boolean {
+    return !this.boundReadsMessages && this.networkGrows
+  }
+
+  /** Has the author bounded something, so that the local states are likely to be finite? */
+  get isBounded(): boolean {
+    const { within, timers = {} } = this.attempt.protocol
+    return within !== undefined || Object.keys(timers).length > 0
+  }
+
+  /** The number of states after some more levels, if they go on growing as the last one did. */
+  sizeAfter(levels: number): number {
+    return this.size * (this.size / (this.search.levelEnds.at(-2) ?? this.size)) ** levels
+  }
+
+  isHugeAfter(levels: number): boolean {
+    return this.sizeAfter(levels) > hugeFactor * this.attempt.thresholds.large
+  }
+}

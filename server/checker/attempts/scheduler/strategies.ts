@@ -1,0 +1,142 @@
+/** The strategies that take turns with a search, in the order of their turns. */
+import { obstacleToMacroSteps } from '../../../search/index.js'
+import type { Attempt } from '../attempt.js'
+import { optionForAllStates } from '../setScope.js'
+import { Hunts, isHuntRuledOut } from '../strategies/hunt.js'
+import { MacroSteps, obstacleInOptions } from '../strategies/macroSteps.js'
+import { areSetsRuledOut, MessageSets } from '../strategies/messageSets.js'
+import { advanceOfProofs, hasManyNodes, Proofs } from '../strategies/proofs.js'
+import { isSymmetryRuledOut, Symmetry } from '../strategies/symmetry.js'
+import { areVariantsRuledOut, Variants } from '../strategies/variants.js'
+import type { Standing } from './standing.js'
+import type { Strategy } from './strategy.js'
+
+const portions = ({ thresholds }: Attempt, count: number): number => count * thresholds.portion
+
+/** Decides safety with any number of messages. Either search may be endless where the other is not. */
+const messageSets: Strategy = {
+  isRuledOut: areSetsRuledOut,
+  // They may still follow a search of all states that the author insists on.
+  from: ({ options, thresholds }) => (optionForAllStates(options) ? Number.POSITIVE_INFINITY : thresholds.first),
+  share(standing, { since, coversAll }) {
+    const { attempt, size, work } = standing
+    const { some, many, large } = attempt.thresholds
+    if (standing.isNetworkEndless)
+      return standing.isBounded ? portions(attempt, 500) + 8 * work : portions(attempt, 50) + work
+    // If the states are finite, `complete` asks for all of them.
+    if (attempt.options.complete) return 0
+    const limit = attempt.options.states ?? Number.POSITIVE_INFINITY
+    const isLargeAfter = (levels: number) => coversAll && Math.min(standing.sizeAfter(levels), limit) > large
+    // With few networks for each configuration, sets save less than they cost. An early try needs a clearer sign.
+    const savesMuch = () => standing.networksPerConfiguration >= (size > large ? 20 : 100)
+    if ((size > large || (size > large / 5 && isLargeAfter(2))) && savesMuch())
+      return portions(attempt, 1500) + work / 4
+    // This advance is small, because it delays a violation that the next levels have.
+    if (!standing.boundReadsMessages && size > many && isLargeAfter(4) && savesMuch())
+      return portions(attempt, 250) + work / 4
+    // A bound on messages often leaves few states. Then the sets wait until all of them are visited.
+    const isLong = size > Math.min(some / 2, limit / 8)
+    return since !== undefined || (isLong && standing.networkGrows) ? portions(attempt, 5) + work / 4 : 0
+  },
+  leads: ({ isNetworkEndless }) => isNetworkEndless,
+  gives: 'all',
+  begin: (attempt) => new MessageSets(attempt),
+}
+
+const headStartOfSets = (attempt: Attempt): number => portions(attempt, hasManyNodes(attempt.protocol) ? 50 : 500)
+
+/** Takes turns with message sets. Its work counts as theirs, so the search of all states loses no turn to it. */
+const proofs: Strategy = {
+  isRuledOut: () => false,
+  from: headStartOfSets,
+  share({ attempt, work }, { coversAll }) {
+    const since = work - headStartOfSets(attempt)
+    return Math.min((coversAll ? 16 : 1) * since, advanceOfProofs(attempt) + since / 4)
+  },
+  gives: 'all',
+  begin: (attempt) => new Proofs(attempt),
+}
+
+/** Number of states from which the author wants a reduction like macro steps; `undefined` without such a wish. */
+function wishedFrom({ options: { reductions, askedFor }, thresholds }: Attempt): number | undefined {
+  if (reductions === 'auto') return thresholds.some
+  const isDropped = askedFor?.partialOrder && !(typeof reductions === 'object' && reductions.partialOrder)
+  return isDropped ? thresholds.few : undefined
+}
+
+/** Decides safety with far fewer states, but cannot show the shortest run, nor count the states. */
+const macroSteps: Strategy = {
+  isRuledOut({ protocol, options, evidence }) {
+    const obstacle = obstacleInOptions(options) ?? obstacleToMacroSteps(protocol)
+    if (obstacle) evidence.obstacles.note('macroSteps', obstacle)
+    return obstacle !== undefined
+  },
+  from: (attempt) => wishedFrom(attempt) ?? attempt.thresholds.many,
+  share(standing, { since, coversAll, leader, valuesRise }) {
+    const { attempt, size } = standing
+    const isDue = since !== undefined || wishedFrom(attempt) || size > attempt.thresholds.large
+    // They seldom make a growing network finite.
+    if (leader || !(isDue || standing.isHugeAfter(12))) return 0
+    if (valuesRise) return portions(attempt, 1) + (since ?? 0) / 2
+    // Catching up at once would keep the hunt waiting for many times as long as the check has taken.
+    return portions(attempt, 200) + (coversAll ? 16 : 0.5) * (since ?? 0)
+  },
+  leads: (_, { coversAll, valuesRise }) => coversAll && !valuesRise,
+  gives: 'all',
+  begin: (attempt) => new MacroSteps(attempt),
+}
+
+/** It may be refused in any state, so it replaces the search of all states only once it has ended. */
+const symmetry: Strategy = {
+  isRuledOut: isSymmetryRuledOut,
+  from: ({ options, thresholds }) => (options.seconds === undefined ? thresholds.large : thresholds.some),
+  share({ attempt, size, work, isLate }, { since, leader, valuesRise }) {
+    // No reduction makes an endless model finite, and macro steps use symmetry themselves.
+    if (leader || valuesRise || (size <= attempt.thresholds.large && !isLate)) return 0
+    // Its unit of work takes about six times as long, so both searches get the same time.
+    return Math.max(work / 5, since ?? 0) / 6
+  },
+  gives: 'all',
+  begin: (attempt) => new Symmetry(attempt),
+}
+
+/** The work of a search in the units of a hunt, whose successors take ten times as long as those of the core. */
+function inHuntUnits({ search, work }: Standing): number {
+  return work - 0.9 * search.generated
+}
+
+/** Finds the deep bug to which a search that multiplies never gets. Its long runs also show a value that has no bound. */
+const hunt: Strategy = {
+  isRuledOut: isHuntRuledOut,
+  from: ({ thresholds }) => thresholds.few,
+  share(standing, { leader, workOfOthers, valuesRise }) {
+    const { attempt, size, work } = standing
+    const { some, many } = attempt.thresholds
+    const headStart = portions(attempt, 10)
+    if (valuesRise) return headStart + 4 * (inHuntUnits(standing) + workOfOthers)
+    if (size > many && (leader === macroSteps || standing.isHugeAfter(8)))
+      return headStart + (work + workOfOthers) / 200
+    const mayBeEndless = !standing.isBounded && (standing.networkGrows || (size > some && standing.isHugeAfter(8)))
+    return mayBeEndless ? Math.min(headStart, inHuntUnits(standing) / 4) : 0
+  },
+  gives: 'runs',
+  begin: (attempt) => new Hunts(attempt),
+}
+
+/** Fewer properties, or a looser model, may allow searches that other properties, `fifo` or a timing rule out. */
+const variants: Strategy = {
+  isRuledOut: areVariantsRuledOut,
+  from: ({ thresholds }) => thresholds.few,
+  share(standing) {
+    const { attempt, search, size, work, isLate } = standing
+    // A set cannot grow for ever.
+    if (search.model.mailboxes.discipline !== 'set' && standing.isNetworkEndless) return work
+    if (isLate || size > attempt.thresholds.large) return work / 4
+    // The search may well end by itself. If it is short, the variants do not begin.
+    return work / 20 - portions(attempt, 5)
+  },
+  gives: 'holds',
+  begin: (attempt) => new Variants(attempt),
+}
+
+export const strategies = { messageSets, proofs, macroSteps, symmetry, hunt, variants }

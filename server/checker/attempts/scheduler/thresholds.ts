@@ -1,0 +1,19 @@
+/** The sizes at which a check changes its ways. Tests set tiny ones, so that small protocols meet every strategy. */
+export const thresholds = {
+  /** States from which a search looks for signs that it has no end. */
+  first: 1000,
+  /** States up to which trying something else costs more than it can save. */
+  few: 10_000,
+  /** States up to which a search of all of them takes no noticeable time, and gives exact counts. */
+  some: 100_000,
+  /** States from which a search that multiplies gets help. */
+  many: 250_000,
+  /** States from which any search gets help. A shorter counterexample is not worth more. */
+  large: 5_000_000,
+  /** Renamings from which symmetry alone saves time: a state then takes five to ten times as long. */
+  renamings: 24,
+  /** Work between two looks at the clock; see `workOf`. Head starts are multiples of it. */
+  portion: 20_000,
+}
+
+export type Thresholds = Readonly<typeof thresholds>

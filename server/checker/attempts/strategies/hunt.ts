@@ -1,0 +1,77 @@
+/** Hunts beside the search of all states. They only add runs: no `holds` rests on them. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { awaitedNames, propertiesOf } from '../../../properties/index.js'
+import { defaultMemory, type Search } from '../../../search/index.js'
+import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
+import type { CheckReport } from '../../../wire/report.js'
+import { Growth } from '../../advice/growth/growth.js'
+import { type Attempt, only, type Proposal, type Proposals } from '../attempt.js'
+import { noEvidence } from '../evidence.js'
+import { mergeVerdicts, shownByRun } from '../merge.js'
+import type { Contender, Known } from '../scheduler/strategy.js'
+import { isOwnFailure, Turns, waitingIn } from '../scheduler/turns.js'
+
+/** A value has no bound if it has set this many more records than there are nodes, which it might only count. */
+const fewestRecords = 8
+
+export function isHuntRuledOut({ options, turns }: Attempt): boolean {
+  const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = options
+  const wantsAllStates =
+    reductions === 'none' || reductions === 'verify' || checkpoint !== undefined || cluster || complete
+  return order !== 'breadth-first' || Boolean(wantsAllStates || turns)
+}
+
+export class Hunts implements Contender {
+  valuesRise = false
+  /** A hunt ends at its first violation. Then the next one looks for the other properties. */
+  readonly turns: Turns[] = []
+  #growth: Growth | undefined
+
+  constructor(readonly attempt: Attempt) {}
+
+  get verdicts(): CheckReport['properties'] {
+    return Object.assign({}, ...this.turns.map(({ report }) => report && shownByRun(report)))
+  }
+
+  scopeIn(): readonly string[] {
+    const hasFailed = this.turns.some(({ hasEnded, report }) => hasEnded && report?.verdict !== 'violated')
+    return hasFailed ? [] : huntableIn(this.attempt.protocol)
+  }
+
+  *takeTurn({ isOpen }: Known): Proposals<void> {
+    const hunt = waitingIn(this.turns, () => this.#begin(this.scopeIn().filter(isOpen)))
+    yield* hunt.give()
+    if (hunt.search && !this.valuesRise) this.#lookForGrowth(hunt.search)
+  }
+
+  merge(report: CheckReport): CheckReport {
+    this.attempt.evidence.isRounded ||= this.turns.some(({ proposal }) => proposal.evidence!.isRounded)
+    const runs = Object.entries(this.verdicts).filter(([name]) => !report.properties[name]?.trace)
+    if (runs.length === 0) return report
+    const assumed = this.turns.flatMap((hunt) => (hunt.report ? foundAssumptions(hunt.report) : []))
+    const merged = mergeVerdicts(withAssumptions(report, assumed), Object.fromEntries(runs))
+    const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
+    // The advice about the limits of a search is of no use once its properties are decided.
+    return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
+  }
+
+  #begin(names: readonly string[]): Turns {
+    const protocol = only(this.attempt.protocol, names)
+    const memory = (this.attempt.options.memory ?? defaultMemory) / 4
+    // Its turns limit it. The default limit of a hunt would also count the time in which it waits.
+    const options = { order: 'hunt', takesTurns: true, memory, seconds: Number.POSITIVE_INFINITY } as const
+    const proposal: Proposal = { purpose: 'sharedHunt', protocol, options, evidence: noEvidence(protocol) }
+    return new Turns(this.attempt, proposal, isOwnFailure)
+  }
+
+  #lookForGrowth({ model }: Search): void {
+    if (this.#growth?.model !== model) this.#growth = new Growth(model, fewestRecords + model.nodes.length)
+    this.#growth.measure()
+    const unit = this.#growth.found?.unit
+    this.valuesRise = unit === 'value' || unit === 'entries'
+  }
+}
+
+/** The properties that a finite run can violate. A witness is read as an example, so it is left to shorter runs. */
+const huntableIn = (protocol: Protocol): string[] =>
+  propertiesOf(protocol).flatMap(([name, { decidedBy, isGoal }]) => (decidedBy === 'path' || isGoal ? [] : name))

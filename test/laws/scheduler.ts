@@ -1,0 +1,58 @@
+/** Law 2 for the scheduler: with thresholds so small that all strategies take turns, a check agrees with the plain search. */
+import assert from 'node:assert/strict'
+import type { Thresholds } from '../../server/checker/attempts/scheduler/thresholds.js'
+import type { CheckReport } from '../../server/wire/report.js'
+import { checkAt } from '../server/checker/withThresholds.js'
+import { protocolSpec } from './random/drawProtocols.js'
+import { kinds } from './random/properties.js'
+import { type ProtocolSpec, protocolOf } from './random/protocols.js'
+import { assertSameVerdicts, checked, type Law, limits, unlessRefused } from './support/law.js'
+import { aimedAt, watched } from './support/probes.js'
+
+/** With the smallest portion, each turn is as short as it can be. With the largest, a head start decides. */
+const portions = [1, 10, 100]
+
+function thresholdsOf(choice: number): Thresholds {
+  const unit = 1 + (choice % 3)
+  const [first, few, some, many, large] = [1, 2, 3, 4, 8].map((factor) => factor * unit)
+  return { first, few, some, many, large, renamings: 2, portion: portions[(choice >> 2) % portions.length] }
+}
+
+/** Random invariants mostly fail at once. So one is added that holds, or that fails only in the last state that is seen. */
+async function withLateVerdict(spec: ProtocolSpec, choice: number): Promise<ProtocolSpec | undefined> {
+  const { protocol, seen } = watched({ ...spec, properties: [] })
+  if (!(await checked(protocol, { reductions: 'none' }))) return undefined
+  // A property of paths keeps the search of all states going, so that no strategy replaces it.
+  const kept = spec.properties.filter(({ kind }) => choice % 8 < 2 || kinds[kind].about !== 'paths')
+  return { ...spec, properties: [...kept, aimedAt('always', choice % 2 ? [...seen].slice(-1) : [])] }
+}
+
+/** The strategy whose traces are in a report. */
+function deciderOf({ statistics: { reductions = {}, complete }, properties, limits }: CheckReport): string {
+  const verdicts = Object.values(properties)
+  const reduction = (['proofs', 'macroSteps', 'symmetry', 'partialOrder'] as const).find((name) => reductions[name])
+  if (reduction) return reduction
+  if (verdicts.some(({ anyMessages }) => anyMessages)) return 'message sets'
+  if (verdicts.some(({ without }) => without)) return 'a looser model'
+  return complete || limits.length > 0 ? 'all states' : 'runs'
+}
+
+export const scheduler: Law = {
+  protocols: protocolSpec,
+  async verify({ spec, choice }) {
+    const aimed = await withLateVerdict(spec, choice)
+    const plain = aimed && (await checked(protocolOf(aimed), { reductions: 'none' }))
+    if (!plain) return undefined
+    const scheduled = await unlessRefused(() => checkAt(thresholdsOf(choice >> 3), protocolOf(aimed), limits))
+    // A strategy may meet a fault of a machine that lies beyond the limit of the plain search.
+    assert.ok(scheduled || plain.limits.length > 0, 'Only the scheduled check is refused.')
+    if (!scheduled) return undefined
+    const decided = assertSameVerdicts(plain, scheduled, 'tiny thresholds')
+    for (const [name, { verdict }] of Object.entries(plain.properties)) {
+      const { text, verdict: other } = scheduled.properties[name] ?? {}
+      if (verdict !== 'unknown' && plain.limits.length === 0) assert.notEqual(other, 'unknown', `"${name}": ${text}`)
+    }
+    if (plain.verdict === 'violated') assert.notEqual(scheduled.verdict, 'holds')
+    return decided > 0 ? deciderOf(scheduled) : undefined
+  },
+}
