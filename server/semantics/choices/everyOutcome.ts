@@ -8,13 +8,15 @@ import { type Choice, otherChoices, type Picker, Tape } from './tape.js'
 
 /** Maximum number of outcomes of one step. An outcome's index must fit into an action's operand; see operands.ts. */
 const maxOutcomes = 10_000
+/** Maximum number of initial states that are tried. A start is no action, so only this limits its outcomes. */
+export const maxStarts = 1 << 20
 /**
  * Limit on the choices in one outcome. It catches an endless loop of choices much sooner than the limit on outcomes.
  */
 const maxChoices = 100
 
-const tooManyOutcomes =
-  `its choices have more than ${number(maxOutcomes)} outcomes in one step, and a check tries them all. ` +
+const tooManyOutcomes = (most: number): string =>
+  `its choices have more than ${number(most)} outcomes in one step, and a check tries them all. ` +
   'Choose among fewer options, spread the choices over several steps, or use simulate.'
 const tooManyChoices =
   `it makes more than ${maxChoices} choices in one step, and a check tries all their outcomes. ` +
@@ -24,7 +26,7 @@ const overflows = new WeakSet<Error>()
 
 /** Remembers the refusal for an exceeded limit. */
 function marked<E extends Error>(error: E, reason: string): E {
-  if (reason === tooManyOutcomes || reason === tooManyChoices) overflows.add(error)
+  if (reason !== otherChoices) overflows.add(error)
   return error
 }
 
@@ -40,15 +42,16 @@ export interface Played<T> {
  * Results of all outcomes, in the order of their options.
  *
  * @param work see {@link Tape.play}
+ * @param most limit on the number of outcomes
  * @throws ImpureError from inside `work`, if there are too many
  */
-export function* everyOutcome<T>(work: () => T): Generator<Played<T>, void> {
+export function* everyOutcome<T>(work: () => T, most = maxOutcomes): Generator<Played<T>, void> {
   let known = 1
   let refusal: string | undefined
   let begun: Choice[] = []
   const first: Picker = ({ length }, _, place) => {
     known += length - 1
-    if (known > maxOutcomes) refusal = tooManyOutcomes
+    if (known > most) refusal = tooManyOutcomes(most)
     else if (length > 1 && place >= maxChoices && realChoices(begun) >= maxChoices) refusal = tooManyChoices
     if (refusal) throw marked(new ImpureError(refusal), refusal)
     return 0
@@ -64,14 +67,15 @@ export function* everyOutcome<T>(work: () => T): Generator<Played<T>, void> {
     yield { result, choices }
     const last = choices.findLastIndex(({ options, index }) => index < options.length - 1)
     if (last < 0) return
-    begun = [...choices.slice(0, last), { ...choices[last], index: choices[last].index + 1 }]
+    begun = choices.slice(0, last + 1)
+    begun[last] = { options: choices[last].options, index: choices[last].index + 1 }
   }
 }
 
 const realChoices = (choices: readonly Choice[]): number => choices.filter(({ options }) => options.length > 1).length
 
 /** Runs the step, picking the first option at every choice. */
-export const firstOutcome = <T>(work: () => T): T => (everyOutcome(work).next().value as Played<T>).result
+export const firstOutcome = <T>(work: () => T): T => (everyOutcome(work, maxStarts).next().value as Played<T>).result
 
 /**
  * Does any outcome pass the test? Also true if an outcome throws, or if there are too many to try.

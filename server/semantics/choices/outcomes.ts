@@ -16,6 +16,8 @@ import { type Picker, Tape } from './tape.js'
 const interruption = new ProtocolError('The step makes a choice.')
 let interruptions = 0
 
+export const isInterruption = (error: unknown): boolean => error === interruption
+
 const interrupting: Chooser = {
   choose() {
     interruptions++
@@ -56,26 +58,35 @@ export function unlessChoosing<M, C, S>(
  *
  * @param make runs the step
  * @param isSampled true if outcomes are computed only on demand. Then only their own steps say whether they are silent.
+ * @param most see {@link everyOutcome}
  */
-export function forkOf(make: () => Step, isSampled: boolean): Step {
-  if (isSampled) return new Step(nowhere, { ...nothingElse, outcomes: new StepOutcomes(make) })
-  const steps = stepsOf(make)
+export function forkOf(make: () => Step, isSampled: boolean, most?: number): Step {
+  if (isSampled) return placeholder(new StepOutcomes(make, most), true, false)
+  const steps = stepsOf(make, most)
   invariant(steps.length > 0 && steps.every(({ next }) => next !== nowhere), 'the outcomes of a fork are steps')
   const [{ silent }] = steps
   const handled = steps.some((step) => step.handled)
-  return new Step(nowhere, { ...nothingElse, handled, silent, outcomes: new StepOutcomes(make, steps) })
+  return placeholder(new StepOutcomes(make, most, steps), handled, silent)
 }
 
 const nowhere = -1
 
-function stepsOf(make: () => Step): Step[] {
-  const all = [...everyOutcome(make)]
+function placeholder(outcomes: Outcomes, handled: boolean, silent: boolean): Step {
+  // Here and below, a spread that adds a key would be several times slower.
+  const { sent, observed, observations, transitions, timers } = nothingElse
+  return new Step(nowhere, { sent, observed, observations, transitions, timers, handled, silent, outcomes })
+}
+
+function stepsOf(make: () => Step, most: number | undefined): Step[] {
+  const all = [...everyOutcome(make, most)]
   const silent = all.every(({ result }) => result.silent)
   return all.map((played) => stepOf(played, silent))
 }
 
-const stepOf = ({ result, choices }: Played<Step>, silent: boolean): Step =>
-  new Step(result.next, { ...result.effects, silent, choices })
+function stepOf({ result, choices }: Played<Step>, silent: boolean): Step {
+  const { sent, observed, observations, transitions, timers, handled, failure } = result.effects
+  return new Step(result.next, { sent, observed, observations, transitions, timers, handled, silent, failure, choices })
+}
 
 class StepOutcomes implements Outcomes {
   readonly steps: Step[]
@@ -84,6 +95,7 @@ class StepOutcomes implements Outcomes {
   /** @param all steps of all outcomes, if they are known */
   constructor(
     readonly make: () => Step,
+    readonly most: number | undefined,
     all?: Step[],
   ) {
     this.steps = all ?? []
@@ -91,7 +103,7 @@ class StepOutcomes implements Outcomes {
   }
 
   all(): readonly Step[] {
-    return this.#isComplete ? this.steps : stepsOf(this.make)
+    return this.#isComplete ? this.steps : stepsOf(this.make, this.most)
   }
 
   picked(picker: Picker): Step {

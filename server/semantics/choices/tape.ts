@@ -62,6 +62,11 @@ export class Tape implements Chooser {
     this.#runs++
   }
 
+  /** Begins the current run again. */
+  retry(): void {
+    this.#place = 0
+  }
+
   /** Lets the next run append choices, like the first, because an earlier run may have been aborted. */
   reopen(): void {
     this.#runs = 0
@@ -83,7 +88,9 @@ export class Tape implements Chooser {
 }
 
 function isPermutation(options: readonly unknown[], others: readonly unknown[]): boolean {
-  if (options.every((option, index) => option === others[index])) return true
+  let same = 0
+  while (same < options.length && options[same] === others[same]) same++
+  if (same === options.length) return true
   if (options.some((option) => typeof option === 'object')) return false
   const [some, other] = [new Set(options), new Set(others)]
   return some.size === other.size && options.every((option) => other.has(option))
@@ -96,6 +103,18 @@ export const isOnTape = (): boolean => currentChooser() instanceof Tape
 export function beginRun(): void {
   const chooser = currentChooser()
   if (chooser instanceof Tape) chooser.rewind()
+}
+
+/** Like {@link beginRun}, after a run that was given up part-way. It has made the first choices of the next one. */
+export function retryRun(): void {
+  const chooser = currentChooser()
+  if (chooser instanceof Tape) chooser.retry()
+}
+
+/** Makes the next run count as the first one, because those so far were given up. */
+export function forgetRuns(): void {
+  const chooser = currentChooser()
+  if (chooser instanceof Tape) chooser.reopen()
 }
 
 /** Runs a variant of the current step with its choices so far, and records no further ones. */

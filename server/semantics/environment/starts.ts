@@ -4,14 +4,12 @@
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { number } from '../../wire/text/amounts.js'
+import { maxStarts } from '../choices/everyOutcome.js'
 import { type Picker, pickerOf } from '../choices/tape.js'
 import type { LocalStates } from '../locals/localStates.js'
 import type { Step } from '../locals/steps.js'
 import type { Clock } from '../timers/clock.js'
 import { clockReads } from '../timers/nodeClock.js'
-
-/** Maximum number of combinations that are tried. */
-const maxCombinations = 1 << 20
 
 export class Starts {
   /**
@@ -124,9 +122,9 @@ export class Starts {
     if (!isSampled) this.choices = this.#settings.map((settings, node) => settings * this.#mostOutcomes(node))
     const hasOutcomes = this.choices.some((choices, node) => choices > this.#settings[node])
     const count = this.choices.reduce((product, choices) => product * choices, 1)
-    if (count > maxCombinations) {
+    if (count > maxStarts) {
       throw new ProtocolError(
-        `"${name}": the inputs of its nodes${hasOutcomes ? ' and the choices at their start' : ''} have ${number(count)} combinations, but at most ${number(maxCombinations)} can be tried. ` +
+        `"${name}": the inputs of its nodes${hasOutcomes ? ' and the choices at their start' : ''} have ${number(count)} combinations, but at most ${number(maxStarts)} can be tried. ` +
           `Use fewer nodes, ${hasOutcomes ? 'fewer options, ' : ''}fewer inputs in oneOf(...), or a smaller \`skew\`.`,
       )
     }

@@ -2,11 +2,16 @@
  * Fast path for a step that differs from an earlier one only in context, messages and observations: replays the code
  * path of that step (see codePath.ts), so that only the user's guards and actions run. A step that does anything else,
  * or throws, falls back to XState.
+ *
+ * Until a guard answers otherwise, a replay makes the same calls as XState would, in the same order. So it makes the
+ * same choices, and those of a replay that is given up are the first ones of the real step.
  */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import { getOrMake } from '../../wire/collections.js'
+import { isInterruption } from '../choices/outcomes.js'
+import { beginRun, retryRun } from '../choices/tape.js'
 import {
   type CodePath,
   contextAlong,
@@ -119,6 +124,7 @@ export class FastPath {
     fork.recordings++
     this.#credit--
     const { stepper } = this.table.nodes[local.node]
+    beginRun()
     const codePath = known ?? recordCodePath(stepper, local.snapshot as AnyMachineSnapshot, event)
     const userCalls = codePath && userCallsOf(codePath)
     if (!userCalls) return
@@ -144,14 +150,17 @@ export class FastPath {
   #replay(examples: readonly Example[], before: number, event: EventObject): Step | undefined {
     const { node, context } = this.table.all[before]
     const { stepper } = this.table.nodes[node]
+    beginRun()
     try {
       for (let i = 0; i < examples.length; i++) {
+        if (i > 0) retryRun()
         const end = heedingRefusals(() => stepper.ask(contextAlong, examples[i].userCalls, context, event))
         if (!end) continue
         this.maker.asked(examples[i].userCalls, end)
         return this.#adapt(examples[i].step, before, end)
       }
-    } catch {
+    } catch (error) {
+      if (isInterruption(error)) throw error
       // If the machine is at fault, the fallback to XState hits the same error and reports it.
     }
     return undefined

@@ -93,6 +93,7 @@ export class IdentityChecks {
     const { copies } = identities
     const copy = copies.ofContext(context)
     const { stepper } = this.table.nodes[node]
+    beginRun()
     try {
       const end = stepper.ask(contextAlong, this.#userCalls!, copy, copies.ofEvent(event) as EventObject)
       this.#isCopied = end !== undefined && this.#endsAs(step, end, restored(end.context, copy, context))
@@ -146,6 +147,7 @@ export class IdentityChecks {
     }
     this.maker.setClock(before)
     const rerun: Rerun = (context, event, restore) => {
+      beginRun()
       const end = userCalls && stepper.ask(contextAlong, userCalls, context, event as EventObject)
       if (end && this.#endsAs(step, end, restore(end.context))) return true
       const pending = typeof source === 'number' ? afterFiring(local.timers, source) : pendingBefore(local.timers)

@@ -6,6 +6,7 @@
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { withoutFloors } from '../actors/names.js'
+import { maxStarts } from '../choices/everyOutcome.js'
 import { forkOf, unlessChoosing } from '../choices/outcomes.js'
 import { pickerOf, Tape } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
@@ -135,11 +136,21 @@ export class LocalStates {
    * Runs a method of `StepMaker`.
    * @returns its step or, if it makes choices, a placeholder for all outcomes (a fork)
    */
-  #made<C>(make: (this: StepMaker, local: number, cause: C) => Step, local: number, cause: C): Step {
-    return unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause)
+  #made<C>(
+    make: (this: StepMaker, local: number, cause: C) => Step,
+    local: number,
+    cause: C,
+    mostOutcomes?: number,
+  ): Step {
+    return unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause, mostOutcomes)
   }
 
-  #fork<C>(make: (this: StepMaker, local: number, cause: C) => Step, local: number, cause: C): Step {
+  #fork<C>(
+    make: (this: StepMaker, local: number, cause: C) => Step,
+    local: number,
+    cause: C,
+    mostOutcomes?: number,
+  ): Step {
     const run = () => {
       const reads = clockReads()
       const step = make.call(this.#maker, local, cause)
@@ -147,7 +158,7 @@ export class LocalStates {
       this.dependsOnClock(reads)
       return step
     }
-    const fork = forkOf(run, this.isSampled)
+    const fork = forkOf(run, this.isSampled, mostOutcomes)
     this.#outcomes += fork.outcomes!.steps.length
     return fork
   }
@@ -159,7 +170,8 @@ export class LocalStates {
    * @param clock see `ClockFace.clock`
    */
   initial(node: number, input = 0, clock = 0): Step {
-    const step = this.#made(this.#maker.initial, node, { input, clock: { clock, turned: 0 }, durable: undefined })
+    const start = { input, clock: { clock, turned: 0 }, durable: undefined }
+    const step = this.#made(this.#maker.initial, node, start, maxStarts)
     this.#initial[node + input * this.nodes.length] = step
     return step
   }

@@ -11,7 +11,7 @@ import { floorsIn, withCarriedCalls, withFloors } from '../actors/names.js'
 import { refuseRefsIn } from '../actors/refs.js'
 import { treeOf } from '../actors/tree.js'
 import { firstOutcome } from '../choices/everyOutcome.js'
-import { beginRun, isOnTape, repeatable } from '../choices/tape.js'
+import { beginRun, forgetRuns, isOnTape, repeatable } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
 import { rulesOf } from '../effects/effectRules.js'
 import { type Items, itemsIn, withItems } from '../effects/storedItems.js'
@@ -299,11 +299,11 @@ export class StepMaker {
     const cause = typeof source === 'number' ? source : event.type
     const where = () => this.where(node, local, occasionOf(before, event, source))
     this.#setClock(node, this.#clockOf(local))
-    // Code paths do not record choices, so a step that calls `choose()` cannot replay one.
-    const mayFollow = !isOnTape()
-    const followed = mayFollow && this.#fastPath.step(local, event, cause, where)
+    const followed = this.#fastPath.step(local, event, cause, where)
     if (followed) return followed
-    const codePaths = mayFollow ? this.codePaths : undefined
+    forgetRuns()
+    // The cache tries one code path after another, and does not rewind the choices in between.
+    const codePaths = isOnTape() ? undefined : this.codePaths
     let codePath: CodePath | undefined
     const step = this.#taken(node, where, () => {
       beginRun()
@@ -314,7 +314,7 @@ export class StepMaker {
       return this.#record(node, local, cached ?? stepper.step(before.snapshot as AnyMachineSnapshot, event, pending))
     })
     // If the cache has no code path for the step, the fast path need not try to record one.
-    if (codePaths ? codePath : mayFollow) this.#fastPath.learn(local, event, cause, step, codePath)
+    if (codePath || !codePaths) this.#fastPath.learn(local, event, cause, step, codePath)
     return step
   }
 
