@@ -8,11 +8,13 @@ export class ReductionRefused extends ProtocolError {
   /** Number of levels that the core had found. `undefined` if the refusal does not come from a search in the core. */
   depth: number | undefined
 
+  /** @param example shows the reason at work. A check that has only tried the reduction reports just the reason. */
   constructor(
     readonly reduction: 'symmetry' | 'partialOrder',
     readonly why: string,
+    example?: string,
   ) {
-    super(`The reduction \`${reduction}\` is refused: ${why}`)
+    super(`The reduction \`${reduction}\` is refused: ${why}${example ? ` ${example}` : ''}`)
   }
 }
 

@@ -2,6 +2,8 @@
  * Full comparison of local steps with their renamings. It produces the message that explains a difference.
  * `equivariance.ts` has a faster comparison, which only tells that there is a difference.
  */
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { walk } from '../../../code/walk.js'
 import { haveMadeIds, heldIn, type Model, OrderMatters, outcomesOf, type Step } from '../../../semantics/index.js'
 import { errorMessage } from '../../../wire/errors.js'
 import { fullEventText, stateText, valueText } from '../../../wire/text/values.js'
@@ -185,7 +187,32 @@ export class ComparedSteps {
     for (const { next } of outcomesOf(step)) {
       for (const outcome of outcomesOf(other)) refuseSendOrder(this.model, outcome.next, this.renaming.local(next, to))
     }
-    return this.#refuse(local, to, occasion(), this.#stepText(step, local), this.#stepText(other, undefined))
+    const { localStates, nodes } = this.model
+    const ids = moved(to).map((index) => nodes[index].id)
+    const [own, others] = [this.#stringsIn(step), this.#stringsIn(other)]
+    const hasId = (text: string) => ids.some((id) => text.includes(id)) && !nodes.some(({ id }) => id === text)
+    const text = own.find((each) => hasId(each) && !others.includes(each))
+    if (text === undefined)
+      return this.#refuse(local, to, occasion(), this.#stepText(step, local), this.#stepText(other, undefined))
+    const { role } = nodes[localStates.all[local].node]
+    throw new ReductionRefused('symmetry', `${role} puts an id into a string, such as “${valueText(text)}”.`)
+  }
+
+  /** The strings in the contexts and messages that a step results in. */
+  #stringsIn(step: Step): string[] {
+    const { localStates, envelopes } = this.model
+    const results = outcomesOf(step).flatMap(({ next, sent }) => [
+      localStates.all[next].context,
+      ...Array.from(sent, (envelope) => envelopes.all[envelope].sent),
+    ])
+    const strings: string[] = []
+    walk(results, (value, follow) => {
+      for (const part of value instanceof Set || value instanceof Map ? value : Object.values(value)) {
+        if (typeof part === 'string') strings.push(part)
+        else follow(part)
+      }
+    })
+    return strings
   }
 
   #refuse(local: number, to: Permutation, occasion: string, one: string, two: string): never {
@@ -199,10 +226,11 @@ export class ComparedSteps {
     const where = `${nodes[node].id}${state && state !== '{}' ? ` in state ${state}` : ''}`
     const fault = haveMadeIds([nodes[node]])
       ? 'generates ids, which differ from node to node'
-      : 'uses ids as more than names: it orders them, computes with them or compares them with fixed ones'
+      : 'uses ids as more than names, as in an order or a comparison'
     throw new ReductionRefused(
       'symmetry',
-      `the machine of ${nodes[node].role} ${fault}. ${where}, ${occasion}: ${one}; with ${renamed}: ${two}.`,
+      `the machine of ${nodes[node].role} ${fault}.`,
+      `${where}, ${occasion}: ${one}; with ${renamed}: ${two}.`,
     )
   }
 
@@ -223,12 +251,14 @@ export class ComparedSteps {
 
   #outcomeText({ next, sent, observations }: Step, before: number | undefined): string {
     const { localStates, envelopes, nodes } = this.model
-    const { snapshot, context, timers } = localStates.all[next]
+    const { node, snapshot, context, timers } = localStates.all[next]
     const messages = Array.from(sent, (envelope) => envelopes.all[envelope]).map(
       (message) => `${fullEventText(message.sent)} to ${nodes[message.to].id}`,
     )
     messages.push(...heldIn(timers).map(({ event, to }) => `${fullEventText(event)} to ${to}`))
-    const state = next === before ? 'nothing changes' : `${stateText(snapshot?.value ?? 'down')} ${valueText(context)}`
+    // The context of an async function is our record of its calls, which means nothing to its author.
+    const values = asyncTraitsOf(nodes[node].stepper.machine) ? '' : ` ${valueText(context)}`
+    const state = next === before ? 'nothing changes' : `${stateText(snapshot?.value ?? 'down')}${values}`
     const sends = messages.length ? `, sends ${messages.join(', ')}` : ''
     const observed = observations ? this.model.observations.at(observations).events.map(fullEventText) : []
     return `${state}${sends}${observed.length ? `, emits ${observed.join(', ')}` : ''}`

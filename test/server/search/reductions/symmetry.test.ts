@@ -274,7 +274,7 @@ test("reductions: 'verify' reports both counts, or why nothing was reduced", asy
     { reductions: 'verify' },
   )
   assert.equal(ordered.statistics.reductions?.symmetry, undefined)
-  assert.match(ordered.statistics.reductions?.refused?.[0] ?? '', /orders them/)
+  assert.match(ordered.statistics.reductions?.refused?.[0] ?? '', /uses ids as more than names/)
 })
 
 longTest('a message to a node by its name is no obstacle while its role is not symmetric', async () => {
