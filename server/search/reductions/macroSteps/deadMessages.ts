@@ -6,6 +6,7 @@ import { PairMemo } from '../../../semantics/index.js'
 import { getOrMake } from '../../../wire/collections.js'
 import { everything } from './localGraph.js'
 import type { LocalMoves, Stance } from './localMoves.js'
+import { hasEffect, isHandled } from './trials.js'
 
 /** A message, and whether its receiver may still crash, as one number. */
 export const questionOf = (envelope: number, { mayCrash }: Pick<Stance, 'mayCrash'>): number =>
@@ -20,6 +21,12 @@ export class DeadMessages {
   readonly #successors = new Map<number, readonly number[]>()
   /** A message that waits at the head of its channel keeps all later ones out. */
   readonly #mayBlock: boolean
+  /**
+   * What keeps a message alive. Under fifo it waits behind others, so it seldom meets the local states that it would
+   * change, and the steps that are known mislead. An enabled transition is the safer sign. The test at the end of a
+   * round needs no such caution.
+   */
+  readonly #counts: typeof hasEffect
 
   constructor(
     readonly moves: LocalMoves,
@@ -27,6 +34,7 @@ export class DeadMessages {
   ) {
     const { order, unhandled } = moves.model.protocol.network
     this.#mayBlock = order === 'fifo' && unhandled === 'keep'
+    this.#counts = order === 'fifo' && round !== everything ? isHandled : hasEffect
   }
 
   /** Nothing is dead in a local state that is new in this round. */
@@ -39,7 +47,7 @@ export class DeadMessages {
       const answer = this.#answers.get(reached, question)
       if (answer === 1) continue
       const isInFlight = reached === local && this.round !== everything
-      if (answer === 0 || this.moves.heeds(reached, question >> 1, isInFlight)) {
+      if (answer === 0 || this.moves.heeds(reached, question >> 1, isInFlight, this.#counts)) {
         for (let at = reached; at >= 0; at = predecessors.get(at)!) this.#note(at, question, false)
         return false
       }

@@ -45,9 +45,9 @@ export class Knowledge {
     return 250 * this.moves.size + 50 * this.graph.size
   }
 
-  /** Takes what the earlier rounds have shown for all that there is. */
-  assume(): Assumed {
-    const dead = new DeadMessages(this.moves, this.graph.round)
+  /** Takes what was known before a round for all that there is. */
+  assume(round = this.graph.round): Assumed {
+    const dead = new DeadMessages(this.moves, round)
     const places = new Places(dead, this.looks)
     return { dead, places, eager: new EagerSteps(places) }
   }

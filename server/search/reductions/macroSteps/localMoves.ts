@@ -113,16 +113,17 @@ export class LocalMoves {
    * Would a message have an effect in a local state? The two may never meet, so a failure only counts as an effect.
    *
    * @param isInFlight is the message on its way while the node is in this local state?
+   * @param counts what counts as an effect; at least {@link hasEffect}
    */
-  heeds(local: number, envelope: number, isInFlight = false): boolean {
+  heeds(local: number, envelope: number, isInFlight = false, counts = hasEffect): boolean {
     const { localStates, envelopes } = this.model
     if (envelopes.all[envelope].order) return true
     const { isReachable, isSending } = localStates.all[local]
     if (!isReachable || isSending) return false
     const doMeet = (isInFlight && !this.#isFifo) || localStates.hasMet(local, envelope)
-    if (!doMeet && this.#trials.hasEffect(local, envelope)) return true
+    if (!doMeet && this.#trials.passes(local, envelope, counts)) return true
     const steps = unlessFailing(() => outcomesOf(localStates.onMessage(local, envelope)))
-    if (!steps || steps.some((step) => hasEffect(step, local))) return true
+    if (!steps || steps.some((step) => counts(step, local))) return true
     this.#verifyDelivery(local, envelope)
     return false
   }

@@ -10,6 +10,7 @@ import type { Reduction, ShownRun } from '../../parts.js'
 import type { Search } from '../../search.js'
 import type { MacroLists } from './macroLists.js'
 import { Scout } from './scout.js'
+import { Staleness } from './staleness.js'
 import { MacroStepsRefused, type MacroTask, NextRound } from './task.js'
 import { unfold } from './unfold.js'
 
@@ -17,9 +18,9 @@ import { unfold } from './unfold.js'
 const learning = { min: 20_000, factor: 3 }
 /** The assumptions are verified whenever the states have grown by this factor. */
 const verifiedAfter = 1.25
-/** Nothing is dead in a new local state. So a round is repeated, too, if it has added this share to the graph. */
+/** A round that has added this share to the graph is tested for {@link Staleness}. */
 const staleAbove = 0.25
-/** If fewer states have anything to reduce, the search of all states is faster. */
+/** If fewer states have anything to reduce, the search of all states is faster, and another round does not pay. */
 const minReducedShare = 0.25
 
 const noRealRun = (property: string) => new MacroStepsRefused('a run that they found cannot be repeated', property)
@@ -29,6 +30,7 @@ export class MacroSteps implements Reduction {
   /** Round 0 only walks. */
   readonly #scout: Scout | undefined
   readonly #graphBefore: number
+  readonly #staleness: Staleness
   /** The work of the task, apart from that of this round and of the knowledge. */
   readonly #workBefore: number
   #verifiedAt = 0
@@ -43,6 +45,7 @@ export class MacroSteps implements Reduction {
     const { knowledge } = lists
     this.#scout = knowledge.graph.round === 0 ? new Scout(knowledge) : undefined
     this.#graphBefore = knowledge.graph.size
+    this.#staleness = new Staleness(search, knowledge, lists.assumed)
     this.#workBefore = task.work - knowledge.work
   }
 
@@ -121,9 +124,14 @@ export class MacroSteps implements Reduction {
       if (isRefuted && isLast) this.#repeat()
       if (lost) throw noRealRun(lost)
       if (!isRefuted) this.#verifiedAt = size
-      if (isRefuted || knowledge.graph.size > (1 + staleAbove) * this.#graphBefore) this.#spoiltAt = size
+      if (isRefuted || (!isLast && this.#isStale())) this.#spoiltAt = size
     }
     if (!isLast && this.#spoiltAt && size > Math.max(learning.min, learning.factor * this.#spoiltAt)) this.#repeat()
+  }
+
+  #isStale(): boolean {
+    const hasGrown = this.lists.knowledge.graph.size > (1 + staleAbove) * this.#graphBefore
+    return hasGrown && this.#staleness.measure() >= minReducedShare
   }
 
   #throwRefusal(): void {

@@ -69,13 +69,24 @@ function applyForcedMove(assumed: Assumed, before: VectorPair, state: VectorPair
     if (isSame(network.length) && !eager.isPossibleIn(place.stance)) continue
     network[node] = dead.cleaned(place.stance, place.mailbox)
     if (network[node] !== place.mailbox) return true
-    const step = eager.stepFrom(place)
-    const mayAnswer = (mailbox: number, other: number) =>
-      other !== node && eager.mayBeAnswered(configuration[node], mailbox)
-    if (!step || network.some(mayAnswer)) continue
+    const step = eagerStepIn(assumed, state, node)
+    if (!step) continue
     state.steps.push(step)
     applyStep(assumed, state, step)
     return true
   }
   return false
+}
+
+function eagerStepIn({ places, eager }: Assumed, state: VectorPair, node: number): SmallStep | undefined {
+  const step = eager.stepFrom(places.in(state, node))
+  const mayAnswer = (mailbox: number, other: number) =>
+    other !== node && eager.mayBeAnswered(state.configuration[node], mailbox)
+  return step && !state.network.some(mayAnswer) ? step : undefined
+}
+
+/** Has a node a dead message or an eager step? */
+export function hasForcedMove(assumed: Assumed, state: VectorPair, node: number): boolean {
+  const { stance, mailbox } = assumed.places.in(state, node)
+  return assumed.dead.cleaned(stance, mailbox) !== mailbox || eagerStepIn(assumed, state, node) !== undefined
 }

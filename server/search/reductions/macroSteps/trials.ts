@@ -5,6 +5,8 @@ import { unlessFailing } from '../../contentRuns/endings.js'
 export const hasEffect = ({ next, sent, observations }: Step, local: number): boolean =>
   next !== local || sent.length > 0 || observations !== 0
 
+export const isHandled = (step: Step, local: number): boolean => step.handled || hasEffect(step, local)
+
 /**
  * Delivers messages in local states that they may never meet. It has tables of its own, because a report says what was
  * never tested by what the tables of the search lack.
@@ -18,8 +20,8 @@ export class Trials {
 
   constructor(readonly model: Model) {}
 
-  /** A failure of the machine counts as an effect. */
-  hasEffect(local: number, envelope: number): boolean {
+  /** Does an outcome of the delivery pass a test? A failure of the machine passes. */
+  passes(local: number, envelope: number, test: (step: Step, local: number) => boolean): boolean {
     const { model } = this
     if (model.localStates.ignores(local, envelope)) return false
     if (this.#failures.get(local, envelope) >= 0) return true
@@ -31,6 +33,6 @@ export class Trials {
     const deliver = () => outcomesOf(localStates.onMessage(ownLocal, ownEnvelope))
     const steps = unlessFailing(() => localStates.runs.once(deliver))
     if (!steps) this.#failures.add(local, envelope, 1)
-    return !steps || steps.some((step) => hasEffect(step, ownLocal))
+    return !steps || steps.some((step) => test(step, ownLocal))
   }
 }
