@@ -3,6 +3,7 @@
  * increases. This is a guess, but an infinite model shows such a value soon.
  */
 
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { Model } from '../../../semantics/index.js'
 import { getOrMake } from '../../../wire/collections.js'
 import type { Growing } from '../../../wire/estimate.js'
@@ -108,12 +109,19 @@ export class Growth {
     const growing = [...this.#roles.values()]
       .flatMap((role) => [...role.all()])
       .filter(({ records, lastRecord }) => records >= this.fewestRecords && this.#rounds - lastRecord < mostQuietRounds)
+      .filter((found) => !this.#isHistory(found))
     const isMessages = ({ unit }: Growing) => Number(unit === 'messages')
     const [most] = growing.sort((a, b) => isMessages(a) - isMessages(b) || b.records - a.records)
     if (!most) return undefined
     const { of, site, unit, largest } = most
     const isOfDate = unit === 'age' && this.model.datesMatter
     return { of, site, unit, largest, ...(isOfDate && { reason: 'a machine or a property depends on the date' }) }
+  }
+
+  /** The history of a handler's run grows with each `await`, but `maxAwaits` bounds it. */
+  #isHistory({ site }: Growing): boolean {
+    const { stepper } = this.model.nodes.find(({ role }) => role === site!.role)!
+    return site!.path === 'runs[].history' && asyncTraitsOf(stepper.machine)?.handler !== undefined
   }
 
   /** Is each age a state of its own? */

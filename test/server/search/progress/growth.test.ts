@@ -1,6 +1,7 @@
 /** A check names the part of a protocol that may grow for ever, but not a part that stops growing. */
 import assert from 'node:assert/strict'
 import { assign, setup } from 'xstate'
+import { fromAsync, service } from '../../../../protocols/library/index.js'
 import { type Message, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { longTest, test } from '../../../effort.js'
@@ -35,6 +36,24 @@ test('a counter without an end is named, and nobody says when it will end', asyn
   assert.equal(limits[0].limit, 'states')
   assert.deepEqual([growing?.of, growing?.unit, estimate], ['count of counter', 'value', undefined])
   assert.ok(growing!.largest > 60)
+})
+
+test('the history of a long handler is not named, because `maxAwaits` bounds it', async () => {
+  const db = service({}, { read: () => 0 })
+  const reader = fromAsync(
+    { db },
+    async ({ db }) => {
+      for (let reads = 0; reads < 60; reads++) await db.read()
+    },
+    { atStart: true },
+  )
+  const reading = protocol({
+    name: 'Reading',
+    nodes: { reader: { machine: reader }, db: { machine: db } },
+    properties: ({ always }) => ({ fine: always(() => true) }),
+  })
+  const { growing, limits } = await check(reading, { states: 80 })
+  assert.deepEqual([limits[0].limit, growing], ['states', undefined])
 })
 
 longTest('a list that grows, and messages that nobody waits for', async () => {
