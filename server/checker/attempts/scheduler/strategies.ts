@@ -79,7 +79,7 @@ const macroSteps: Strategy = {
     if (leader || !(isDue || standing.isHugeAfter(12))) return 0
     if (valuesRise) return portions(attempt, 1) + (since ?? 0) / 2
     // Catching up at once would keep the hunt waiting for many times as long as the check has taken.
-    return portions(attempt, 200) + (coversAll ? 16 : 0.5) * (since ?? 0)
+    return portions(attempt, 200) + (coversAll ? 64 : 0.5) * (since ?? 0)
   },
   leads: (_, { coversAll, valuesRise }) => coversAll && !valuesRise,
   gives: 'all',
