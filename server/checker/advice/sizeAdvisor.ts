@@ -1,6 +1,5 @@
 /** Says what makes a search large, and where that is in the source: a value that grows, or parts that multiply the states. */
-import { type Advisor, isNetworkCut, type Search } from '../../search/index.js'
-import { now } from '../../semantics/index.js'
+import { type Advisor, isNetworkCut, type Search, workOf } from '../../search/index.js'
 import { placeOf } from '../../traces/index.js'
 import type { Growing } from '../../wire/estimate.js'
 import type { LargeParts } from '../../wire/largeParts.js'
@@ -10,24 +9,30 @@ import { writerOf } from './growth/writer.js'
 import { largePartsOf } from './parts/largeParts.js'
 import { Readers } from './parts/unread.js'
 
-/** Milliseconds until the parts that multiply the states are first measured; again whenever the time has doubled. */
-const largeAfterMs = 10_000
+/** Work until the parts that multiply the states are first measured, and again whenever it has doubled; see `workOf`. */
+const largeAfterWork = 10_000_000
 /** State counts above which a report names the parts that multiply the states: for a cut search, and a complete one. */
 const large = { cut: 10_000, complete: 5_000_000 }
 /**
- * Time of a search above which its report measures all parts, in milliseconds. After a shorter search that would take a
- * good part of the whole time, so only the budgets are measured.
+ * Work above which a report measures all parts. After a shorter search that would take a good part of the whole time, so
+ * only the budgets are measured.
  */
-const thoroughAfterMs = 3000
+const thoroughAfterWork = 2_000_000
+
+/** The searches that take turns with the measured one. */
+export interface OtherSearches {
+  readonly work: number
+  /** Is one of them getting somewhere? Then the user need not shrink the model yet. */
+  readonly hasLeader: boolean
+}
 
 export class SizeAdvisor implements Advisor {
-  readonly #startedAt = now()
   #growth: Growth | undefined
   #endless: Growing | undefined
   /** Has a proof of unbounded growth been attempted? That happens when a value is first seen to grow. */
   #wasTried = false
   #large: LargeParts | undefined
-  #largeAt = largeAfterMs
+  #largeAt = largeAfterWork
 
   /**
    * @param mayProbe may machines be run mid-search? That numbers new values, which a checkpoint could not replay.
@@ -36,6 +41,7 @@ export class SizeAdvisor implements Advisor {
   constructor(
     readonly mayProbe = true,
     readonly known?: Growing,
+    readonly others: OtherSearches = { work: 0, hasLeader: false },
   ) {}
 
   get latest() {
@@ -43,8 +49,9 @@ export class SizeAdvisor implements Advisor {
   }
 
   measureIfDue(search: Search, growing: Growing | undefined): void {
-    if (!this.mayProbe || !search.isConsistent || now() - this.#startedAt < this.#largeAt) return
-    this.#largeAt = 2 * (now() - this.#startedAt)
+    const work = this.#workWith(search)
+    if (!this.mayProbe || !search.isConsistent || this.others.hasLeader || work < this.#largeAt) return
+    this.#largeAt = 2 * work
     this.#measure(search, growing)
   }
 
@@ -70,6 +77,10 @@ export class SizeAdvisor implements Advisor {
     )
   }
 
+  #workWith(search: Search): number {
+    return workOf(search.countsNow()) + this.others.work
+  }
+
   /** As {@link findGrowth}, for a search that a limit has ended. */
   #growingAtEnd(search: Search): Growing | undefined {
     const { done, isConsistent, cutByDepth, cuts } = search
@@ -86,7 +97,7 @@ export class SizeAdvisor implements Advisor {
     const isCut = !done || cutByDepth > 0 || isNetworkCut(cuts)
     if (result.endedInLevel || states.size <= (isCut ? large.cut : large.complete)) return undefined
     const earlier = this.#large
-    const parts = this.#measure(search, growing, now() - this.#startedAt < thoroughAfterMs, isLate)
+    const parts = this.#measure(search, growing, this.#workWith(search) < thoroughAfterWork, isLate)
     return isLate() ? (earlier ?? parts) : parts
   }
 

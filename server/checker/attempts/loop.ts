@@ -41,6 +41,7 @@ type Result<Report> = { readonly report: Report } | { readonly error: unknown }
 class OpenAttempt {
   readonly started = now()
   readonly followUps: readonly FollowUp[]
+  readonly scheduler: Scheduler
   /** Time spent on verifying a checkpoint, which does not count towards the limit. */
   resumingSeconds = 0
   hasProposed = false
@@ -55,6 +56,7 @@ class OpenAttempt {
     this.speculation = proposer?.speculation ?? new Speculation(() => this.secondsLeft, timeoutMs)
     const rules = [takeTurns, retryTimeout, ...purposes[attempt.purpose].rules]
     const scheduler = new Scheduler(attempt, () => this.secondsLeft)
+    this.scheduler = scheduler
     this.followUps = [...rules.flatMap((rule) => rule(attempt, () => this.secondsLeft, scheduler) ?? []), scheduler]
   }
 
@@ -200,7 +202,7 @@ export class AttemptLoop {
       return withPremises(report, attempt)
     }
     const growing = premises.shortHorizon && growthOfTime(protocol, premises.shortHorizon)
-    const advisor = new SizeAdvisor(options.checkpoint === undefined && !attempt.turns, growing)
+    const advisor = new SizeAdvisor(options.checkpoint === undefined && !attempt.turns, growing, open.scheduler)
     const runSlice = open.runnerFor(needsTimeout(attempt))
     const driver = await SearchDriver.begin(
       protocol,

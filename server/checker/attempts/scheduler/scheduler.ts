@@ -32,6 +32,8 @@ export const beside =
 export class Scheduler {
   /** Does the search go on only for shorter runs, or without the hope of an end? Then no reduction of it is of use. */
   isLeftToOthers = false
+  /** Was some strategy getting somewhere at the last pause? */
+  hasLeader = false
   /** In the order of the table. */
   readonly #entries: Entry[] = []
   /** By the options of the search: a retry with other reductions counts anew. */
@@ -44,6 +46,11 @@ export class Scheduler {
     readonly attempt: Attempt,
     readonly secondsLeft: () => number | undefined,
   ) {}
+
+  /** The work of all strategies. */
+  get work(): number {
+    return sumOf(this.#entries, workOf)
+  }
 
   enlist(strategy: Strategy): FollowUp {
     const contender = strategy.begin(this.attempt)
@@ -88,6 +95,7 @@ export class Scheduler {
       }
       if (entry.begunAt !== undefined && isWanted() && strategy.leads?.(standing, field())) leader ??= strategy
     }
+    this.hasLeader = leader !== undefined
     this.isLeftToOthers = this.#valuesRise || leader === strategies.messageSets || !this.#awaited.some(known.isOpen)
     const factor = this.#entries.some(({ begunAt }) => begunAt !== undefined) ? pauseFactor : idleFactor
     this.#nextPause.set(searched.options, Math.min(progress * factor, this.#nextStart(searched, progress)))
@@ -142,7 +150,7 @@ export class Scheduler {
       since: entry.begunAt === undefined ? undefined : Math.max(0, standing.work - entry.begunAt),
       coversAll: this.#awaited.filter(known.isOpen).every((name) => scope.includes(name)),
       leader,
-      workOfOthers: sumOf(this.#entries, workOf) - workOf(entry),
+      workOfOthers: this.work - workOf(entry),
       valuesRise: this.#valuesRise,
     }
   }
