@@ -23,6 +23,7 @@ import {
   nodesOf,
   type Path,
   PropertyTest,
+  type RecordedEdges,
   type Search,
   type ShownRun,
   stepsOf,
@@ -57,9 +58,15 @@ interface Next {
   readonly action: CodedAction
   /** State number of the successor; `undefined` unless it is on the next breadth-first level. */
   readonly ahead: number | undefined
-  readonly configuration: number
-  /** Properties that the successor decides. */
-  readonly decided: readonly Target[]
+  /** Properties that the successor decides, and its configuration; `undefined` if there are none. */
+  readonly decided: { readonly targets: readonly Target[]; readonly configuration: number } | undefined
+}
+
+/** The numbers of the states of the next level, and their labels unless no later level matters. */
+interface NextLevel {
+  readonly from: number
+  readonly to: number
+  readonly labels: Map<number, Label> | undefined
 }
 
 /** The minimiser yields this often, so that its caller can stop it. */
@@ -75,6 +82,7 @@ export class Minimiser {
   readonly #views: Views
   readonly #targets: Target[]
   readonly #order: ContentOrder
+  readonly #edges: RecordedEdges | undefined
 
   /** True if the finding is shallow enough to minimise within {@link mostStates}. */
   static reaches(search: Search, finding: Finding): boolean {
@@ -95,6 +103,7 @@ export class Minimiser {
       search.shortest && !search.reductions && !search.isRelative
         ? search.findings.flatMap((finding) => this.#target(finding) ?? [])
         : []
+    this.#edges = this.#targets.length > 0 ? search.expander.recordedEdges?.() : undefined
   }
 
   /** Runs the minimisation, yielding often. If the generator is abandoned, the runs found so far stay valid. */
@@ -131,14 +140,59 @@ export class Minimiser {
     return { run: this.search, finding, steps: stepsOf(path), ...rest }
   }
 
-  #expand(
-    state: number,
-    label: Label,
-    targets: readonly Target[],
-    after: { readonly from: number; readonly to: number; readonly labels: Map<number, Label> | undefined },
-  ): void {
+  #expand(state: number, label: Label, targets: readonly Target[], after: NextLevel): void {
+    const { model, successors, states } = this.search
+    const found = this.#recorded(state, targets, after) ?? this.#computed(state, targets, after)
+    for (const { action, ahead, decided } of this.#order.sorted(found)) {
+      const count = label.faults + faultsOf(action.kind)
+      for (const path of label.paths) {
+        const longer = longerBy(model, path, { from: state, action })
+        if (decided) for (const target of decided.targets) offer(target, longer, count, decided.configuration)
+        if (ahead !== undefined) merge(after.labels!, ahead, longer, count)
+      }
+    }
+    for (const target of targets) {
+      // With such a target, the successors were computed.
+      if (!target.test.isOfStuckStates || successors.progress) continue
+      if (!target.test.isDecidedIn(vectorsOf(this.search, state))) continue
+      for (const path of label.paths) offer(target, path, label.faults, states.configuration(state))
+    }
+  }
+
+  /**
+   * Like {@link #computed}, in the same order, but along the edges that the core has recorded.
+   * @returns `undefined` if these are unknown, or if a target depends on more than a stored successor
+   */
+  #recorded(state: number, targets: readonly Target[], after: NextLevel): Next[] | undefined {
+    const edges = this.#edges
+    if (!edges || targets.some(({ test }) => test.isOfStuckStates || test.property.decidedBy === 'step'))
+      return undefined
+    const count = edges.expand(state)
+    if (count < 0) return undefined
+    const { actions } = edges
+    const found: Next[] = []
+    for (let edge = 0; edge < count; edge++) {
+      const next = edges.targets[edge]
+      if (next < 0 && targets.length > 0) return undefined
+      if (next < after.from || next >= after.to) continue
+      const decided = targets.length > 0 ? this.#decidedAt(next, targets) : undefined
+      if (!after.labels && !decided) continue
+      const action = { kind: actions[3 * edge], a: actions[3 * edge + 1], b: actions[3 * edge + 2] }
+      found.push({ action, ahead: after.labels && next, decided })
+    }
+    return found
+  }
+
+  #decidedAt(state: number, targets: readonly Target[]): Next['decided'] {
+    const vectors = vectorsOf(this.search, state)
+    const decided = targets.filter(({ test }) => test.isDecidedAt(vectors))
+    return decided.length > 0 ? { targets: decided, configuration: vectors.configuration } : undefined
+  }
+
+  /** The successors that lead on, or decide a target. */
+  #computed(state: number, targets: readonly Target[], after: NextLevel): Next[] {
     const { search } = this
-    const { model, successors, configurations, states } = search
+    const { successors, configurations } = search
     const before = vectorsOf(search, state)
     const ofSteps = targets.some(({ test }) => test.property.decidedBy === 'step')
     const found: Next[] = []
@@ -149,7 +203,7 @@ export class Minimiser {
         const next = search.find()
         const isAhead = next >= after.from && next < after.to
         const mayDecide = targets.length > 0 && (isAhead || (next < 0 && this.#isWithin(configuration)) || ofSteps)
-        const decided = mayDecide
+        const met = mayDecide
           ? targets.filter(
               ({ test }) =>
                 !test.isOfStuckStates &&
@@ -162,23 +216,12 @@ export class Minimiser {
             )
           : []
         const ahead = isAhead && after.labels ? next : undefined
-        if (ahead !== undefined || decided.length > 0) found.push({ action, ahead, configuration, decided })
+        const decided = met.length > 0 ? { targets: met, configuration } : undefined
+        if (ahead !== undefined || decided) found.push({ action, ahead, decided })
         return true
       },
     })
-    for (const { action, ahead, configuration, decided } of this.#order.sorted(found)) {
-      const count = label.faults + faultsOf(action.kind)
-      for (const path of label.paths) {
-        const longer = longerBy(model, path, { from: state, action })
-        for (const target of decided) offer(target, longer, count, configuration)
-        if (ahead !== undefined) merge(after.labels!, ahead, longer, count)
-      }
-    }
-    if (successors.progress) return
-    for (const target of targets) {
-      if (!target.test.isOfStuckStates || !target.test.isDecidedIn(before)) continue
-      for (const path of label.paths) offer(target, path, label.faults, states.configuration(state))
-    }
+    return found
   }
 
   #isWithin(configuration: number): boolean {
