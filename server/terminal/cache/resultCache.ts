@@ -1,17 +1,20 @@
 /**
  * Caches the outputs of runs, so that a notebook with equivalent code need not run again. The key covers everything
- * that the outputs depend on.
+ * that the outputs depend on. Type errors depend on less, so they are also kept for a notebook that has to run again.
  */
 import { readdirSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { makeFolder, writeWhole } from '../../execution/files.js'
+import { foldersFrom } from '../../language/project/packageManager.js'
 import type { CellOutput } from '../../wire/output.js'
 import type { LimitReport } from '../../wire/report.js'
 import type { SourcePosition } from '../../wire/sourcePosition.js'
+import { type Dependencies, dependenciesOf } from '../dependencies/dependencies.js'
 import type { FileCell } from '../notebookFile.js'
+import type { ErrorResult } from '../result.js'
 import { areUntouched, digest, fingerprintOf, type Source, type Sources, sourcesOf } from './sources.js'
 
 /** An output, and the index of its cell. */
@@ -39,9 +42,22 @@ interface RunOfCode extends StoredRun {
 
 /** A cached run keyed by the exact text of its cells, which is faster to look up than a {@link RunOfCode}. */
 interface RunOfText extends StoredRun {
-  /** Fingerprints of the files that the run depends on, by path. */
-  readonly files: ReadonlyMap<string, string>
+  readonly files: Fingerprints
 }
+
+/** Keyed by the exact text and the places of the cells. */
+interface StoredTypes {
+  readonly errors: readonly ErrorResult[]
+  readonly files: Fingerprints
+}
+
+/** Of the files that a result depends on, by path. */
+type Fingerprints = ReadonlyMap<string, string>
+
+const areUnchanged = (files: Fingerprints): boolean =>
+  [...files].every(([path, fingerprint]) => fingerprintOf(path) === fingerprint)
+
+const nodeTypesManifest = 'node_modules/@types/node/package.json'
 
 /** Largest size of all stored runs, in bytes. */
 const maxBytes = 100_000_000
@@ -74,17 +90,22 @@ export class ResultCache {
     const { locale } = new Intl.NumberFormat().resolvedOptions()
     const host = [this.#program, versions.node, versions.v8, arch, platform, locale, availableParallelism()]
     const chosen = asked.map((cell) => cells.indexOf(cell))
-    return new KnownRun(this.#folder, JSON.stringify([host, chosen]), file, cells)
+    return new KnownRun(this.#folder, JSON.stringify(host), chosen, file, cells)
   }
 }
 
 export class KnownRun {
   #found: Sources | false | undefined
+  #foundDependencies: Dependencies | undefined
 
-  /** @param circumstances everything besides the sources that the outputs depend on */
+  /**
+   * @param host everything besides the sources that results depend on
+   * @param chosen indices of the cells that run
+   */
   constructor(
     readonly folder: string,
-    readonly circumstances: string,
+    readonly host: string,
+    readonly chosen: readonly number[],
     readonly file: string,
     readonly cells: readonly FileCell[],
   ) {}
@@ -96,9 +117,8 @@ export class KnownRun {
    */
   outputs(isTyped: boolean, onChange: () => void = () => {}): readonly RanOutput[] | undefined {
     const same = this.#read<RunOfText>(this.#textKey)
-    const isUnchanged = ([path, fingerprint]: [string, string]) => fingerprintOf(path) === fingerprint
     const fits = (run: StoredRun) => (run.isTyped || !isTyped) && (!run.layout || run.layout === this.#layout)
-    if (same && fits(same) && [...same.files].every(isUnchanged)) return same.outputs
+    if (same && fits(same) && areUnchanged(same.files)) return same.outputs
     onChange()
     const run = this.#sources && this.#read<RunOfCode>(this.#codeKey(this.#sources))
     if (!run || !this.#sources || !fits(run)) return undefined
@@ -132,21 +152,40 @@ export class KnownRun {
     this.#removeOldest()
   }
 
+  /** @returns `undefined` if the types of this text have not been checked */
+  typeErrors(): readonly ErrorResult[] | undefined {
+    const known = this.#read<StoredTypes>(this.#typesKey)
+    return known && areUnchanged(known.files) ? known.errors : undefined
+  }
+
+  /** Stores them, unless a file has changed since {@link outputs} was called, or TypeScript itself has failed. */
+  storeTypeErrors(errors: readonly ErrorResult[]): void {
+    const dependencies = this.#dependencies
+    if (!dependencies.areTypesKnown || !errors.every(({ name }) => /^TS\d+$/.test(name))) return
+    const ofNode = foldersFrom(dirname(resolve(this.file))).map((folder) => join(folder, nodeTypesManifest))
+    const known: StoredTypes = { errors, files: this.#fingerprints([...dependencies.files.keys(), ...ofNode]) }
+    if (!areUntouched(dependencies)) return
+    this.#write(this.#typesKey, known)
+    this.#removeOldest()
+  }
+
   #storeText({ outputs, isTyped, layout }: StoredRun, sources: Sources): void {
-    // Leave out the notebook's own file: its cells are already in the key, and its prose does not matter.
-    const paths = [...sources.files.keys()].filter((path) => path !== resolve(this.file))
-    const run: RunOfText = {
-      outputs,
-      isTyped,
-      layout,
-      files: new Map(paths.map((path) => [path, fingerprintOf(path)])),
-    }
+    const run: RunOfText = { outputs, isTyped, layout, files: this.#fingerprints([...sources.files.keys()]) }
     if (areUntouched(sources)) this.#write(this.#textKey, run)
+  }
+
+  /** Leaves out the notebook's own file: its cells are already in the key, and its prose does not matter. */
+  #fingerprints(paths: readonly string[]): Fingerprints {
+    return new Map(paths.filter((path) => path !== resolve(this.file)).map((path) => [path, fingerprintOf(path)]))
+  }
+
+  get #dependencies(): Dependencies {
+    return (this.#foundDependencies ??= dependenciesOf(this.file, this.cells))
   }
 
   /** `undefined` if it cannot be known what the outputs depend on. */
   get #sources(): Sources | undefined {
-    this.#found ??= sourcesOf(this.file, this.cells) ?? false
+    this.#found ??= sourcesOf(this.file, this.cells, this.#dependencies) ?? false
     return this.#found || undefined
   }
 
@@ -155,30 +194,35 @@ export class KnownRun {
   }
 
   get #textKey(): string {
-    return digest(JSON.stringify([this.circumstances, resolve(this.file), this.cells.map(({ text }) => text)]))
+    return digest(JSON.stringify([this.host, this.chosen, resolve(this.file), this.cells.map(({ text }) => text)]))
+  }
+
+  /** An error has the line in the file, and a path from the working folder. */
+  get #typesKey(): string {
+    return digest(JSON.stringify([this.host, process.cwd(), this.#layout, this.cells.map(({ text }) => text)]))
   }
 
   #codeKey({ sources }: Sources): string {
-    return digest(JSON.stringify([this.circumstances, sources.map(({ name, plain }) => [name, plain.text])]))
+    return digest(JSON.stringify([this.host, this.chosen, sources.map(({ name, plain }) => [name, plain.text])]))
   }
 
   /** @returns `undefined` if there is no such file, or if it is damaged, which the checksum of gzip shows */
-  #read<Run extends StoredRun>(key: string): Run | undefined {
+  #read<Stored extends StoredRun | StoredTypes>(key: string): Stored | undefined {
     const file = join(this.folder, `${key}.run`)
     try {
-      const run: Run = deserialize(gunzipSync(readFileSync(file)))
+      const stored: Stored = deserialize(gunzipSync(readFileSync(file)))
       utimesSync(file, new Date(), new Date())
-      return run
+      return stored
     } catch {
       return undefined
     }
   }
 
   /** @throws Error if the file cannot be written, for example on a full disk */
-  #write(key: string, run: StoredRun): void {
+  #write(key: string, stored: StoredRun | StoredTypes): void {
     makeFolder(this.folder)
     // Write atomically, because another process may read or write the same file.
-    writeWhole(join(this.folder, `${key}.run`), gzipSync(serialize(run), { level: 1 }))
+    writeWhole(join(this.folder, `${key}.run`), gzipSync(serialize(stored), { level: 1 }))
   }
 
   #removeOldest(): void {

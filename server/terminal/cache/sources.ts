@@ -40,12 +40,16 @@ export const fingerprintOf = (path: string): string =>
 const contentDigest = (path: string): string => unlessThrown(() => digest(readFileSync(path))) ?? 'unreadable'
 
 /** True if nothing has touched the files since the sources were read, not even to undo a change. */
-export const areUntouched = ({ files }: Sources): boolean =>
+export const areUntouched = ({ files }: Pick<Sources, 'files'>): boolean =>
   [...files].every(([path, stamp]) => stampOf(path) === stamp)
 
 /** @returns `undefined` if the results may depend on anything else, such as a package, a log or the time */
-export function sourcesOf(file: string, cells: readonly FileCell[]): Sources | undefined {
-  const { files, modules, imports, xstate, logs, unknowns } = dependenciesOf(file, cells)
+export function sourcesOf(
+  file: string,
+  cells: readonly FileCell[],
+  dependencies = dependenciesOf(file, cells),
+): Sources | undefined {
+  const { files, modules, imports, xstate, logs, unknowns } = dependencies
   if (unknowns.size + logs.size > 0) return undefined
   const nameOf = (path: string) => relative(dirname(resolve(file)), path).replaceAll(sep, '/')
   const code: Source[] = [

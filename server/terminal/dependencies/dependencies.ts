@@ -42,6 +42,8 @@ export interface Dependencies {
   readonly mayWrite: boolean
   /** Kinds of dependencies that cannot be tracked. If there are any, the notebook can never be skipped. */
   readonly unknowns: ReadonlySet<Unknown>
+  /** False if its types may depend on more than these files and the declarations of Node.js, such as on a package. */
+  readonly areTypesKnown: boolean
   /** The notebook's string literals, resolved as paths: the best guess at which files it reads, if that is unknown. */
   mentioned(): ReadonlySet<string>
 }
@@ -65,6 +67,7 @@ class Search implements Dependencies {
   readonly written = new Set<string>()
   readonly unknowns = new Set<Unknown>()
   mayWrite = false
+  areTypesKnown = true
   readonly #notebook: string
   /** Worklist of the imported code files to visit. It replaces recursion, because a chain of imports may be long. */
   readonly #due = new Set<string>()
@@ -106,6 +109,7 @@ class Search implements Dependencies {
       const isOfInput = error instanceof RangeError || error instanceof EncodingError || 'syscall' in Object(error)
       if (!isOfInput) throw error
       this.unknowns.add('files')
+      this.areTypesKnown = false
     }
   }
 
@@ -134,14 +138,19 @@ class Search implements Dependencies {
 
   #addImport(specifier: string, importer: string): void {
     // A driver reads the files of a schema, and loads packages.
-    if (specifier === driversSpecifier) this.unknowns.add('files')
+    if (specifier === driversSpecifier) {
+      this.unknowns.add('files')
+      this.areTypesKnown = false
+    }
     if (isOwnModule(specifier)) return
     const meant = this.#consulting((consulted) => findImport(specifier, importer, consulted))
     if (meant.kind === 'xstate') this.#addXState(meant.copy)
     // Node.js loads packages itself, so the files that they depend on are unknown.
     else if (meant.kind === 'package') this.unknowns.add(isBuiltin(specifier) ? 'world' : 'files')
     else if (meant.kind === 'refused') this.unknowns.add('world')
-    this.mayWrite ||= meant.kind === 'package' && !isBuiltin(specifier)
+    const isPackage = meant.kind === 'package' && !isBuiltin(specifier)
+    this.mayWrite ||= isPackage
+    if (isPackage || meant.kind === 'refused') this.areTypesKnown = false
     const found = meant.kind === 'package' ? meant.otherwise : meant
     if (found.kind !== 'file') return
     this.#note([found.path])

@@ -6,7 +6,7 @@ import type { ResultCache } from '../cache/resultCache.js'
 import type { DoubtCommand, ValidateCommand } from '../commands.js'
 import { interruption, type Stop, stopOf, unexpected } from '../ending/ending.js'
 import { type FileCell, readNotebook } from '../notebookFile.js'
-import type { ExitCode, FinishedNotebook } from '../result.js'
+import type { ErrorResult, ExitCode, FinishedNotebook } from '../result.js'
 import { doubtingCell, type Simulated, simulatingCells, validatingCell } from './addedCells.js'
 import { type CellsOptions, CellsRun, type RunListener } from './cellsRun.js'
 import { CollectedResult } from './collectedResult.js'
@@ -91,10 +91,12 @@ async function runInto(
   const run = new CellsRun([...cells, ...added], options, listener, result)
   const { types, typesFail, cache, update } = options
   let lacksTypes = types !== undefined
+  let knownTypeErrors: readonly ErrorResult[] | undefined
   const reportTypes = async (service: () => TypeService, mayPrint: Promise<void>) => {
     if (run.stopped.aborted) return
-    const errors = await typeErrors(service(), file, cells, run.stopped)
+    const errors = knownTypeErrors ?? (await typeErrors(service(), file, cells, run.stopped))
     lacksTypes = run.stopped.aborted
+    if (!lacksTypes && !knownTypeErrors) withCache(() => known?.storeTypeErrors(errors))
     await mayPrint
     for (const error of errors) {
       if (typesFail) result.addError(error, 2)
@@ -116,7 +118,8 @@ async function runInto(
   const known = added.length === 0 && result.isFaultless ? withCache(() => cache?.runOf(file, cells, asked)) : undefined
   const prepare = () => {
     run.prepare()
-    types?.()
+    knownTypeErrors = types && known?.typeErrors()
+    if (!knownTypeErrors) types?.()
   }
   const outputs = withCache(() => known?.outputs(types !== undefined, prepare))
   if (outputs) {

@@ -6,6 +6,7 @@ import type { TestContext } from 'node:test'
 import { plainCode } from '../../../server/language/plainCode.js'
 import { sourcesOf } from '../../../server/terminal/cache/sources.js'
 import type { RunDocument } from '../../../server/terminal/result.js'
+import { typeService } from '../../bundles.js'
 import { longTest, test } from '../../effort.js'
 import { pingPong } from '../execution/protocols.js'
 import { runWith } from './program.js'
@@ -122,4 +123,19 @@ test('only code that always does the same is remembered', (context) => {
     'const report = await check(protocol)\nreport.statistics.seconds < 1',
   ])
     assert.ok(!isKnown(text), text)
+})
+
+test('a notebook that has to run again keeps its type errors until a cell or an import changes', async (context) => {
+  const { write, cacheFolder, file } = workspace(context)
+  const errorsOf = async (types = typeService) => {
+    const { out } = await runWith({ cacheFolder, types }, 'run', '--json', file)
+    return (JSON.parse(out) as RunDocument).notebooks[0].typeErrors.map(({ line, name }) => `${line} ${name}`)
+  }
+  write('most.ts', 'export const most = 3')
+  write('a.protocol.md', notebook("import { most } from './most.js'\nconst text: string = most + Date.now()"))
+  assert.deepEqual(await errorsOf(), ['3 TS2322'])
+  // Without its declarations, TypeScript would not know `Date`.
+  assert.deepEqual(await errorsOf({ ...typeService, typesRoot: join(cacheFolder, 'nothing') }), ['3 TS2322'])
+  write('most.ts', "export const most = '3'")
+  assert.deepEqual(await errorsOf(), [])
 })
