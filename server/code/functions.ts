@@ -1,5 +1,6 @@
 /** Parses a live function from its source text, and finds the names that it takes from outside. */
 import { type Options, parseExpressionAt } from 'acorn'
+import { workDone } from '../wire/workDone.js'
 import {
   type AnyNode,
   type Class,
@@ -38,6 +39,7 @@ const options: Options = {
  */
 export const syntaxOf = memoize((value: AnyFunction): (AnyNode & (FunctionNode | Class)) | undefined => {
   if (isNative(value)) return undefined
+  workDone.parsedFunctions++
   const source = sourceOf(value)
   // A method does not parse as an expression, and a private method does not parse inside an object literal.
   for (const text of [`(${source})`, `({${source.replace(/^(async\s+)?#/, '$1')}})`]) {

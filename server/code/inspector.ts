@@ -2,6 +2,7 @@
 import { type Debugger, url as debuggerUrl, type Runtime, Session } from 'node:inspector'
 import { runInThisContext } from 'node:vm'
 import { defer, unwind } from '../../protocols/model/cleanups.js'
+import { workDone } from '../wire/workDone.js'
 import type { AnyFunction } from './functions.js'
 import { globalScopes } from './standIns.js'
 
@@ -109,7 +110,7 @@ const urls = new Map<string, string>()
 export function urlOf(script: string): string {
   if (!urls.has(script)) {
     urls.set(script, '')
-    for (const { scriptId, url } of withSession(listScripts)) urls.set(scriptId, url.replaceAll('\\', '/'))
+    withSession(listScripts)
   }
   return urls.get(script)!
 }
@@ -171,10 +172,12 @@ export function watchCalls(callee: object, condition: string, onCall: () => void
   return () => session.disconnect()
 }
 
+/** Takes some tens of milliseconds, so each call also serves {@link urlOf}. */
 function listScripts(session: Session): Debugger.ScriptParsedEventDataType[] {
   const scripts: Debugger.ScriptParsedEventDataType[] = []
   session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params))
   post(session, 'Debugger.enable', {})
+  for (const { scriptId, url } of scripts) urls.set(scriptId, url.replaceAll('\\', '/'))
   return scripts
 }
 
@@ -259,6 +262,7 @@ function withSession<T>(work: (session: Session) => T): T {
 
 /** Sends a command and returns its result. A session that is connected to its own thread answers at once. */
 function post<R>(session: Session, method: string, parameters: object): R {
+  workDone.inspectorCalls++
   let answer: R | undefined
   session.post(method, parameters, (error: Error | null, result?: object) => {
     if (error) throw error

@@ -12,6 +12,7 @@ import {
   type Views,
 } from '../semantics/index.js'
 import type { ReductionReport, StorageReport } from '../wire/report.js'
+import { workDone } from '../wire/workDone.js'
 import { Border } from './bounds/border.js'
 import { runOf, runThroughOrbits } from './contentRuns/runs.js'
 import { type Limits, noCuts } from './limits.js'
@@ -85,6 +86,7 @@ export class Search<
     parts: Parts<Store, E, S>,
   ) {
     super(successors.model, successors, parts.views)
+    workDone.searches++
     this.#before = copyOf(successors)
     this.#chooseRun = parts.chooseRun
     this.store = parts.store
@@ -205,6 +207,7 @@ export class Search<
    * @throws ProtocolError if a machine or predicate fails, or if a reduction is refused
    */
   run(now: () => number, until: number, untilConsistent = false): boolean {
+    const { generated } = this
     try {
       while (!this.stopped && !this.done && !this.isPaused) {
         this.schedule.advance()
@@ -213,6 +216,7 @@ export class Search<
       if (this.schedule.deferredError && (this.done || this.cutByStates)) throw this.schedule.deferredError
       return this.stopped || this.done
     } finally {
+      workDone.successors += this.generated - generated
       for (const each of this.reducers) each.verifySlice?.(this.schedule.depth)
     }
   }

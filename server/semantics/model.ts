@@ -8,6 +8,7 @@ import type { EventObject } from 'xstate'
 import { nodesOf, type Property, type Protocol } from '../../protocols/model/index.js'
 import type { Assumption } from '../wire/assumptions.js'
 import { traitsOf } from '../wire/propertyKinds.js'
+import { workDone } from '../wire/workDone.js'
 import { CallNumbers } from './actors/callNumbers.js'
 import { AskedNames } from './askedNames.js'
 import { Coverage } from './coverage.js'
@@ -89,6 +90,7 @@ export class Model {
     seeksDeadlocks = false,
     coverage = earlier?.coverage ?? new Coverage(),
   ) {
+    workDone.models++
     this.unwatchedSources = watchKeptSources(protocol)
     forgotten?.serve(protocol)
     this.values = new CanonicalValues(forgotten, earlier?.values.trapsWrites ?? needsTraps(protocol))

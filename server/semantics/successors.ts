@@ -7,6 +7,7 @@
  * successor costs table look-ups and no allocation.
  */
 
+import { workDone } from '../wire/workDone.js'
 import { ActionKind } from './actions.js'
 import { slot } from './environment/surroundings.js'
 import { copyVector } from './interning/hash.js'
@@ -37,6 +38,7 @@ export class Successors extends NodeActions {
    * @returns false if the sink has skipped successors
    */
   expand(given: SuccessorSink, without = 0): boolean {
+    workDone.expansions++
     const sink = this.releasing(given)
     this.save(without)
     return this.ofNodes(sink, 0, this.nodeCount) && this.#partitions(sink) && this.#breaks(sink) && this.#time(sink)

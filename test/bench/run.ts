@@ -13,6 +13,7 @@ const parts: Record<string, () => unknown> = {
   designs: () => import('./checks/designs.js'),
   bugs: () => import('./checks/bugs.js'),
   hunts: () => import('./checks/hunts.js'),
+  everyday: () => import('./checks/everyday.js'),
   features: script('checks/features.js'),
   interrupts: script('interrupts.js'),
   driver: script('driver.js'),

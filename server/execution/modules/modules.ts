@@ -16,6 +16,7 @@ import {
   loadingScope,
   noteLoading,
 } from '../../checker/index.js'
+import { noteScript } from '../../code/inspector.js'
 import type { FoundFile } from '../../language/project/findImport.js'
 import { isXState, type XStateCopy, xstateAt } from '../../language/project/xstateCopy.js'
 import { authorsCode, cellModules, cellScripts } from '../../simulator/index.js'
@@ -487,7 +488,10 @@ async function run(
   // Put the code in an inner function, so that it may redeclare names such as `__dirname`.
   const head = `(function () { ${globals ? 'with (this) ' : ''}return function (${Object.keys(all).join(', ')}) { return async function () {`
   const script = new Script(`${head}${code}\n}}})`, { filename: file, columnOffset: -head.length })
-  await script.runInThisContext().call(globals)(...Object.values(all))()
+  const wrapper = script.runInThisContext()
+  // Not for files, whose paths the inspector turns into URLs.
+  if (cellScripts.has(file)) noteScript(wrapper, file)
+  await wrapper.call(globals)(...Object.values(all))()
 }
 
 /** See `compile/earlyChoices.ts`. */

@@ -9,6 +9,7 @@ import { clockOfNode } from '../../../protocols/model/index.js'
 import { heedingRefusals, isRefused } from '../../../protocols/model/refusal.js'
 import type { Execution } from '../../../protocols/model/roles/asyncRuntime.js'
 import type { AnyFunction } from '../../code/functions.js'
+import { workDone } from '../../wire/workDone.js'
 import { swap, withPatches } from '../patches.js'
 import { BlockedEffect, guard, ImpureError } from '../values/purity.js'
 import type { Lines } from './lines.js'
@@ -160,11 +161,6 @@ const isPending = (promise: object): boolean =>
 
 let current: Host | undefined
 
-let replays = 0
-
-/** Number of times that the function of a handler has run. */
-export const countReplays = (): number => replays
-
 export const isReplaying = (): boolean => current !== undefined
 
 export const currentExecution = (): Execution | undefined => current?.guest
@@ -208,7 +204,7 @@ export class Host {
 
   /** Runs the function. Afterwards, none of its timers is left. */
   run(work: () => void): void {
-    replays++
+    workDone.replays++
     withPatches(() => this.#runReplaced(work))
     const awaited = this.#requests.find(({ resource, type }) => !type.endsWith('REQUEST') || 'ondone' in resource)
     if (!awaited) return

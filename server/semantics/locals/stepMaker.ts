@@ -7,6 +7,7 @@ import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { number } from '../../wire/text/amounts.js'
 import { clockStart, isTime } from '../../wire/text/times.js'
+import { workDone } from '../../wire/workDone.js'
 import { floorsIn, withCarriedCalls, withFloors } from '../actors/names.js'
 import { refuseRefsIn } from '../actors/refs.js'
 import { treeOf } from '../actors/tree.js'
@@ -19,7 +20,6 @@ import { mayTakeBack, survivorsIn, type WriteEvent, type Writes, writesOf } from
 import { heldBack, isHeldWrite } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
 import { Storage } from '../environment/storage.js'
-import { countReplays } from '../handlers/host.js'
 import type { CodePath, End } from '../machine/codePaths/codePath.js'
 import type { CodePathCache } from '../machine/codePaths/codePathCache.js'
 import { ignores } from '../machine/descriptors.js'
@@ -319,8 +319,8 @@ export class StepMaker {
   }
 
   #taken(node: number, where: () => StepPlace, run: () => Step): Step {
-    const replays = countReplays()
-    const hasReplayed = this.nodes[node].traits?.handler && (() => countReplays() !== replays)
+    const { replays } = workDone
+    const hasReplayed = this.nodes[node].traits?.handler && (() => workDone.replays !== replays)
     try {
       const step = this.runs.step(run, where, hasReplayed)
       this.coverage.took(step.transitions)

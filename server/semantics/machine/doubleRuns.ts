@@ -6,6 +6,7 @@
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { heedingRefusals } from '../../../protocols/model/refusal.js'
+import { workDone } from '../../wire/workDone.js'
 import type { Envelopes } from '../environment/network.js'
 import type { Step } from '../locals/steps.js'
 import { findingConstants } from '../values/instances/opaque.js'
@@ -77,6 +78,7 @@ export class DoubleRuns {
 
   /** Counts a step. @returns whether it has to be taken twice */
   counts(): boolean {
+    workDone.localSteps++
     this.computed++
     return this.#repeats && (this.computed <= this.twice || this.computed % 16 === 0)
   }

@@ -10,6 +10,7 @@ import { about } from '../../../protocols/model/errorSubject.js'
 import { isSync, type NodeId, type NodeInput } from '../../../protocols/model/index.js'
 import { bug, countRefusals, heedingRefusals } from '../../../protocols/model/refusal.js'
 import { clockStart } from '../../wire/text/times.js'
+import { workDone } from '../../wire/workDone.js'
 import { durableCopy, noteChanged, withCopies, withOwnParts } from '../actors/changeable.js'
 import { type Child, type LiveActor, phases } from '../actors/child.js'
 import { Logics } from '../actors/logics.js'
@@ -243,6 +244,7 @@ export class LocalStepper {
   }
 
   #start(input: unknown, survived: object | undefined): LocalStep {
+    workDone.xstateRuns++
     this.#reset([])
     this.#prepareStart(survived)
     const snapshot = this.machine.getInitialSnapshot(this.#scope, given(input) as never)
@@ -282,6 +284,7 @@ export class LocalStepper {
   }
 
   #step(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
+    workDone.xstateRuns++
     let event = cause
     this.#reset(timers)
     const { children, logics } = this.#system
@@ -334,6 +337,7 @@ export class LocalStepper {
     takeWrite()
     showClock(this.time, this.#sources)
     const refusals = countRefusals()
+    workDone.codePaths++
     const context = asUserCode(() => work(this.#scope, userCalls, before, event))
     if (!context) return undefined
     this.#runDeferred()
@@ -374,6 +378,7 @@ export class LocalStepper {
     this.#reset(timers)
     system.event = event
     const refusals = countRefusals()
+    workDone.codePaths++
     const context = asUserCode(() => work(this.#scope))
     if (!context) return undefined
     this.#runDeferred()

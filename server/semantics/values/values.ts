@@ -12,6 +12,7 @@
 import { isPlainObject } from '../../code/objects.js'
 import { noteTrapped, untrapped } from '../../code/readOnly.js'
 import { classNameOf, instanceOf, isOpaque } from '../../wire/text/instances.js'
+import { workDone } from '../../wire/workDone.js'
 import { WatchedConstants } from '../outside/constants.js'
 import {
   type Canonical,
@@ -410,6 +411,7 @@ export class CanonicalValues {
       this.#found.get(a),
       this.#opaques,
     )
+    workDone.values++
     this.#found.set(a, canonical)
     this.#known.set(value, canonical)
     this.size += size + overhead

@@ -10,6 +10,7 @@ import { Random } from '../../search/index.js'
 import { ActionKind, areRivals, isHeldWrite, picksOf, type Step } from '../../semantics/index.js'
 import type { Span } from '../../wire/simulation/spans.js'
 import type { Trace } from '../../wire/trace/trace.js'
+import { workDone } from '../../wire/workDone.js'
 import type { RunCoverage } from '../campaign/coverage.js'
 import { Choices } from '../chance/choices.js'
 import { Faults } from '../faults/faults.js'
@@ -160,6 +161,7 @@ export class Run {
       this.#samples.upTo(next)
       // A prefix may leave an event overdue.
       this.now = Math.max(this.now, next)
+      workDone.simulatedEvents++
       queue.pop().happen()
       if (this.memory.isFull) this.#renew()
     }

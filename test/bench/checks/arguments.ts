@@ -1,4 +1,6 @@
 /** The benchmark's command line. */
+import { resolve } from 'node:path'
+
 const words = process.argv.slice(2)
 
 export function refuse(message: string): never {
@@ -24,8 +26,12 @@ export const partNames: readonly string[] = words.filter(
  * Each part has its defaults.
  */
 export const settings = { seeds: wholeNumber('seeds'), seconds: wholeNumber('seconds'), rounds: wholeNumber('rounds') }
-/** The built checkout that the part `editing` compares this one with. */
+/** The built checkout that this one is compared with. */
 export const otherBuild: string | undefined = valueOfOption('against')
+/** The folder of this checkout, and then that of the other one. */
+export const builds: readonly string[] = [resolve(import.meta.dirname, '../../../..')].concat(
+  otherBuild ? resolve(otherBuild) : [],
+)
 /** The folder of the part `machines`. */
 export const machinesFolder: string | undefined = valueOfOption('folder')
 

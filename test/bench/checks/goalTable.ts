@@ -1,5 +1,6 @@
 /** Compares the CPU time of checks with their goals, which are in Y. */
-import { isSelected, large, settings } from './arguments.js'
+import { cellsAgainst, columnsAgainst } from './against.js'
+import { builds, isSelected, large, otherBuild, settings } from './arguments.js'
 import type { Run } from './measure.js'
 import { quantile, runsOf } from './runs.js'
 import { foundText, printHeader, printRow, timeText, verdictText } from './table.js'
@@ -12,7 +13,7 @@ export const y = yardstick()
 /** Y for the time limits, which are needed without Spin too. */
 export const unitSeconds = y ?? 20
 
-function measured(goal: Goal): { decisive: Run; result: string } {
+function measured(goal: Goal & { readonly build?: string | undefined }): { decisive: Run; result: string } {
   if (goal.checks[0].options.order !== 'hunt') {
     const maxUnits = Math.max(2, goal.must ?? goal.aim ?? 0)
     const [decisive] = runsOf(goal, settings.seconds ?? maxUnits * unitSeconds)
@@ -31,13 +32,16 @@ function judged({ asExpected, seconds }: Run, goal: number | undefined): string 
 
 export function printGoals(caption: string, goals: readonly Goal[]): void {
   if (!y) console.log('Install spin and gcc to measure Y. Without it, the goals cannot be judged.')
-  printHeader(caption, ['work', 'result', 'time', 'ratio', 'must', 'aim'])
+  printHeader(caption, ['work', 'result', 'time', 'ratio', 'must', 'aim', ...columnsAgainst])
   for (const goal of goals.filter(({ name }) => isSelected(name))) {
     if (goal.isLarge && !large) {
       printRow([`\`${goal.name}\``, 'runs only with `--large`', '', '', '', ''])
       continue
     }
-    const { decisive, result } = measured(goal)
+    // If one build is loaded through hooks, both are, because these take memory.
+    const [{ decisive, result }, other] = otherBuild
+      ? builds.map((build) => measured({ ...goal, build }))
+      : [measured(goal)]
     const ratio = y ? timeText(decisive, 'Y', y) : ''
     printRow([
       `\`${goal.name}\``,
@@ -46,6 +50,7 @@ export function printGoals(caption: string, goals: readonly Goal[]): void {
       ratio,
       judged(decisive, goal.must),
       judged(decisive, goal.aim),
+      ...(other ? cellsAgainst(decisive, other.decisive) : []),
     ])
   }
 }

@@ -3,6 +3,7 @@
  * than MISSES runs have failed. It prints the runs as JSON.
  */
 import type { Verdict } from '../../../server/wire/report.js'
+import { oneMachine } from './oneMachine.js'
 import { timedCheck } from './timedCheck.js'
 import { workloads } from './workloads.js'
 
@@ -14,14 +15,16 @@ export interface Run {
   seconds: number
   wallSeconds: number
   states: number
+  /** The largest resident set of the process so far. */
+  peakBytes: number
 }
 
 const [name, ...numbers] = process.argv.slice(2)
 const [limitSeconds, seeds, allowedMisses, threads = 1] = numbers.map(Number)
-const { checks } = workloads.find((workload) => workload.name === name)!
+const { checks } = [oneMachine, ...workloads].find((workload) => workload.name === name)!
 
 async function measured(seed: number): Promise<Run> {
-  const run: Run = { verdict: 'unknown', asExpected: false, seconds: 0, wallSeconds: 0, states: 0 }
+  const run: Run = { verdict: 'unknown', asExpected: false, seconds: 0, wallSeconds: 0, states: 0, peakBytes: 0 }
   for (const { protocol, options, expected } of checks) {
     const start = performance.now()
     const { report, seconds } = await timedCheck(
@@ -34,6 +37,7 @@ async function measured(seed: number): Promise<Run> {
     run.asExpected = report.verdict === expected
     run.seconds += seconds
     run.states += report.statistics.distinct
+    run.peakBytes = 1024 * process.resourceUsage().maxRSS
     if (!run.asExpected) break
   }
   return run

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
-import { otherBuild, settings } from '../checks/arguments.js'
+import { join } from 'node:path'
+import { builds, otherBuild, settings } from '../checks/arguments.js'
 import { printHeader, printRow } from '../checks/table.js'
 import { secondsOfTimes } from '../peers.js'
 import { replaySession, workspace } from './session.js'
@@ -39,7 +39,6 @@ function runExample(build: string, ...flags: string[]): { wall: number; cpu: num
   return { wall, cpu: secondsOfTimes(stdout) }
 }
 
-const builds = [resolve(import.meta.dirname, '../../../..'), ...(otherBuild ? [resolve(otherBuild)] : [])]
 const measured = builds.map((): Costs[] => [])
 for (let round = 0; round < (settings.rounds ?? 3); round++) {
   for (const [index, build] of builds.entries()) {

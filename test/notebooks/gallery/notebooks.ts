@@ -18,8 +18,11 @@ export const translations: readonly string[] = names.filter((name) => name.endsW
 
 export const originals: readonly string[] = names.filter((name) => !name.endsWith('.ko'))
 
+/** The notebooks whose work is counted. */
+export const mainLessons: readonly string[] = ['two-generals', 'primary-backup', 'raft', 'map-reduce']
+
 /** Notebooks that `npm test` runs. Each of the others is a part of the long tests. */
-export const small: readonly string[] = ['logs-of-a-system', 'two-generals']
+export const small: readonly string[] = ['logs-of-a-system', ...mainLessons]
 
 /** The notebook that a part such as `gallery:raft` is about. */
 export const subject: string | undefined = process.env.PROTOCOL_NOTEBOOK_SUBJECT

@@ -6,8 +6,10 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { RunDocument } from '../../../server/terminal/result.js'
 import { scopeNotes } from '../../../server/wire/scope.js'
+import type { WorkDone } from '../../../server/wire/workDone.js'
 import { cli } from '../../bundles.js'
 import { assertDiagrams } from './diagrams.js'
+import { meteredRun } from './meteredRun.js'
 import { fileOf } from './notebooks.js'
 import { assertRightDesigns } from './rightDesigns.js'
 
@@ -33,8 +35,29 @@ type NotebookResult = RunDocument['notebooks'][number]
  * @returns a function that returns the text of a notebook, or throws if not all of its results are as expected
  */
 export async function resultsOf(names: readonly string[]): Promise<(name: string) => string> {
-  // Types are the concern of types.long.test.ts, and take longer to check than some notebooks to run.
-  const { stdout, stderr } = await runCommand('run', '--no-cache', '--json', '--types', 'ignore', ...names.map(fileOf))
+  return resultsIn(await runCommand(...argumentsFor(names)), names)
+}
+
+/** Like {@link resultsOf}, for one notebook on one thread, with the work of its kernel. */
+export function countedResultsOf(name: string): { results: (name: string) => string; work: WorkDone } {
+  const run = meteredRun(cli, argumentsFor([name]))
+  return { results: resultsIn(run, [name]), work: run.work }
+}
+
+/** Types are the concern of types.long.test.ts, and take longer to check than some notebooks to run. */
+const argumentsFor = (names: readonly string[]) => [
+  'run',
+  '--no-cache',
+  '--json',
+  '--types',
+  'ignore',
+  ...names.map(fileOf),
+]
+
+function resultsIn(
+  { stdout, stderr }: { stdout: string; stderr: string },
+  names: readonly string[],
+): (name: string) => string {
   const { notebooks }: RunDocument = JSON.parse(stdout)
   return (name) => {
     const notebook = notebooks[names.indexOf(name)]
