@@ -21,6 +21,7 @@ import { printable } from '../text/index.js'
 import { withAssumptions } from '../wire/assumptions.js'
 import { heedingInvariants } from '../wire/invariant.js'
 import type { CheckReport } from '../wire/report.js'
+import { withLimitAdvice } from './advice/limitAdvice.js'
 import { type Attempt, only } from './attempts/attempt.js'
 import { noEvidence } from './attempts/evidence.js'
 import { AttemptLoop, type Helpers } from './attempts/loop.js'
@@ -98,7 +99,7 @@ export async function checkWith<R extends Machines, P extends string>(
     await cluster?.close().catch(({ message }) => warnings.add(`The queue could not be cleaned up: ${message}`))
   }
   if (!untilViolation) checked = withUntested(declared, checked, sharedVariables)
-  return printable(withWarnings(withBoundTexts(checked), warnings)) as CheckReport<P>
+  return printable(withWarnings(withLimitAdvice(withBoundTexts(checked)), warnings)) as CheckReport<P>
 }
 
 /** The search that the options ask for. `attempts/purposes.ts` says which others may follow. */

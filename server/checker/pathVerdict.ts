@@ -10,6 +10,7 @@ import type { PathDemand } from '../wire/propertyKinds.js'
 import type { PropertyReport } from '../wire/report.js'
 import { listed } from '../wire/text/amounts.js'
 import { distanceText } from '../wire/trace/reason.js'
+import { setNetwork } from './advice/nextSteps.js'
 import { fairnessAssumptions, fairRunsText } from './fairnessText.js'
 import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedText } from './sentences.js'
 
@@ -20,7 +21,7 @@ export function pathVerdict(
   name: string,
   demand: PathDemand,
   unknown: string | undefined,
-): Pick<PropertyReport, 'verdict' | 'text' | 'trace'> {
+): Pick<PropertyReport, 'verdict' | 'text' | 'trace' | 'hints'> {
   const { protocol } = search.model
   const property = propertyOf(protocol, name)!
   const fairness = fairnessFor(protocol, property)
@@ -65,13 +66,16 @@ export function pathVerdict(
   if (!finished) {
     return { verdict: 'unknown', text: `${allVisited(search)}, but the search for violating paths did not end.` }
   }
-  if (timelocked.includes(name)) return { verdict: 'unknown', text: timeStandsStill }
+  if (timelocked.includes(name)) return { verdict: 'unknown', text: timeStandsStill, hints: [{ kind: 'zeno' }] }
   const timer = overdrawnTimer(search)
   if (timer !== undefined) {
     const text = `No violation was found, but there may be one in which timer ${timer} fires more often than \`timers\` allows. Raise its budget, or remove it.`
     return { verdict: 'unknown', text }
   }
-  if (search.outside > 0) return { verdict: 'unknown', text: beyondBound(search) }
+  if (search.outside > 0) {
+    const hint = setNetwork({ search })
+    return { verdict: 'unknown', text: beyondBound(search), ...(hint && { hints: [hint] }) }
+  }
   return { verdict: 'holds', text: `${guaranteeText(protocol, name)} ${allVisited(search)}.${assumed}${inTicks}` }
 }
 
@@ -106,12 +110,10 @@ function beyondBound(search: Search): string {
     return `${cut}. Raise the bound, or limit the events on which children are spawned.`
   const others = boundsOf(search)
   if (others) return `${cut}. Make ${listed(others)} larger.`
-  const { network, timing } = model.protocol
+  const { timing } = model.protocol
   const sends = model.envelopes.all.length > 0
   const settings = [
-    ...(sends && network.order !== 'fifo' && network.duplication !== 'unbounded'
-      ? ["`network: { duplication: 'unbounded' }`, which counts equal messages once"]
-      : []),
+    ...(setNetwork({ search }) ? ["`network: { duplication: 'unbounded' }`, which counts equal messages once"] : []),
     ...(sends && timing.kind === 'asynchronous'
       ? ['`timing: synchronous(...)`, which keeps few messages in flight']
       : []),

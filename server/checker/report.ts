@@ -111,6 +111,7 @@ export function reportOf(
       ...judged,
       ...(untested.length > 0 && { untested }),
       ...(proof && { proof }),
+      ...(judged.verdict === 'unknown' && search.sampled && !search.schedule.hunt && { hints: [{ kind: 'walks' }] }),
       text: [judged.text, ...never.map(({ text }) => `But “${text}” was never true${since}${bound}.`)].join(' '),
       ...(expected && { expected }),
       asExpected: judged.verdict === (expected ?? 'holds'),

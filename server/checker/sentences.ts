@@ -3,8 +3,9 @@ import { prefixRunsByEnd, propertyOf, type ReplayableStates, whyViolated } from 
 import { type DeadEnd, type Finding, type Search, unprepared } from '../search/index.js'
 import { prefixOf, vectorsAfter, vectorsOf } from '../semantics/index.js'
 import type { MinimalRun } from '../traces/index.js'
-import type { Restriction } from '../wire/report.js'
+import type { PropertyReport, Restriction } from '../wire/report.js'
 import { listed, number, plural } from '../wire/text/amounts.js'
+import { keyText } from '../wire/text/source.js'
 import type { Trace } from '../wire/trace/trace.js'
 
 export const allVisited = (search: Search): string =>
@@ -198,6 +199,13 @@ export function boundsOf({ model: { protocol, coverage }, border }: Search): str
   return [...(hasCut ? ['`within`'] : []), ...(border.isCutByApart ? ['`growing.apart`'] : []), ...ofChildren.sort()]
 }
 
-/** A name as the key of an object literal. */
-export const keyText = (name: string): string =>
-  /^([A-Za-z_$][\w$]*|[1-9]\d*)$/.test(name) ? name : `'${name.replace(/['\\]/g, '\\$&')}'`
+/** An `unknown` that the reuse of ids has not decided. */
+export const withReadIds = (property: PropertyReport): PropertyReport => ({
+  ...property,
+  text: `${property.text} ${readIdsText}`.trim(),
+  hints: [{ kind: 'readIds' }],
+})
+
+const readIdsText =
+  'New ids keep making new states, and reusing old ones proves nothing here, because the property or a condition ' +
+  'depends on their values. Bound the loop that makes them, or do not read them.'

@@ -13,10 +13,11 @@ import {
   scopeOfHolding,
   toneOf,
 } from '../wire/text/headline.js'
-import { briefAssumptions, warningsOf, withOpenLimits } from '../wire/text/smallPrint.js'
+import { briefAssumptions, warningsOf } from '../wire/text/smallPrint.js'
+import { reportAbout, type UnknownSummary, unknownSummaries } from '../wire/text/unknown/summary.js'
 import { distanceText, reasonOf, verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
-import { acceptLines, cutLines, otherRunLines, reportText, warningLines } from './report.js'
+import { acceptLines, otherRunLines, reportText, summaryLines, warningLines } from './report.js'
 import { blocksText, type Layout, marks, wrap } from './style.js'
 import { runLines } from './trace.js'
 
@@ -30,17 +31,17 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
   const findings = all.filter((name) => toneOf(properties[name]) !== 'good')
   const good = all.filter((name) => !findings.includes(name))
   const holding = good.length
-  const blocks = findings.map((name, index) =>
-    findingLines(
-      report,
-      name,
-      [
-        ...(index === 0 ? [protocol, holding > 0 && othersHold(holding)] : []),
-        ...scopeNotes(scopeOfHolding(report, index === 0 ? [name, ...good] : [name])),
-      ],
-      layout,
-    ),
-  )
+  const summaries = unknownSummaries(report)
+  const blocks = findings.flatMap((name, index) => {
+    const summary = summaries.find(({ names }) => names.includes(name))
+    // Properties that are unknown for the same cause share their lines.
+    if (summary && summary.names[0] !== name) return []
+    const notes = [
+      ...(index === 0 ? [protocol, holding > 0 && othersHold(holding)] : []),
+      ...scopeNotes(scopeOfHolding(report, index === 0 ? [name, ...good] : [name])),
+    ]
+    return [findingLines(report, name, summary, notes, layout)]
+  })
   if (findings.length === 0) {
     const notes = [
       protocol,
@@ -54,14 +55,16 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
     const headingOf = (verdict: string) =>
       headingLines([`${marks[tone]} ${verdict}`, ...notes], layout.style[tone], layout)
     const isTooLong = all.length === 2 && headingOf(text).length > 1
-    blocks.push([...headingOf(isTooLong ? 'Both properties hold' : text), ...extent])
+    blocks.push([
+      ...headingOf(isTooLong ? 'Both properties hold' : text),
+      ...extent,
+      ...summaries.flatMap((each) => summaryLines(each, layout)),
+    ])
   }
   const isShown = findings.some((name) => properties[name].trace)
-  const open = withOpenLimits(report)
   const smallPrint = [
     ...(isShown ? [] : assumptionLines(report, layout)),
     ...warningLines({ warnings: warningsOf(report) }, layout),
-    ...(open.limits.length > 0 ? cutLines(open, layout) : []),
   ]
   if (isShown) blocks.push(smallPrint)
   else blocks.at(-1)?.push(...smallPrint)
@@ -75,16 +78,22 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
 type Notes = readonly (string | false)[]
 
 /** A property that is violated, unknown, or not as expected. */
-function findingLines(report: CheckReport, name: string, notes: Notes, layout: Layout): string[] {
+function findingLines(
+  report: CheckReport,
+  name: string,
+  summary: UnknownSummary | undefined,
+  notes: Notes,
+  layout: Layout,
+): string[] {
   const property = report.properties[name]
   const { asExpected, trace } = property
   const tone = toneOf(property)
-  const { text } = headlineOf({ ...report, properties: { [name]: property } })
+  const { text } = headlineOf(reportAbout(report, summary?.names ?? [name]))
   const heading = [`${marks[tone]} ${text}`, expectationNote(property), ...notes]
   const accepting = acceptLines(name, property, layout)
   return [
     ...headingLines(heading, asExpected ? layout.style.bold : layout.style[tone], layout),
-    ...wrap(reasonText(property), layout.width, '  '),
+    ...(summary ? summaryLines(summary, layout) : wrap(reasonText(property), layout.width, '  ')),
     ...(trace ? indentedRun(trace, layout) : []),
     ...otherRunLines(property, layout, (other) => indentedRun(other, layout)),
     ...(trace && accepting.length > 0 ? [''] : []),
@@ -102,8 +111,9 @@ const headingLines = (parts: Notes, colour: (line: string) => string, { width }:
 const indentedRun = (trace: Trace, layout: Layout): string[] =>
   runLines(trace, { ...layout, width: layout.width - 2 }).map((line) => line && `  ${line}`)
 
-/** Sizes, faults and bounds. If the check has also assumed something about the code, the line says where to read it. */
+/** Sizes, faults and bounds. If there is more to say about the code or about a limit, the line says where to read it. */
 function assumptionLines(report: CheckReport, { style, width }: Layout): string[] {
-  const parts = [...briefAssumptions(report), ...(foundAssumptions(report).length > 0 ? ['more with --verbose'] : [])]
+  const hasMore = foundAssumptions(report).length > 0 || report.limits.length > 0
+  const parts = [...briefAssumptions(report), ...(hasMore ? ['more with --verbose'] : [])]
   return parts.length > 0 ? wrap(`Assumes ${parts.join(' · ')}`, width, '  ', '    ').map(style.dim) : []
 }

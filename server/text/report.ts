@@ -8,9 +8,10 @@ import type { CheckReport, LimitReport, PropertyReport, ReductionReport, Storage
 import { scopeNotes } from '../wire/scope.js'
 import { bytes, capital, duration, listed, number, plural, rounded } from '../wire/text/amounts.js'
 import { acceptable, entryText } from '../wire/text/exceptions.js'
-import { scopeOfHolding, toneOf } from '../wire/text/headline.js'
+import { headlineOf, scopeOfHolding, toneOf } from '../wire/text/headline.js'
 import { argumentText, type ProvedProperty, proofReasonText, provedIn } from '../wire/text/proofs.js'
 import { neverTaken } from '../wire/text/transitions.js'
+import { reportAbout, type UnknownSummary, unknownSummaries } from '../wire/text/unknown/summary.js'
 import { verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { columnsOf, toLeft } from './columns.js'
@@ -29,6 +30,10 @@ export function reportText(report: CheckReport, layout: Layout = plainLayout): s
   const blocks = [
     [...headline(report, layout), ...(assumptions.length > 0 ? dim(`assuming ${assumptions.join(', ')}`) : [])],
     properties.length > 0 ? verdictLines(properties, layout) : ['  No properties were declared.'],
+    ...unknownSummaries(report).map((summary) => [
+      ...wrap(headlineOf(reportAbout(report, summary.names)).text, width, '  ').map(style.bold),
+      ...summaryLines(summary, layout),
+    ]),
     warningLines(report, layout),
     [...dim(statistics(report)), ...cutLines(report, layout)],
     report.statistics.hunt ? huntLines(report.statistics.hunt).flatMap(dim) : [],
@@ -63,8 +68,12 @@ export function acceptLines(name: string, property: PropertyReport, { style, wid
   return [...wrap(lead, width, '  ').map(style.dim), ...entries.map((entry) => `    ${entryText(entry)},`)]
 }
 
+/** How far the search got, the main cause, and the next step. */
+export const summaryLines = ({ extent, cause, step }: UnknownSummary, { width }: Layout): string[] =>
+  [extent, `Cause: ${cause}`, `Next: ${step}`].flatMap((line) => wrap(line, width, '  ', '    '))
+
 /** The limits that ended the search, the work that remains, and what makes the state space large. */
-export const cutLines = (report: CheckReport, { width }: Layout): string[] => [
+const cutLines = (report: CheckReport, { width }: Layout): string[] => [
   ...report.limits.flatMap((limit) => wrap(limitLine(limit), width, '  ', '    ')),
   ...(report.estimate ? wrap(estimateText(report.estimate), width, '  ', '    ') : []),
   ...largePartsLines(report, width),

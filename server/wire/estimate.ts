@@ -38,16 +38,19 @@ export function estimateText({ growth, states, seconds }: Estimate): string {
  * infinite.
  */
 export function growthText(growing: Growing): string {
-  const { unit, largest, endless, place } = growing
-  const what = nameOf(growing)
-  const at = place ? ` (${place})` : ''
-  if (endless) return `the state space is infinite: ${endlessGrowth(growing)}${at}`
-  const guess = 'the state space seems infinite'
-  if (growing.reason) return `${guess}, because ${growing.reason}`
-  if (unit === 'age') {
-    return `${guess}: ${what} is a timestamp whose age keeps growing (${number(largest)} ms so far)${at}. Give the timing a \`horizon\``
-  }
-  return `${guess}: ${what} is still growing (${number(largest)}${unit === 'value' ? '' : ` ${unit}`} so far)${at}`
+  const { unit, endless, place, reason } = growing
+  if (reason && !endless) return `the state space seems infinite, because ${reason}`
+  const advice = unit === 'age' && !endless ? '. Give the timing a `horizon`' : ''
+  return `the state space ${endless ? 'is' : 'seems'} infinite: ${growthClause(growing)}${place ? ` (${place})` : ''}${advice}`
+}
+
+/** Says what grows: "`term` of `server` is still growing (12 so far)". */
+export function growthClause(growing: Growing): string {
+  const { unit, largest, endless, reason } = growing
+  if (endless) return endlessGrowth(growing)
+  if (reason) return 'time itself makes new states'
+  if (unit === 'age') return `${nameOf(growing)} is a timestamp whose age keeps growing (${number(largest)} ms so far)`
+  return `${nameOf(growing)} is still growing (${number(largest)}${unit === 'value' ? '' : ` ${unit}`} so far)`
 }
 
 /** Text of the diagnostic shown where a value provably grows without bound. */
@@ -73,14 +76,18 @@ function endlessGrowth(growing: Growing): string {
 
 /** Says how to bound a growing value, with an example; `undefined` if its kind is not known. */
 export function growthRemedyText(growing: Growing): string | undefined {
-  const { of, unit, endless, isUnread, site = storedGrowthSite(of) } = growing
-  if (isUnread) return unreadText('context')
+  if (growing.isUnread) return unreadText('context')
+  const bound = growthBoundText(growing)
+  return bound && `Bound it, for example with ${bound}. ${insideOnly}`
+}
+
+/** A `within` that ends the growth; `undefined` if the kind of the value is not known. */
+export function growthBoundText({ of, unit, endless, site = storedGrowthSite(of) }: Growing): string | undefined {
+  if (unit === 'messages') return '`within: ({ messages }) => messages.length <= 5`'
   const { role, path } = site
   const areIdentifiers = [role, path].every((name) => /^[\w$]+$/.test(name))
   const size = unit === 'value' ? 'value' : endless && unit === 'entries' ? 'length' : undefined
-  return areIdentifiers && size
-    ? `Bound it, for example with ${boundText(role, path, size, 5)}. ${insideOnly}`
-    : undefined
+  return areIdentifiers && size ? boundText(role, path, size, 5) : undefined
 }
 
 function unitOf(largest: number): [number, string] {

@@ -13,10 +13,11 @@ export interface LargeParts {
 
 /** A part of a protocol that multiplies its states. */
 export interface LargePart {
-  readonly kind: 'context' | 'timer' | 'messages' | 'field' | 'symmetry' | 'fault' | 'input'
+  readonly kind: 'context' | 'timer' | 'messages' | 'field' | 'sender' | 'symmetry' | 'fault' | 'input'
   /**
    * Key of the context, name of the timer, type of the message or input, or name of the fault. A field of a message has
-   * its type in front: `append.sentAt`. For nodes that can be exchanged: their roles, with commas between them.
+   * its type in front: `append.sentAt`. For nodes that can be exchanged: their roles, with commas between them. For
+   * a sender that nothing reads: the type of its messages.
    */
   readonly name: string
   /** Role that the part belongs to. `undefined` for messages, faults and budgets of timers. */
@@ -56,6 +57,7 @@ export const factorText = ({ factor, error }: LargePart): string => `${error > 0
 /** Describes a part: `` `count` of `server`, 21 values (raft.protocol.md:44) ``. */
 export function partText(part: LargePart): string {
   const { kind, name, values, place } = part
+  if (kind === 'sender') return nameOf(part)
   if (kind === 'symmetry') return `nodes of \`${name}\` that can be exchanged`
   const most = `at most ${number(values)}${values > 1 ? `, compared with ${number(values - 1)}` : ''}`
   const amounts = {
@@ -74,7 +76,8 @@ export function partText(part: LargePart): string {
 export const mainPartText = ({ parts: [part] }: LargeParts): string => `mostly because of ${nameOf(part)}`
 
 /** Name of a part with its role: `` `count` of `server` ``. */
-function nameOf({ kind, name, role }: LargePart): string {
+export function nameOf({ kind, name, role }: LargePart): string {
+  if (kind === 'sender') return `the sender of \`${name}\`, which nothing reads`
   const what = {
     context: '',
     timer: 'timer ',
@@ -90,10 +93,10 @@ function nameOf({ kind, name, role }: LargePart): string {
 /** Says what the author can do about a part, and what that does to the verdicts. */
 export function remedyText({ kind, name, role, values, isUnread, bound, asSet, tried }: LargePart): string {
   if (isUnread) return kind === 'field' ? unreadText('message') : unreadText('context')
-  if (kind === 'symmetry') {
-    const roles = name.split(', ').map((each) => `'${each}'`)
-    return `Add \`reductions: { symmetry: [${roles.join(', ')}] }\` to the options of the check: no verdict changes. It was tried on the first ${number(tried ?? 0)} states.`
-  }
+  if (kind === 'symmetry')
+    return `Add ${symmetryText({ name })} to the options of the check: no verdict changes. It was tried on the first ${number(tried ?? 0)} states.`
+  if (kind === 'sender')
+    return `Equal messages from different nodes count as different. Let fewer nodes of \`${role}\` send them.`
   const ways = [
     ...(asSet ? [`A \`Set\` instead of the list would save ${saved(asSet)}, if its order does not matter.`] : []),
     ...(bound
@@ -108,6 +111,12 @@ export function remedyText({ kind, name, role, values, isUnread, bound, asSet, t
   if (kind === 'context' && values <= 2) return 'Begin with fewer nodes.'
   if (kind === 'messages') return 'Begin with fewer nodes or inputs.'
   return kind === 'timer' ? 'Set it in fewer states.' : 'Give it fewer values.'
+}
+
+/** The option that merges the nodes of a part of the kind `symmetry`. */
+export function symmetryText({ name }: Pick<LargePart, 'name'>): string {
+  const roles = name.split(', ').map((each) => `'${each}'`)
+  return `\`reductions: { symmetry: [${roles.join(', ')}] }\``
 }
 
 /** What to do about a part that nothing reads. */

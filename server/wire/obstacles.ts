@@ -3,6 +3,19 @@
 /** `looserModel`: a check without `fifo` or without the timing, which has more runs but often fewer states. */
 export type StrongerSearch = 'proofs' | 'messageSets' | 'symmetry' | 'partialOrder' | 'macroSteps' | 'looserModel'
 
+/** In the order of the report. */
+export const searchNames: Record<StrongerSearch, string> = {
+  proofs: 'proof',
+  messageSets: 'message sets',
+  macroSteps: 'macro steps',
+  symmetry: 'symmetry',
+  partialOrder: 'partial order',
+  looserModel: 'looser model',
+}
+
+/** The reason if nothing in the protocol stands in the way. */
+export const unfinished = 'that search did not end within its share of the work'
+
 /** What has kept one stronger search from deciding a property. */
 export interface Obstacle {
   readonly search: StrongerSearch

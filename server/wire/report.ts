@@ -6,6 +6,7 @@
 import type { Assumption, ImpossibleFault } from './assumptions.js'
 import type { BoundReport } from './bounds.js'
 import type { Estimate, Growing } from './estimate.js'
+import type { Hint } from './hints.js'
 import type { HuntReport } from './hunt.js'
 import type { LargeParts } from './largeParts.js'
 import type { Obstacle, StrongerSearch } from './obstacles.js'
@@ -66,6 +67,8 @@ export interface PropertyReport {
   readonly proof?: ProofReport
   /** Set if the property holds because it holds in a looser model, which lacks these options and has more runs. */
   readonly without?: readonly Restriction[]
+  /** What is known about an `unknown` of this property, apart from limits and bounds. */
+  readonly hints?: readonly Hint[]
 }
 
 /** A limit that the search reached. */
@@ -80,6 +83,8 @@ export interface LimitReport {
   readonly cut: number
   /** Sentence that says which limit to raise. */
   readonly advice: string
+  /** What is known about why the limit was reached, and what may help. */
+  readonly hints?: readonly Hint[]
 }
 
 /**

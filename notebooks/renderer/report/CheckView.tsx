@@ -1,16 +1,8 @@
 /** Report of a check on one screen: the verdict, then its trace or what it assumed. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
-import {
-  type Estimate,
-  estimateText,
-  type Growing,
-  growthRemedyText,
-  growthText,
-} from '../../../server/wire/estimate.js'
 import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
 import { scopeNotes } from '../../../server/wire/scope.js'
-import { capital } from '../../../server/wire/text/amounts.js'
 import {
   byUrgency,
   expectationNote,
@@ -21,7 +13,8 @@ import {
   scopeOfHolding,
 } from '../../../server/wire/text/headline.js'
 import { l10n } from '../../../server/wire/text/l10n.js'
-import { briefAssumptions, limitText, warningsOf, withOpenLimits } from '../../../server/wire/text/smallPrint.js'
+import { briefAssumptions, warningsOf, withOpenLimits } from '../../../server/wire/text/smallPrint.js'
+import { unknownSummaries } from '../../../server/wire/text/unknown/summary.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
@@ -36,6 +29,7 @@ import { LargeParts } from './LargeParts.js'
 import { PropertyLine } from './PropertyLine.js'
 import { Statistics } from './Statistics.js'
 import { TraceButton } from './TraceButton.js'
+import { Limits, Unknown } from './Unknown.js'
 import { Vacuity } from './Vacuity.js'
 import { traceNameOf, VerdictTable } from './VerdictTable.js'
 import { WhyItHolds } from './WhyItHolds.js'
@@ -43,7 +37,7 @@ import { WhyItHolds } from './WhyItHolds.js'
 export function CheckView({ report }: { report: CheckReport }) {
   const traceId = useOwnId('check')
   const limited = withOpenLimits(report)
-  const { protocol, properties, limits, growing } = limited
+  const { protocol, properties, limits } = limited
   const traces = useMemo(() => tracesOf(report), [report])
   const charted = useMemo(() => report.machines && { protocol, machines: report.machines, report }, [report])
   const { tone, text, names } = headlineOf(report)
@@ -60,11 +54,15 @@ export function CheckView({ report }: { report: CheckReport }) {
   const others = all.length - plain - names.filter((name) => !isPlain(properties[name])).length
   const hasLine = isGood ? !!opened.trace && all.length > 1 : others > 0 || traced.length > 1
   const { verdict, asExpected, trace } = properties[names[0]] ?? {}
-  // Without a trace, show the verdict's text as the reason.
-  const reason = !trace && (verdict === 'violated' || verdict === 'unknown') && properties[names[0]].text
-  const isCut = !opened.trace && limits.length > 0
-  const cuts = isCut ? [] : [...limits.map(limitText), ...(growing ? [growingText(growing)] : [])]
-  const warnings = <Warnings texts={[...cuts, ...warningsOf(report)]} />
+  const summaries = unknownSummaries(report)
+  const isSummarised = summaries.some((each) => each.names.includes(names[0]))
+  // Without a trace or a summary, show the verdict's text as the reason.
+  const reason =
+    !trace && !isSummarised && (verdict === 'violated' || verdict === 'unknown') && properties[names[0]].text
+  const unknowns = summaries.map((summary) => (
+    <Unknown report={report} summary={summary} isNamed={summary.names.join() === names.join()} />
+  ))
+  const warnings = <Warnings texts={warningsOf(report)} />
   const offered = isGood || !hasLine ? (traced.find((name) => name === opened.open) ?? traced.at(0)) : undefined
   const assumed = briefAssumptions(report).join(' · ')
   const beyond = (report.beyondBound ?? []).map(({ property }, _, runs) => (
@@ -79,6 +77,7 @@ export function CheckView({ report }: { report: CheckReport }) {
     <TraceButton of={key} what={l10n.t('run {0}', index + 1)} {...shown} />
   ))
   const subjects = {
+    [l10n.t('Limits')]: limits.length > 0 && <Limits report={limited} />,
     [l10n.t('Assumptions')]: report.assumptions.length > 0 && (
       <Assumptions title={l10n.t('The model assumes')} assumptions={report.assumptions} />
     ),
@@ -118,7 +117,7 @@ export function CheckView({ report }: { report: CheckReport }) {
           <Code text={reason} />
         </p>
       )}
-      {isCut && <Advice report={limited} />}
+      {hasSmallPrint && unknowns}
       {hasLine && !isGood && <PropertyLine properties={properties} {...shown} open={openProperty} />}
       {hasSmallPrint && (
         <Details
@@ -149,30 +148,13 @@ export function CheckView({ report }: { report: CheckReport }) {
           protocol={protocol}
           opened={opened}
           charted={charted}
-          warnings={!hasSmallPrint && warnings}
+          warnings={!hasSmallPrint && [unknowns, warnings]}
           subjects={subjects}
         />
       </div>
     </article>
   )
 }
-
-/** Advice for a search that hit a limit. An unbounded value is named first, because raising a limit cannot fix it. */
-function Advice({ report: { limits, estimate, growing, properties } }: { report: CheckReport }) {
-  const isExplained = Object.keys(properties).length > 0
-  return (
-    <p class="pn-aftermath">
-      {growing && <Code text={`${growingText(growing)} `} link={growing} />}
-      <Code text={[...new Set(limits.map((limit) => (isExplained ? limit.advice : limitText(limit))))].join(' ')} />
-      {estimate && ` ${remaining(estimate)}`}
-    </p>
-  )
-}
-
-const growingText = (growing: Growing): string => `${capital(growthText(growing))}. ${growthRemedyText(growing) ?? ''}`
-
-const remaining = (estimate: Estimate): string =>
-  estimate.states ? l10n.t('Remaining work: {0}.', estimateText(estimate)) : `${capital(estimateText(estimate))}.`
 
 /** A property has both kinds of traces if a finer tick violates it inside the bound. Then its own one counts. */
 function tracesOf(report: CheckReport): Traces {

@@ -8,6 +8,7 @@ import { plural } from '../../wire/text/amounts.js'
 import { scopeOfHolding } from '../../wire/text/headline.js'
 import { argumentText, proofReasonText, provedIn } from '../../wire/text/proofs.js'
 import { neverTaken } from '../../wire/text/transitions.js'
+import { unknownSummaries } from '../../wire/text/unknown/summary.js'
 import { type Call, runCells } from '../call.js'
 import { notebookFor } from '../notebooks.js'
 import { checkingCells, withOwnCell, withoutOtherRuns } from '../protocols.js'
@@ -79,9 +80,12 @@ function briefly(report: CheckResult): string {
 function detailsOf(report: CheckResult): object {
   const { assumptions, statistics, limits, growing, warnings } = report
   const properties = propertiesOf(report)
-  const unknown = properties.flatMap(([property, { verdict, text }]) =>
-    verdict === 'unknown' ? [{ property, why: text }] : [],
-  )
+  const summaries = unknownSummaries(report)
+  const unknown = properties.flatMap(([property, { verdict, text }]) => {
+    const summary = summaries.find(({ names }) => names.includes(property))
+    if (summary) return { property, why: `${summary.extent} ${summary.cause}`, next: summary.step }
+    return verdict === 'unknown' ? { property, why: text } : []
+  })
   const holds = properties.flatMap(([property, { verdict }]) => (verdict === 'holds' ? [property] : []))
   const unexpected = properties.flatMap(([property, { verdict, expected, asExpected }]) =>
     asExpected || !expected ? [] : [`${property}: ${verdict}; the notebook expects: ${expected}`],

@@ -4,7 +4,7 @@ import type { ActorOptions } from '../../../protocols/model/index.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import { knows, type Logic, type Model, stateNodes } from '../../semantics/index.js'
 import { listed } from '../../wire/text/amounts.js'
-import { keyText } from '../sentences.js'
+import { keyText } from '../../wire/text/source.js'
 import { knownActors } from './knownActors.js'
 
 /** @param unsent types of the events that machines handle and that nothing sends, as far as that is certain */

@@ -1,8 +1,9 @@
-/** What to try after a search has run out of states, time or memory, as options that can be pasted. */
+/** What to try after a search has run out of states, time or memory. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { declaredNames } from '../../properties/index.js'
 import {
   type CheckOptions,
+  defaultMemory,
   type EndedEarly,
   mayPend,
   mayReorderSends,
@@ -12,10 +13,10 @@ import {
   severalOf,
 } from '../../search/index.js'
 import { type Model, spentIdsIn } from '../../semantics/index.js'
+import type { Hint } from '../../wire/hints.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
-import { listed } from '../../wire/text/amounts.js'
-import { keyText } from '../sentences.js'
+import { keyText } from '../../wire/text/source.js'
 
 /** After a search of this length, a trial measures what symmetry would save. */
 export const minSecondsForTrial = 10
@@ -33,28 +34,44 @@ interface Outcome extends Pick<CheckReport, 'properties'>, Pick<EndedEarly, 'lar
 export const isLimitOfSize = ({ limit }: LimitReport): boolean =>
   limit === 'states' || limit === 'seconds' || limit === 'memory'
 
-/** Adds the next things to try to the first limit on states, time or memory. */
+/** Adds hints to the first limit on states, time or memory, or else to the last one. */
 export function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
-  const at = limits.findIndex(isLimitOfSize)
-  if (at < 0) return limits
-  const steps = [idBound, timerBudget, symmetry, hunt].flatMap((advise) => advise(outcome) ?? [])
-  return limits.with(at, { ...limits[at], advice: [limits[at].advice, ...steps].join(' ') })
+  const ended = limits.find(isLimitOfSize) ?? limits.at(-1)
+  if (!ended) return limits
+  const finders = [idBound, timerBudget, setNetwork, mostNodes, symmetry, hunt, moreMemory]
+  const hints = finders.flatMap((find) => find(outcome, ended) ?? [])
+  return limits.map((limit) => (limit === ended && hints.length > 0 ? { ...limit, hints } : limit))
+}
+
+/** A network that is a set holds each message once, so sending again makes no new state. */
+export function setNetwork({ search: { model } }: Pick<Outcome, 'search'>): Hint | undefined {
+  const { order, duplication } = model.protocol.network
+  const mayHelp = model.envelopes.all.length > 0 && order !== 'fifo' && duplication !== 'unbounded'
+  return mayHelp ? { kind: 'setNetwork' } : undefined
+}
+
+function mostNodes({ search: { model } }: Outcome): Hint | undefined {
+  const roles = Object.entries(model.protocol.nodes).map(([role, { count = 1 }]) => ({ role, count }))
+  const [most] = roles.sort((one, other) => other.count - one.count)
+  // One node has nobody to race with.
+  return most.count > 2 ? { kind: 'nodes', ...most } : undefined
+}
+
+function moreMemory({ options: { memory = defaultMemory } }: Outcome, { limit }: LimitReport): Hint | undefined {
+  const isScarce = (limit === 'memory' || limit === 'fingerprints') && memory < defaultMemory
+  return isScarce ? { kind: 'memory', bytes: Math.min(10 * memory, defaultMemory) } : undefined
 }
 
 /** A node that has used up this many ids probably makes them in a loop. */
 const minIdsOfLoop = 4
 
-function idBound({ search: { model } }: Outcome): string | undefined {
+function idBound({ search: { model } }: Outcome): Hint | undefined {
   const looping = model.localStates.all.filter(({ chart }) => spentIdsIn(chart) >= minIdsOfLoop)
   const roles = [...new Set(looping.map(({ node }) => model.nodes[node].role))].sort()
-  if (roles.length === 0) return undefined
-  return (
-    `Each new id of ${listed(roles)} makes new states, because an id that was sent or computed with never comes again. ` +
-    'Give the input or the timer that leads to it a `max`.'
-  )
+  return roles.length > 0 ? { kind: 'ids', roles } : undefined
 }
 
-function timerBudget({ search: { model }, properties, growing }: Outcome): string | undefined {
+function timerBudget({ search: { model }, properties, growing }: Outcome): Hint | undefined {
   // A budget proves no liveness property. With timing, a budget for heartbeats would stop time before the first election.
   const isOpen = (name: string) =>
     properties[name].verdict === 'unknown' &&
@@ -63,7 +80,7 @@ function timerBudget({ search: { model }, properties, growing }: Outcome): strin
   if (model.clock || !declaredNames(model.protocol).some(isOpen)) return undefined
   const budgets = recurringTimers(model, growing?.endless?.with).map((name) => `${keyText(name)}: { max: ${firings} }`)
   if (budgets.length === 0) return undefined
-  return `To search only the runs with few timeouts, check the protocol \`.with({ timers: { ${budgets.join(', ')} } })\`.`
+  return { kind: 'timers', code: `.with({ timers: { ${budgets.join(', ')} } })` }
 }
 
 /**
@@ -91,26 +108,25 @@ function recurringTimers({ localStates, mailboxes, timerBudgets }: Model, repeat
   return [...sets.keys()].filter((name) => name === repeated || recurs(name)).sort()
 }
 
-function symmetry(outcome: Outcome): string | undefined {
+function symmetry(outcome: Outcome): Hint | undefined {
   const { search, options, large, growing, seconds } = outcome
   // After a long search, a trial has the last word. And no reduction makes a state space finite.
   const hasTrial = large && seconds >= minSecondsForTrial
   if (options.reductions || options.askedFor || search.sampled || growing?.endless || hasTrial) return undefined
   const roles = severalOf(search.model.protocol)
   if (roles.length === 0 || !accepts(outcome, { reductions: { symmetry: true } })) return undefined
-  return `If the nodes of ${listed(roles)} are interchangeable, add \`reductions: { symmetry: true }\`.`
+  return { kind: 'symmetry', roles }
 }
 
-function hunt(outcome: Outcome): string | undefined {
+function hunt(outcome: Outcome): Hint | undefined {
   const verdicts = Object.values(outcome.properties).flatMap(({ kind, verdict }) =>
     traitsOf(kind).isGoal ? [] : [verdict],
   )
   const isOpen = verdicts.includes('unknown') && !verdicts.includes('violated')
   if (!isOpen || outcome.search.sampled) return undefined
-  const purpose = 'To look for violations beyond the limit'
-  if (accepts(outcome, { order: 'hunt' })) return `${purpose}, add \`order: 'hunt'\`.`
-  if (!accepts(outcome, { order: 'hunt', reductions: undefined })) return undefined
-  return `${purpose}, replace \`reductions\` with \`order: 'hunt'\`.`
+  if (accepts(outcome, { order: 'hunt' })) return { kind: 'hunt', replacesReductions: false }
+  const isPossible = accepts(outcome, { order: 'hunt', reductions: undefined })
+  return isPossible ? { kind: 'hunt', replacesReductions: true } : undefined
 }
 
 /** Do more options go together with the protocol, and with those of the check? */

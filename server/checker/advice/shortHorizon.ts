@@ -40,8 +40,9 @@ export function withHorizonAdvice(report: CheckReport, protocol: Protocol, short
       ? ['A `holds` then needs searches with finer ticks, which may be too large.', coarseClocksText(tick)]
       : []),
   ].join(' ')
+  const hints = [{ kind: 'horizon', horizon }] as const
   const limits = report.limits.map((limit) =>
-    ['states', 'seconds', 'memory', 'cancelled'].includes(limit.limit) ? { ...limit, advice } : limit,
+    ['states', 'seconds', 'memory', 'cancelled'].includes(limit.limit) ? { ...limit, advice, hints } : limit,
   )
   // The advice says better why time grows.
   const { growing, ...rest } = report

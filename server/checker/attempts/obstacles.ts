@@ -1,6 +1,6 @@
 import type { Obstacle, StrongerSearch } from '../../wire/obstacles.js'
 
-export const unfinished = 'that search did not end within its share of the work'
+export { unfinished } from '../../wire/obstacles.js'
 
 /** Where rules note why a stronger search is of no help. An `unknown` shows this: see `rules/sayWhy.ts`. */
 export class Obstacles {

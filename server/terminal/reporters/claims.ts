@@ -6,6 +6,7 @@ import type { FrontierProperty } from '../../wire/frontier.js'
 import type { PropertyReport } from '../../wire/report.js'
 import { scopeNotes } from '../../wire/scope.js'
 import type { SimulatedProperty } from '../../wire/simulation/simulation.js'
+import { linesOf, unknownSummaries } from '../../wire/text/unknown/summary.js'
 import { verdictText } from '../../wire/trace/reason.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import { type FileCell, placeOf } from '../notebookFile.js'
@@ -151,14 +152,21 @@ export const findingOfError = ({ name, message, ...place }: ErrorResult, severit
 })
 
 const judgedIn = ({ checks, frontiers, simulations, sweeps }: NotebookResult): Judged[] => [
-  ...checks.flatMap(({ line, protocol, properties, asExpected, limits }): Judged[] => {
+  ...checks.flatMap((check): Judged[] => {
+    const { line, protocol, properties, asExpected } = check
+    const summaries = unknownSummaries(check)
     const judged = Object.entries<PropertyReport>(properties).map(([property, { verdict, ...report }]) => ({
       ...{ line, protocol, property, ...report },
+      text:
+        summaries
+          .filter(({ names }) => names.includes(property))
+          .flatMap(linesOf)
+          .join(' ') || report.text,
       isOpen: verdict === 'unknown',
       verdict: verdict === 'holds' ? 'holds' : `is ${verdict}`,
     }))
     if (judged.length > 0) return judged
-    const text = limits.map(({ advice }) => advice).join(' ')
+    const text = summaries.flatMap(linesOf).join(' ')
     return [{ line, protocol, asExpected, isOpen: !asExpected, verdict: 'is not explored completely', text }]
   }),
   ...frontiers.flatMap(({ line, protocol, properties }) =>

@@ -65,6 +65,11 @@ export function limitText({ limit, cut, advice }: LimitReport): string {
   const left = l10n.t('{0} not explored', l10n.count(cut, 'state'))
   // The cell says that it was interrupted.
   if (limit === 'cancelled') return `${left}. ${advice}`
+  return `${limitName(limit)}${cut > 0 ? ` (${left})` : ''}. ${advice}`
+}
+
+/** Says that a limit was reached, without a full stop. */
+export function limitName(limit: Exclude<LimitReport['limit'], 'cancelled'>): string {
   const names: Record<typeof limit, string> = {
     depth: l10n.t('The depth limit was reached'),
     states: l10n.t('The state limit was reached'),
@@ -74,5 +79,5 @@ export function limitText({ limit, cut, advice }: LimitReport): string {
     disk: l10n.t('States could not be written to disk'),
     fingerprints: l10n.t('States were stored as fingerprints, so a state may have been missed'),
   }
-  return `${names[limit]}${cut > 0 ? ` (${left})` : ''}. ${advice}`
+  return names[limit]
 }

@@ -103,7 +103,7 @@ test('an input that no state takes costs no step while a promise is pending', as
 test('assertExpected fails with the reason and the diagram, also for an unknown verdict', async () => {
   const [violated, unknown] = [await check(app), await check(app, { states: 1 })]
   assert.throws(() => assertExpected(violated), /Nothing to remove.*1 +▷ remove/s)
-  assert.throws(() => assertExpected(unknown), /Raise `states`/)
+  assert.throws(() => assertExpected(unknown), /Next: Set `states: /)
   assert.throws(() => assertExpected(Promise.resolve(violated) as never), /await check/)
   assertExpected(await check(app, { expect: { errors: 'violated', hangs: 'violated' } }))
 })

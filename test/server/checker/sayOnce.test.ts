@@ -53,7 +53,7 @@ test('a limit gets advice only beside a property that it has left open', async (
   const textOf = async (...only: ('small' | 'natural')[]) =>
     briefReportText(await check(counter, { only, complete: true, depth: 5 }), plainLayout)
   assert.doesNotMatch(await textOf('small'), /depth/)
-  assert.match(await textOf('small', 'natural'), /limit depth/)
+  assert.match(await textOf('small', 'natural'), /The depth limit was reached/)
 })
 
 test('a report leaves it to the caller to say that it has interrupted the check', async () => {

@@ -1,11 +1,11 @@
 import type { Search } from '../../../search/index.js'
 import { faultBudgets, type Model, slot } from '../../../semantics/index.js'
-import { getOrMake } from '../../../wire/collections.js'
+import { getOrMake, groupBy } from '../../../wire/collections.js'
 import type { Growing } from '../../../wire/estimate.js'
 import type { LargePart, LargeParts, Size } from '../../../wire/largeParts.js'
 import { type Rest, Rests } from './rest.js'
 import { type Factor, StateSample } from './stateSample.js'
-import { type PartName, partNames, Readers, valuesOf } from './unread.js'
+import { type PartName, partNames, Readers, senderOf, valuesOf } from './unread.js'
 
 /** Number of parts (context keys, timers, messages, budgets) that a report blames for a large state space. */
 const mostParts = 3
@@ -52,9 +52,18 @@ export function largePartsOf(
   const readers = new Readers(search)
   const unnamed = isSmall ? partNames(model).filter((part) => !readers.isNamed(part)) : []
   const suspects = isQuick ? unnamed.filter((part) => valuesOf(model, part) >= manyValues) : unnamed
-  const rests = isSmall && (!isQuick || suspects.length > 0) ? new Rests(model) : undefined
-  const candidates = rests
-    ? [...suspects.map((part) => suspected(model, rests, part)), ...(isQuick ? [] : candidatesIn(model, rests))]
+  const senders = isSmall ? sendersIn(model).filter(({ name }) => !readers.isNamed(senderOf(name))) : []
+  const rests = isSmall && (!isQuick || suspects.length + senders.length > 0) ? new Rests(model) : undefined
+  const candidates: Candidate[] = rests
+    ? [
+        ...suspects.map((part) => suspected(model, rests, part)),
+        ...senders.map((part) => ({
+          part,
+          rest: () => rests.withoutField(part.name, 'from'),
+          unread: senderOf(part.name),
+        })),
+        ...(isQuick ? [] : candidatesIn(model, rests)),
+      ]
     : []
   const measured = candidates
     .filter(({ part }) => !isGrowing(part))
@@ -70,13 +79,13 @@ export function largePartsOf(
     .flatMap(({ part, rest, unread, factor, error }, rank): LargePart[] => {
       if (rank > 0 && !sample.isComplete && isLate()) return []
       const exact = sample.isComplete ? { factor, error } : sample.without(rest)
-      return [{ ...part, ...(unread && { isUnread: true }), ...exact }]
+      return [{ ...part, ...(unread && part.kind !== 'sender' && { isUnread: true }), ...exact }]
     })
   const parts = [...measured, ...budgetsIn(sample)]
     .filter(isLarge)
     .sort(byFactor)
     .slice(0, mostParts)
-    .map((part) => ({ ...part, ...(part.isUnread ? {} : waysOut(sample, rests, part)) }))
+    .map((part) => ({ ...part, ...(part.isUnread ? {} : waysOut(sample, rests, readers, part)) }))
   return parts.length > 0 ? { measured: sample.size, isSample: !sample.isComplete, parts } : undefined
 }
 
@@ -93,6 +102,16 @@ function suspected(model: Model, rests: Rests, part: PartName): Candidate {
     rest: () => rests.withoutField(type, field),
     unread: part,
   }
+}
+
+/** The types of messages that several nodes of one role send. A FIFO network itself reads the sender. */
+function sendersIn({ envelopes, nodes, mailboxes }: Model): Candidate['part'][] {
+  if (mailboxes.discipline === 'fifo') return []
+  return [...groupBy(envelopes.all, ({ sent }) => sent.type)].flatMap(([name, all]) => {
+    const senders = [...new Set(all.map(({ from }) => from))]
+    const [role, ...others] = new Set(senders.map((node) => nodes[node].role))
+    return senders.length > 1 && others.length === 0 ? { kind: 'sender', name, role, values: senders.length } : []
+  })
 }
 
 const isSame = (one: Candidate['part'], other: Candidate['part']): boolean =>
@@ -170,7 +189,12 @@ function budgetsIn(sample: StateSample): LargePart[] {
 }
 
 /** Ways to shrink a context key, with their gains: halving its bound, or using a Set instead of a list. */
-function waysOut(sample: StateSample, rests: Rests | undefined, part: LargePart): Pick<LargePart, 'bound' | 'asSet'> {
+function waysOut(
+  sample: StateSample,
+  rests: Rests | undefined,
+  readers: Readers,
+  part: LargePart,
+): Pick<LargePart, 'bound' | 'asSet'> {
   const { kind, role, name } = part
   if (kind !== 'context' || role === undefined) return {}
   const { model } = sample
@@ -188,8 +212,9 @@ function waysOut(sample: StateSample, rests: Rests | undefined, part: LargePart)
   )
   const most = Math.floor(largest / 2)
   const bounded: Factor = sample.ofThose((at) => sizeAt(at) <= most)
-  const isList = Array.isArray(valueAt(0, nodes[0]))
-  const asSet = isList && rests ? sample.without(rests.withoutOrder(role, name)).factor : 1
+  // A list of a fixed length is a table, however the code gets at its entries.
+  const mayBeSet = Array.isArray(valueAt(0, nodes[0])) && least < largest && !readers.usesPositions(name)
+  const asSet = mayBeSet && rests ? sample.without(rests.withoutOrder(role, name)).factor : 1
   return {
     ...(most > least + 1 && bounded.factor >= worth && bounded.factor < Number.POSITIVE_INFINITY
       ? { bound: { most, size: unitOf(valueAt(0, nodes[0])), factor: bounded.factor } }

@@ -105,14 +105,14 @@ export class Rests {
     return this.#ofMailboxes(type, likeOf)
   }
 
-  /** Mailboxes in which one field is left out of a type of messages. */
+  /** Mailboxes in which one field is left out of a type of messages. The field `from` is the sender. */
   withoutField(type: string, field: string): Rest {
     const { envelopes } = this.model
     const numbers = new Map<string, number>()
     const likeOf = envelopes.all.map(({ sent, from, to, left, arrived }, envelope) => {
       if (sent.type !== type) return envelope
       const others = Object.entries(sent).flatMap(([key, value]) => (key === field ? [] : [this.#numberOf(value)]))
-      const text = [from, to, left, arrived, ...others].join()
+      const text = [field === 'from' || from, to, left, arrived, ...others].join()
       if (!numbers.has(text)) numbers.set(text, envelope)
       return numbers.get(text)!
     })

@@ -1,7 +1,8 @@
 import type { AnyStateMachine } from 'xstate'
+import type { EnvelopeView } from '../../../../protocols/model/index.js'
 import { type AnyFunction, isFunction, nodesIn, sourceOf, wordsIn } from '../../../code/functions.js'
 import type { AnyNode } from '../../../code/syntax.js'
-import { walk } from '../../../code/walk.js'
+import { capturedBy, walk } from '../../../code/walk.js'
 import { propertiesOf } from '../../../properties/index.js'
 import { Random, type Search } from '../../../search/index.js'
 import {
@@ -14,13 +15,16 @@ import {
   Views,
   watchMessages,
   watchNode,
+  withMessages,
   withNodes,
 } from '../../../semantics/index.js'
-import { type Assignment, type Hidden, isBlind, MaskedStep, passes, refuse } from '../growth/blindfold.js'
+import { type Assignment, type Hidden, isBlind, MaskedStep, passes, refuse, without } from '../growth/blindfold.js'
 
 /** Number of states whose steps are run, and largest number of these steps. */
 const mostStates = 100
 const mostSteps = 200
+/** Limits a walk that may lead into a large package. */
+const mostFunctions = 500
 
 /** A key of the contexts of a role, or a field of a type of messages. */
 export type PartName =
@@ -61,6 +65,13 @@ export function valuesOf({ localStates, envelopes, nodes, values }: Model, part:
 
 const nameOf = (part: PartName): string => ('key' in part ? part.key : part.field)
 
+/** The sender of a message counts as its field `from`. */
+export const senderOf = (type: string): PartName => ({ type, field: 'from' })
+
+const isSender = (part: PartName): boolean => 'field' in part && part.field === 'from'
+
+const withoutSender = (envelope: EnvelopeView): EnvelopeView => without({ ...envelope }, new Set(['from']))
+
 export class Readers {
   readonly #model: Model
   readonly #views: Views
@@ -84,7 +95,24 @@ export class Readers {
   /** Does the source text of any function mention the context key or message field? A cheap test. */
   isNamed(part: PartName): boolean {
     const name = nameOf(part)
+    // The word is also in the error messages of XState's own actions.
+    if (isSender(part))
+      return this.#functions.some(({ code }) =>
+        nodesIn(code).some((node) => node.type === 'Identifier' && node.name === name),
+      )
     return this.#functions.some(({ code, writes }) => writes !== name && isNamedIn(code, name))
+  }
+
+  /** Does the source text of any function, or of one that it calls, use the positions in the list that a context key holds? */
+  usesPositions(key: string): boolean {
+    const reached = walk(
+      this.#functions.map(({ code }) => code),
+      (code, follow) => {
+        for (const [, value] of capturedBy(code as AnyFunction)) if (isFunction(value)) follow(value)
+      },
+      mostFunctions,
+    )
+    return reached.filter(isFunction).some((code) => nodesIn(code).some((node) => usesPositionsOf(key, node)))
   }
 
   /** Does anything read the context key or message field? */
@@ -144,6 +172,7 @@ export class Readers {
 
   /** Proxy of a state that throws if the given context key or message field is read. */
   #hiding(state: object, part: PartName): object {
+    if (isSender(part)) return withMessages(state, () => Reflect.get(state, 'messages').map(withoutSender))
     if ('field' in part) return watchMessages(state, refuse)
     const onRead = ({ withoutGuards: { kind, name } }: NodeFact) =>
       (kind === 'whole' || (kind === 'key' && name === part.key)) && refuse()
@@ -202,4 +231,21 @@ function isNamedIn(code: AnyFunction, name: string): boolean {
   const keys = new Set<AnyNode>(fields.flatMap((field) => ('key' in field && !field.computed ? [field.key] : [])))
   const others = nodesIn(code).filter((node) => !keys.has(node))
   return wordsIn(code, others).includes(name)
+}
+
+/** Members of an array whose results or effects depend on the order of its entries. */
+const positional = new Set(
+  'at with keys entries indexOf lastIndexOf findIndex findLast findLastIndex slice splice toSpliced shift pop join'.split(
+    ' ',
+  ),
+)
+
+/** Is the node `list[i]`, `list.at(i)` or the like, or `[first] = list`? */
+function usesPositionsOf(name: string, node: AnyNode): boolean {
+  const isList = (list: AnyNode | null | undefined): boolean =>
+    list?.type === 'MemberExpression' ? isList(list.property) : list?.type === 'Identifier' && list.name === name
+  if (node.type === 'VariableDeclarator') return node.id.type === 'ArrayPattern' && isList(node.init)
+  if (node.type === 'Property') return node.value.type === 'ArrayPattern' && isList(node.key)
+  if (node.type !== 'MemberExpression' || !isList(node.object)) return false
+  return node.computed || (node.property.type === 'Identifier' && positional.has(node.property.name))
 }

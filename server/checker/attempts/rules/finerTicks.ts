@@ -111,7 +111,8 @@ class TickRefinement {
         }
       } else {
         const doubt = { isGoal, tick, next: this.#nextTick(), isOfTies: isSettled, fault: cut?.fault }
-        this.#verdicts[name] = { ...known, verdict: 'unknown', text: betweenTicksText(doubt) }
+        const hints = [{ kind: 'tick', tick, next: doubt.next }] as const
+        this.#verdicts[name] = { ...known, verdict: 'unknown', text: betweenTicksText(doubt), hints }
         limits = cut?.limits ?? []
       }
     }

@@ -15,6 +15,7 @@ import { type Assumption, foundAssumptions, withAssumptions } from '../../../wir
 import { traitsOf } from '../../../wire/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../../wire/report.js'
 import { withWarnings } from '../../report.js'
+import { withReadIds } from '../../sentences.js'
 import { type Attempt, only, type Proposals, propose, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
 import { exhaustive, mergeVerdicts, shownByRun } from '../merge.js'
@@ -130,13 +131,10 @@ function sayingReuse(report: CheckReport, except: readonly string[]): CheckRepor
 
 /** Replaces the verdicts of these properties with those of a search with fresh ids. */
 function withoutReuse(report: CheckReport, fresh: CheckReport, names: readonly string[]): CheckReport {
-  const advice =
-    'New ids keep making new states, and reusing old ones proves nothing here, because the property or a condition ' +
-    'depends on their values. Bound the loop that makes them, or do not read them.'
   const verdicts = names.map((name) => {
     // The implied property is left out unless a node has failed.
     const own = fresh.properties[name] ?? { kind: report.properties[name].kind, verdict: 'unknown', text: '' }
-    return [name, own.verdict === 'unknown' ? { ...own, text: `${own.text} ${advice}`.trim() } : own]
+    return [name, own.verdict === 'unknown' ? withReadIds(own) : own]
   })
   const limits = report.limits.length > 0 ? report.limits : fresh.limits
   return mergeVerdicts(withAssumptions({ ...report, limits }, foundAssumptions(fresh)), Object.fromEntries(verdicts))

@@ -4,24 +4,11 @@ import { ProtocolError } from '../../../../protocols/model/index.js'
 import { declaredNames } from '../../../properties/index.js'
 import { planOf, ReductionRefused, refusePartialOrder, SavesTooLittle, severalOf } from '../../../search/index.js'
 import { TimedOut } from '../../../semantics/index.js'
-import { quoted } from '../../../wire/assumptions.js'
-import { groupBy } from '../../../wire/collections.js'
-import type { Obstacle, StrongerSearch } from '../../../wire/obstacles.js'
+import { type StrongerSearch, searchNames } from '../../../wire/obstacles.js'
 import type { CheckReport } from '../../../wire/report.js'
-import { listed } from '../../../wire/text/amounts.js'
 import { isLimitOfSize } from '../../advice/nextSteps.js'
 import type { Attempt, Rule } from '../attempt.js'
 import { whyKept } from '../variants.js'
-
-/** In the order of the report. */
-const searchNames: Record<StrongerSearch, string> = {
-  proofs: 'proof',
-  messageSets: 'message sets',
-  macroSteps: 'macro steps',
-  symmetry: 'symmetry',
-  partialOrder: 'partial order',
-  looserModel: 'looser model',
-}
 
 export const sayWhy: Rule = (attempt) =>
   attempt.turns || attempt.options.untilViolation ? undefined : { amend: (report) => withObstacles(report, attempt) }
@@ -39,12 +26,12 @@ export const noteRefusal: Rule = ({ evidence, options: { reductions } }) => ({
 
 function withObstacles(report: CheckReport, attempt: Attempt): CheckReport {
   const { limits, properties, statistics, growing, large } = report
-  const at = limits.findIndex(isLimitOfSize)
   const open = declaredNames(attempt.protocol).filter((name) => properties[name].verdict === 'unknown')
   // No search gets to the end of a context that grows for ever, and a single node has no orders of steps to save.
   const isHopeless = (growing?.endless && growing.unit !== 'messages') || isSingleNode(attempt)
   const isHunt = !['breadth-first', 'depth-first', undefined].includes(attempt.options.order)
-  if (at < 0 || (open.length === 0 && report.verdict !== 'unknown') || isHopeless || isHunt) return report
+  if (!limits.some(isLimitOfSize) || (open.length === 0 && report.verdict !== 'unknown') || isHopeless || isHunt)
+    return report
   noteDeclared(attempt)
   // One role may be symmetric even if not all are.
   const isUsable = (search: StrongerSearch) =>
@@ -52,9 +39,7 @@ function withObstacles(report: CheckReport, attempt: Attempt): CheckReport {
   const obstacles = (Object.keys(searchNames) as StrongerSearch[]).flatMap((search) =>
     isUsable(search) ? [] : attempt.evidence.obstacles.to(search, open),
   )
-  if (obstacles.length === 0) return report
-  const advice = [limits[at].advice, ...sentencesOf(obstacles)].join(' ')
-  return { ...report, obstacles, limits: limits.with(at, { ...limits[at], advice }) }
+  return obstacles.length > 0 ? { ...report, obstacles } : report
 }
 
 const isSingleNode = ({ protocol }: Attempt): boolean =>
@@ -76,14 +61,4 @@ function noteDeclared({ protocol, options, evidence: { borders, obstacles } }: A
       if (error instanceof ReductionRefused) obstacles.note(error.reduction, error.why)
     }
   }
-}
-
-/** One sentence for each reason: `No proof or message sets: the network is FIFO.` */
-function sentencesOf(obstacles: readonly Obstacle[]): string[] {
-  const alike = groupBy(obstacles, ({ reason, properties }) => JSON.stringify([reason, properties]))
-  return [...alike.values()].map((all) => {
-    const [{ reason, properties }] = all
-    const searches = all.map(({ search }) => searchNames[search])
-    return `No ${listed(searches, 'or')}${properties ? ` for ${quoted(properties)}` : ''}: ${reason}.`
-  })
 }

@@ -1,0 +1,55 @@
+/** Why a check has left properties unknown: three lines for each cause, and the whole story for the details. */
+import { estimateText, growthRemedyText, growthText } from '../../../server/wire/estimate.js'
+import type { CheckReport } from '../../../server/wire/report.js'
+import { capital } from '../../../server/wire/text/amounts.js'
+import { headlineOf } from '../../../server/wire/text/headline.js'
+import { l10n } from '../../../server/wire/text/l10n.js'
+import { limitText } from '../../../server/wire/text/smallPrint.js'
+import { reportAbout, type UnknownSummary } from '../../../server/wire/text/unknown/summary.js'
+import { Code } from './Code.js'
+
+interface Props {
+  readonly report: CheckReport
+  readonly summary: UnknownSummary
+  /** Does the heading of the output name just these properties? */
+  readonly isNamed: boolean
+}
+
+export function Unknown({ report, summary: { names, extent, cause, step, link }, isNamed }: Props) {
+  return (
+    <section class="pn-unknown">
+      {!isNamed && <h4>{headlineOf(reportAbout(report, names)).text}</h4>}
+      <dl>
+        <dt>{l10n.t('So far')}</dt>
+        <dd>{extent}</dd>
+        <dt>{l10n.t('Cause')}</dt>
+        <dd>
+          <Code text={cause} link={link} />
+        </dd>
+        <dt>{l10n.t('Next')}</dt>
+        <dd>
+          <Code text={step} />
+        </dd>
+      </dl>
+    </section>
+  )
+}
+
+/** An unbounded value is named first, because raising a limit cannot fix it. */
+export function Limits({ report: { limits, estimate, growing } }: { report: CheckReport }) {
+  return (
+    <section class="pn-limits">
+      {growing && (
+        <p>
+          <Code text={`${capital(growthText(growing))}. ${growthRemedyText(growing) ?? ''}`} link={growing} />
+        </p>
+      )}
+      {limits.map((limit) => (
+        <p>
+          <Code text={limitText(limit)} />
+        </p>
+      ))}
+      {estimate && <p>{capital(estimateText(estimate))}.</p>}
+    </section>
+  )
+}

@@ -1,0 +1,28 @@
+/** What a check has learnt about an `unknown` that its numbers do not show. `text/unknown` ranks and words it. */
+
+/** A cause of an `unknown`, or a change that may lead to a verdict. */
+export type Hint =
+  /** Only random walks were made. */
+  | { readonly kind: 'walks' }
+  /** The property fails only in runs in which time stands still. */
+  | { readonly kind: 'zeno' }
+  /** The answer may lie between two ticks of `tick` ms. `next` is the tick to try, if there is a finer one. */
+  | { readonly kind: 'tick'; readonly tick: number; readonly next?: number }
+  /** Code depends on ages beyond the timing's horizon. `horizon` is the one to try. */
+  | { readonly kind: 'horizon'; readonly horizon: number }
+  /** Nodes of these roles make ids in a loop. */
+  | { readonly kind: 'ids'; readonly roles: readonly string[] }
+  /** Ids cannot be reused, because the property or a condition depends on their values. */
+  | { readonly kind: 'readIds' }
+  /** Timers set themselves again. `code` gives each a budget. */
+  | { readonly kind: 'timers'; readonly code: string }
+  /** The network may be made a set, which holds each message once. */
+  | { readonly kind: 'setNetwork' }
+  /** The role with the most nodes, if it has more than two. */
+  | { readonly kind: 'nodes'; readonly role: string; readonly count: number }
+  /** Nothing is known against a symmetry of these roles. */
+  | { readonly kind: 'symmetry'; readonly roles: readonly string[] }
+  /** A hunt is possible, if need be in place of the option `reductions`. */
+  | { readonly kind: 'hunt'; readonly replacesReductions: boolean }
+  /** The option `memory` may be raised up to `bytes`. */
+  | { readonly kind: 'memory'; readonly bytes: number }

@@ -1,0 +1,50 @@
+/** Causes of an infinite state space. */
+import { type Growing, growthBoundText, growthClause } from '../../estimate.js'
+import { listed } from '../amounts.js'
+import { l10n } from '../l10n.js'
+import { causeAt, type Rule, type Situation } from './situation.js'
+
+export const shortHorizon: Rule = ({ hint }) => {
+  const found = hint('horizon')
+  if (!found) return undefined
+  return {
+    cause: l10n.t('The code uses times that are older than the horizon, so every moment is a new state.'),
+    step: l10n.t('Set `horizon: {0}` in the timing.', found.horizon),
+  }
+}
+
+export const endlessIds: Rule = ({ hint }) => {
+  const roles = hint('ids')?.roles.map((role) => `\`${role}\``)
+  if (!roles && !hint('readIds')) return undefined
+  return {
+    cause: roles
+      ? l10n.t('Each new id of {0} makes new states.', listed(roles))
+      : l10n.t('Each new id makes new states, because a property or a condition reads its value.'),
+    step: l10n.t('Give a `max` to the input or the timer that leads to new ids.'),
+  }
+}
+
+export const growth: Rule = (situation) => {
+  const { growing, limits } = situation.report
+  if (!growing || limits.length === 0) return undefined
+  const clause = growing.endless
+    ? l10n.t('The states are infinite: {0}', growthClause(growing))
+    : l10n.t('The states seem infinite: {0}', growthClause(growing))
+  return { ...causeAt(clause, growing), step: stepAgainst(growing, situation) }
+}
+
+function stepAgainst(growing: Growing, { isLiveness, hint }: Situation): string {
+  const { unit, isUnread } = growing
+  if (isUnread) return l10n.t('Remove it: nothing reads it, so no verdict changes.')
+  if (unit === 'age') return l10n.t('Give the timing a `horizon`: the greatest age that the code compares.')
+  if (isLiveness) {
+    return unit === 'messages' && hint('setNetwork')
+      ? l10n.t("Count equal messages once: `network: { duplication: 'unbounded' }`.")
+      : l10n.t('Stop the growth with a guard in the machine, or with a `max` on an input.')
+  }
+  const [bound, timers] = [growthBoundText(growing), hint('timers')]
+  if (bound) return l10n.t('Bound it with {0}.', bound)
+  return timers ? timerBudgets(timers) : l10n.t('Bound its size with `within` in the protocol.')
+}
+
+export const timerBudgets = ({ code }: { readonly code: string }): string => l10n.t('Bound the timers: `{0}`.', code)

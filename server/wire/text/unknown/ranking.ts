@@ -1,0 +1,112 @@
+/**
+ * The main cause of an `unknown`, and the best next step. The first rule that applies decides. A cause ranks above
+ * another if removing the other alone could not lead to a verdict: no higher limit ends an infinite search.
+ */
+import { l10n } from '../l10n.js'
+import { quotedText } from '../source.js'
+import { endlessIds, growth, shortHorizon } from './endless.js'
+import { largeSpace } from './large.js'
+import type { Diagnosis, Rule, Situation } from './situation.js'
+
+const zeno: Rule = ({ hint }) =>
+  hint('zeno') && {
+    cause: l10n.t('It fails only in runs in which time stands still, because steps without a delay repeat for ever.'),
+    step: l10n.t('Give one of these steps a delay, or make `delta` larger than 0.'),
+  }
+
+const betweenTicks: Rule = ({ hint }) => {
+  const found = hint('tick')
+  if (!found) return undefined
+  return {
+    cause: l10n.t('The answer may lie between two ticks of {0} ms.', found.tick),
+    step: found.next
+      ? l10n.t('Set `tick: {0}` in the timing.', found.next)
+      : l10n.t('Multiply all times by 10, and set `tick: 1` in the timing.'),
+  }
+}
+
+/** A hunt ends at its first violation. */
+const endedAtViolation: Rule = ({ report: { verdict, limits, statistics }, name }) => {
+  if (verdict !== 'violated' || limits.length > 0 || !statistics.hunt || !name) return undefined
+  return {
+    cause: l10n.t('The hunt ended at the violation of another property.'),
+    step: l10n.t('Check this one alone: add `only: [{0}]` to the options.', quotedText(name)),
+  }
+}
+
+const sample: Rule = ({ report: { statistics }, hint }) => {
+  if (!statistics.hunt && !hint('walks')) return undefined
+  return {
+    cause: l10n.t('Hunts and walks try only some runs, so they cannot prove anything about the others.'),
+    step: l10n.t('Remove `order` from the options, to search all states.'),
+  }
+}
+
+/** A higher limit may still find a goal inside the bound, but cannot make a liveness property hold. */
+const bound: Rule = ({ report: { statistics, limits }, property, isLiveness, hint }) => {
+  const declared = (property?.bounds ?? []).filter(({ kind }) => kind !== 'depth' && kind !== 'inFlight')
+  const hasCut = declared.length > 0 || statistics.outside > 0
+  if (!hasCut || (limits.length > 0 && !isLiveness)) return undefined
+  const { kind = 'within', text = 'within', value } = declared.find(({ alwaysCuts }) => alwaysCuts) ?? declared[0] ?? {}
+  if (!isLiveness) {
+    return {
+      cause: l10n.t('The answer may lie beyond the bound `{0}`.', text),
+      step: value ? l10n.t('Raise that bound to {0}.', 2 * value) : l10n.t('Widen that bound.'),
+    }
+  }
+  const cause = l10n.t('The bound `{0}` cuts runs short, and liveness depends on how they go on.', text)
+  if (kind === 'timer') return { cause, step: l10n.t('Remove that budget from `timers`.') }
+  if (kind === 'messages' && hint('setNetwork'))
+    return { cause, step: l10n.t("Replace that bound with `network: { duplication: 'unbounded' }`.") }
+  return { cause, step: l10n.t('Replace that bound with a guard in the machine, or with a `max` on an input.') }
+}
+
+const disk: Rule = ({ limit }) => {
+  const found = limit('disk')
+  return found && { cause: l10n.t('The states fit neither in memory nor on disk.'), step: found.advice }
+}
+
+const shallow: Rule = ({ limit, isLiveness }) => {
+  const found = limit('depth', 'inFlight')
+  if (!found) return undefined
+  return {
+    cause: l10n.t('`{0}: {1}` cuts some runs short.', found.limit, found.value ?? 0),
+    step:
+      found.limit === 'inFlight' && !isLiveness
+        ? l10n.t(
+            'Replace it with a bound in the protocol: `within: ({ messages }) => messages.length <= {0}`.',
+            found.value ?? 0,
+          )
+        : l10n.t('Remove `{0}` from the options.', found.limit),
+  }
+}
+
+const askedForFingerprints: Rule = ({ limit, report: { statistics } }) => {
+  if (!limit('fingerprints') || statistics.storage?.exactUntil !== undefined) return undefined
+  return {
+    cause: l10n.t('Two states can have the same fingerprint, so one may have been missed.'),
+    step: l10n.t("Remove `storage: 'fingerprints'` from the options."),
+  }
+}
+
+const ranking: readonly Rule[] = [
+  // The method cannot decide the property, however small the model is.
+  zeno,
+  betweenTicks,
+  endedAtViolation,
+  sample,
+  // The model has no end.
+  shortHorizon,
+  endlessIds,
+  growth,
+  // Runs or states are left out, however long the search takes.
+  bound,
+  askedForFingerprints,
+  // The model is too large for the limits.
+  disk,
+  largeSpace,
+  shallow,
+]
+
+export const diagnose = (situation: Situation): Diagnosis | undefined =>
+  ranking.map((rule) => rule(situation)).find(Boolean)

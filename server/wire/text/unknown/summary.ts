@@ -1,0 +1,68 @@
+/** An `unknown` in three short lines, for the editor, the terminal and assistants. */
+import { groupBy } from '../../collections.js'
+import { traitsOf } from '../../propertyKinds.js'
+import type { CheckReport } from '../../report.js'
+import { number } from '../amounts.js'
+import { byUrgency } from '../headline.js'
+import { l10n } from '../l10n.js'
+import { limitName } from '../smallPrint.js'
+import { diagnose } from './ranking.js'
+import { type Diagnosis, situationOf } from './situation.js'
+
+export interface UnknownSummary extends Diagnosis {
+  /** The properties that it is about. Empty if the protocol has none. */
+  readonly names: readonly string[]
+  /** How far the search got. */
+  readonly extent: string
+}
+
+/**
+ * One summary for each cause, the most urgent first. An `unknown` that is not the result of a search, such as that of
+ * a log, has none: its `text` says it all.
+ */
+export function unknownSummaries(report: CheckReport): UnknownSummary[] {
+  const { properties, verdict } = report
+  const open = byUrgency(properties).filter((name) => properties[name].verdict === 'unknown')
+  const subjects = open.length === 0 && verdict === 'unknown' ? [undefined] : open
+  const diagnosed = subjects.flatMap((name) => {
+    const diagnosis = diagnose(situationOf(report, name))
+    return diagnosis ? { name, diagnosis, expected: name && properties[name].expected } : []
+  })
+  const alike = groupBy(diagnosed, ({ diagnosis, expected }) => JSON.stringify([diagnosis, expected]))
+  return [...alike.values()].map((all) => {
+    const names = all.flatMap(({ name }) => name ?? [])
+    return { names, extent: extentText(report, names), ...all[0].diagnosis }
+  })
+}
+
+/** The report with only these properties. */
+export const reportAbout = (report: CheckReport, names: readonly string[]): CheckReport => ({
+  ...report,
+  properties: Object.fromEntries(names.map((name) => [name, report.properties[name]])),
+})
+
+export const linesOf = ({ extent, cause, step }: UnknownSummary): string[] => [extent, cause, step]
+
+function extentText(report: CheckReport, names: readonly string[]): string {
+  const { properties, limits } = report
+  const goals = names.filter((name) => traitsOf(properties[name].kind).isGoal)
+  const searched = searchedText(report, names)
+  const found =
+    names.length > 0 && goals.length === 0
+      ? l10n.t('No violation in {0}.', searched)
+      : names.length > 0 && goals.length === names.length
+        ? l10n.t('Not reached in {0}.', searched)
+        : l10n.t('Searched {0}.', searched)
+  // Whoever has interrupted the check says so: the cell, or the command.
+  const ending = limits.flatMap(({ limit }) => (limit === 'cancelled' || limit === 'fingerprints' ? [] : limit)).at(-1)
+  return ending ? `${found} ${limitName(ending)}.` : found
+}
+
+function searchedText(report: CheckReport, names: readonly string[]): string {
+  const { hunt, distinct, depth, complete, outside } = report.statistics
+  const states = l10n.count(distinct, 'state')
+  if (hunt) return l10n.t('{0} through {1}', l10n.count(hunt.runs, 'run'), states)
+  if (situationOf(report, names[0]).hint('walks')) return l10n.t('random walks through {0}', states)
+  if (complete && (outside > 0 || report.bounds)) return l10n.t('{0} inside the bound', states)
+  return complete ? states : l10n.t('{0}, to depth {1}', states, number(depth))
+}
