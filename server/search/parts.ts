@@ -147,6 +147,8 @@ export interface Schedule {
   /** Error of a machine or predicate that is thrown at the end of the level. */
   readonly deferredError?: ProtocolError | undefined
   readonly hunt?: HuntReport
+  /** The last state of the latest long run of a hunt. */
+  readonly endOfLongRun?: number | undefined
   /** In a search for proofs: the only properties that are known to have no finding, each with the reasons. */
   readonly proved?: ReadonlyMap<string, ProofReport>
   /** In a search for proofs: the budgets that no step draws on, as values of `slot`. */

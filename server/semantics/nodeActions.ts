@@ -44,6 +44,12 @@ export interface SuccessorSink {
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean
   /** If present, it gets each enabled input that has a condition, in place of its successors. The condition does not run. */
   conditional?(input: number): void
+  /**
+   * If present, it is asked before a machine runs for a delivery, a timer, an input or a crash, and before a loss. It
+   * gets no successor of what it refuses, and `progress` does not count that. It is asked once for all outcomes, about
+   * a duplicate as about the delivery, and also about some actions that then turn out to be impossible.
+   */
+  wants?: ((kind: number, a: number, b: number) => boolean) | undefined
 }
 
 export class NodeActions extends LoadedState {
@@ -85,11 +91,7 @@ export class NodeActions extends LoadedState {
   /** Like `Successors.expand`, but only the delivery, duplication and loss of one message in a node's mailbox. */
   expandMessage(node: number, position: number, sink: SuccessorSink): boolean {
     this.save()
-    return this.#movesOf(
-      node,
-      this.moves.at(this.configuration[node], this.network[node], position),
-      this.releasing(sink),
-    )
+    return this.#message(node, position, this.releasing(sink))
   }
 
   /** Like `Successors.expand`, but only the timers, inputs, crash and restart of one node. */
@@ -143,6 +145,7 @@ export class NodeActions extends LoadedState {
 
   #wrap(sink: SuccessorSink, numbers: CallNumbers): SuccessorSink {
     return {
+      wants: sink.wants?.bind(sink),
       successor: (kind, a, b, step) => {
         const before = this.configuration.slice()
         this.changedLocals |= numbers.release(this)
@@ -166,10 +169,30 @@ export class NodeActions extends LoadedState {
     for (let node = first; node < end; node++) {
       const mailbox = this.network[node]
       if (mailbox === emptyMailbox || this.#isLeftOut(node)) continue
-      if (!this.#movesOf(node, this.moves.of(this.configuration[node], mailbox), sink)) return false
+      const more = sink.wants
+        ? this.#wantedMessages(node, sink)
+        : this.#movesOf(node, this.moves.of(this.configuration[node], mailbox), sink)
+      if (!more) return false
       if (this.model.queues && !this.#turnedAway(node, this.rejectable(node), sink)) return false
     }
     return true
+  }
+
+  #wantedMessages(node: number, sink: SuccessorSink): boolean {
+    const { mailboxes } = this.model
+    const mailbox = this.network[node]
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
+      if (mailboxes.losable(mailbox, position) && !this.#message(node, position, sink)) return false
+    }
+    return true
+  }
+
+  #message(node: number, position: number, sink: SuccessorSink): boolean {
+    const mailbox = this.network[node]
+    const envelope = this.model.mailboxes.at(mailbox, position)
+    const delivers = sink.wants?.(ActionKind.deliver, envelope, position) ?? true
+    if (!delivers && !sink.wants!(ActionKind.lose, envelope, position)) return true
+    return this.#movesOf(node, this.moves.at(this.configuration[node], mailbox, position, [], delivers), sink)
   }
 
   /** @param moves possible moves of messages in the mailbox of the node */
@@ -217,7 +240,7 @@ export class NodeActions extends LoadedState {
         if (!more) return false
       }
       const byCrash = step === undefined && this.model.mayLoseToCrash(envelope, local)
-      if ((mayLose || byCrash) && isLast) {
+      if ((mayLose || byCrash) && isLast && sink.wants?.(ActionKind.lose, envelope, position) !== false) {
         network[node] = without
         configuration[nodes] = byCrash ? now : surroundings.spend(now, slot.loss)
         this.changedLocals = configuration[nodes] === now ? 0 : componentBit(nodes)
@@ -278,7 +301,11 @@ export class NodeActions extends LoadedState {
     for (let node = first; node < end; node++) {
       if (this.#isLeftOut(node)) continue
       const local = this.configuration[node]
-      const steps = timed ? localStates.onRipeTimers(local) : localStates.onTimers(local)
+      const steps = sink.wants
+        ? localStates.onSomeTimers(local, timed, (timer) => this.#wantsTimer(sink, node, timer))
+        : timed
+          ? localStates.onRipeTimers(local)
+          : localStates.onTimers(local)
       for (let timer = 0; timer < steps.length; timer++) {
         const step = steps[timer]
         if (step === undefined) continue
@@ -304,13 +331,29 @@ export class NodeActions extends LoadedState {
     return true
   }
 
+  #wantsTimer(sink: SuccessorSink, node: number, timer: number): boolean {
+    const { localStates, timerBudgets } = this.model
+    const budget = timerBudgets.slotOf(localStates.all[this.configuration[node]].timers[timer])
+    return (budget === undefined || this.#hasLeft(budget)) && sink.wants!(ActionKind.timer, node, timer)
+  }
+
+  #wantsInput(sink: SuccessorSink, node: number, input: number): boolean {
+    return this.#hasLeft(this.model.inputs[input].budget) && sink.wants!(ActionKind.input, node, input)
+  }
+
+  #hasLeft(budget: number): boolean {
+    return this.model.surroundings.at(this.configuration[this.nodeCount], budget) !== 0
+  }
+
   #inputs(sink: SuccessorSink, first: number, end: number): boolean {
     const { surroundings, localStates } = this.model
     const nodes = this.nodeCount
     const now = this.configuration[nodes]
     for (let node = first; node < end; node++) {
       if (this.#isLeftOut(node)) continue
-      const inputs = localStates.onInputs(this.configuration[node])
+      const inputs = sink.wants
+        ? localStates.onSomeInputs(this.configuration[node], (input) => this.#wantsInput(sink, node, input))
+        : localStates.onInputs(this.configuration[node])
       for (let i = 0; i < inputs.length; i++) {
         const { input, step } = inputs[i]
         if (surroundings.at(now, this.model.inputs[input].budget) === 0) continue
@@ -369,6 +412,7 @@ export class NodeActions extends LoadedState {
       const local = configuration[node]
       if (localStates.all[local].up) {
         if (!mayCrash || !mayHit(crash.nodes, this.model.nodes[node]) || this.model.nodes[node].byzantine) continue
+        if (sink.wants?.(ActionKind.crash, node, 0) === false) continue
         const after = localStates.crashes(local)
         configuration[this.nodeCount] = surroundings.afterCrash(now)
         this.changedLocals = componentBit(node) | componentBit(this.nodeCount)

@@ -68,7 +68,8 @@ export class SizeAdvisor implements Advisor {
     if (this.#growth?.model !== model) this.#growth = new Growth(model)
     this.#growth.measure()
     const { found } = this.#growth
-    if (found && this.mayProbe && !this.#wasTried && search.isConsistent) {
+    // The steps of the proof would change the course of a hunt, at a moment that depends on the clock.
+    if (found && this.mayProbe && !this.#wasTried && search.isConsistent && !search.sampled) {
       this.#wasTried = true
       this.#endless = endlessGrowthIn(search)
     }

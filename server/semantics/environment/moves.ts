@@ -70,8 +70,9 @@ export class Moves {
    * The moves of the message at a position that is {@link Mailboxes.losable}. The result is not cached.
    *
    * @param moves list to which they are added
+   * @param delivers `false` for the loss alone, so that no machine runs
    */
-  at(local: number, mailbox: number, position: number, moves: Move[] = []): Move[] {
+  at(local: number, mailbox: number, position: number, moves: Move[] = [], delivers = true): Move[] {
     const { mailboxes, localStates, envelopes } = this
     const { isReachable, isSending } = localStates.all[local]
     const envelope = mailboxes.at(mailbox, position)
@@ -88,7 +89,7 @@ export class Moves {
       due: envelopes.isDue(envelope),
       arrived,
       step:
-        (isReachable || order) && !isSending && mailboxes.deliverable(mailbox, position)
+        delivers && (isReachable || order) && !isSending && mailboxes.deliverable(mailbox, position)
           ? localStates.onMessage(local, content)
           : undefined,
     }

@@ -50,6 +50,7 @@ export class LocalStates {
   /** Total number of outcomes of steps that make choices, for the memory estimate. */
   #outcomes = 0
   readonly #onInputs: (readonly { readonly input: number; readonly step: Step }[] | undefined)[] = []
+  readonly #onInput: (Step | undefined)[][] = []
   readonly #afterCrash: (readonly number[] | undefined)[] = []
   readonly #afterLeaving: (number | undefined)[] = []
   readonly #afterRestart: (Step | undefined)[] = []
@@ -188,7 +189,7 @@ export class LocalStates {
     for (const step of this.#initial) if (step) yield step
     yield* this.#steps
     for (const step of this.#maker.ignored) if (step) yield step
-    for (const steps of [...this.#onTimers, ...this.#onTimer, ...this.#onRipeTimers]) {
+    for (const steps of [...this.#onTimers, ...this.#onTimer, ...this.#onRipeTimers, ...this.#onInput]) {
       for (const step of steps ?? []) if (step) yield step
     }
     for (const inputs of this.#onInputs) for (const { step } of inputs ?? []) yield step
@@ -201,7 +202,7 @@ export class LocalStates {
       (cached?.outcomes?.steps ?? (cached ? [cached] : [])).map((step) => ({ local, envelope, step }))
     for (const [local, envelope, known] of this.#onMessage.entries())
       if (known !== ignored) yield* each(local, this.#steps[known - 1], envelope)
-    for (const byLocal of [this.#onTimers, this.#onTimer, this.#onRipeTimers])
+    for (const byLocal of [this.#onTimers, this.#onTimer, this.#onRipeTimers, this.#onInput])
       for (const [local, steps = []] of byLocal.entries()) for (const step of steps) yield* each(local, step)
     for (const [local, inputs = []] of this.#onInputs.entries()) for (const { step } of inputs) yield* each(local, step)
     for (const [local, step] of this.#afterRestart.entries()) yield* each(local, step)
@@ -246,7 +247,7 @@ export class LocalStates {
    * both are the same action. While messages of the last step wait, only the message that leaves next has a step.
    */
   onTimers(local: number): readonly (Step | undefined)[] {
-    this.#onTimers[local] ??= this.#firing(local, () => true)
+    this.#onTimers[local] ??= this.#firing(local, false)
     return this.#onTimers[local]
   }
 
@@ -255,23 +256,34 @@ export class LocalStates {
    * only the one that was set first has a step. Only in timed models.
    */
   onRipeTimers(local: number): readonly (Step | undefined)[] {
-    this.#onRipeTimers[local] ??= this.#firing(local, ({ left }) => left?.earliest === 0 && !left.turn)
+    this.#onRipeTimers[local] ??= this.#firing(local, true)
     return this.#onRipeTimers[local]
   }
 
-  /** @param isRipe whether a timer may fire, provided that no held-back message is waiting to be sent */
-  #firing(local: number, isRipe: (timer: Timer) => boolean): readonly (Step | undefined)[] {
-    const { timers, nextHeld } = this.all[local].timerList
+  /** Like {@link onTimers} or {@link onRipeTimers}, but it computes only the steps of the timers that are wanted. */
+  onSomeTimers(local: number, onlyRipe: boolean, isWanted: (timer: number) => boolean): readonly (Step | undefined)[] {
+    return this.all[local].timers.map((_, place) =>
+      this.#mayFire(local, place, onlyRipe) && isWanted(place) ? this.onTimer(local, place) : undefined,
+    )
+  }
+
+  #mayFire(local: number, place: number, onlyRipe: boolean): boolean {
+    const { node, timerList } = this.all[local]
+    const { timers, nextHeld } = timerList
+    const timer = timers[place]
+    if (nextHeld >= 0) return this.nodes[node].sendsInAnyOrder ? isNextToReceiver(timer, timers) : place === nextHeld
+    if (place > 0 && areAlike(timer, timers[place - 1])) return false
+    return !onlyRipe || (timer.left?.earliest === 0 && !timer.left.turn)
+  }
+
+  #firing(local: number, onlyRipe: boolean): readonly (Step | undefined)[] {
+    const { timers } = this.all[local]
     if (timers.length === 0) return none
-    const mayLeave = (timer: Timer, place: number) =>
-      this.nodes[this.all[local].node].sendsInAnyOrder ? isNextToReceiver(timer, timers) : place === nextHeld
-    const mayFire = (timer: Timer, place: number) =>
-      nextHeld < 0 ? !(place > 0 && areAlike(timer, timers[place - 1])) && isRipe(timer) : mayLeave(timer, place)
     // In a simulation each timer must keep the same step object: if it makes choices, it stores the outcomes kept so
     // far.
     const stepOf = (place: number) =>
       (this.isSampled ? this.#onTimer[local]?.[place] : undefined) ?? this.#made(this.#maker.fire, local, place)
-    const steps = timers.map((timer, place) => (mayFire(timer, place) ? stepOf(place) : undefined))
+    const steps = timers.map((_, place) => (this.#mayFire(local, place, onlyRipe) ? stepOf(place) : undefined))
     this.#listed += steps.length
     return steps
   }
@@ -302,6 +314,25 @@ export class LocalStates {
       if (steps.length === 0) steps = none
       this.#listed += steps.length
       this.#onInputs[local] = steps
+    }
+    return steps
+  }
+
+  /** Like {@link onInputs}, but it computes only the steps of the inputs that are wanted. */
+  onSomeInputs(local: number, isWanted: (input: number) => boolean): ReturnType<LocalStates['onInputs']> {
+    const known = this.#onInputs[local]
+    if (known) return known.filter(({ input }) => isWanted(input))
+    const { role } = this.nodes[this.all[local].node]
+    const steps: { input: number; step: Step }[] = []
+    for (const [input, { event, role: receiver }] of this.inputs.entries()) {
+      if (receiver !== role || !this.accepts(local, event) || !isWanted(input)) continue
+      const ofLocal = (this.#onInput[local] ??= [])
+      if (!(input in ofLocal)) {
+        ofLocal[input] = this.onEvent(local, event)
+        this.#listed++
+      }
+      const step = ofLocal[input]
+      if (step) steps.push({ input, step })
     }
     return steps
   }

@@ -87,18 +87,28 @@ export class Growth {
     this.#local = Math.min(this.#local, all.length)
     this.#mailbox = Math.min(this.#mailbox, mailboxes.size)
     this.#rounds++
-    for (let at = Math.max(this.#local, all.length - mostAtOnce); at < all.length; at++) {
-      const { node, context, up, timerList } = all[at]
-      if (!up) continue
-      this.#now = timerList.clock / 1000
-      this.#value(this.#place(node), context)
-    }
+    for (let at = Math.max(this.#local, all.length - mostAtOnce); at < all.length; at++) this.#examine(at)
     for (let at = Math.max(this.#mailbox, mailboxes.size - mostAtOnce); at < mailboxes.size; at++) {
       const count = mailboxes.count(at)
       if (count > 0) this.#place(envelopes.all[mailboxes.at(at, 0)].to).note('messages', count, this.#rounds)
     }
     this.#local = all.length
     this.#mailbox = mailboxes.size
+  }
+
+  /** Examines the configurations of one run. A value then grows if it still does so in the last third of the run. */
+  measureAlong(run: readonly Int32Array[]): void {
+    for (const [at, configuration] of run.entries()) {
+      this.#rounds = Math.floor((3 * mostQuietRounds * at) / run.length)
+      for (const node of this.model.nodes.keys())
+        if (configuration[node] !== run[at - 1]?.[node]) this.#examine(configuration[node])
+    }
+  }
+
+  #examine(local: number): void {
+    const { node, context, up, timerList } = this.model.localStates.all[local]
+    this.#now = timerList.clock / 1000
+    if (up) this.#value(this.#place(node), context)
   }
 
   /**

@@ -166,7 +166,8 @@ export class Scheduler {
     const own = Object.entries(verdictsOf(entry)).filter(([name]) => !isFound(standing.search, name))
     if (options.untilViolation && own.some(([, { verdict }]) => verdict === 'violated')) return true
     const isFinal = (name: string) =>
-      isFound(standing.search, name) || this.#verdictsOn(name).some((verdict) => isLastWord(verdict, standing))
+      isFound(standing.search, name) ||
+      this.#verdictsOn(name).some((verdict) => isLastWord(verdict, standing, this.#valuesRise))
     if (!own.some(([name]) => isFinal(name)) || !this.#awaited.every(isFinal)) return false
     // Reports omit an implied property that is unknown, so a `holds` would hide that a node may fail.
     const implied = Object.keys(protocol.properties).filter((name) => isImplied(protocol.properties[name]))
@@ -185,11 +186,13 @@ function verdictsOf({ strategy: { gives }, contender }: Entry): Record<string, P
 }
 
 /** A breadth-first search goes on for a shorter run while it is small, and for a violation within its reach. */
-function isLastWord({ verdict, trace }: PropertyReport, standing: Standing): boolean {
+function isLastWord({ verdict, trace }: PropertyReport, standing: Standing, valuesRise: boolean): boolean {
   const { search, size, attempt } = standing
   const { many, large } = attempt.thresholds
   if (!trace || !search.shortest) return true
-  if (standing.sizeAfter(1) <= many) return false
+  const levelsLeft = searchedSteps(trace) - search.levelEnds.length
+  // Where values rise, nearly every state needs new steps of machines, so that no search is small for long.
+  if (standing.sizeAfter(valuesRise ? Math.max(1, levelsLeft) : 1) <= many) return false
   if (verdict === 'holds' || standing.isNetworkEndless) return true
-  return Math.max(size, standing.sizeAfter(searchedSteps(trace) - search.levelEnds.length)) > large
+  return Math.max(size, standing.sizeAfter(levelsLeft)) > large
 }

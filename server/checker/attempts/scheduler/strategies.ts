@@ -18,11 +18,13 @@ const messageSets: Strategy = {
   isRuledOut: areSetsRuledOut,
   // They may still follow a search of all states that the author insists on.
   from: ({ options, thresholds }) => (optionForAllStates(options) ? Number.POSITIVE_INFINITY : thresholds.first),
-  share(standing, { since, coversAll }) {
+  share(standing, { since, coversAll, valuesRise }) {
     const { attempt, size, work } = standing
     const { some, many, large } = attempt.thresholds
+    if (valuesRise) return work / 4
+    // Without a bound, the head start comes by degrees, so that the hunt can first look for a value that rises.
     if (standing.isNetworkEndless)
-      return standing.isBounded ? portions(attempt, 500) + 8 * work : portions(attempt, 50) + work
+      return standing.isBounded ? portions(attempt, 500) + 8 * work : Math.min(portions(attempt, 50), 3 * work) + work
     // If the states are finite, `complete` asks for all of them.
     if (attempt.options.complete) return 0
     const limit = attempt.options.states ?? Number.POSITIVE_INFINITY
@@ -108,16 +110,18 @@ function inHuntUnits({ search, work }: Standing): number {
 /** Finds the deep bug to which a search that multiplies never gets. Its long runs also show a value that has no bound. */
 const hunt: Strategy = {
   isRuledOut: isHuntRuledOut,
-  from: ({ thresholds }) => thresholds.few,
+  from: ({ thresholds }) => thresholds.first,
   share(standing, { leader, workOfOthers, valuesRise }) {
     const { attempt, size, work } = standing
-    const { some, many } = attempt.thresholds
+    const { many } = attempt.thresholds
     const headStart = portions(attempt, 10)
-    if (valuesRise) return headStart + 4 * (inHuntUnits(standing) + workOfOthers)
+    if (valuesRise) return headStart + 6 * (inHuntUnits(standing) + workOfOthers)
     if (size > many && (leader === macroSteps || standing.isHugeAfter(8)))
       return headStart + (work + workOfOthers) / 200
-    const mayBeEndless = !standing.isBounded && (standing.networkGrows || (size > some && standing.isHugeAfter(8)))
-    return mayBeEndless ? Math.min(headStart, inHuntUnits(standing) / 4) : 0
+    if (standing.isBounded) return 0
+    // A look for such a value. A short search does without it, unless it has a sign that it will not end.
+    const all = inHuntUnits(standing) + workOfOthers
+    return Math.min(headStart, standing.networkGrows ? all / 4 : all / 10 - portions(attempt, 2))
   },
   gives: 'runs',
   begin: (attempt) => new Hunts(attempt),
@@ -127,10 +131,10 @@ const hunt: Strategy = {
 const variants: Strategy = {
   isRuledOut: areVariantsRuledOut,
   from: ({ thresholds }) => thresholds.few,
-  share(standing) {
+  share(standing, { valuesRise }) {
     const { attempt, search, size, work, isLate } = standing
     // A set cannot grow for ever.
-    if (search.model.mailboxes.discipline !== 'set' && standing.isNetworkEndless) return work
+    if (!valuesRise && search.model.mailboxes.discipline !== 'set' && standing.isNetworkEndless) return work
     if (isLate || size > attempt.thresholds.large) return work / 4
     // The search may well end by itself. If it is short, the variants do not begin.
     return work / 20 - portions(attempt, 5)

@@ -1,7 +1,7 @@
 /** Hunts beside the search of all states. They only add runs: no `holds` rests on them. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { awaitedNames, propertiesOf } from '../../../properties/index.js'
-import { defaultMemory, type Search } from '../../../search/index.js'
+import { defaultMemory, pairOf, pathTo, type Search } from '../../../search/index.js'
 import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport } from '../../../wire/report.js'
 import { Growth } from '../../advice/growth/growth.js'
@@ -12,7 +12,9 @@ import type { Contender, Known } from '../scheduler/strategy.js'
 import { isOwnFailure, Turns, waitingIn } from '../scheduler/turns.js'
 
 /** A value has no bound if it has set this many more records than there are nodes, which it might only count. */
-const fewestRecords = 8
+const fewestRecords = 6
+/** A hunt seldom needs its old steps again. So it is replaced by one with another seed when it has this many bytes. */
+const mostMemory = 2 ** 27
 
 export function isHuntRuledOut({ options, turns }: Attempt): boolean {
   const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = options
@@ -25,7 +27,8 @@ export class Hunts implements Contender {
   valuesRise = false
   /** A hunt ends at its first violation. Then the next one looks for the other properties. */
   readonly turns: Turns[] = []
-  #growth: Growth | undefined
+  /** The last state of the run in which values were last measured. */
+  #examined: number | undefined
 
   constructor(readonly attempt: Attempt) {}
 
@@ -34,7 +37,8 @@ export class Hunts implements Contender {
   }
 
   scopeIn(): readonly string[] {
-    const hasFailed = this.turns.some(({ hasEnded, report }) => hasEnded && report?.verdict !== 'violated')
+    const isFull = ({ report, work }: Turns) => work > 0 && report?.limits.some(({ limit }) => limit === 'memory')
+    const hasFailed = this.turns.some((hunt) => hunt.hasEnded && hunt.report?.verdict !== 'violated' && !isFull(hunt))
     return hasFailed ? [] : huntableIn(this.attempt.protocol)
   }
 
@@ -57,17 +61,23 @@ export class Hunts implements Contender {
 
   #begin(names: readonly string[]): Turns {
     const protocol = only(this.attempt.protocol, names)
-    const memory = (this.attempt.options.memory ?? defaultMemory) / 4
+    const memory = Math.min(mostMemory, (this.attempt.options.memory ?? defaultMemory) / 4)
+    const seed = (this.attempt.options.seed ?? 1) + this.turns.length
     // Its turns limit it. The default limit of a hunt would also count the time in which it waits.
-    const options = { order: 'hunt', takesTurns: true, memory, seconds: Number.POSITIVE_INFINITY } as const
+    const options = { order: 'hunt', takesTurns: true, memory, seed, seconds: Number.POSITIVE_INFINITY } as const
     const proposal: Proposal = { purpose: 'sharedHunt', protocol, options, evidence: noEvidence(protocol) }
     return new Turns(this.attempt, proposal, isOwnFailure)
   }
 
-  #lookForGrowth({ model }: Search): void {
-    if (this.#growth?.model !== model) this.#growth = new Growth(model, fewestRecords + model.nodes.length)
-    this.#growth.measure()
-    const unit = this.#growth.found?.unit
+  #lookForGrowth(search: Search): void {
+    const { model, schedule, states } = search
+    const end = schedule.endOfLongRun
+    // With `growing`, a search may end although numbers rise.
+    if (end === undefined || end === this.#examined || model.protocol.growing) return
+    this.#examined = end
+    const growth = new Growth(model, fewestRecords + model.nodes.length)
+    growth.measureAlong(pathTo(states, end).map((state) => pairOf(search, state).configuration))
+    const unit = growth.found?.unit
     this.valuesRise = unit === 'value' || unit === 'entries'
   }
 }

@@ -1,7 +1,6 @@
 import { ActionKind, actorOf, indexIn, type Step, type SuccessorSink } from '../../../semantics/index.js'
 import { uniformly } from '../walks.js'
-import type { Enabled, HuntContext, Next } from './member.js'
-import { isCause, isTimeout, luby } from './restriction.js'
+import { type Enabled, type HuntContext, isCause, isTimeout, type Next } from './member.js'
 
 /** Length of a run, for each node and each timeout that it allows. */
 const stepsPerNode = 8
@@ -172,4 +171,16 @@ class SingleSteps implements SuccessorSink {
     this.#listed.push({ kind, a, b, step, node: actorOf(this.hunt.model, kind, a) })
     return true
   }
+}
+
+/**
+ * Member of the sequence 1, 1, 2, 1, 1, 2, 4, ... (Luby, Sinclair, Zuckerman, "Optimal Speedup of Las Vegas Algorithms",
+ * 1993). Runs with these lengths spend as much time on many short runs as on a few long ones.
+ *
+ * @param index from 1
+ */
+function luby(index: number): number {
+  let size = 1
+  while (size < index + 1) size *= 2
+  return size === index + 1 ? size / 2 : luby(index - size / 2 + 1)
 }

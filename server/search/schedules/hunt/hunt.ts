@@ -1,5 +1,5 @@
-import { propertyOf, type StatePredicate } from '../../../properties/index.js'
-import { actorOf, copyOf, grown, type Step, type SuccessorSink, type VectorPair } from '../../../semantics/index.js'
+import { propertiesOf, propertyOf, type StatePredicate } from '../../../properties/index.js'
+import { actorOf, copyOf, grown, type Step, type VectorPair } from '../../../semantics/index.js'
 import { sumOf } from '../../../wire/collections.js'
 import type { HuntMilestone, HuntReport } from '../../../wire/hunt.js'
 import type { DirectExpander } from '../../directExpander.js'
@@ -9,9 +9,12 @@ import { Random } from '../../random.js'
 import type { Search } from '../../search.js'
 import { workPerSlice } from '../slices.js'
 import { mostStepsWithoutNew, walkLength } from '../walks.js'
+import { Discoveries } from './discoveries.js'
 import type { HuntContext, Member, Next } from './member.js'
-import { membersOf } from './members.js'
-import { Rarity } from './rarity.js'
+import { Novelty } from './novelty.js'
+import { PartialRounds } from './partialRounds.js'
+import { Rounds } from './rounds.js'
+import { swarmOf } from './swarm/swarm.js'
 
 /** Length of one member's turn, in units of {@link Hunt.#work}. */
 const turn = 10_000
@@ -20,6 +23,11 @@ const newStep = 60
 /** Cost of a successor that is neither stored nor judged, in units of {@link Hunt.#work}. */
 const look = 0.25
 
+/** Number of steps after which most bounded values have stopped rising. */
+const longRun = 250
+/** Number of steps that run twice; see `DoubleRuns`. */
+const doubleRunSteps = 300
+
 /** Member with its current run. */
 interface Hunter {
   readonly member: Member
@@ -27,17 +35,18 @@ interface Hunter {
   state: number
   runs: number
   steps: number
-  /** Number of situations and step effects that this member was the first to meet; see {@link Rarity}. */
+  /** Number of situations and step effects that this member was the first to meet; see {@link Discoveries}. */
   found: number
 }
 
 /**
  * A portfolio of searches that take turns. They share the known states, so what one of them has found helps the others.
  */
-export class Hunt implements Schedule, SuccessorSink {
+export class Hunt implements Schedule {
   readonly kind = 'sample'
   readonly queue = 0
-  readonly #rarity: Rarity
+  endOfLongRun: number | undefined
+  readonly #discoveries: Discoveries
   readonly #hunters: readonly Hunter[]
   readonly #milestones: Milestones
   readonly #shares: Shares
@@ -48,8 +57,10 @@ export class Hunt implements Schedule, SuccessorSink {
   #hunter: Hunter
   /** Value of {@link #work} at which the current member's turn ends. */
   #turnEnd = turn
-  /** Number of situations and step effects known before the current turn; see {@link Rarity}. */
+  /** Number of situations and step effects known before the current turn; see {@link Discoveries}. */
   #known = 0
+  /** Number of steps that machines have taken before the current turn. */
+  #computed = 0
   readonly #news = new News()
   /** Name of the member that found the first violation. */
   #foundBy: string | undefined
@@ -70,27 +81,33 @@ export class Hunt implements Schedule, SuccessorSink {
     readonly takesTurns = false,
   ) {
     const { model, limits } = search
-    this.#rarity = new Rarity(model)
+    // No `holds` rests on these steps, and those of a counterexample are taken again before it is shown.
+    model.localStates.runs.twice = doubleRunSteps
+    this.#discoveries = new Discoveries(model)
     this.#milestones = new Milestones(search, milestones)
     this.#depths = new Int32Array(search.states.size + 1024)
     const random = new Random(seed)
     const hunt: HuntContext = {
       model,
       random,
-      rarity: this.#rarity,
       expander,
       start: () => this.#milestones.start(random, this.#depths),
+      depthOf: (state) => this.#depths[state],
       admit: (kind, a, b, step) => this.#admit(kind, a, b, step),
-      charge: () => void this.#looks++,
+      charge: (looks = 1) => {
+        this.#looks += looks
+      },
       length: walkLength(limits),
+      seeksDeadlocks: propertiesOf(model.protocol).some(([, { decidedBy }]) => decidedBy === 'deadlock'),
     }
     this.#mostSteps = (limits.depth ?? Number.POSITIVE_INFINITY) - 1
     for (let state = 0; state < search.states.size; state++) {
       this.search.load(state)
-      this.#rarity.meet(this.search.successors.configuration, state, undefined)
+      this.#discoveries.meet(this.search.successors.configuration, undefined)
     }
-    this.#hunters = membersOf(hunt).map((member) => ({ member, state: -1, runs: 0, steps: 0, found: 0 }))
-    this.#shares = new Shares(this.#hunters.map(({ member }) => member.weight ?? 1))
+    const members = [...swarmOf(hunt), new Rounds(hunt), new PartialRounds(hunt), new Novelty(hunt)]
+    this.#hunters = members.map((member) => ({ member, state: -1, runs: 0, steps: 0, found: 0 }))
+    this.#shares = new Shares(this.#hunters.map(({ member }) => member.weight))
     this.#hunter = this.#hunters[0]
   }
 
@@ -119,13 +136,16 @@ export class Hunt implements Schedule, SuccessorSink {
       steps: sumOf(members, ({ steps }) => steps),
       members,
       ...(milestones.length > 0 && { milestones }),
-      news: this.#news.tenths(this.#rarity.size),
+      news: this.#news.tenths(this.#discoveries.size),
       ...(this.#foundBy && { foundBy: { member: this.#foundBy, seed: this.seed } }),
     }
   }
 
   advance(): void {
-    for (const end = this.#work + workPerSlice(this.search); this.#work < end && !this.search.stopped; ) this.#step()
+    const { search } = this
+    const end = this.#work + workPerSlice(search)
+    do this.#step()
+    while (this.#work < end && !search.stopped && !search.isPaused)
   }
 
   #step(): void {
@@ -141,19 +161,14 @@ export class Hunt implements Schedule, SuccessorSink {
     const { passed } = this.#milestones
     this.#from = hunter.state
     this.#next = []
-    if (hunter.member.expand) hunter.member.expand(hunter.state)
-    else this.expander.expand(hunter.state, this)
+    hunter.member.expand(hunter.state)
     this.#lookAtFindings()
     hunter.state = hunter.member.next(this.#next)
+    if (hunter.state < 0 && this.#depths[this.#from] >= longRun) this.endOfLongRun = this.#from
     // Long runs would be slow to make use of a new milestone.
     if (this.#milestones.passed > passed) for (const each of this.#hunters) each.state = -1
     this.#stepsWithoutNew = this.search.states.size > size ? 0 : this.#stepsWithoutNew + 1
     if (this.#stepsWithoutNew >= mostStepsWithoutNew(this.search.states.size)) this.search.stopped = true
-  }
-
-  successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
-    this.#admit(kind, a, b, step)
-    return !this.search.stopped
   }
 
   #admit(kind: number, a: number, b: number, step: Step | undefined): boolean {
@@ -163,9 +178,10 @@ export class Hunt implements Schedule, SuccessorSink {
     const { store } = this.expander
     const { size } = store
     if (!this.expander.admit(kind, a, b)) return false
-    const state = store.size > size ? this.#enter(size) : store.selectedNumber
-    const met = this.#rarity.meet(this.search.successors.configuration, state, step)
-    this.#next.push({ kind, a, b, step, state, met, node: actorOf(this.search.model, kind, a) })
+    const isNew = store.size > size
+    const state = isNew ? this.#enter(size) : store.selectedNumber
+    if (isNew) this.#discoveries.meet(this.search.successors.configuration, step)
+    this.#next.push({ kind, a, b, step, state, isNew, node: actorOf(this.search.model, kind, a) })
     this.#milestones.noteStep(this.#from, state)
     return true
   }
@@ -180,10 +196,11 @@ export class Hunt implements Schedule, SuccessorSink {
   }
 
   #changeTurns(): void {
-    const known = this.#rarity.size
-    const found = known - this.#known
-    this.#hunter.found += found
-    this.#shares.learn(this.#hunters.indexOf(this.#hunter), found)
+    const known = this.#discoveries.size
+    const { computed } = this.search.model.localStates
+    this.#hunter.found += known - this.#known
+    this.#shares.learn(this.#hunters.indexOf(this.#hunter), Math.min(1, (newStep * (computed - this.#computed)) / turn))
+    this.#computed = computed
     this.#news.note(known)
     this.#known = known
     this.#hunter = this.#hunters[this.#shares.next()]
@@ -203,7 +220,7 @@ export class Hunt implements Schedule, SuccessorSink {
 /** Largest number of samples. If there are more, every other one is dropped. */
 const mostSamples = 400
 
-/** Records how many new situations and step effects a hunt finds over time; see `Rarity`. */
+/** Records how many new situations and step effects a hunt finds over time; see `Discoveries`. */
 class News {
   /** Running total of discoveries, sampled every `#every` turns. */
   #sums: number[] = []
@@ -227,14 +244,14 @@ class News {
   }
 }
 
-/** Share of a hunt's turns that is split among its members by weight alone. The rest follows their discovery rates. */
-const evenly = 0.5
-/** Weight of the latest turn in the moving average of a member's discoveries. */
+/** Share of a hunt's turns that is split among its members by weight alone. The rest goes to those that take new steps. */
+const evenly = 0.3
+/** Weight of the latest turn in the moving average of a member's rate. */
 const latest = 0.3
 
 /** Shares out the steps of a hunt among its members. Only counts decide, and no clock, so that a seed gives one result. */
 class Shares {
-  /** For each member, the moving average of new situations and step effects per turn. */
+  /** For each member, the moving average of the part of a turn that went into new steps of machines. */
   readonly #rates: number[]
   /** Turns that each member is owed. */
   readonly #owed: number[]
@@ -258,9 +275,8 @@ class Shares {
     return chosen
   }
 
-  /** Takes note of what a turn has found. */
-  learn(member: number, found: number): void {
-    this.#rates[member] = (1 - latest) * this.#rates[member] + latest * found
+  learn(member: number, rate: number): void {
+    this.#rates[member] = (1 - latest) * this.#rates[member] + latest * rate
   }
 }
 

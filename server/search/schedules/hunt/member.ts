@@ -1,18 +1,17 @@
-import { ActionKind, type Model, type Step } from '../../../semantics/index.js'
+import { ActionKind, kindsWith, type Model, type Step } from '../../../semantics/index.js'
 import type { DirectExpander } from '../../directExpander.js'
 import type { Random } from '../../random.js'
 import type { Candidate } from '../walks.js'
-import type { Rarity } from './rarity.js'
 
 /** One search strategy of a hunt. A run of a member is a sequence of states that it expands. */
 export interface Member {
   readonly name: string
-  /** Factor on its share of the turns. Default: 1. */
-  readonly weight?: number
+  /** Factor on its share of the turns. */
+  readonly weight: number
   /** Begins a run. @returns the state in which it begins */
   begin(): number
-  /** Passes some successors of a state to {@link HuntContext.admit}. Default: the hunt admits all of them. */
-  expand?(state: number): void
+  /** Passes some successors of a state to {@link HuntContext.admit}. */
+  expand(state: number): void
   /**
    * Goes on with the run.
    *
@@ -26,16 +25,19 @@ export interface Member {
 export interface HuntContext {
   readonly model: Model
   readonly random: Random
-  readonly rarity: Rarity
   readonly expander: DirectExpander
   /** Stores and judges the successor that a sink has received. @returns `false` if a bound or a limit excludes it */
   admit(kind: number, a: number, b: number, step: Step | undefined): boolean
-  /** Counts the work for a successor that a member has only looked at. */
-  charge(): void
+  /** Counts the work for successors that a member has only looked at. Default: one. */
+  charge(looks?: number): void
   /** Draws the first state of a run: an initial state, or one at a milestone. */
   start(): number
+  /** Number of steps in which the hunt first got to a state. */
+  depthOf(state: number): number
   /** Largest number of steps in a run. */
   readonly length: number
+  /** Does a property judge the states in which nothing can happen? */
+  readonly seeksDeadlocks: boolean
 }
 
 /** An action that is possible in the loaded state. */
@@ -46,8 +48,7 @@ export interface Enabled extends Candidate {
 /** A successor of the state that a hunt expands. */
 export interface Next extends Enabled {
   readonly state: number
-  /** How often the hunt has met the successor's situation or step effects, whichever is rarer, including this time. */
-  readonly met: number
+  readonly isNew: boolean
 }
 
 /** Does an action of the loaded state change the state of a machine, and not only its context? */
@@ -59,3 +60,14 @@ export function changesState({ model, expander }: HuntContext, { node, step }: E
 /** Taking an ignored message helps only if other messages, or time, wait for it. */
 export const isNeedless = ({ mailboxes, clock }: Model, kind: number, step: Step | undefined): boolean =>
   kind === ActionKind.deliver && step?.silent === true && mailboxes.discipline !== 'fifo' && !clock
+
+/** *Causes*: timeouts, inputs and faults, which happen spontaneously. All other actions follow from them. */
+const isOfCause = kindsWith((traits) => traits.isCause)
+
+/** Is an action a cause? Timers of a timed model are not: leaving them out would stop time. */
+export const isCause = ({ clock }: Model, { kind }: Candidate): boolean =>
+  isOfCause(kind) && !(kind === ActionKind.timer && clock)
+
+/** Does an action count against a budget of timeouts? Not a timer that only sends the next message of a step. */
+export const isTimeout = ({ clock }: Model, kind: number, step: Step | undefined): boolean =>
+  kind === ActionKind.timer && !clock && step!.transitions.length > 0

@@ -1,6 +1,5 @@
 import { actorOf, mixPair, type Step, type SuccessorSink } from '../../../semantics/index.js'
-import { changesState, type HuntContext, isNeedless, type Member, type Next } from './member.js'
-import { isCause, isTimeout } from './restriction.js'
+import { changesState, type HuntContext, isCause, isNeedless, isTimeout, type Member, type Next } from './member.js'
 
 /** Number of distinct steps after which a run ends, which bounds its memory. */
 const mostSteps = 1 << 19
@@ -27,7 +26,7 @@ const startAt = (state: number): Kept => ({ state, timeouts: 0, causes: 0, earli
  */
 export class Novelty implements Member, SuccessorSink {
   readonly name = 'breadth-first through new steps'
-  readonly weight = 7
+  readonly weight = 4
   /** By the hash of a step: the messages that were in flight after it, as the bits of {@link #typesIn}. */
   readonly #seen = new Map<number, number>()
   readonly #bitOfType = new Map<string, number>()

@@ -31,7 +31,7 @@ const keyOf = ({ kind, node, b }: Enabled): number => mixPair(mixPair(kind, node
  */
 export class PartialRounds implements Member {
   readonly name = 'rounds that stop halfway'
-  readonly weight = 4
+  readonly weight = 3
   readonly #walk: GroupWalk
   /** The role that has only one node in each group of this run. Proposers and clients need no quorum of their own. */
   #loners: readonly number[] | undefined

@@ -19,8 +19,8 @@ export class Rounds implements Member {
 
   constructor(readonly hunt: HuntContext) {
     this.#walk = new GroupWalk(hunt)
-    // More than three nodes form many more groups, and the other members seldom get a quorum of them to act.
-    this.weight = this.#walk.roles.some((nodes) => nodes.length > 3) ? 17 : 4
+    // More than three nodes form many more groups, and the other members less often get a quorum of them to act.
+    this.weight = this.#walk.roles.some((nodes) => nodes.length > 3) ? 6 : 1
   }
 
   begin(): number {

@@ -24,7 +24,8 @@ test('a search that probes its steps reads the clock after each state, in every 
       const search = searchOf(model, { order }, planOf(model, { order }))
       for (let slices = 1; slices <= 5; slices++) {
         search.run(now, 0)
-        assert.equal(search.generated, 1 + 3 * slices, order)
+        // A swarm walk computes only the step that it takes.
+        assert.equal(search.generated, 1 + (order === 'hunt' ? 1 : 3) * slices, order)
       }
     })
   }
