@@ -1,31 +1,55 @@
 /** Values that pass between the model, where they are frozen and shared, and code that may change them. */
 import { isDeepStrictEqual } from 'node:util'
 import { isTemporalValue } from '../../../protocols/model/temporal.js'
+import { untrapped } from '../../code/readOnly.js'
 import { classNameOf, isOpaque } from '../../wire/text/instances.js'
 import { isRefusal } from '../machine/machineError.js'
 import { sourcesOfNode } from '../timers/nodeClock.js'
 import { hasItems, isObject, partsOf } from '../values/identity/parts.js'
 import { copyOf } from '../values/inPlace/places.js'
 import { changeable, fieldsOf, isBytes, mayHoldTemporal } from '../values/instances/classes.js'
-import { isOnlyData } from '../values/instances/opaque.js'
+import { isActor, isOnlyData } from '../values/instances/opaque.js'
 import { entriesIn } from '../values/items.js'
 import { lossOf } from '../values/losses.js'
-import { ignoringOrders, keysIn } from '../values/orders.js'
+import { ignoringOrders, isWatchedForOrder, keysIn } from '../values/orders.js'
 import { ImpureError } from '../values/purity.js'
 
 /** A deep copy in which no object occurs twice, as if the value had crossed a network. */
-export function copy<T>(value: T): T {
+export const copy = <T>(value: T): T => copyBelow(value, []) as T
+
+/** An ordinary array or object. Replays spend much of their time on these, so they are copied and compared directly. */
+const isOrdinary = (object: object): boolean =>
+  Object.getPrototypeOf(object) === (Array.isArray(object) ? Array.prototype : Object.prototype) &&
+  !isWatchedForOrder(object) &&
+  !isActor(object)
+
+/** @param path the objects that contain the value */
+function copyBelow(value: unknown, path: object[]): unknown {
   if (!isObject(value)) return value
-  const path: object[] = []
-  const copyPart = (part: object, _place: string, make: () => object): object => {
-    if (path.includes(part)) throw new ImpureError('a value contains itself. Refer to the outer object by an id.')
-    if (hasItems(part) && lossOf(part)) sourcesOfNode()?.substitutions.note({ kind: 'plainCollections' })
-    path.push(part)
-    const made = make()
-    path.pop()
-    return withOwnBytes(made)
+  if (isOrdinary(value)) {
+    const bare = untrapped(value)
+    const copyPart = (part: unknown) => copyBelow(part, path)
+    if (Array.isArray(bare)) return inside(value, path, () => Array.from(partsOf(bare), copyPart))
+    const keys = keysIn(bare)
+    if (!keys.includes('__proto__'))
+      return inside(value, path, () => {
+        const made: Record<string, unknown> = {}
+        for (const key of keys) made[key] = copyPart(bare[key as never])
+        return made
+      })
   }
-  return (withOwnBytes(copyOf([value], copyPart)) as T[])[0]
+  const copies = copyOf([value], (part, _place, make) => withOwnBytes(inside(part, path, make)))
+  return (withOwnBytes(copies) as unknown[])[0]
+}
+
+/** Makes the copy of an object, with that object at the end of the path. */
+function inside(object: object, path: object[], make: () => object): object {
+  if (path.includes(object)) throw new ImpureError('a value contains itself. Refer to the outer object by an id.')
+  if (hasItems(object) && lossOf(object)) sourcesOfNode()?.substitutions.note({ kind: 'plainCollections' })
+  path.push(object)
+  const made = make()
+  path.pop()
+  return made
 }
 
 /** `copyOf` shares binary data. */
@@ -46,6 +70,24 @@ export const equalsStored = (value: unknown, stored: unknown): boolean =>
     const copied = copy(stored)
     return isDeepStrictEqual(value, copied) && (!mayHoldTemporal() || isDeepStrictEqual(spelt(value), spelt(copied)))
   })
+
+/** Like {@link equalsStored}, for a result of {@link copy}, which has no holes, getters or symbols as keys. */
+export function copyEqualsStored(copied: unknown, stored: unknown): boolean {
+  if (Object.is(copied, stored)) return true
+  if (!isObject(copied) || !isObject(stored) || !isOrdinary(copied) || !isOrdinary(stored))
+    return equalsStored(copied, stored)
+  if (Array.isArray(copied) || Array.isArray(stored))
+    return (
+      Array.isArray(copied) &&
+      Array.isArray(stored) &&
+      copied.length === stored.length &&
+      copied.every((item, at) => copyEqualsStored(item, stored[at]))
+    )
+  const keys = keysIn(copied)
+  const isSameAt = (key: string) =>
+    Object.hasOwn(stored, key) && copyEqualsStored(copied[key as never], stored[key as never])
+  return keys.length === keysIn(stored).length && keys.every(isSameAt)
+}
 
 /** A copy with the fields of each value of Temporal in its place. */
 const spelt = (value: unknown): unknown =>

@@ -13,7 +13,7 @@ import { sourcesOfNode } from '../timers/nodeClock.js'
 import { BlockedEffect, ImpureError } from '../values/purity.js'
 import { Bookkeeping, ormCalling } from './bookkeeping.js'
 import { type ClientState, statefulClient } from './clientState.js'
-import { copy, equalsStored, holdsFunction, isMistake } from './data.js'
+import { copy, copyEqualsStored, holdsFunction, isMistake } from './data.js'
 import { type Guest, Host } from './host.js'
 import { changesNothing } from './idleTick.js'
 import { viewOf, withKnownMembers } from './knownMembers.js'
@@ -180,7 +180,7 @@ export class Replay implements Guest {
   #record(entry: HistoryEntry): number {
     if (this.#making) this.abort(statefulClient(this.#making, `${describe(entry)} when it is made`, this.#making))
     if (this.isLive) this.#history.push(entry)
-    else if (!equalsStored(entry, this.#history[this.#at])) this.abort(this.#diverged(describe(entry)))
+    else if (!copyEqualsStored(entry, this.#history[this.#at])) this.abort(this.#diverged(describe(entry)))
     if (!('drawn' in entry)) this.lines?.noteAwait(this.#at)
     return this.#at++
   }
