@@ -72,10 +72,7 @@ export function pathVerdict(
     const text = `No violation was found, but there may be one in which timer ${timer} fires more often than \`timers\` allows. Raise its budget, or remove it.`
     return { verdict: 'unknown', text }
   }
-  if (search.outside > 0) {
-    const hint = setNetwork({ search })
-    return { verdict: 'unknown', text: beyondBound(search), ...(hint && { hints: [hint] }) }
-  }
+  if (search.outside > 0) return { verdict: 'unknown', text: beyondBound(search), ...hintsBeyondBound(search) }
   return { verdict: 'holds', text: `${guaranteeText(protocol, name)} ${allVisited(search)}.${assumed}${inTicks}` }
 }
 
@@ -120,6 +117,11 @@ function beyondBound(search: Search): string {
   ]
   if (settings.length === 0) return `${cut}. Make \`within\` larger.`
   return `${cut}. Make \`within\` larger, or remove it: the number of states may be finite with ${settings.join(', or with ')}.`
+}
+
+function hintsBeyondBound(search: Search): Pick<PropertyReport, 'hints'> {
+  const hint = setNetwork({ search })
+  return hint ? { hints: [hint] } : {}
 }
 
 const timeStandsStill =

@@ -15,7 +15,7 @@ export const reportStyle = `
 .pn .pn-check > :is(.pn-reason, .pn-headline + .pn-aftermath) { margin-left: 26px; margin-bottom: 4px; }
 .pn .pn-unknown { margin: 2px 0 6px 26px; } .pn .pn-trace > .pn-unknown { margin: 8px 0 0; }
 .pn .pn-unknown h4 { margin: 6px 0 0; font-weight: 600; }
-.pn-unknown dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 0 12px; line-height: 21px; }
+.pn-unknown dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 2px 12px; align-items: baseline; }
 .pn-unknown dt { color: var(--pn-muted); } .pn-unknown dd { overflow-wrap: anywhere; }
 .pn-limits { max-width: 900px; line-height: 20px; } .pn .pn-limits p + p { margin-top: 6px; }
 .pn-limit { display: flex; gap: 8px; padding: 6px 0 !important; }

@@ -25,7 +25,8 @@ export const liveness = {
   },
   livenessHoldsAfterCut: {
     file: 'server/checker/pathVerdict.ts',
-    replace: "if (search.outside > 0) return { verdict: 'unknown', text: beyondBound(search) }",
+    replace:
+      "if (search.outside > 0) return { verdict: 'unknown', text: beyondBound(search), ...hintsBeyondBound(search) }",
     by: '',
     trap: 'test/server/search/liveness/fairnessTraps.test.ts',
     test: 'a goal is unknown if a bound cuts a run that owes it',

@@ -1,15 +1,16 @@
 /** However a check ends as `unknown`, it says so in three short lines, and its next step leads to a verdict. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assign, createMachine, setup } from 'xstate'
+import { assign, createMachine, raise, setup } from 'xstate'
 import { fromAsync, service } from '../../../../protocols/library/index.js'
-import { choose, type Protocol, protocol, send } from '../../../../protocols/model/index.js'
+import { choose, type Protocol, protocol, send, synchronous } from '../../../../protocols/model/index.js'
 import { largePartsOf } from '../../../../server/checker/advice/parts/largeParts.js'
 import { type CheckOptions, check } from '../../../../server/checker/index.js'
 import { SearchDriver } from '../../../../server/search/driver.js'
 import { briefReportText } from '../../../../server/text/briefReport.js'
 import { reportText } from '../../../../server/text/report.js'
 import { plainLayout } from '../../../../server/text/style.js'
+import { unfinished } from '../../../../server/wire/obstacles.js'
 import type { CheckReport } from '../../../../server/wire/report.js'
 import { linesOf, unknownSummaries } from '../../../../server/wire/text/unknown/summary.js'
 
@@ -51,6 +52,17 @@ const beats = protocol({
     sink: { machine: sink },
   },
   properties: ({ stabilizes }) => ({ up: stabilizes(({ sink: [one] }) => one.up) }),
+})
+
+const spin = raise({ type: 'spin' }, { delay: 0 })
+const spinning = protocol({
+  name: 'Spinning',
+  nodes: {
+    top: { machine: createMachine({ entry: spin, on: { spin: { actions: spin } } }) },
+    alarm: { machine: createMachine({ initial: 'set', states: { set: { after: { 20: 'rung' } }, rung: {} } }) },
+  },
+  timing: synchronous({ delta: 10 }),
+  properties: ({ eventually }) => ({ rings: eventually(({ alarm: [one] }) => one.matches('rung')) }),
 })
 
 const senders = protocol({
@@ -167,6 +179,10 @@ const cases: Record<string, Case> = {
     says: [/the sender of `job`, which nothing reads\.\nCheck fewer nodes: `.with\({ nodes: { source: { count: 3/],
     next: () => checked(senders.with({ nodes: { source: { count: 3 } } }), { states: 12_000 }),
   },
+  'time that stands still': {
+    report: () => checked(spinning, {}),
+    says: [/time stands still.*\nGive one of these steps a delay/],
+  },
   'a limit without properties': {
     report: () => checked(wheels, { only: [], states: 40 }),
     says: [/^Searched 40 states/],
@@ -201,6 +217,19 @@ test('an id inside a string is named, without the states in which it was found',
   await assert.rejects(checked(writers, { reductions: { symmetry: true } }), {
     message: /^The reduction `symmetry` is refused: writer puts an id into a string, such as “writer\d-0”\./,
   })
+})
+
+test('a large model gets a step that makes it smaller, and a cause that the author can remove', async () => {
+  const small = await checked(writers, { states: 50 })
+  const large = { ...small, estimate: undefined, limits: [{ ...small.limits[0], value: 1_000_000 }] }
+  const said = (obstacles: CheckReport['obstacles']) => linesOf(unknownSummaries({ ...large, obstacles })[0]).slice(1)
+  const step = 'Check fewer nodes: `.with({ nodes: { writer: { count: 3 } } })`.'
+  const reason = 'writer puts an id into a string'
+  assert.deepEqual(said([{ search: 'symmetry', reason }]), [`No symmetry: ${reason}.`, step])
+  assert.deepEqual(said([{ search: 'symmetry', reason: unfinished }]), [
+    'The 4 nodes of `writer` multiply the states.',
+    step,
+  ])
 })
 
 test('a Set is advised for a list only if its positions do not matter', async () => {

@@ -1,4 +1,5 @@
 /** Timers that are due in the same tick may fire in another order in real time. */
+
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import os from 'node:os'
@@ -12,6 +13,7 @@ import { jsonlOf } from '../../../../server/exchange/recorded.js'
 import { walkOf } from '../../../../server/explorer/explore.js'
 import { SearchDriver } from '../../../../server/search/index.js'
 import { ForgottenOrders, now } from '../../../../server/semantics/index.js'
+import { unknownSummaries } from '../../../../server/wire/text/unknown/summary.js'
 import { longTest, test } from '../../../effort.js'
 import { replay } from '../../../reference/replay.js'
 import { NearMachines } from '../cluster/nearMachines.js'
@@ -92,6 +94,7 @@ test('if no tick is fine enough, or its search is cut, the verdict is unknown', 
   const { distinct } = finest.statistics
   const cut = await check(five(10), { only: ['never'], states: distinct + 1 })
   assert.match(cut.properties.never.text, /^No violation was found in ticks of 10 ms.* Try `tick: 5`/)
+  assert.equal(unknownSummaries(cut)[0].step, 'Set `tick: 5` in the timing.')
   assert.deepEqual([cut.verdict, cut.asExpected, cut.limits[0].limit], ['unknown', false, 'states'])
 })
 

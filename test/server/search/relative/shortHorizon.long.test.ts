@@ -1,4 +1,5 @@
 /** A report says that the horizon is too short, why, and with which one the check gets a verdict. */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -9,6 +10,7 @@ import { assign, emit, setup } from 'xstate'
 import { type Protocol, protocol, readClock, synchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
 import { growthText } from '../../../../server/wire/estimate.js'
+import { unknownSummaries } from '../../../../server/wire/text/unknown/summary.js'
 
 const isOld = (at: number) => readClock() - at > 50
 const expiryOf = (at: number) => at + 10
@@ -48,7 +50,9 @@ function cached(horizon: number, rule: Rule, renew?: (at: number) => number) {
 }
 
 async function adviceOf(checked: unknown): Promise<string> {
-  const { verdict, limits, growing } = await check(checked as Protocol, { states: 100, threads: 1 })
+  const report = await check(checked as Protocol, { states: 100, threads: 1 })
+  const { verdict, limits, growing } = report
+  assert.match(unknownSummaries(report)[0].step, /`horizon/)
   assert.equal(verdict, 'unknown')
   return `${limits[0].advice}${growing ? ` ${growthText(growing)}` : ''}`
 }

@@ -1,4 +1,5 @@
 /** Generated ids look like real ones, and one comes again only if it has left no trace. */
+
 import assert from 'node:assert/strict'
 import { createHash, randomBytes, randomInt } from 'node:crypto'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
@@ -17,6 +18,7 @@ import { walkOf } from '../../../../server/explorer/explore.js'
 import { NewIncident } from '../../../../server/search/index.js'
 import { generateId } from '../../../../server/semantics/values/ids/formats.js'
 import { tlaOf } from '../../../../server/tla/index.js'
+import { unknownSummaries } from '../../../../server/wire/text/unknown/summary.js'
 import { eventText } from '../../../../server/wire/text/values.js'
 import { longTest, test } from '../../../effort.js'
 
@@ -324,9 +326,9 @@ test('an id that only a timer holds is not reused', async () => {
 test('a loop that computes with ids is unknown, and the advice names them', async () => {
   for (const make of [() => hash(uuid()), () => Math.random()]) {
     const model = node({ go: keep(make) }, 'unbounded', undefined, { role: { random: 'distinct' } })
-    const { verdict, limits } = await check(model, { states: 20 })
-    assert.equal(verdict, 'unknown')
-    assert.match(limits[0].advice, /Each new id of p makes new states.* a `max`/)
+    const report = await check(model, { states: 20 })
+    assert.equal(unknownSummaries(report)[0].cause, 'Each new id of `p` makes new states.')
+    assert.match(report.limits[0].advice, /Each new id of p makes new states.* a `max`/)
   }
 })
 
