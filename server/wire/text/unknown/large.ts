@@ -88,18 +88,19 @@ const smallerModel: Rule = (situation) => {
     return { cause: l10n.t('Timers may fire any number of times.'), step: timerBudgets(timers) }
   if (!nodes) return undefined
   const many = l10n.t('The {0} nodes of `{1}` multiply the states.', nodes.count, nodes.role)
-  return { cause: asymmetryText(situation) ?? many, step: fewerNodes(nodes.role, nodes.count - 1) }
+  return { cause: asymmetryText(situation) ?? many, step: fewerNodes(nodes.role, nodes.count) }
 }
 
 function stepAgainst({ kind, name, role = '', values, bound }: LargePart, isLiveness: boolean): string | undefined {
-  if (kind === 'sender') return fewerNodes(role, Math.ceil(values / 2))
+  if (kind === 'sender') return fewerNodes(role, values)
   if (bound && !isLiveness) return l10n.t('Bound it with {0}.', boundText(role, name, bound.size, bound.most))
   const isBudget = kind === 'fault' || kind === 'input' || (kind === 'timer' && !isLiveness)
   return isBudget && values > 1 ? l10n.t('Lower its budget to `max: {0}`.', values - 1) : undefined
 }
 
+/** Half of them, because one node less seldom brings the end into reach. */
 const fewerNodes = (role: string, count: number): string =>
-  l10n.t('Check fewer nodes: `.with({ nodes: { {0}: { count: {1} } } })`.', keyText(role), count)
+  l10n.t('Check fewer nodes: `.with({ nodes: { {0}: { count: {1} } } })`.', keyText(role), Math.ceil(count / 2))
 
 /** Why symmetry has not merged the nodes, if that can be said in a line. */
 function asymmetryText({ report: { obstacles } }: Situation): string | undefined {

@@ -223,7 +223,8 @@ test('a large model gets a step that makes it smaller, and a cause that the auth
   const small = await checked(writers, { states: 50 })
   const large = { ...small, estimate: undefined, limits: [{ ...small.limits[0], value: 1_000_000 }] }
   const said = (obstacles: CheckReport['obstacles']) => linesOf(unknownSummaries({ ...large, obstacles })[0]).slice(1)
-  const step = 'Check fewer nodes: `.with({ nodes: { writer: { count: 3 } } })`.'
+  const step = 'Check fewer nodes: `.with({ nodes: { writer: { count: 2 } } })`.'
+  assert.equal((await checked(writers.with({ nodes: { writer: { count: 2 } } }), {})).verdict, 'holds')
   const reason = 'writer puts an id into a string'
   assert.deepEqual(said([{ search: 'symmetry', reason }]), [`No symmetry: ${reason}.`, step])
   assert.deepEqual(said([{ search: 'symmetry', reason: unfinished }]), [
