@@ -89,9 +89,8 @@ export function browserTestsIn(texts: readonly string[], stack: string): string[
     getOrMake(pathsByImport, `${importer} ${specifier}`, () => pathsFor(specifier, (loaded ??= loadedPaths())))
   scansByText = new Map(texts.map((text) => [text, scansByText.get(text) ?? scan(text)]))
   const scans = [...scansByText.values()]
-  const paths = new Set(
-    scans.flatMap(({ specifiers }) => specifiers.flatMap((each) => pathsOf(each))).filter(isInstalled),
-  )
+  const packages = scans.flatMap(({ specifiers }) => specifiers.filter(mayNamePackage))
+  const paths = new Set(packages.flatMap((each) => pathsOf(each)).filter(isInstalled))
   for (const [, url] of texts.length > 0 ? [] : stack.matchAll(/^\s+at (?:.*? \(|async )?(.+?):\d+:\d+\)?$/gm))
     if (!isInstalled(url)) paths.add(pathOfScript(url))
   const tested = new Set<string>()
@@ -109,6 +108,9 @@ export function browserTestsIn(texts: readonly string[], stack: string): string[
   if (scans.some(({ computesName }) => computesName)) tested.add('window')
   return [...new Set([...tested, ...testedBy(scans)])].sort()
 }
+
+/** Neither a relative path nor a cell does, which saves listing all scripts. */
+const mayNamePackage = (specifier: string): boolean => !/^\.\.?\/|^[^/]*:/.test(specifier)
 
 /** One file of a project may export its alias to another. */
 function testedBy(scans: readonly Scan[]): string[] {
