@@ -80,8 +80,10 @@ const macroSteps: Strategy = {
     // They seldom make a growing network finite.
     if (leader || !(isDue || standing.isHugeAfter(12))) return 0
     if (valuesRise) return portions(attempt, 1) + (since ?? 0) / 2
+    // If the network grows, a variant has a good chance, and its share follows the work of the search.
+    const factor = !coversAll ? 0.5 : standing.isNetworkEndless ? 8 : 64
     // Catching up at once would keep the hunt waiting for many times as long as the check has taken.
-    return portions(attempt, 200) + (coversAll ? 64 : 0.5) * (since ?? 0)
+    return portions(attempt, 200) + factor * (since ?? 0)
   },
   leads: (_, { coversAll, valuesRise }) => coversAll && !valuesRise,
   gives: 'all',
