@@ -16,9 +16,13 @@ import { checkAt } from '../../checker/withThresholds.js'
 import { compareMacroSteps } from './macroSearches.js'
 import { drawProtocol } from './macroTables.js'
 
-/** A check in which macro steps begin at once, and their runs are not replaced by shortest ones. */
+/** A check in which macro steps begin at once, no partial order comes first, and no shortest runs replace theirs. */
 const checkEarly = (protocol: unknown, options: CheckOptions = {}): Promise<CheckReport> =>
-  checkAt({ many: 10, large: 10 }, protocol as Protocol, { threads: 1, ...options })
+  checkAt({ many: 10, large: 10 }, protocol as Protocol, {
+    threads: 1,
+    reductions: { partialOrder: false },
+    ...options,
+  })
 
 const withProperties = (protocol: unknown, properties: object) => ({
   ...(protocol as Protocol),
