@@ -17,7 +17,7 @@ export class Walks implements Schedule {
   readonly kind = 'sample'
   readonly queue = 0
   depth = 1
-  #choose: Choice<Candidate> = (candidates) => uniformly(this.random, candidates)
+  #choose: Choice = (candidates) => uniformly(this.random, candidates)
   readonly #initialStates: number
   #state = -1
   #steps = 0
@@ -79,7 +79,7 @@ export interface Candidate extends CodedAction {
 }
 
 /** Chooses the next action of one walk. @returns `undefined` to end the walk */
-export type Choice<C extends Candidate> = (candidates: readonly C[]) => C | undefined
+type Choice = (candidates: readonly Candidate[]) => Candidate | undefined
 
 /** Chooses each action with the same probability. */
 export function uniformly<C>(random: Random, candidates: readonly C[]): C | undefined {
@@ -99,14 +99,14 @@ const changes = 3
  * gets the lowest priority (Burckhardt, Kothari, Musuvathi, Nagarakatte, "A Randomized Scheduler with Probabilistic
  * Guarantees of Finding Bugs", ASPLOS 2010). The network has a priority like a node.
  */
-export function byPriority<C extends Candidate>(random: Random, model: Model, length: number): Choice<C> {
+function byPriority(random: Random, model: Model, length: number): Choice {
   const partyOf = ({ node }: Candidate) => (node < 0 ? model.nodes.length : node)
   const priorities: number[] = []
   for (const [rank, party] of random.shuffled(model.nodes.length + 1).entries()) priorities[party] = rank + 1
   const drops = Array.from({ length: changes }, () => random.below(Math.max(1, length)))
   let step = 0
   return (candidates) => {
-    let chosen: C | undefined
+    let chosen: Candidate | undefined
     let ties = 0
     for (const each of candidates) {
       const lead = chosen ? priorities[partyOf(each)] - priorities[partyOf(chosen)] : 1

@@ -7,8 +7,6 @@ import { foundText, printHeader, printRow, timeText, verdictText } from './table
 import type { Goal } from './workloads.js'
 import { yardstick } from './yardstick.js'
 
-/** Share of the seeds with which a hunt has to succeed. */
-const share = 0.9
 export const y = yardstick()
 /** Y for the time limits, which are needed without Spin too. */
 export const unitSeconds = y ?? 20
@@ -20,6 +18,7 @@ function measured(goal: Goal & { readonly build?: string | undefined }): { decis
     return { decisive, result: verdictText(decisive) }
   }
   const { seeds = 10, seconds = unitSeconds } = settings
+  const { share = 0.9 } = goal
   const runs = runsOf(goal, seconds, seeds, seeds - Math.ceil(share * seeds))
   return { decisive: quantile(runs, share), result: `found with ${foundText(runs)} seeds` }
 }

@@ -5,11 +5,14 @@ import { runsOf } from './runs.js'
 import { printRow } from './table.js'
 import { bugs, checked, fixed, goals } from './workloads.js'
 
-printGoals('Goals: CPU time on one thread; for hunts, the 90th percentile over the seeds.', goals)
+printGoals(
+  'Goals: CPU time on one thread; for hunts, the 90th percentile over the seeds, or for `deep-` the median.',
+  goals,
+)
 
 /** Goals for the number of known bugs that the default check decides within 1 Y each. */
 const counts = [
-  { name: 'known-bugs-found', workloadOf: checked, must: 13 },
+  { name: 'known-bugs-found', workloadOf: checked, must: 14 },
   { name: 'known-fixes-proved', workloadOf: fixed, must: 12 },
 ]
 for (const { name, workloadOf, must } of counts.filter(({ name }) => isSelected(name))) {

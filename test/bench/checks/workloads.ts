@@ -3,6 +3,7 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckOptions } from '../../../server/checker/check.js'
 import { type Bug, buriedValue, lostEntry, realBugs, staleRead } from '../../models/bugs/bugs.js'
 import { crdtDelete } from '../../models/bugs/crdtDelete.js'
+import { deepMistakes, deepRaft } from '../../models/bugs/deepRaft.js'
 import { cockroach } from '../../models/designs/cockroach.js'
 import { kafka } from '../../models/designs/kafka.js'
 import { neon } from '../../models/designs/neon.js'
@@ -30,6 +31,8 @@ export interface Workload {
 export interface Goal extends Workload {
   readonly must?: number
   readonly aim?: number
+  /** The share of the seeds with which a hunt has to meet the goals. Default: 0.9 */
+  readonly share?: number
   /** Does it run only with `--large`? */
   readonly isLarge?: boolean
 }
@@ -57,7 +60,17 @@ export const bugs: readonly Bug[] = [
 const restarting = raftUpTo(3, 2).with({ faults: { crash: { max: 1 } } })
 const withServers = (raft: Protocol, count: number) => raft.with({ nodes: { server: { count } } })
 
+const deepGoals = deepMistakes.flatMap((mistake): Goal[] => {
+  const check: Check = { protocol: deepRaft(mistake), options: {}, expected: 'violated' }
+  const hunt: Check = { ...check, options: { order: 'hunt' } }
+  return [
+    { name: `deep-${mistake}-check`, checks: [check], must: 1, aim: 0.2 },
+    { name: `deep-${mistake}-hunt`, checks: [hunt], share: 0.5, must: 0.3, aim: 0.05 },
+  ]
+})
+
 export const goals: readonly Goal[] = [
+  ...deepGoals,
   { name: 'raft-2-terms-2-commands', checks: [holds(raftUpTo(2, 2))], must: 0.25, aim: 0.05 },
   { name: 'raft-3-terms-1-command', checks: [holds(raftUpTo(3, 1))], must: 0.5, aim: 0.1 },
   { name: 'raft-restart', checks: [holds(restarting)], must: 4, aim: 1 },

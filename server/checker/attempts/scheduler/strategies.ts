@@ -22,9 +22,11 @@ const messageSets: Strategy = {
     const { attempt, size, work } = standing
     const { some, many, large } = attempt.thresholds
     if (valuesRise) return work / 4
-    // Without a bound, the head start comes by degrees, so that the hunt can first look for a value that rises.
-    if (standing.isNetworkEndless)
-      return standing.isBounded ? portions(attempt, 500) + 8 * work : Math.min(portions(attempt, 50), 3 * work) + work
+    if (standing.isNetworkEndless) {
+      if (standing.isBounded) return portions(attempt, 500) + 8 * work
+      // The head start waits for the second turn, so that the hunt can first look for a value that rises.
+      return (since ? portions(attempt, 50) : 0) + work
+    }
     // If the states are finite, `complete` asks for all of them.
     if (attempt.options.complete) return 0
     const limit = attempt.options.states ?? Number.POSITIVE_INFINITY
@@ -115,15 +117,17 @@ const hunt: Strategy = {
   from: ({ thresholds }) => thresholds.first,
   share(standing, { leader, workOfOthers, valuesRise }) {
     const { attempt, size, work } = standing
-    const { many } = attempt.thresholds
+    const { few, many } = attempt.thresholds
     const headStart = portions(attempt, 10)
-    if (valuesRise) return headStart + 6 * (inHuntUnits(standing) + workOfOthers)
-    if (size > many && (leader === macroSteps || standing.isHugeAfter(8)))
-      return headStart + (work + workOfOthers) / 200
-    if (standing.isBounded) return 0
-    // A look for such a value. A short search does without it, unless it has a sign that it will not end.
     const all = inHuntUnits(standing) + workOfOthers
-    return Math.min(headStart, standing.networkGrows ? all / 4 : all / 10 - portions(attempt, 2))
+    if (valuesRise) return headStart + 6 * all
+    const multiplies = size > few && standing.isHugeAfter(8)
+    const ofLarge = size > many && (multiplies || leader === macroSteps) ? headStart + (work + workOfOthers) / 200 : 0
+    if (standing.isBounded) return ofLarge
+    // One long walk looks for such a value. A short search does without it, unless it seems to have no end.
+    const look = portions(attempt, 3)
+    if (standing.networkGrows) return Math.max(ofLarge, look + all / 20)
+    return Math.max(ofLarge, multiplies || all > 10 * look ? look : 0)
   },
   gives: 'runs',
   begin: (attempt) => new Hunts(attempt),

@@ -55,8 +55,8 @@ export class Hunt implements Schedule {
   #depths: Int32Array<ArrayBuffer>
   #deepest = 0
   #hunter: Hunter
-  /** Value of {@link #work} at which the current member's turn ends. */
-  #turnEnd = turn
+  /** Value of {@link #work} at which the current member's turn ends. The first lasts for one long walk. */
+  #turnEnd = 4 * turn
   /** Number of situations and step effects known before the current turn; see {@link Discoveries}. */
   #known = 0
   /** Number of steps that machines have taken before the current turn. */

@@ -20,7 +20,7 @@ export class Rounds implements Member {
   constructor(readonly hunt: HuntContext) {
     this.#walk = new GroupWalk(hunt)
     // More than three nodes form many more groups, and the other members less often get a quorum of them to act.
-    this.weight = this.#walk.roles.some((nodes) => nodes.length > 3) ? 6 : 1
+    this.weight = this.#walk.roles.some((nodes) => nodes.length > 3) ? 10 : 1
   }
 
   begin(): number {

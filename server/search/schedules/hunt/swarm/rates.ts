@@ -35,25 +35,35 @@ const choices = {
   /** A message that meets a cut is lost. Otherwise it waits. */
   lossAtCut: [0.3, 0.9, 1],
   /** Factor on the weight of a timer of a node that is cut off. */
-  timersBehindCut: [0.3, 1],
+  timersBehindCut: [0.1, 0.3, 1, 1],
   /** Factor on the weight of the kind of event that was the last. */
   repetition: [0.05, 0.05, 0.2, 1],
 } as const
 
-export type Rates = { readonly [Name in keyof typeof choices]: (typeof choices)[Name][number] }
+type Drawn = { readonly [Name in keyof typeof choices]: (typeof choices)[Name][number] }
+
+export interface Rates extends Drawn {
+  /** Draws how much the run prefers some events that are no deliveries, such as the timers of one name. */
+  weight(kind: number): number
+}
 
 export const oneOf = <T>(random: Random, values: readonly T[]): T => values[random.below(values.length)]
 
 export function drawRates(random: Random): Rates {
   const rates: Record<string, unknown> = { ...choices }
-  for (const name in choices) rates[name] = oneOf<unknown>(random, choices[name as keyof Rates])
-  return rates as Rates
+  for (const name in choices) rates[name] = oneOf<unknown>(random, choices[name as keyof Drawn])
+  return { ...(rates as Drawn), weight: (kind) => oneOf(random, weightsOf(kind)) }
 }
 
-/** Draws how often a run prefers a kind of event that is no delivery, such as the timers of one name. */
-export function drawWeight(random: Random, kind: number): number {
-  if (kind === ActionKind.tick) return oneOf(random, [1, 3, 10, 30])
-  if (kind === ActionKind.restart || kind === ActionKind.heal) return oneOf(random, [0.1, 1, 10])
-  if (isFault(kind) || kind === ActionKind.stabilise) return oneOf(random, [0.01, 0.03, 0.1, 0.3, 1])
-  return oneOf(random, [0.1, 0.3, 1, 1, 3])
+/** Rates at which every timer fires often, and most messages arrive. */
+export const busyRates = (random: Random): Rates => ({
+  ...drawRates(random),
+  ...{ hurry: 0.15, loss: 0, lateness: 0, patience: 0, whole: 0.8, cutAfterProgress: 0.05, timersBehindCut: 1 },
+  weight: () => 1,
+})
+
+function weightsOf(kind: number): readonly number[] {
+  if (kind === ActionKind.tick) return [1, 3, 10, 30]
+  if (kind === ActionKind.restart || kind === ActionKind.heal) return [0.1, 1, 10]
+  return isFault(kind) || kind === ActionKind.stabilise ? [0.01, 0.03, 0.1, 0.3, 1] : [0.1, 0.3, 1, 1, 3]
 }

@@ -1,14 +1,14 @@
 import { copyOf } from '../../../../semantics/index.js'
 import type { HuntContext, Member } from '../member.js'
 import { RareSteps } from './rareSteps.js'
-import { oneOf } from './rates.js'
+import { busyRates, drawRates, oneOf } from './rates.js'
 import { type Place, Walk } from './walk.js'
 
 /** Steps of machines in a walk, for each node. Most bugs need few, and the steps of short walks recur. */
 const lengths = { fromStart: [6, 6, 6, 10, 10, 10, 20, 20, 20, 20, 20, 40, 40, 40, 40], fromRareStep: [7, 14, 14, 28] }
 
-/** Is the nth walk as long as a walk may be? The first ones show early whether a value has no bound. */
-const isLong = (run: number): boolean => run % 32 === 0 || [1, 4, 8, 16].includes(run)
+/** One of so many walks from the start is as long as a walk may be. */
+const longEvery = 32
 
 /** Swarm walks from the start, and those that go on after a rare step of either kind of walk. */
 export function swarmOf(hunt: HuntContext): Member[] {
@@ -26,8 +26,10 @@ export function swarmOf(hunt: HuntContext): Member[] {
         const place = draw()
         const state = place?.state ?? hunt.start()
         const usual = model.nodes.length * oneOf(random, place ? lengths.fromRareStep : lengths.fromStart)
-        const length = !place && isLong(++runs) ? hunt.length : usual
-        walk = new Walk(hunt, length, hunt.depthOf(state), place)
+        const length = !place && runs % longEvery === 0 ? hunt.length : usual
+        // The first walk shows whether a value has no bound.
+        const rates = !place && runs++ === 0 ? busyRates(random) : drawRates(random)
+        walk = new Walk(hunt, rates, length, hunt.depthOf(state), place)
         return state
       },
       expand: (state) => walk.step(state),

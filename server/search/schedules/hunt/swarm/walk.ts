@@ -10,7 +10,7 @@ import { getOrMake } from '../../../../wire/collections.js'
 import { changesState, type Enabled, type HuntContext, isNeedless } from '../member.js'
 import { type Cut, cutLink, cutOff, noCut } from './cut.js'
 import { type Flight, Flights } from './flights.js'
-import { drawRates, drawWeight, oneOf, type Rates } from './rates.js'
+import { oneOf, type Rates } from './rates.js'
 
 /** Where a walk has been, so that another can go on from there. */
 export interface Place {
@@ -70,11 +70,12 @@ export class Walk {
    */
   constructor(
     readonly hunt: HuntContext,
+    rates: Rates,
     length: number,
     private depth: number,
     from?: Place,
   ) {
-    this.#rates = drawRates(hunt.random)
+    this.#rates = rates
     this.#flights = new Flights(hunt.model, from?.flights)
     this.#now = from?.now ?? 0
     this.#end = this.#now + length
@@ -243,15 +244,14 @@ export class Walk {
 
   /** The actions that may be possible, apart from deliveries. No machine runs to list them. */
   #kinds(admits: Filter | undefined): Kind[] {
-    const { random, expander } = this.hunt
-    const { successors } = expander.search
+    const { successors } = this.hunt.expander.search
     const kinds = new Map<Name, Kind>()
     const add = (kind: number, a: number, b: number) => {
       this.hunt.charge()
       const name = this.#nameOf(kind, a, b)
       if (admits?.(kind, a, name) === false) return
       const make = () => {
-        const weight = name === '' ? weightOfSending : getOrMake(this.#weights, name, () => drawWeight(random, kind))
+        const weight = name === '' ? weightOfSending : getOrMake(this.#weights, name, () => this.#rates.weight(kind))
         const isRepeated = name === this.#lastKind && kind !== ActionKind.tick && name !== ''
         return { name, weight: isRepeated ? weight * this.#rates.repetition : weight, actions: [] }
       }
@@ -282,7 +282,9 @@ export class Walk {
   /** Weight of an action among those of its kind. */
   #weightOf({ kind, a }: CodedAction): number {
     if (kind === ActionKind.timer) return this.#cut.isOff(a) ? this.#rates.timersBehindCut : 1
-    return kind === ActionKind.crash && a === this.#lastNode ? 1 + 2 * this.#rates.aim : 1
+    if (kind !== ActionKind.crash) return 1
+    // A crash matters most where a node has just acted, or can go on without what it has lost.
+    return (a === this.#lastNode ? this.#rates.aim : 0) + (this.#cut.isOff(a) ? 0.2 : 1)
   }
 
   #try({ kind, a, b }: CodedAction, name: Name): boolean {
