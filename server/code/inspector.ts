@@ -263,10 +263,11 @@ function withSession<T>(work: (session: Session) => T): T {
 /** Sends a command and returns its result. A session that is connected to its own thread answers at once. */
 function post<R>(session: Session, method: string, parameters: object): R {
   workDone.inspectorCalls++
-  let answer: R | undefined
+  let answer: { error: Error | null; result?: object } | undefined
+  // If a timeout ends this call, the callback gets an error later, and nobody could catch it there.
   session.post(method, parameters, (error: Error | null, result?: object) => {
-    if (error) throw error
-    answer = result as R
+    answer = { error, result }
   })
-  return answer as R
+  if (answer?.error) throw answer.error
+  return answer?.result as R
 }

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { sharedEngine } from '../../../protocols/drivers/sharedEngine.js'
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { retryTimeout } from '../../../server/checker/attempts/rules/retryTimeout.js'
+import { internalsOf } from '../../../server/code/inspector.js'
 import { evaluate, pure, TimedOut, withTimeout } from '../../../server/semantics/index.js'
 import { isEvaluating } from '../../../server/semantics/values/evaluate.js'
 
@@ -49,4 +50,12 @@ test('a shared engine survives an error, but not a timeout', () => {
   )
   assert.throws(() => withTimeout(300, () => guarded(spin)), TimedOut)
   assert.throws(() => guarded(() => 1), /Lua was stopped/)
+})
+
+test('a timeout inside a call of the inspector leaves no error behind', async () => {
+  const inspectForEver = () => {
+    for (;;) internalsOf(() => 1)
+  }
+  for (let round = 0; round < 10; round++) assert.throws(() => withTimeout(30, inspectForEver), TimedOut)
+  await new Promise(setImmediate)
 })
