@@ -114,7 +114,8 @@ function inHuntUnits({ search, work }: Standing): number {
 /** Finds the deep bug to which a search that multiplies never gets. Its long runs also show a value that has no bound. */
 const hunt: Strategy = {
   isRuledOut: isHuntRuledOut,
-  from: ({ thresholds }) => thresholds.first,
+  // A low limit on states asks for a small check.
+  from: ({ options, thresholds: { first, many } }) => (options.states && options.states <= many ? many : first),
   share(standing, { leader, workOfOthers, valuesRise }) {
     const { attempt, size, work } = standing
     const { few, many } = attempt.thresholds
