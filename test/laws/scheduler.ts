@@ -1,6 +1,8 @@
 /** Law 2 for the scheduler: with thresholds so small that all strategies take turns, a check agrees with the plain search. */
 import assert from 'node:assert/strict'
+import fc from 'fast-check'
 import type { Thresholds } from '../../server/checker/attempts/scheduler/thresholds.js'
+import { scouting } from '../../server/search/reductions/macroSteps/scout.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import { checkAt } from '../server/checker/withThresholds.js'
 import { protocolSpec } from './random/drawProtocols.js'
@@ -10,12 +12,33 @@ import { assertSameVerdicts, checked, type Law, limits, unlessRefused } from './
 import { aimedAt, watched } from './support/probes.js'
 
 /** With the smallest portion, each turn is as short as it can be. With the largest, a head start decides. */
-const portions = [1, 10, 100]
+const portions = [1, 30, 1000]
 
 function thresholdsOf(choice: number): Thresholds {
-  const unit = 1 + (choice % 3)
-  const [first, few, some, many, large] = [1, 2, 3, 4, 8].map((factor) => factor * unit)
-  return { first, few, some, many, large, renamings: 2, portion: portions[(choice >> 2) % portions.length] }
+  const unit = 1 + (choice % 2)
+  const [first, few, some, many] = [1, 2, 3, 4].map((factor) => factor * unit)
+  // From `large` on, partial order and symmetry are tried, which often leave nothing to the others.
+  const large = (choice >> 1) % 3 === 0 ? 8 * unit : limits.states
+  const portion = portions[(choice >> 4) % portions.length]
+  return { first, few, some, many, large, renamings: 2, weighsSavings: false, portion }
+}
+
+/** Half of the protocols allow every strategy. */
+const protocols = fc.oneof(
+  protocolSpec,
+  protocolSpec
+    .filter(({ timing, capacity, network }) => timing.kind === 'asynchronous' && !capacity && !network.connections)
+    .map((spec): ProtocolSpec => ({ ...spec, growing: undefined, network: { ...spec.network, order: 'unordered' } })),
+)
+
+async function checkScheduled(spec: ProtocolSpec, choice: number): Promise<CheckReport | undefined> {
+  const { patience } = scouting
+  scouting.patience = 2
+  try {
+    return await unlessRefused(() => checkAt(thresholdsOf(choice), protocolOf(spec), limits))
+  } finally {
+    scouting.patience = patience
+  }
 }
 
 /** Random invariants mostly fail at once. So one is added that holds, or that fails only in the last state that is seen. */
@@ -38,12 +61,12 @@ function deciderOf({ statistics: { reductions = {}, complete }, properties, limi
 }
 
 export const scheduler: Law = {
-  protocols: protocolSpec,
+  protocols,
   async verify({ spec, choice }) {
     const aimed = await withLateVerdict(spec, choice)
     const plain = aimed && (await checked(protocolOf(aimed), { reductions: 'none' }))
     if (!plain) return undefined
-    const scheduled = await unlessRefused(() => checkAt(thresholdsOf(choice >> 3), protocolOf(aimed), limits))
+    const scheduled = await checkScheduled(aimed, choice >> 3)
     // A strategy may meet a fault of a machine that lies beyond the limit of the plain search.
     assert.ok(scheduled || plain.limits.length > 0, 'Only the scheduled check is refused.')
     if (!scheduled) return undefined

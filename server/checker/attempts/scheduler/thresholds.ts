@@ -12,6 +12,8 @@ export const thresholds = {
   large: 5_000_000,
   /** Renamings from which symmetry alone saves time: a state then takes five to ten times as long. */
   renamings: 24,
+  /** Are macro steps given up if a sample shows that they save few states? */
+  weighsSavings: true,
   /** Work between two looks at the clock; see `workOf`. Head starts are multiples of it. */
   portion: 20_000,
 }

@@ -118,7 +118,7 @@ export class MacroSteps implements Contender {
   #begin(names: readonly string[]): Turns {
     const [symmetry] = this.#symmetries
     const options = {
-      macroSteps: new MacroTask(),
+      macroSteps: new MacroTask(!this.attempt.thresholds.weighsSavings),
       memory: (this.attempt.options.memory ?? defaultMemory) / 2,
       ...(symmetry.length > 0 && { reductions: { symmetry } }),
     }
