@@ -231,12 +231,14 @@ let shared: { session?: Session } | undefined
 /** Runs work that may read many objects. They share a session, which halves the time for each. */
 export function inOneSession<T>(work: () => T): T {
   if (shared) return work()
-  shared = {}
+  // A timeout may come between any two of these statements, and must not leave a closed session behind.
+  const own: { session?: Session } = {}
   const level = defer(() => {
-    shared?.session?.disconnect()
     shared = undefined
+    own.session?.disconnect()
   })
   try {
+    shared = own
     return work()
   } finally {
     unwind(level)

@@ -5,9 +5,7 @@ import { type OrderRead, TimedOut } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { Orders } from '../cluster/tasks.js'
 import type { Evidence } from './evidence.js'
-import type { Scheduler } from './scheduler/scheduler.js'
 import type { Thresholds } from './scheduler/thresholds.js'
-import type { Turns } from './scheduler/turns.js'
 
 /** Why an attempt is made; see `purposes.ts`. */
 export type Purpose = Heir | 'asked' | 'incident' | 'sendOrder' | 'reduction' | 'verification' | 'hunt'
@@ -23,9 +21,17 @@ export interface Attempt {
   readonly evidence: Evidence
   readonly thresholds: Thresholds
   /** Set if it belongs to a strategy. The attempts that follow it up share these turns. */
-  readonly turns?: Turns
+  readonly turns?: Allowance
   /** May it, or an attempt that it follows up, run the user's code in states that no run reaches? */
   readonly isSpeculative?: boolean
+}
+
+/** The work that an attempt may do before it has to wait; see `scheduler/turns.ts`. */
+export interface Allowance {
+  readonly isStopped: boolean
+  readonly workLeft: number
+  /** Counts work, and waits while none is left. @param search the one that has done it, unless that is a nested one */
+  spend(work: number, search?: Search): Proposals<void>
 }
 
 /** What a search takes for granted in order to merge states, until a step disproves it. */
@@ -57,7 +63,7 @@ export interface Probe {
  * - `suspend`, in a pause, to suspend all attempts that share these turns. Their proposer gets `undefined`, and
  *   continues them by yielding the same proposal again.
  */
-export type Request = Proposal | { readonly probe: Probe; readonly hasGrace?: true } | { readonly suspend: Turns }
+export type Request = Proposal | { readonly probe: Probe; readonly hasGrace?: true } | { readonly suspend: Allowance }
 
 export type Proposals<Result = CheckReport> = Generator<Request, Result, CheckReport | undefined>
 
@@ -77,11 +83,20 @@ export interface FollowUp {
   onReport?(report: CheckReport): Proposals
 }
 
+export type StrategyName = 'messageSets' | 'proofs' | 'macroSteps' | 'symmetry' | 'hunt' | 'variants'
+
+/** The scheduler of an attempt, as rules see it. */
+export interface Scheduling {
+  /** Does the search go on only for shorter runs, or without the hope of an end? Then no reduction of it is of use. */
+  readonly isLeftToOthers: boolean
+  enlist(name: StrategyName): FollowUp | undefined
+}
+
 /** @returns `undefined` if the rule does not apply to the attempt */
 export type Rule = (
   attempt: Attempt,
   secondsLeft: () => number | undefined,
-  scheduler: Scheduler,
+  scheduler: Scheduling,
 ) => FollowUp | undefined
 
 /** Proposes an attempt that never waits. */

@@ -4,7 +4,7 @@
  */
 
 import type { Heir } from '../../search/index.js'
-import type { Purpose, Rule } from './attempt.js'
+import type { Purpose, Rule, StrategyName } from './attempt.js'
 import { lookBeyondBound } from './rules/beyondBound.js'
 import { seekErrorsBeyondGoals } from './rules/beyondGoals.js'
 import { chooseReductions } from './rules/chooseReductions.js'
@@ -22,9 +22,13 @@ import { allowAnySendOrder } from './rules/sendOrder.js'
 import { measureSymmetry } from './rules/symmetryGain.js'
 import { verifyReductions } from './rules/verifyReductions.js'
 import { liftBound } from './rules/withoutBound.js'
-import { beside } from './scheduler/scheduler.js'
-import { strategies } from './scheduler/strategies.js'
 import { repeatInOneThread } from './strategies/macroSteps.js'
+
+/** A strategy takes turns with the search; see `scheduler`. Its place among the rules is where its verdicts join. */
+const beside =
+  (name: StrategyName): Rule =>
+  (_attempt, _secondsLeft, scheduler) =>
+    scheduler.enlist(name)
 
 /** These decide a protocol in whole ticks of one length. */
 const inTicks: readonly Rule[] = [
@@ -35,8 +39,7 @@ const inTicks: readonly Rule[] = [
   liftBound, // `within` leaves liveness unknown: search with a network that is a set.
   verifyReductions, // `reductions: 'verify'`: search with each reduction, and compare.
   chooseReductions, // The states are many: pause, and try reductions.
-  // These take turns with the search, by the table in `scheduler/strategies.ts`. Here their verdicts join its report.
-  ...[strategies.macroSteps, strategies.symmetry, strategies.messageSets, strategies.hunt].map(beside),
+  ...(['macroSteps', 'symmetry', 'messageSets', 'hunt'] as const).map(beside),
   lookBeyondBound, // A property holds, but the bound has cut states: probe for a violation a little beyond it.
   noteMessageBound, // No search: say which verdicts still depend on a bound on messages.
 ]
@@ -47,7 +50,7 @@ const inRealTime: readonly Rule[] = [
 const ofCheck: readonly Rule[] = [
   ...inRealTime,
   roundLess, // A run may exist only because drift was rounded: search with finer ticks.
-  beside(strategies.variants), // Their verdicts come from whole checks, so no finer tick has to confirm them.
+  beside('variants'), // Their verdicts come from whole checks, so no finer tick has to confirm them.
   sayWhy, // No search: say what has ruled out each stronger one.
   showEveryFailure, // `everyFailure`: probe for the other places that throw, hang or break an invariant.
   reuseIds, // A node makes ids without end: search with ids that come again.
@@ -75,7 +78,7 @@ export const purposes: Readonly<Record<Purpose, Traits>> = {
   variant: { rules: ofCheck, inherits: 'variant', isSpeculative: true },
   lessRounding: { rules: inRealTime, inherits: 'lessRounding', isSpeculative: true },
   finerTick: { rules: inTicks, inherits: 'finerTick', isSpeculative: true },
-  messageSets: { rules: [dropPremise, beside(strategies.proofs)], inherits: 'messageSets', isSpeculative: true },
+  messageSets: { rules: [dropPremise, beside('proofs')], inherits: 'messageSets', isSpeculative: true },
   proofs: { rules: [dropPremise], inherits: 'proofs', isSpeculative: true },
   macroSteps: { rules: [dropPremise, lookBeyondBound, repeatInOneThread], inherits: 'macroSteps', isSpeculative: true },
   sharedHunt: { rules: [dropPremise], inherits: 'sharedHunt', isSpeculative: true },

@@ -19,9 +19,9 @@ import {
   type Proposal,
   type Proposals,
   type Rule,
+  type Scheduling,
 } from '../attempt.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../merge.js'
-import type { Scheduler } from '../scheduler/scheduler.js'
 
 /** State limits of trial searches: with partial-order reduction (`ordered`), and with symmetry (`probe`). */
 const maxTrialStates = { ordered: 10_000, probe: 500 }
@@ -78,7 +78,7 @@ class ReductionChoice implements FollowUp {
 
   constructor(
     readonly attempt: Attempt,
-    readonly scheduler: Scheduler,
+    readonly scheduler: Scheduling,
   ) {
     this.#isAsked = attempt.options.reductions === 'auto'
     this.#maxStates = this.#isAsked ? attempt.thresholds.some : attempt.thresholds.large

@@ -7,7 +7,7 @@ import type { Search, SearchOptions } from '../../../search/index.js'
 import { sumOf } from '../../../wire/collections.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { searchedSteps } from '../../sentences.js'
-import type { Attempt, FollowUp, Proposals, Rule } from '../attempt.js'
+import type { Attempt, FollowUp, Proposals, Scheduling, StrategyName } from '../attempt.js'
 import { Standing } from './standing.js'
 import { strategies } from './strategies.js'
 import type { Contender, Field, Known, Strategy } from './strategy.js'
@@ -23,14 +23,7 @@ interface Entry {
   begunAt?: number
 }
 
-/** The rule that lets a strategy take turns with the search. Its place among the rules is where its verdicts join. */
-export const beside =
-  (strategy: Strategy): Rule =>
-  (attempt, _, scheduler) =>
-    strategy.isRuledOut(attempt) ? undefined : scheduler.enlist(strategy)
-
-export class Scheduler {
-  /** Does the search go on only for shorter runs, or without the hope of an end? Then no reduction of it is of use. */
+export class Scheduler implements Scheduling {
   isLeftToOthers = false
   /** Was some strategy getting somewhere at the last pause? */
   hasLeader = false
@@ -52,7 +45,9 @@ export class Scheduler {
     return sumOf(this.#entries, workOf)
   }
 
-  enlist(strategy: Strategy): FollowUp {
+  enlist(name: StrategyName): FollowUp | undefined {
+    const strategy = strategies[name]
+    if (strategy.isRuledOut(this.attempt)) return undefined
     const contender = strategy.begin(this.attempt)
     const entry = { strategy, contender }
     const order: Strategy[] = Object.values(strategies)

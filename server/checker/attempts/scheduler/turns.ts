@@ -2,13 +2,13 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { NewIncident, type Search, type SearchOptions, workOf } from '../../../search/index.js'
 import type { CheckReport } from '../../../wire/report.js'
-import type { Attempt, Proposal, Proposals, Rule } from '../attempt.js'
+import type { Allowance, Attempt, Proposal, Proposals, Rule } from '../attempt.js'
 
 /** A search that pauses by its size does so again when it has grown by this factor. */
 export const pauseFactor = 1.25
 
 /** An attempt that takes turns, with all that follow it up. */
-export class Turns {
+export class Turns implements Allowance {
   /** Includes the work of the attempts to which it gives turns itself. */
   work = 0
   /** Present if it has ended without an error. */
@@ -29,23 +29,17 @@ export class Turns {
     this.proposal = { ...proposal, turns: this }
   }
 
-  /** Itself and the turns within which it runs, the outermost first. */
-  get #chain(): Turns[] {
-    const outer = this.giver.turns
-    return outer ? [...outer.#chain, this] : [this]
-  }
-
   get isStopped(): boolean {
-    return this.#chain.some((each) => each.#isStopped)
+    return this.#isStopped || this.giver.turns?.isStopped === true
   }
 
   get workLeft(): number {
-    return Math.min(...this.#chain.map((each) => each.#allowedWork - each.work))
+    return Math.min(this.#allowedWork - this.work, this.giver.turns?.workLeft ?? Number.POSITIVE_INFINITY)
   }
 
   /** Begins the attempt, or continues it. */
-  *give(work = this.giver.thresholds.portion): Proposals<void> {
-    this.#allowedWork = this.work + work
+  *give(): Proposals<void> {
+    this.#allowedWork = this.work + this.giver.thresholds.portion
     try {
       this.report = yield this.proposal
       if (!this.report) return
@@ -64,12 +58,11 @@ export class Turns {
     yield* this.give()
   }
 
-  /** Counts work, and waits until no turn in the chain is used up. */
-  *spend(work: number): Proposals<void> {
-    const chain = this.#chain
-    for (const each of chain) each.work += work
-    while (!this.isStopped && this.workLeft <= 0)
-      yield { suspend: chain.find((each) => each.work >= each.#allowedWork)! }
+  *spend(work: number, search = this.search): Proposals<void> {
+    this.work += work
+    this.search = search
+    if (this.giver.turns) yield* this.giver.turns.spend(work)
+    if (!this.isStopped && this.work >= this.#allowedWork) yield { suspend: this }
   }
 }
 
@@ -98,9 +91,8 @@ export const takeTurns: Rule = ({ turns, options, thresholds }) => {
       nextSize.set(searched.options, search.states.size * pauseFactor)
       const [before, now] = [counted, search.schedule.work ?? workOf(search.countsNow())]
       counted = now
-      turns.search = search
       // A search that has begun again counts from 0.
-      yield* turns.spend(now < before ? now : now - before)
+      yield* turns.spend(now < before ? now : now - before, search)
       return turns.isStopped
     },
   }
