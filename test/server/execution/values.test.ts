@@ -48,7 +48,12 @@ test('a machine has the name of its variable, and the console prints one line fo
   await notebook.run()
   const lamp = '[Machine lamp: 1 state]'
   assert.match(notebook.texts[4], /\[cause\]: \[Machine: 1 state\]/)
-  assert.deepEqual(notebook.texts.slice(0, 4), [lamp, lamp, '[Machine spare: 1 state]', '{ lamp: [Machine: 1 state] }\n'])
+  assert.deepEqual(notebook.texts.slice(0, 4), [
+    lamp,
+    lamp,
+    '[Machine spare: 1 state]',
+    '{ lamp: [Machine: 1 state] }\n',
+  ])
 })
 
 test('the objects of XState and of the library do not unfold inside other data', async () => {

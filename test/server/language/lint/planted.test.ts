@@ -28,7 +28,7 @@ const planted: { readonly [code: string]: Plant } = {
       "askToWrite: send('server1', ({ context }) => ({\n      type: 'inquiry'",
     ],
   ],
-  PN105: ['primary-backup', ['starting: { always', 'starting: { on: { request: {} }, always']],
+  PN105: ['raft', ['follower: { after:', 'follower: { on: { vote: {} }, after:']],
   PN106: ['leases-and-clocks', [", { type: 'grant' }) },", ", { type: 'ping' }) },"]],
   PN107: ['primary-backup', ["askAgainToRead: send('server2'", "askAgainToRead: send('server3'"]],
   PN108: ['raft', ['{ actions: reply(acknowledgement) }', "{ actions: reply({ type: 'appended', success: false }) }"]],
