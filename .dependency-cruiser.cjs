@@ -117,6 +117,7 @@ const allowed = {
   ],
   'server/text': ['server/plots', 'server/wire'],
   'server/execution': [
+    'server/code',
     'server/threads',
     'server/wire',
     'server/exchange',

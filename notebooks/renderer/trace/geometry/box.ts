@@ -16,6 +16,14 @@ export interface Line {
   readonly y2: number
 }
 
+/** A row of the diagram. */
+export interface Row {
+  readonly top: number
+  readonly height: number
+  /** The centre, where the row's marks are. */
+  readonly y: number
+}
+
 /** A vertical range of y coordinates. */
 export interface Extent {
   readonly top: number

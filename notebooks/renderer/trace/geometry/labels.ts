@@ -4,11 +4,10 @@
  */
 
 import { type Arrow, piecesOf, tipOf } from './arrows.js'
-import { around, type Box, type Extent, everywhere, meets } from './box.js'
+import { around, type Box, type Extent, everywhere, meets, type Row } from './box.js'
 import { losses, lossOf, type TextLine, type Wording } from './labelTexts.js'
 import { gutter, type Lanes } from './lanes.js'
 import type { Mark } from './marks.js'
-import type { Row } from './rows.js'
 import { areClear, reach, type Shape, shapeOfBox, shapeOfLine } from './shape.js'
 import { type Spot, spotsAlong, spotsBeside, spotsLedFrom } from './spots.js'
 

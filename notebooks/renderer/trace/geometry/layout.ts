@@ -14,7 +14,7 @@ import { type Slot, slotOfSteps } from '../reading/slots.js'
 import { statesOf } from '../reading/states.js'
 import { type View, wholeView } from '../reading/view.js'
 import { type Arrow, arrowsOf } from './arrows.js'
-import type { Box } from './box.js'
+import type { Box, Row } from './box.js'
 import { Labels } from './labels.js'
 import { wordingsOf } from './labelTexts.js'
 import { untangled } from './laneOrder.js'
@@ -22,7 +22,7 @@ import { gutter, type Lanes, lanesOfNodes, type Stretch, stretchesOf, takes } fr
 import { type Mark, markAt, marksOf } from './marks.js'
 import { type Notice, noticesOf } from './notices.js'
 import { type PartitionBand, partitionsOf } from './partitions.js'
-import { leastHeights, type Row, rowsOf, withRoom } from './rows.js'
+import { leastHeights, rowsOf, withRoom } from './rows.js'
 import { spaced } from './spacing.js'
 
 export interface Layout extends Lanes {

@@ -5,11 +5,10 @@ import { fitting, type Measure } from '../../textWidth.js'
 import { areApart } from '../reading/notes.js'
 import { type Slot, slotText } from '../reading/slots.js'
 import { type Arrow, piecesOf } from './arrows.js'
-import { around, type Box, meets, partOf } from './box.js'
+import { around, type Box, meets, partOf, type Row } from './box.js'
 import { gutter } from './lanes.js'
 import type { Mark } from './marks.js'
 import type { PartitionBand } from './partitions.js'
-import type { Row } from './rows.js'
 
 export interface Notice {
   readonly slot: number

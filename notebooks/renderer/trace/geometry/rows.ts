@@ -2,17 +2,10 @@
 import { walked } from '../../../../server/wire/exploring/exploring.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
 import type { Arrow } from './arrows.js'
+import type { Row } from './box.js'
 import type { Labels } from './labels.js'
 import { losses } from './labelTexts.js'
 import type { Mark } from './marks.js'
-
-/** In CSS pixels, as are all sizes below. */
-export interface Row {
-  readonly top: number
-  readonly height: number
-  /** The centre, where the row's marks are. */
-  readonly y: number
-}
 
 /** Rows are as high as this total allows, which a laptop shows below a title and a short cell. */
 const screenPx = 400

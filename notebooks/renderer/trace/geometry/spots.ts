@@ -1,10 +1,9 @@
 /** Possible places for a label, the best first. */
 import { getOrMake } from '../../../../server/wire/collections.js'
 import { type Arrow, pointOn } from './arrows.js'
-import { around, type Box, type Extent, type Line, type Point } from './box.js'
+import { around, type Box, type Extent, type Line, type Point, type Row } from './box.js'
 import { gutter } from './lanes.js'
 import type { Mark } from './marks.js'
-import type { Row } from './rows.js'
 
 export type Size = Pick<Box, 'width' | 'height'>
 
