@@ -1,7 +1,9 @@
 /** Style sheet for walks. */
 export const exploreStyle = `
 .pn-explorer { container-type: inline-size; max-width: 1280px; }
-.pn .pn-explorer > .pn-headline { margin-bottom: 6px; }
+/* The notes stay beside the heading, so that the next steps stay under the pointer. */
+.pn .pn-explorer > .pn-headline { flex-wrap: nowrap; margin-bottom: 6px; }
+.pn-explorer > .pn-headline > p { flex: 1; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .pn-reach { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; font-size: 12px; margin: 8px 0 2px; } .pn-reach select { flex: 1; }
 .pn-reach input:not([type=checkbox]) {
   flex: 1; min-width: 120px; font: inherit; padding: 3px 6px; color: var(--vscode-input-foreground, inherit);

@@ -2,13 +2,11 @@
 export const reportStyle = `
 .pn-check { container-type: inline-size; max-width: 1280px; }
 .pn-good { color: var(--pn-good); } .pn-bad { color: var(--pn-bad); } .pn-open { color: var(--pn-open); }
-.pn-headline { display: flex; gap: 0 8px; align-items: baseline; padding: 2px 0; }
-.pn-headline > svg { align-self: flex-start; margin-top: 2px; stroke-width: 2.2; }
-.pn-headline > span, .pn-headline h3 { color: var(--pn-fg); } .pn-headline h3 { font-size: 15px; line-height: 22px; }
-.pn-headline > p { flex: 1 1 120px; min-width: 120px; margin-left: 4px; font-size: 12px; color: var(--pn-muted); overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 /* Notes that do not fit beside the heading go below it as a whole. */
-.pn-check > .pn-headline:not(.pn-bad) { flex-wrap: wrap; padding-left: 26px; } .pn-check > .pn-headline:not(.pn-bad) > :first-child { margin-left: -26px; }
-.pn .pn-check > .pn-headline:not(.pn-bad) > p { flex: 0 1 auto; margin-left: 0; white-space: normal; } .pn-check > .pn-headline:not(.pn-bad) > h3 { margin-right: 4px; }
+.pn-headline { position: relative; display: flex; flex-wrap: wrap; gap: 0 12px; align-items: baseline; padding: 2px 0; }
+.pn-headline:has(> svg) { padding-left: 26px; } .pn-headline > svg { position: absolute; top: 4px; left: 0; stroke-width: 2.2; }
+.pn-headline > span, .pn-headline h3 { min-width: 0; color: var(--pn-fg); } .pn-headline h3 { font-size: 15px; line-height: 22px; }
+.pn-headline > p { min-width: 0; font-size: 12px; color: var(--pn-muted); }
 .pn .pn-reason { font-size: 14px; line-height: 21px; margin: 2px 0 8px; }
 .pn .pn-aftermath { margin: 2px 0 6px; }
 .pn code { font: .92em var(--pn-code); color: inherit; padding: 1px 3px; border-radius: 3px; background: var(--vscode-textCodeBlock-background, #8882); }
@@ -74,8 +72,7 @@ export const reportStyle = `
 .pn-large dt { font-weight: 600; font-variant-numeric: tabular-nums; text-align: right; }
 
 @container (max-width: 640px) {
-  .pn-headline, .pn .pn-properties, .pn-foot { flex-wrap: wrap; }
-  .pn-headline h3 { flex: 1 1 80%; } .pn .pn-headline > p { margin-left: 0; } .pn .pn-headline > svg ~ p { margin-left: 26px; }
+  .pn .pn-properties, .pn-foot { flex-wrap: wrap; }
   .pn .pn-assumed { flex-basis: 100%; }
   .pn .pn-assumed + button { margin-left: 22px; }
   .pn-verdicts, .pn-verdicts tbody, .pn-verdicts tr { display: block; }

@@ -17,7 +17,7 @@ export function Heading({ tone, notes = [], children }: Props) {
     <header class={`pn-headline ${tone ? `pn-${tone}` : ''}`}>
       {tone && <ToneIcon tone={tone} size={18} />}
       <h3>{children}</h3>
-      {aside && <p title={aside}>{aside}</p>}
+      {aside && <p>{aside}</p>}
     </header>
   )
 }

@@ -21,9 +21,6 @@ interface Props {
 export function Stepper({ moves, isSilent, onKeyDown, children }: Props) {
   return (
     <div class="pn-stepper">
-      <output class="pn-now" aria-live={isSilent ? 'off' : 'polite'}>
-        {children}
-      </output>
       <div class="pn-toolbar" role="toolbar" aria-label={l10n.t('Select a step')} onKeyDown={onKeyDown}>
         {moves.map(({ icon, title, isPossible, go }) => (
           // Avoid the `disabled` attribute, which would make the button lose focus at the end of the trace.
@@ -39,6 +36,9 @@ export function Stepper({ moves, isSilent, onKeyDown, children }: Props) {
           </button>
         ))}
       </div>
+      <output class="pn-now" aria-live={isSilent ? 'off' : 'polite'}>
+        {children}
+      </output>
     </div>
   )
 }

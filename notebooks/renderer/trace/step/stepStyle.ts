@@ -4,9 +4,9 @@ export const stepStyle = `
 .pn-screen.pn-columns { grid-template-columns: minmax(0, 1fr) var(--pn-panel); }
 .pn-panel { display: flex; flex-direction: column; border-top: 1px solid var(--pn-border); }
 .pn-columns > .pn-panel { max-height: 480px; min-height: 100%; border-top: 0; border-left: 1px solid var(--pn-border); }
-.pn-stepper { position: relative; padding: 8px 12px 6px; }
-.pn-now { display: block; font-size: 12px; }
-.pn-toolbar { position: absolute; top: 5px; right: 6px; display: flex; gap: 2px; }
+.pn-stepper { padding: 8px 12px 6px; font-size: 12px; }
+/* The text flows around the buttons, as long as its output element is inline. */
+.pn-toolbar { float: right; margin: -3px -6px -4px 6px; display: flex; gap: 2px; }
 .pn .pn-stepper [aria-disabled=true] { opacity: .35; cursor: default; }
 /* Room for two lines, so that the state below stays in its place from step to step. */
 .pn-happening { display: block; min-height: 36px; margin-top: 3px; font-size: 13px; line-height: 18px; overflow-wrap: anywhere; }
