@@ -38,6 +38,7 @@ const cjs = {
   },
 }
 const esm = { ...node, format: 'esm' }
+const browser = { platform: 'browser', format: 'esm', target: 'es2022', jsx: 'automatic', jsxImportSource: 'preact' }
 
 /**
  * TypeScript has thousands of warm functions and no hot loop. With its usual inlining, V8 spends more time on optimising
@@ -70,23 +71,12 @@ const bundles = [
     startsQuickly: true,
     isForeign: true,
   },
-  {
-    file: 'renderer.js',
-    entry: 'notebooks/renderer/index.tsx',
-    options: {
-      platform: 'browser',
-      format: 'esm',
-      target: 'es2022',
-      jsx: 'automatic',
-      jsxImportSource: 'preact',
-      loader: { '.css': 'text' },
-    },
-    names: 'short',
-  },
-  ...['plots', 'explore/map'].map((folder) => ({
+  { file: 'renderer.js', entry: 'notebooks/renderer/index.tsx', options: browser, names: 'short' },
+  { file: 'whole-renderer.js', entry: 'notebooks/renderer/index.tsx', options: browser, names: 'short' },
+  ...['further', 'plots', 'explore/map'].map((folder) => ({
     file: `${basename(folder)}.js`,
     entry: `notebooks/renderer/${folder}/entry.tsx`,
-    options: { platform: 'browser', format: 'esm', target: 'es2022', jsx: 'automatic', jsxImportSource: 'preact' },
+    options: browser,
     names: 'short',
   })),
   {
@@ -152,10 +142,14 @@ const bundleLua = {
   },
 }
 
-/** The renderer fetches what draws plots or maps when there is one to draw. Each bundle is named after its folder. */
+/**
+ * The renderer fetches what draws plots, maps or further reports when there is one to draw. Each bundle is named after
+ * its folder. An exported page can fetch nothing, so it has the whole renderer.
+ */
 const loadOnDemand = {
   name: 'load on demand',
-  setup({ onResolve }) {
+  setup({ initialOptions, onResolve }) {
+    if (initialOptions.outfile.endsWith('whole-renderer.js')) return
     onResolve({ filter: /\/entry\.js$/ }, ({ kind, path, resolveDir }) =>
       kind === 'dynamic-import'
         ? { path: `./${basename(join(resolveDir, path, '..'))}.js`, external: true }

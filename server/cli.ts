@@ -20,7 +20,7 @@ runProcess((own) =>
     ...own,
     args: process.argv.slice(2),
     kernelPath: existsSync(bundled) ? bundled : join(here, 'kernel.js'),
-    viewerPath: existsSync(bundled) ? join(here, 'renderer.js') : join(here, '../../dist/renderer.js'),
+    viewerPath: existsSync(bundled) ? join(here, 'whole-renderer.js') : join(here, '../../dist/whole-renderer.js'),
     chartWorkerPath: join(here, existsSync(bundled) ? 'chart-worker.cjs' : 'charts/chartWorker.js'),
     types: {
       worker: join(here, existsSync(bundled) ? 'type-service.cjs' : 'typeServiceWorker.js'),

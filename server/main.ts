@@ -173,7 +173,7 @@ function placesBeside(here: string): {
         typeWorker: bundle,
         typesRoot: join(here, 'types'),
         kernel: join(here, 'kernel.cjs'),
-        viewer: join(here, 'renderer.js'),
+        viewer: join(here, 'whole-renderer.js'),
         chartWorker: join(here, 'chart-worker.cjs'),
         rules: join(here, '../extension/rules'),
       }
@@ -181,7 +181,7 @@ function placesBeside(here: string): {
         typeWorker: join(here, 'typeServiceWorker.js'),
         typesRoot: resolve(here, '../..'),
         kernel: join(here, 'kernel.js'),
-        viewer: resolve(here, '../../dist/renderer.js'),
+        viewer: resolve(here, '../../dist/whole-renderer.js'),
         chartWorker: join(here, 'charts/chartWorker.js'),
         rules: resolve(here, '../../extension/rules'),
       }

@@ -11,20 +11,15 @@ import { l10n } from '../../server/wire/text/l10n.js'
 import type { DisplayedValue } from '../../server/wire/value/display.js'
 import { BesideView } from './beside/BesideView.js'
 import { MachineView } from './chart/MachineView.js'
-import { DoubtView } from './doubt/DoubtView.js'
-import { ExplorerView } from './explore/ExplorerView.js'
-import { FrontierView } from './frontier/FrontierView.js'
+import type { FurtherReport } from './further/entry.js'
+import { LazyView } from './further/LazyView.js'
 import { type Host, HostContext } from './host.js'
-import { LogView } from './log/LogView.js'
 import { LazyLivePlots, LazyPlots } from './plots/LazyPlots.js'
 import { ProtocolView } from './protocol/ProtocolView.js'
 import { CheckView } from './report/CheckView.js'
 import { Linked } from './report/Code.js'
 import { AgeNote, ageStyle } from './report/frame/AgeNote.js'
-import { SimulationView } from './simulation/SimulationView.js'
-import { SweepView } from './simulation/SweepView.js'
 import { style } from './style.js'
-import { ValueView } from './value/ValueView.js'
 
 export interface Mounted {
   /** Opens the trace of a property at a step. Ignored if the output does not have the trace. */
@@ -90,15 +85,17 @@ interface Shown extends Reports {
   readonly value: DisplayedValue
 }
 
+const onDemand = (report: FurtherReport) => <LazyView report={report} />
+
 const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Element } = {
   check: (report) => <CheckView report={report} />,
-  doubt: (report) => <DoubtView report={report} />,
-  frontier: (report) => <FrontierView report={report} />,
-  simulation: (report) => <SimulationView report={report} />,
-  sweep: (report) => <SweepView report={report} />,
-  exploration: (first) => <ExplorerView first={first} />,
+  doubt: onDemand,
+  frontier: onDemand,
+  simulation: onDemand,
+  sweep: onDemand,
+  exploration: onDemand,
   plots: (group) => <LazyPlots value={group} />,
-  logReport: (report) => <LogView report={report} />,
+  logReport: onDemand,
   protocol: (card) => <ProtocolView card={card} />,
   machine: (first) => <MachineView first={first} />,
   trace: (value) => <BesideView value={value} />,
@@ -107,7 +104,7 @@ const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Eleme
       <Linked text={text.trimEnd()} links={links} />
     </pre>
   ),
-  value: ({ display }) => <ValueView display={display} />,
+  value: onDemand,
   live: (value) => <LazyLivePlots value={value} />,
 }
 

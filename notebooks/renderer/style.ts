@@ -1,10 +1,6 @@
 import { chartStyle } from './chart/chartStyle.js'
-import { doubtStyle } from './doubt/doubtStyle.js'
-import { exploreStyle } from './explore/exploreStyle.js'
 import { reportStyle } from './report/reportStyle.js'
-import { campaignStyle } from './simulation/campaignStyle.js'
 import { traceStyle } from './trace/traceStyle.js'
-import { valueStyle } from './value/valueStyle.js'
 import { variables } from './variables.js'
 
 /** The style sheet. Colours are VS Code's theme variables. No meaning is shown by colour alone. */
@@ -43,9 +39,8 @@ export const style = `
   white-space: nowrap; font-weight: 400;
 }
 
-${reportStyle}${traceStyle}${exploreStyle}
+${reportStyle}${traceStyle}
 ${chartStyle}
-${campaignStyle}${doubtStyle}${valueStyle}
 .pn .pn-budgets { margin: 4px 0; min-width: min(100%, 560px); }
 .pn-budgets tbody th { position: static; white-space: normal; color: inherit; font-weight: 600; max-width: 320px; }
 .pn-budgets tbody th .pn-verdict { white-space: normal; } .pn-budgets .pn-verdict > span { color: var(--pn-fg); }

@@ -2,13 +2,14 @@
 
 import { l10n } from '../../../server/wire/text/l10n.js'
 import type { Trace } from '../../../server/wire/trace/trace.js'
+import { pageWide } from '../pageWide.js'
 
 export interface PageTrace {
   readonly protocol: string
   readonly trace: Trace
 }
 
-const registered = new Set<PageTrace>()
+const registered = pageWide('traces', new Set<PageTrace>())
 
 /** Adds traces. @returns a function that removes them */
 export function addPageTraces(protocol: string, traces: readonly Trace[]): () => void {

@@ -30,6 +30,12 @@ test('the bundle is small, complete in itself, and evaluates no text as code', a
   assert.deepEqual(foreign, [])
 })
 
+test('so is what draws values and further reports', async () => {
+  const { text } = await bundled('notebooks/renderer/further/entry.tsx')
+  assert.ok(gzipSync(text).length < 84_000)
+  assert.doesNotMatch(text, /\beval\(|new Function\b/)
+})
+
 test('so is what draws maps', async () => {
   const { text } = await bundled('notebooks/renderer/explore/map/entry.tsx')
   assert.ok(gzipSync(text).length < 20_000)

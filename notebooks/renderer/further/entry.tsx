@@ -1,0 +1,47 @@
+/** Entry of the file with the views that a first counterexample does not need. LazyView.tsx loads it. */
+import { type JSX, render } from 'preact'
+import type { Reports } from '../../../server/wire/output.js'
+import { l10n } from '../../../server/wire/text/l10n.js'
+import type { DisplayedValue } from '../../../server/wire/value/display.js'
+import { DoubtView } from '../doubt/DoubtView.js'
+import { doubtStyle } from '../doubt/doubtStyle.js'
+import { ExplorerView } from '../explore/ExplorerView.js'
+import { exploreStyle } from '../explore/exploreStyle.js'
+import { FrontierView } from '../frontier/FrontierView.js'
+import { type Host, HostContext } from '../host.js'
+import { LogView } from '../log/LogView.js'
+import { campaignStyle } from '../simulation/campaignStyle.js'
+import { SimulationView } from '../simulation/SimulationView.js'
+import { SweepView } from '../simulation/SweepView.js'
+import { ValueView } from '../value/ValueView.js'
+import { valueStyle } from '../value/valueStyle.js'
+
+interface Shown extends Reports {
+  readonly value: DisplayedValue
+}
+
+const views = {
+  doubt: (report) => <DoubtView report={report} />,
+  frontier: (report) => <FrontierView report={report} />,
+  simulation: (report) => <SimulationView report={report} />,
+  sweep: (report) => <SweepView report={report} />,
+  exploration: (first) => <ExplorerView first={first} />,
+  logReport: (report) => <LogView report={report} />,
+  value: ({ display }) => <ValueView display={display} />,
+} satisfies { readonly [Type in keyof Shown]?: (report: Shown[Type]) => JSX.Element }
+
+export type FurtherReport = Shown[keyof typeof views]
+
+/** Draws a report. @returns a function that removes it */
+function drawReport(element: HTMLElement, host: Host, report: FurtherReport): () => void {
+  render(
+    <HostContext.Provider value={host}>
+      <style>{exploreStyle + campaignStyle + doubtStyle + valueStyle}</style>
+      {views[report.type](report as never)}
+    </HostContext.Provider>,
+    element,
+  )
+  return () => render(null, element)
+}
+
+export const drawing = { drawReport, translate: l10n.use } as const
