@@ -93,7 +93,8 @@ export class Scheduler implements Scheduling {
     this.hasLeader = leader !== undefined
     this.isLeftToOthers = this.#valuesRise || leader === strategies.messageSets || !this.#awaited.some(known.isOpen)
     const factor = this.#entries.some(({ begunAt }) => begunAt !== undefined) ? pauseFactor : idleFactor
-    this.#nextPause.set(searched.options, Math.min(progress * factor, this.#nextStart(searched, progress)))
+    const next = search.schedule.work ? progress + searched.thresholds.portion : progress * factor
+    this.#nextPause.set(searched.options, Math.min(next, this.#nextStart(searched, progress)))
     return false
   }
 
