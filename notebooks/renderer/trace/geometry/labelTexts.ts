@@ -139,7 +139,8 @@ function noteDrafts(notes: readonly Note[], measure: Measure): Draft[] {
     )
     const joined = lineOf(kept)
     const forms = [stacked, ...(measure(joined.text) <= wrapsPx[0] ? [[joined]] : []), ...wrapped]
-    return forms.filter(({ length }) => length <= mostLines + kept.length).map((lines) => ({ lines, loss }))
+    const most = Math.max(mostLines + kept.length, mostLines * kept.filter(({ decides }) => decides).length)
+    return forms.filter(({ length }) => length <= most).map((lines) => ({ lines, loss }))
   })
   const [{ text, brief, tone, decides }] = ranked
   const beginning = (width: number) => {

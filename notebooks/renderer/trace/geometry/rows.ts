@@ -7,8 +7,8 @@ import type { Labels } from './labels.js'
 import { losses } from './labelTexts.js'
 import type { Mark } from './marks.js'
 
-/** Rows are as high as this total allows, which a laptop shows below a title and a short cell. */
-const screenPx = 400
+/** Rows are as high as this total allows, which a laptop shows below a title, a paragraph and a short cell. */
+const screenPx = 290
 const lowestPx = 32
 const highestPx = 42
 /** What a row may gain, in the order of trying. */
@@ -91,9 +91,9 @@ const totalOf = (flaws: readonly { readonly loss: number }[]): number =>
 /** The sets of rows whose growth may make room for the label of a mark or an arrow. */
 function rowsFor(of: Arrow | Mark, slotOf: readonly number[]): number[][] {
   if (!('journey' in of)) {
-    // A taller neighbour moves the arrows that pass the mark.
+    // Taller neighbours move the arrows that pass the mark.
     const row = slotOf[of.step]
-    return [[row], [row + 1], [row - 1]]
+    return [[row], [row + 1], [row - 1], [row + 1, row + 2]]
   }
   const [from, to] = [slotOf[of.from], slotOf[of.to]]
   return from === to ? [[from + 1], [from]] : [[to], [from], [from, to]]
