@@ -20,7 +20,9 @@ function thresholdsOf(choice: number): Thresholds {
   // From `large` on, partial order and symmetry are tried, which often leave nothing to the others.
   const large = (choice >> 1) % 3 === 0 ? 8 * unit : limits.states
   const portion = portions[(choice >> 4) % portions.length]
-  return { first, few, some, many, large, renamings: 2, weighsSavings: false, portion }
+  // Without the strategies that mostly decide first, the others get further.
+  const idle = (choice >> 7) % 3 === 0 ? ['macroSteps', 'hunt'] : []
+  return { first, few, some, many, large, renamings: 2, weighsSavings: false, idle, portion }
 }
 
 /** Half of the protocols allow every strategy. */

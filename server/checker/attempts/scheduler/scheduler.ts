@@ -47,7 +47,7 @@ export class Scheduler implements Scheduling {
 
   enlist(name: StrategyName): FollowUp | undefined {
     const strategy = strategies[name]
-    if (strategy.isRuledOut(this.attempt)) return undefined
+    if (this.attempt.thresholds.idle.includes(name) || strategy.isRuledOut(this.attempt)) return undefined
     const contender = strategy.begin(this.attempt)
     const entry = { strategy, contender }
     const order: Strategy[] = Object.values(strategies)

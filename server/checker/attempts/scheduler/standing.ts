@@ -8,6 +8,8 @@ const hugeFactor = 4
 /** How a paused search is getting on. Strategies get their shares by this. */
 export class Standing {
   readonly size: number
+  /** At the last pause. */
+  readonly earlierSize: number
   /** See `workOf`. */
   readonly work: number
   #networkGrows: boolean | undefined
@@ -24,6 +26,7 @@ export class Standing {
     earlier: Standing | undefined,
   ) {
     this.size = search.states.size
+    this.earlierSize = earlier?.size ?? 0
     this.work = search.schedule.work ?? workOf(search.countsNow())
     // Once it is known, it stays so.
     this.#networkGrows = earlier && (earlier.#networkGrows || undefined)

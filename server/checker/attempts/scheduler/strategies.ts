@@ -36,7 +36,9 @@ const messageSets: Strategy = {
     if ((size > large || (size > large / 5 && isLargeAfter(2))) && savesMuch())
       return portions(attempt, 1500) + work / 4
     // This advance is small, because it delays a violation that the next levels have.
-    if (!standing.boundReadsMessages && size > many && isLargeAfter(4) && savesMuch())
+    // With few nodes it waits for one pause, in which macro steps may well decide.
+    const isMany = (hasManyNodes(attempt.protocol) ? size : standing.earlierSize) > many
+    if (!standing.boundReadsMessages && isMany && isLargeAfter(4) && savesMuch())
       return portions(attempt, 250) + work / 4
     // A bound on messages often leaves few states. Then the sets wait until all of them are visited.
     const isLong = size > Math.min(some / 2, limit / 8)

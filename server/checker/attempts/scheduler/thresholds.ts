@@ -14,6 +14,8 @@ export const thresholds = {
   renamings: 24,
   /** Are macro steps given up if a sample shows that they save few states? */
   weighsSavings: true,
+  /** Names of strategies that never start. */
+  idle: [] as readonly string[],
   /** Work between two looks at the clock; see `workOf`. Head starts are multiples of it. */
   portion: 20_000,
 }

@@ -9,6 +9,7 @@ import { checkProof } from '../../../../server/search/proofs/checker/checkProof.
 import type { Reason } from '../../../../server/search/proofs/proof.js'
 import { longTest, test } from '../../../effort.js'
 import { replay } from '../../../reference/replay.js'
+import { checkAt } from '../../checker/withThresholds.js'
 import { election, hasty, leadersIn, voter } from './election.js'
 import { finish, outcomesOf, searchedProofs } from './searchedProofs.js'
 
@@ -195,7 +196,8 @@ longTest('a proof rules out errors, also if a limit ends the search of all state
 
 longTest('its counterexamples are short runs of the declared network', async () => {
   const declared = election(7, hasty)
-  const { properties, statistics } = await check(declared, { threads: 1 })
+  // Macro steps or a hunt would find these runs first.
+  const { properties, statistics } = await checkAt({ idle: ['macroSteps', 'hunt'] }, declared as never, { threads: 1 })
   assert.ok(statistics.reductions?.proofs)
   for (const { trace } of [properties['one leader'], properties['no second leader']]) {
     assert.equal(trace!.steps.length, 10)
