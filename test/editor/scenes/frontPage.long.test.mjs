@@ -7,7 +7,7 @@ import { frameWith, isOnScreen } from '../../host/looking.mjs'
 import { galleryText, scene } from './scene.mjs'
 
 const picture = path.join(repository, 'extension', 'media', 'counterexample.png')
-const viewport = { width: 1280, height: 900 }
+const viewport = { width: 1340, height: 930 }
 /** Time for colours and lenses to catch up. */
 const settleMs = 5000
 const marginPx = 12
@@ -27,8 +27,8 @@ scene('the front page', async (code, page) => {
 /** From the editor's tab to the end of the output. */
 async function renewPicture(page, output) {
   await page.waitForTimeout(settleMs)
-  const { y: top } = await page.locator('.part.editor').boundingBox()
+  const editor = await page.locator('.part.editor').boundingBox()
   const { y, height } = await output.boundingBox()
-  const clip = { x: 0, y: top, width: viewport.width, height: y + height + marginPx - top }
+  const clip = { ...editor, height: y + height + marginPx - editor.y }
   await page.screenshot({ path: picture, clip, style: '.cell-title-toolbar, .cursors-layer { opacity: 0 !important }' })
 }
