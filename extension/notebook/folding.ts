@@ -13,6 +13,8 @@ import {
   NotebookEdit,
   type NotebookEditor,
   type NotebookRange,
+  Range,
+  type TextDocument,
   WorkspaceEdit,
   window,
   workspace,
@@ -74,13 +76,22 @@ const hasTypeError = ({ document }: NotebookCell): boolean =>
     .some(({ source, severity }) => source === 'ts' && severity === DiagnosticSeverity.Error)
 
 /** Collapses or expands the code of a cell in a visible editor. The file stays as it is. */
-export async function setCollapsed({ notebook, index }: NotebookCell, isCollapsed: boolean): Promise<void> {
+export async function setCollapsed({ notebook, index, document }: NotebookCell, isCollapsed: boolean): Promise<void> {
   // Without an editor of the notebook, the command would act on the active one.
   if (!window.visibleNotebookEditors.some((editor) => editor.notebook === notebook)) return
   await commands.executeCommand(`notebook.cell.${isCollapsed ? 'collapse' : 'expand'}CellInput`, {
     document: notebook.uri,
     ranges: [{ start: index, end: index + 1 }],
   })
+  if (!isCollapsed) redrawUnderlines(document)
+}
+
+/** VS Code does not draw the underlines that collapsed code has got, until any of its decorations changes. */
+function redrawUnderlines(document: TextDocument): void {
+  const invisible = window.createTextEditorDecorationType({})
+  for (const editor of window.visibleTextEditors)
+    if (editor.document === document) editor.setDecorations(invisible, [new Range(0, 0, 0, 1)])
+  invisible.dispose()
 }
 
 const cellsOf = (notebook: NotebookDocument, range?: NotebookRange): NotebookCell[] =>
