@@ -26,6 +26,7 @@ scene('the front page', async (code, page) => {
 
 /** From the editor's tab to the end of the output. */
 async function renewPicture(page, output) {
+  await page.mouse.move(0, 0) // a cell under the pointer shows its controls
   await page.waitForTimeout(settleMs)
   const editor = await page.locator('.part.editor').boundingBox()
   const { y, height } = await output.boundingBox()
