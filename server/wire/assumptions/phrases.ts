@@ -98,19 +98,14 @@ export function boundedInputsText(all: readonly Assumption[]): string {
     all.filter((each) => each.kind === 'inputs'),
     ({ type }) => type,
   )
-  const bounds = [...byType].map(([type, alike]) => ({
-    type,
-    most: alike.reduce((sum, each) => sum + mostOf(each), 0),
-  }))
-  const few = bounds.filter(({ most }) => most > 0 && most < Number.POSITIVE_INFINITY)
-  const never = bounds.filter(({ most }) => most === 0)
-  return [
-    ...(few.length > maxListedInputs
-      ? [`${few.length} bounded inputs`]
-      : few.map(({ type, most }) => `≤ ${most} “${type}”`)),
-    ...(never.length > maxListedInputs ? [`${never.length} inputs left out`] : never.map(({ type }) => `no “${type}”`)),
-  ].join(', ')
+  const bounds = [...byType].flatMap(([type, alike]) => {
+    const most = alike.reduce((sum, each) => sum + mostOf(each), 0)
+    return most === Number.POSITIVE_INFINITY ? [] : `${most === 0 ? 'no' : `≤ ${most}`} “${type}”`
+  })
+  return bounds.length > maxNamedBounds ? 'limited inputs' : bounds.join(', ')
 }
+
+const maxNamedBounds = 2
 
 const mostOf = ({ events, max }: AssumptionOf<'inputs'>): number =>
   max === 'unbounded' ? Number.POSITIVE_INFINITY : events.length * max
