@@ -7,7 +7,7 @@ import { MacroStepsRefused, MacroTask, planOf, ReductionRefused, type Search } f
 import { laziness } from '../../../../server/search/reductions/macroSteps/places.js'
 import { scouting } from '../../../../server/search/reductions/macroSteps/scout.js'
 import { NextRound } from '../../../../server/search/reductions/macroSteps/task.js'
-import { pairOf } from '../../../../server/search/vectorPairs.js'
+import { pairOf, type StateTest } from '../../../../server/search/vectorPairs.js'
 import { ForgottenOrders, Model, Views } from '../../../../server/semantics/index.js'
 
 export interface Comparison {
@@ -48,14 +48,29 @@ export function searchedInMacroSteps(
   }
 }
 
-function valuesOf(search: Search, { valuesIn }: Comparison): string[] {
+/** Names the states of the observers. With symmetry, all renamings get one name, because a search keeps any one of them. */
+function observedIn(model: Model, { symmetry }: Comparison): (configuration: Int32Array) => string {
+  const { first } = model.observers
+  if (symmetry.length === 0 || model.observers.all.length === 0)
+    return (configuration) => String(configuration.subarray(first))
+  const search = directSearch(model, {}, planOf(model, { reductions: { symmetry }, isDirect: true }))
+  const reduction = search.reducers.find(({ orbitOf }) => orbitOf)!
+  const orbits: StateTest[] = []
+  return (configuration) => {
+    const start = pairOf(search, 0)
+    start.configuration.set(configuration.subarray(first), first)
+    const known = orbits.findIndex((contains) => contains(start))
+    return String(known >= 0 ? known : orbits.push(reduction.orbitOf!(start)) - 1)
+  }
+}
+
+function valuesOf(search: Search, { valuesIn }: Comparison, observed: ReturnType<typeof observedIn>): string[] {
   const { model, states } = search
   const views = new Views(model)
   const values = new Set<string>()
   for (let state = 0; state < states.size; state++) {
     const { configuration, network } = pairOf(search, state)
-    const observed = configuration.subarray(model.observers.first)
-    values.add(`${valuesIn(views.of(configuration, network) as never)} ${observed}`)
+    values.add(`${valuesIn(views.of(configuration, network) as never)} ${observed(configuration)}`)
   }
   return [...values].sort()
 }
@@ -80,7 +95,8 @@ export function compareMacroSteps(comparison: Comparison, states: number): strin
   assert.ok(reduced.done, 'macro steps do not end')
   const [found, shown] = [reduced, all].map(({ findings }) => findings.map(({ property }) => property).sort())
   assert.deepEqual(found, shown)
-  assert.deepEqual(valuesOf(reduced, comparison), valuesOf(all, comparison))
+  const observed = observedIn(model, comparison)
+  assert.deepEqual(valuesOf(reduced, comparison, observed), valuesOf(all, comparison, observed))
   if (reduced.reductions!.macroSteps!.rounds > 1) return 'several rounds'
   return reduced.states.size < all.states.size ? 'fewer states' : 'as many states'
 }
