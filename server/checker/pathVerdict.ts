@@ -17,7 +17,7 @@ import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedTe
 /**
  * @param unknown reason why nothing is known if no violation was found; `undefined` if all states were explored */
 export function pathVerdict(
-  { search, violations, traps, timelocked, finished }: Liveness,
+  { search, violations, traps, timelocked }: Liveness,
   name: string,
   demand: PathDemand,
   unknown: string | undefined,
@@ -63,9 +63,6 @@ export function pathVerdict(
     }
   }
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
-  if (!finished) {
-    return { verdict: 'unknown', text: `${allVisited(search)}, but the search for violating paths did not end.` }
-  }
   if (timelocked.includes(name)) return { verdict: 'unknown', text: timeStandsStill, hints: [{ kind: 'zeno' }] }
   const timer = overdrawnTimer(search)
   if (timer !== undefined) {

@@ -1,4 +1,4 @@
-import { awaitedNames, isImplied, type KnownProperty, propertiesOf } from '../properties/index.js'
+import { awaitedNames, isImplied, type KnownProperty, propertiesOf, propertyOf } from '../properties/index.js'
 import {
   type CheckOptions,
   defaultMemory,
@@ -83,13 +83,20 @@ export function reportOf(
   const since = prefixOf(protocol) ? ' from the last given state on' : ''
   const impossible = impossibleFaults(protocol, complete ? reasonsFrom(search) : {})
   const untestedOf = untestedIn(search, options, idle, impossible, columns)
+  const unjudged = liveness.finished ? [] : liveness.undecided
+  const judgedStates = ended.judgedStates ?? 0
   const properties: Record<string, PropertyReport> = {}
   for (const [name, property] of propertiesOf(protocol)) {
     const finding = search.findings.find((found) => found.property === name)
     const { kind, decidedBy, demand } = property
     const proof = search.schedule.proved?.get(name)
     const isCovered = search.schedule.proved ? proof !== undefined : complete
-    const unknown = isCovered ? undefined : unknownText(search, limits, property)
+    const isUnjudged = unjudged.includes(name)
+    const unknown = isUnjudged
+      ? unjudgedText(search, limits, judgedStates)
+      : isCovered
+        ? undefined
+        : unknownText(search, limits, property)
     const isOfPaths = decidedBy === 'path' || (finding === undefined && mayPend(model, name))
     const judged =
       property.kind === 'noDeadEnd'
@@ -112,6 +119,7 @@ export function reportOf(
       ...(untested.length > 0 && { untested }),
       ...(proof && { proof }),
       ...(judged.verdict === 'unknown' && search.sampled && !search.schedule.hunt && { hints: [{ kind: 'walks' }] }),
+      ...(judged.verdict === 'unknown' && isUnjudged && { hints: [{ kind: 'partlyJudged', states: judgedStates }] }),
       text: [judged.text, ...never.map(({ text }) => `But “${text}” was never true${since}${bound}.`)].join(' '),
       ...(expected && { expected }),
       asExpected: judged.verdict === (expected ?? 'holds'),
@@ -170,6 +178,20 @@ export function reportOf(
     ...(roles && !hasOtherSteps && { exercised: roles }),
     machines: machinesOf(protocol),
   }
+}
+
+/** The verdicts on the properties that are violated in a part of the states. */
+export function violationsIn(liveness: Liveness): Record<string, Omit<PropertyReport, 'asExpected'>> {
+  const verdicts = liveness.undecided.map((name) => {
+    const property = propertyOf(liveness.search.model.protocol, name)!
+    const unknown = 'The search goes on.'
+    const judged =
+      property.kind === 'noDeadEnd'
+        ? deadEndVerdict(liveness, name, property.states, unknown)
+        : pathVerdict(liveness, name, property.demand!, unknown)
+    return [name, { kind: property.kind, ...judged }] as const
+  })
+  return Object.fromEntries(verdicts.filter(([, { trace }]) => trace))
 }
 
 /**
@@ -266,7 +288,7 @@ function judge(
   return { verdict: 'holds', text: `${covered}${outside > 0 ? `; ${stoppedAt(search)}` : ''}.` }
 }
 
-function unknownText(search: Search, limits: readonly LimitReport[], { isGoal, decidedBy }: KnownProperty): string {
+function unknownText(search: Search, limits: readonly LimitReport[], { isGoal }: KnownProperty): string {
   const found = isGoal ? 'No such state was found' : 'No violation was found'
   if (search.schedule.hunt) {
     return coveredText(isGoal === true, search.schedule.hunt, search.result.counts.distinct)
@@ -277,14 +299,27 @@ function unknownText(search: Search, limits: readonly LimitReport[], { isGoal, d
   const [only] = limits
   if (search.storage && search.done && limits.length === 1 && only.limit === 'fingerprints') {
     const chance = rounded(search.storage.missProbability, 2)
-    return decidedBy === 'path'
-      ? 'Liveness properties need states that are stored exactly.'
-      : `${found} in ${plural(search.result.counts.distinct, 'state')}, and none was left. But the states were stored as fingerprints, so one may have been missed: the probability is ${chance}.`
+    return `${found} in ${plural(search.result.counts.distinct, 'state')}, and none was left. But the states were stored as fingerprints, so one may have been missed: the probability is ${chance}.`
   }
-  // Whoever has interrupted the check says so: the cell, or the command.
-  const why = limits.flatMap(({ limit }) => (limit === 'cancelled' ? [] : limitNames[limit])).join(', ')
+  const why = namesOf(limits)
   return `${found} in ${plural(search.result.counts.distinct, 'state')}${why ? `, but the search was cut: ${why}` : ' so far'}.`
 }
+
+/** For a liveness property whose paths were not judged in all states. @param judged number of the first states in which they were */
+function unjudgedText({ result, storage }: Search, limits: readonly LimitReport[], judged: number): string {
+  const visited = plural(result.counts.distinct, 'state')
+  const extent =
+    judged > 0
+      ? `No violation was found in the first ${number(judged)} of ${visited}, and the others were not judged`
+      : `The search has found ${visited}, but has not judged the runs through them`
+  if (storage) return `${extent}. Liveness properties need states that are stored exactly.`
+  const why = namesOf(limits)
+  return `${extent}${why && `, because the check was cut: ${why}`}.`
+}
+
+/** Whoever has interrupted the check says so: the cell, or the command. */
+const namesOf = (limits: readonly LimitReport[]): string =>
+  limits.flatMap(({ limit }) => (limit === 'cancelled' ? [] : limitNames[limit])).join(', ')
 
 const limitNames: Record<Exclude<LimitReport['limit'], 'cancelled'>, string> = {
   depth: 'the limit on the depth',

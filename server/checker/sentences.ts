@@ -203,7 +203,7 @@ export function boundsOf({ model: { protocol, coverage }, border }: Search): str
 export const withReadIds = (property: PropertyReport): PropertyReport => ({
   ...property,
   text: `${property.text} ${readIdsText}`.trim(),
-  hints: [{ kind: 'readIds' }],
+  hints: [{ kind: 'readIds' }, ...(property.hints ?? []).filter(({ kind }) => kind === 'partlyJudged')],
 })
 
 const readIdsText =

@@ -16,6 +16,7 @@ import {
   transitionText,
 } from '../semantics/index.js'
 import { trapTraceOf } from '../traces/index.js'
+import { invariant } from '../wire/invariant.js'
 import type { PropertyReport } from '../wire/report.js'
 import { listed } from '../wire/text/amounts.js'
 import { type Untested, untestedFields } from '../wire/untested.js'
@@ -61,7 +62,7 @@ export function deadEndVerdict(
     return { verdict: 'violated', text: trace.text, trace, ...(otherTraces.length > 0 && { otherTraces }), exceptions }
   }
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
-  if (!ends) return { verdict: 'unknown', text: `${allVisited(search)}, but the search for dead ends did not end.` }
+  invariant(ends !== undefined, 'dead ends were sought before a verdict says that there are none')
   if (ends.undecided.length === 0) {
     const promise = `Every state can be left${finishes ? ', and a final one stays within reach' : ''}`
     return holds(search.model, `${promise}, without the help of a fault. ${allVisited(search)}.`)

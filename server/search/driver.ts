@@ -24,9 +24,10 @@ import { CallLoops } from './callLoops.js'
 import { Checkpoint } from './checkpoint/checkpoint.js'
 import { isOutOfMemory } from './core/coreMemory.js'
 import { assertPrepared, assertPreparedFor } from './incidents.js'
+import { Liveness } from './liveness/liveness.js'
 import { defaultMemory, type Ended, endlessSeconds, graceAfter, secondsOf, worthThreads } from './options.js'
 import { isUnlimited } from './optionTable.js'
-import { livenessIn, type Plan, planOf, type SearchOptions } from './plan.js'
+import { type Plan, planOf, type SearchOptions } from './plan.js'
 import { type Advisor, Progress } from './progress.js'
 import { NextRound } from './reductions/macroSteps/task.js'
 import { ReductionRefused, SavesTooLittle } from './reductions/refusal.js'
@@ -227,11 +228,12 @@ export class SearchDriver {
     const [first, second, third] = search.levelEnds.slice(-3)
     const isNarrowing = third - second < second - first
     const seeksFailures = options.everyFailure === true && search.findings.length > 0
-    return !isNarrowing && (seeksFailures || livenessIn(search.model) !== undefined)
+    return !isNarrowing && (seeksFailures || new Liveness(search).isNeeded)
   }
 
   get #hasViolation(): boolean {
-    const { findings, model } = this.search
+    const { findings, violatedOnPaths, model } = this.search
+    if (violatedOnPaths.size > 0) return true
     return findings.some(({ property }) => !traitsOf(model.protocol.properties[property].kind).isGoal)
   }
 

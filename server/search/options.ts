@@ -257,6 +257,8 @@ export interface EndedEarly {
   readonly search: Ended | undefined
   /** Why the liveness check, which follows the search, ended early. */
   readonly paths: Ended | undefined
+  /** Number of the first states whose paths were judged during the search. */
+  readonly judgedStates?: number
   /** Has the disk had no room for the states that did not fit into memory? */
   readonly isDiskFull?: boolean
   /** Value that was still growing at the end. */

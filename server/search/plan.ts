@@ -210,7 +210,7 @@ export function planOf(model: Model, options: SearchOptions): Plan {
 }
 
 /** Name of the first liveness property; `undefined` if there is none. */
-export const livenessIn = (model: Model): string | undefined =>
+const livenessIn = (model: Model): string | undefined =>
   propertiesOf(model.protocol).find(([name, { decidedBy }]) => decidedBy === 'path' || mayPend(model, name))?.[0]
 
 /** Can the monitor of a property be in a state that is tagged pending? */

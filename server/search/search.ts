@@ -58,6 +58,8 @@ export class Search<
   readonly reducers: readonly Reduction[]
   readonly schedule: S
   readonly border = new Border(this.model)
+  /** The liveness properties that were found violated during the search. */
+  readonly violatedOnPaths = new Set<string>()
   generated = 0
   /** Number of successors outside `within`. */
   outside = 0
@@ -235,6 +237,13 @@ export class Search<
     const known = this.findings.map(({ property }) => property)
     this.judge.decide(findings.map(({ property }) => property).filter((property) => !known.includes(property)))
     this.findings.splice(0, Number.POSITIVE_INFINITY, ...findings)
+  }
+
+  /** Notes a violation of a liveness property. The search stops if no other property is open. */
+  decideOnPaths(property: string): void {
+    this.violatedOnPaths.add(property)
+    this.judge.decide([property])
+    this.stopIfDecided()
   }
 
   stopIfDecided(): void {

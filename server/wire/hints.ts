@@ -4,6 +4,8 @@
 export type Hint =
   /** Only random walks were made. */
   | { readonly kind: 'walks' }
+  /** The runs of a liveness property were judged only in this many of the first states. */
+  | { readonly kind: 'partlyJudged'; readonly states: number }
   /** The property fails only in runs in which time stands still. */
   | { readonly kind: 'zeno' }
   /** The answer may lie between two ticks of `tick` ms. `next` is the tick to try, if there is a finer one. */

@@ -1,12 +1,5 @@
 /** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
-import {
-  auditSearch,
-  blindSpotsOf,
-  type Ended,
-  isOutOfMemory,
-  Liveness,
-  type SearchDriver,
-} from '../../search/index.js'
+import { auditSearch, blindSpotsOf, type Ended, Liveness, type SearchDriver } from '../../search/index.js'
 import { clockOf, inTask, isLoosened, pure, type SliceRunner, Slices } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
@@ -19,6 +12,7 @@ import { shownRuns } from '../shownRuns.js'
 import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
 import { exhaustive, noteUntested } from './merge.js'
+import type { PathJudging } from './pathJudging.js'
 
 /**
  * @param speculate runs a slice of a probe, with a time limit
@@ -26,6 +20,7 @@ import { exhaustive, noteUntested } from './merge.js'
  */
 export async function concludeSearch(
   driver: SearchDriver,
+  paths: PathJudging,
   ended: Ended | undefined,
   attempt: Attempt,
   advisor: SizeAdvisor,
@@ -42,11 +37,17 @@ export async function concludeSearch(
   // Save first: the liveness check and finer ticks take as long as the search, which an interruption must not lose.
   const hasPaths = liveness.isNeeded && search.store.isIndexed
   if (!ended && search.done && (hasPaths || search.model.clock)) await driver.save()
-  const cut = ended === 'cancelled' ? ended : await judgePaths(driver, liveness)
+  const cut = ended === 'cancelled' ? ended : await paths.judge(liveness)
   const { seconds } = driver
   const runs = isUnseen || isLoosened(attempt.protocol) ? new Map() : await shownRuns(driver)
-  const early = { search: ended, paths: cut, ...advice, isDiskFull: search.store.files.folder.isFull }
-  const found = await inTask(() => reportOf(search, liveness, runs, options, early, seconds))
+  const early = {
+    search: ended,
+    paths: cut,
+    judgedStates: paths.judgedStates,
+    ...advice,
+    isDiskFull: search.store.files.folder.isFull,
+  }
+  const found = paths.addEarlyVerdicts(await inTask(() => reportOf(search, liveness, runs, options, early, seconds)))
   await gatherEvidence(attempt.evidence, driver, found, speculate)
   const bounded = hasMetAllBounds(search) ? await surveyed(found, driver) : found
   const holding =
@@ -75,20 +76,4 @@ export function withPremises(report: CheckReport, { protocol, premises }: Attemp
   if (isRelative && growing) notes.push({ kind: 'probedGrowth', ...growing })
   else if (isRelative) notes.push({ kind: 'probedDate', horizon: clockOf(protocol)?.timing.horizon })
   return withAssumptions(shortHorizon ? withHorizonAdvice(report, protocol, shortHorizon) : report, notes)
-}
-
-/** Judges the liveness properties, in slices, until that is done or a limit is met. */
-async function judgePaths(driver: SearchDriver, liveness: Liveness): Promise<Ended | undefined> {
-  // A search drops its state index when memory is full, and the liveness check needs that index to build its graph.
-  if (!driver.search.store.isIndexed) return liveness.isNeeded ? 'memory' : undefined
-  try {
-    return await driver.complete(
-      liveness.run(),
-      () => ({ doing: 'paths' }),
-      () => driver.isGraceOver,
-    )
-  } catch (error) {
-    if (isOutOfMemory(error)) return 'memory'
-    throw error
-  }
 }

@@ -11,6 +11,7 @@ import { type HunterPool, huntTogether } from '../hunting/together.js'
 import type { Attempt, FollowUp, Probe, Proposal, Proposals, Request } from './attempt.js'
 import { concludeSearch, withPremises } from './conclusion.js'
 import { EarnedVerdicts } from './earned.js'
+import { PathJudging } from './pathJudging.js'
 import { JointProgress } from './progress.js'
 import { purposes } from './purposes.js'
 import { retryTimeout } from './rules/retryTimeout.js'
@@ -218,16 +219,22 @@ export class AttemptLoop {
         driver.checkpoint.orderRead = premises.orderRead
         driver.checkpoint.shortHorizon = premises.shortHorizon
       }
-      const nextPause = () => Math.min(...followUps.flatMap((followUp) => followUp.pauseAbove?.(attempt) ?? []))
+      const paths = new PathJudging(driver, attempt.thresholds)
+      const nextPause = () =>
+        Math.min(paths.pauseAbove, ...followUps.flatMap((followUp) => followUp.pauseAbove?.(attempt) ?? []))
       let ended = await driver.run(nextPause())
       while (ended === 'paused') {
+        if ((await paths.judgeFirstLevels()) === 'memory') {
+          ended = 'memory'
+          break
+        }
         let isSuperseded = false
-        for (const followUp of followUps)
+        for (const followUp of driver.search.stopped ? [] : followUps)
           if (followUp.onPause) isSuperseded ||= yield* inTasks(followUp.onPause(driver.search, attempt))
         ended = await (isSuperseded ? driver.supersede() : driver.run(nextPause()))
       }
       open.resumingSeconds = driver.resumingSeconds
-      const { report, isFinished } = await concludeSearch(driver, ended, attempt, advisor, open.runnerFor(true))
+      const { report, isFinished } = await concludeSearch(driver, paths, ended, attempt, advisor, open.runnerFor(true))
       if (isFinished && driver.search.model.clock && driver.search.done) this.#keptCheckpoint ??= driver.checkpoint
       else if (isFinished) await driver.checkpoint?.remove()
       return report

@@ -96,7 +96,9 @@ function joined(shown: CheckReport, all: readonly CheckReport[]): CheckReport {
         const decided = [own, ...all.flatMap(({ properties }) => properties[name] ?? [])].find(
           ({ verdict }) => verdict !== 'unknown',
         )
-        return [name, decided ?? { ...own, text: coveredText(own.kind === 'reachable', hunt, distinct) }]
+        const isJudged = !own.hints?.some(({ kind }) => kind === 'partlyJudged')
+        const text = isJudged ? coveredText(own.kind === 'reachable', hunt, distinct) : own.text
+        return [name, decided ?? { ...own, text }]
       },
     ),
   )

@@ -40,9 +40,10 @@ export function* findDeadEnds(
   search: Search,
   { except = [], finishes = false }: DeadEndOptions,
   stems: LeastStems | undefined,
+  size: number,
 ): Generator<void, DeadEnds> {
   const ends: DeadEnds = { found: [], undecided: [] }
-  const graph = new FaultlessGraph(search)
+  const graph = new FaultlessGraph(search, size)
   for (const [node, { role, stepper }] of search.model.nodes.entries()) {
     if (asyncTraitsOf(stepper.machine)) continue
     const { root } = stepper.machine
@@ -55,9 +56,9 @@ export function* findDeadEnds(
     const asked = all.filter((state) => needsWayOut(state) && !stops.includes(state)).reverse()
     for (const state of finishes && hasEnd(root) ? [...asked, root] : asked) {
       const way = new WayOut(graph, node, state, stops)
-      if (!(yield* firstTrap(search, (from) => way.targetsOf(from, false), undefined))) continue
+      if (!(yield* firstTrap(graph, (from) => way.targetsOf(from, false), undefined))) continue
       const mayLeaveLater = state === root || exitsOf(state).length > 0
-      const run = yield* firstTrap(search, (from) => way.targetsOf(from, mayLeaveLater), stems)
+      const run = yield* firstTrap(graph, (from) => way.targetsOf(from, mayLeaveLater), stems)
       if (!run) ends.undecided.push({ node, state })
       else {
         const last = state === root ? way.innermostAt(run.least?.states.at(-1) ?? run.stem.at(-1)!) : state

@@ -44,7 +44,11 @@ export class LeastStems {
   /** Number of initial states. They have the first numbers. */
   readonly #initialStates: number
 
-  constructor(readonly search: Search) {
+  /** @param size number of the first states that a stem may visit */
+  constructor(
+    readonly search: Search,
+    readonly size = search.states.size,
+  ) {
     this.#order = new ContentOrder(search.model)
     this.#initialStates = search.levelEnds[0]
   }
@@ -96,7 +100,7 @@ export class LeastStems {
     const { search } = this
     search.load(state)
     const steps = mapSteps(search.successors, (action) => ({ action, to: search.find() }))
-    return this.#order.sorted(steps.filter(({ to }) => to >= 0))
+    return this.#order.sorted(steps.filter(({ to }) => to >= 0 && to < this.size))
   }
 }
 

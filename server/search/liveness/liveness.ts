@@ -1,4 +1,4 @@
-/** Judges the liveness properties of a protocol after the search. */
+/** Judges the liveness properties of a protocol in the states of a search, or in the first of them. */
 
 import type { Fairness } from '../../../protocols/model/index.js'
 import {
@@ -11,6 +11,7 @@ import {
 } from '../../properties/index.js'
 import { ActionKind, type CodedAction, copyOf, isRejection, type PrefixRun } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
+import { mayPend } from '../plan.js'
 import type { Search } from '../search.js'
 import { type DeadEnds, findDeadEnds } from './deadEnds.js'
 import type { StateTest } from './fairGraph.js'
@@ -41,7 +42,10 @@ export interface FairViolation {
   readonly least?: LeastStem | undefined
 }
 
-/** Judges the liveness properties in the states of a search, and collects the violations. */
+/**
+ * Judges the liveness properties in the states of a search, and collects the violations. A step that leaves these states
+ * stays possible and leads nowhere. So a violation is real, however few they are.
+ */
 export class Liveness {
   readonly violations: FairViolation[] = []
   /** Violations of `alwaysPossible`, by property. */
@@ -56,41 +60,50 @@ export class Liveness {
   /** Are all liveness properties judged? */
   finished = false
 
-  constructor(readonly search: Search) {}
+  /** @param size number of the first states that are judged */
+  constructor(
+    readonly search: Search,
+    readonly size = search.states.size,
+  ) {}
 
   /** Is any liveness property undecided? */
   get isNeeded(): boolean {
-    const seeksTraps = ({ kind }: KnownProperty) => kind === 'alwaysPossible' || kind === 'noDeadEnd'
-    return this.#open().length > 0 || propertiesOf(this.search.model.protocol).some(([, each]) => seeksTraps(each))
+    return this.undecided.length > 0
   }
 
-  #open(): ForbiddenPath[] {
-    const { findings } = this.search
-    return forbiddenPaths(this.search).filter(([name]) => !findings.some(({ property }) => property === name))
+  /** Names of the properties to judge. Once all states are known, an early violation may give way to a shorter one. */
+  get undecided(): string[] {
+    const { model, findings, violatedOnPaths, done } = this.search
+    return propertiesOf(model.protocol).flatMap(([name, { kind, decidedBy }]) => {
+      const isOfPaths = decidedBy === 'path' ? kind !== 'noUnreachableState' : mayPend(model, name)
+      const isDecided = findings.some(({ property }) => property === name) || (violatedOnPaths.has(name) && !done)
+      return isOfPaths && !isDecided ? name : []
+    })
   }
 
   /** Judges the undecided properties. Yields often. */
   *run(): Generator<void, void> {
-    const open = this.#open()
-    const stems = this.isNeeded && this.search.shortest ? new LeastStems(this.search) : undefined
-    for (const [name, isGoal] of goalsOf(this.search)) {
-      const run = yield* findTrap(this.search, isGoal, stems)
+    const { search, size, undecided } = this
+    const isOpen = ([name]: readonly [string, ...unknown[]]) => undecided.includes(name)
+    const open = forbiddenPaths(search).filter(isOpen)
+    const stems = this.isNeeded && search.shortest ? new LeastStems(search, size) : undefined
+    for (const [name, isGoal] of goalsOf(search).filter(isOpen)) {
+      const run = yield* findTrap(search, isGoal, stems, size)
       if (run) this.traps.set(name, run)
     }
-    for (const [name, property] of propertiesOf(this.search.model.protocol))
+    for (const [name, property] of propertiesOf(search.model.protocol).filter(isOpen))
       if (property.kind === 'noDeadEnd')
-        this.deadEnds.set(name, yield* findDeadEnds(this.search, property.states, stems))
+        this.deadEnds.set(name, yield* findDeadEnds(search, property.states, stems, size))
     if (open.length > 0) {
-      const shifts = yield* Shifts.of(this.search)
+      const shifts = yield* Shifts.of(search, size)
       /** One graph per fairness setting, because the fair components depend on it. */
       const known = new Map<string, { graph: StateGraph; paths: FairPaths }>()
-      const { search } = this
       function* violationOf([property, forbidden, fairness]: ForbiddenPath, owesEveryTimer: boolean) {
         const key = JSON.stringify([fairness, owesEveryTimer])
         const found = getOrMake(known, key, () => {
-          const graph = new StateGraph(search, fairness, shifts, owesEveryTimer)
+          const graph = new StateGraph(search, fairness, shifts, owesEveryTimer, size)
           const loops =
-            fairness.rejections === 'finite' ? new LoopGraph(search, fairness, shifts, owesEveryTimer) : graph
+            fairness.rejections === 'finite' ? new LoopGraph(search, fairness, shifts, owesEveryTimer, size) : graph
           return { graph, paths: new FairPaths(loops, stems, graph) }
         })
         const lasso = yield* found.paths.lasso(forbidden)

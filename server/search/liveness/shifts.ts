@@ -43,18 +43,24 @@ export class Shifts {
   private constructor(
     readonly search: Search,
     readonly relative: Relative,
+    size: number,
   ) {
-    this.#bases = new Float64Array(search.states.size)
+    this.#bases = new Float64Array(size)
   }
 
-  /** Yields often. @returns `undefined` if no message or timer has numbers that shift */
-  static *of(search: Search): Generator<void, Shifts | undefined> {
+  /**
+   * Yields often.
+   *
+   * @param size number of the first states that get a base
+   * @returns `undefined` if no message or timer has numbers that shift
+   */
+  static *of(search: Search, size = search.states.size): Generator<void, Shifts | undefined> {
     const { relative, envelopes, localStates } = search.model
     if (!relative || !search.isRelative) return undefined
     const hasNumbers = ({ event }: { readonly event: object }) => relative.parts.numbers.in(event).length > 0
     if (!envelopes.all.some(hasNumbers) && !localStates.all.some(({ timers }) => timers.some(hasNumbers)))
       return undefined
-    const shifts = new Shifts(search, relative)
+    const shifts = new Shifts(search, relative, size)
     yield* shifts.#findBases()
     return shifts
   }
@@ -119,7 +125,7 @@ export class Shifts {
         const edges = mapSteps(search.successors, () => [search.find(), this.#startsOf(search.successors)[0]])
         for (const [target, least] of edges) {
           const base = rounded(least + shift)
-          if (target < 0 || base >= bases[target] || base < lowest) continue
+          if (target < 0 || target >= bases.length || base >= bases[target] || base < lowest) continue
           bases[target] = base
           isOpen[target] = 1
         }

@@ -13,7 +13,6 @@ import type { Frame, Shifts } from './shifts.js'
  * `within` has excluded a successor, the edge to it has the target -1, but its action still counts as possible.
  */
 export class StateGraph implements FairGraph {
-  readonly size: number
   targets: Int32Array
   /** Actions of the edges, each as three numbers: `kind`, `a` and `b`. */
   #actions: Int32Array
@@ -30,14 +29,17 @@ export class StateGraph implements FairGraph {
   #frame: Frame | undefined
   #count = 0
 
-  /** @param owesEveryTimer see {@link Obligations} */
+  /**
+   * @param owesEveryTimer see {@link Obligations}
+   * @param size number of the first states that belong to the graph. An edge to a later one counts as cut.
+   */
   constructor(
     readonly search: Search,
     fairness: Fairness,
     readonly shifts: Shifts | undefined,
     owesEveryTimer: boolean,
+    readonly size = search.states.size,
   ) {
-    this.size = search.states.size
     this.targets = this.#computed.targets
     this.#actions = this.#computed.actions
     this.#labels = new FairLabels(search.model, fairness)
@@ -105,6 +107,7 @@ export class StateGraph implements FairGraph {
     const { targets, actions } = this.#count < 0 ? this.#compute(state) : this.#recorded!
     this.targets = targets
     this.#actions = actions
+    for (let edge = 0; edge < this.#count; edge++) if (targets[edge] >= this.size) targets[edge] = -1
     return this.#count
   }
 
@@ -134,7 +137,8 @@ export class StateGraph implements FairGraph {
       edges.actions = grown(edges.actions, 3 * count, 3 * edges.targets.length)
     }
     const target = this.search.find()
-    const blocks = target < 0 ? undefined : this.#frame?.settledBlocks(this.search.successors, target)
+    const blocks =
+      target < 0 || target >= this.size ? undefined : this.#frame?.settledBlocks(this.search.successors, target)
     edges.targets[count] = target
     this.#settled[count] = blocks?.length
       ? [...settled, ...blocks.map((block) => this.#labels.ofBlock(block))]

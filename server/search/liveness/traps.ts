@@ -32,18 +32,19 @@ export function* findTrap(
   search: Search,
   isGoal: StateTest,
   stems: LeastStems | undefined,
+  size = search.states.size,
 ): Generator<void, RunToTrap | undefined> {
-  const graph = new FaultlessGraph(search)
-  return yield* firstTrap(search, (state) => (isGoal(state) ? undefined : graph.targetsOf(state)), stems)
+  const graph = new FaultlessGraph(search, size)
+  return yield* firstTrap(graph, (state) => (isGoal(state) ? undefined : graph.targetsOf(state)), stems)
 }
 
 /** As {@link findTrap}. @param targetsOf returns `undefined` for a state that is free by itself */
 export function* firstTrap(
-  search: Search,
+  { search, size }: FaultlessGraph,
   targetsOf: (state: number) => number[] | undefined,
   stems: LeastStems | undefined,
 ): Generator<void, RunToTrap | undefined> {
-  const marks = yield* markStates(search.states.size, targetsOf)
+  const marks = yield* markStates(size, targetsOf)
   // Every state has a higher number than its predecessor.
   const first = marks.indexOf(trapped)
   if (first < 0) return undefined
@@ -90,8 +91,8 @@ function* markStates(size: number, targetsOf: (state: number) => number[] | unde
 
 /** The steps that are no faults. */
 export class FaultlessGraph extends StateGraph {
-  constructor(search: Search) {
-    super(search, {}, undefined, false)
+  constructor(search: Search, size: number) {
+    super(search, {}, undefined, false, size)
   }
 
   /** `undefined` if a bound, a limit or a timer's budget cuts one of the steps, because the goal may lie beyond it. */

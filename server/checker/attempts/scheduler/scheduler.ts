@@ -173,7 +173,8 @@ export class Scheduler implements Scheduling {
 
 const workOf = ({ contender }: Entry): number => sumOf(contender.turns, ({ work }) => work)
 
-const isFound = ({ findings }: Search, name: string): boolean => findings.some(({ property }) => property === name)
+const isFound = ({ findings, violatedOnPaths }: Search, name: string): boolean =>
+  violatedOnPaths.has(name) || findings.some(({ property }) => property === name)
 
 function verdictsOf({ strategy: { gives }, contender }: Entry): Record<string, PropertyReport> {
   const mayGive = ({ verdict, trace }: PropertyReport) =>

@@ -25,10 +25,11 @@ export function unknownSummaries(report: CheckReport): UnknownSummary[] {
   const open = byUrgency(properties).filter((name) => properties[name].verdict === 'unknown')
   const subjects = open.length === 0 && verdict === 'unknown' ? [undefined] : open
   const diagnosed = subjects.flatMap((name) => {
-    const diagnosis = diagnose(situationOf(report, name))
-    return diagnosis ? { name, diagnosis, expected: name && properties[name].expected } : []
+    const situation = situationOf(report, name)
+    const diagnosis = diagnose(situation)
+    return diagnosis ? { name, diagnosis, own: [situation.property?.expected, situation.hint('partlyJudged')] } : []
   })
-  const alike = groupBy(diagnosed, ({ diagnosis, expected }) => JSON.stringify([diagnosis, expected]))
+  const alike = groupBy(diagnosed, ({ diagnosis, own }) => JSON.stringify([diagnosis, own]))
   return [...alike.values()].map((all) => {
     const names = all.flatMap(({ name }) => name ?? [])
     return { names, extent: extentText(report, names), ...all[0].diagnosis }
@@ -44,18 +45,25 @@ export const reportAbout = (report: CheckReport, names: readonly string[]): Chec
 export const linesOf = ({ extent, cause, step }: UnknownSummary): string[] => [extent, cause, step]
 
 function extentText(report: CheckReport, names: readonly string[]): string {
-  const { properties, limits } = report
-  const goals = names.filter((name) => traitsOf(properties[name].kind).isGoal)
-  const searched = searchedText(report, names)
-  const found =
-    names.length > 0 && goals.length === 0
-      ? l10n.t('No violation in {0}.', searched)
-      : names.length > 0 && goals.length === names.length
-        ? l10n.t('Not reached in {0}.', searched)
-        : l10n.t('Searched {0}.', searched)
+  const { limits } = report
+  const found = foundText(report, names)
   // Whoever has interrupted the check says so: the cell, or the command.
   const ending = limits.flatMap(({ limit }) => (limit === 'cancelled' || limit === 'fingerprints' ? [] : limit)).at(-1)
   return ending ? `${found} ${limitName(ending)}.` : found
+}
+
+function foundText(report: CheckReport, names: readonly string[]): string {
+  const searched = searchedText(report, names)
+  const judged = situationOf(report, names[0]).hint('partlyJudged')?.states
+  if (judged === 0) return l10n.t('Searched {0}, but judged no runs.', searched)
+  if (judged) {
+    const states = l10n.count(report.statistics.distinct, 'state')
+    return l10n.t('No violation in the first {0} of {1}; the rest is not judged.', number(judged), states)
+  }
+  const goals = names.filter((name) => traitsOf(report.properties[name].kind).isGoal)
+  if (names.length > 0 && goals.length === 0) return l10n.t('No violation in {0}.', searched)
+  if (names.length > 0 && goals.length === names.length) return l10n.t('Not reached in {0}.', searched)
+  return l10n.t('Searched {0}.', searched)
 }
 
 function searchedText(report: CheckReport, names: readonly string[]): string {
