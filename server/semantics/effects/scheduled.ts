@@ -4,6 +4,7 @@
  */
 import { createHook, executionAsyncResource } from 'node:async_hooks'
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { hiddenField } from '../../code/hiddenField.js'
 import { enterPatches } from '../patches.js'
 
 export class Scheduled {
@@ -11,7 +12,7 @@ export class Scheduled {
    * Nothing tells whether a pending promise will ever settle. So all resources share one token, which the garbage
    * collector frees together with the last of them.
    */
-  readonly #tokens = new WeakMap<object, object>()
+  readonly #tokens = hiddenField<object>()
   #token: WeakRef<object> | undefined
   readonly #registry = new FinalizationRegistry<WeakRef<object>>((token) => this.#expire(token))
   #watchers = 0
@@ -36,7 +37,7 @@ export class Scheduled {
 
   /** Is the callback of one of the resources running? */
   get isRunning(): boolean {
-    return this.#token !== undefined && this.#tokens.has(executionAsyncResource())
+    return this.#token !== undefined && this.#tokens.get(executionAsyncResource()) !== undefined
   }
 
   get mayRemain(): boolean {

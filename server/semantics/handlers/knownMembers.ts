@@ -5,6 +5,7 @@
 import { types } from 'node:util'
 import { isRefused, stalling } from '../../../protocols/model/refusal.js'
 import { type AnyFunction, isFunction } from '../../code/functions.js'
+import { hiddenField } from '../../code/hiddenField.js'
 import { isObject, isPlainObject, itemsOf } from '../../code/objects.js'
 import { sourcesOfNode } from '../timers/nodeClock.js'
 import { ImpureError } from '../values/purity.js'
@@ -22,10 +23,11 @@ export function missingMember(path: string, key: string, trap: AnyFunction, refu
   return undefined
 }
 
-const originals = new WeakMap<object, object>()
+const originals = hiddenField<object>()
 
 /** The object behind a result of {@link withKnownMembers}. */
-export const originalOf = <T>(value: T): T => (originals.get(value as object) as T) ?? value
+export const originalOf = <T>(value: T): T =>
+  (Object(value) === value && (originals.get(value as object) as T)) || value
 
 /** Data has no methods, since it has come from a service. */
 const hasMethods = (value: unknown, depth = 2): boolean =>
