@@ -13,17 +13,41 @@ type WithoutRole<Each> = Each extends { role: string } ? Omit<Each, 'role'> : ne
 /** An assumption about a role. The node's role is added when the records are collected. */
 type Substitution = WithoutRole<Assumption>
 
+/** Something that a step has recorded about its node. It can be repeated for the same node of another model. */
+export type Note = (node: Substitutions) => void
+
 export class Substitutions {
   /** Returns the number of local steps that the node's model has computed so far. */
   countSteps = (): number => 0
   /** By kind and names. `after`: the number of steps that were computed before its first use. */
   readonly #uses = new Map<string, { readonly used: Substitution; readonly after: number }>()
   #isShown = false
+  #collected: Note[] | undefined
 
   note(used: Substitution): void {
+    this.#collected?.push((node) => node.note(used))
     const key = 'names' in used ? `${used.kind} ${used.names}` : used.kind
     if (this.#isShown) this.#uses.set(key, { used, after: -1 })
     else if (!this.#uses.has(key)) this.#uses.set(key, { used, after: this.countSteps() })
+  }
+
+  /** Makes a note that is kept elsewhere. */
+  record(note: Note): void {
+    this.#collected?.push(note)
+    note(this)
+  }
+
+  /** Adds the notes that `work` makes to a list. */
+  collecting<T>(notes: Note[], work: () => T): T {
+    this.#collected = notes
+    const level = defer(() => {
+      this.#collected = undefined
+    })
+    try {
+      return work()
+    } finally {
+      unwind(level)
+    }
   }
 
   /** Is a step of a trace running? */

@@ -27,8 +27,10 @@ export const keyOfUse = ({ store, table, use, types, compared }: ColumnUse): str
   JSON.stringify([store, table, use, types, compared])
 
 export function noteColumns(node: Substitutions, use: ColumnUse, isOfHandler: boolean): void {
-  const uses = getOrMake(noted, node, () => new Map<string, PlacedUse>())
-  getOrMake(uses, keyOfUse(use), () => ({ ...use, stack: (isOfHandler && new Error().stack) || '' }))
+  const key = keyOfUse(use)
+  const usesOf = (each: Substitutions) => getOrMake(noted, each, () => new Map<string, PlacedUse>())
+  const placed = usesOf(node).get(key) ?? { ...use, stack: (isOfHandler && new Error().stack) || '' }
+  node.record((each) => getOrMake(usesOf(each), key, () => placed))
 }
 
 export const columnUsesOf = (

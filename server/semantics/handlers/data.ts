@@ -18,7 +18,7 @@ import { ImpureError } from '../values/purity.js'
 export const copy = <T>(value: T): T => copyBelow(value, []) as T
 
 /** An ordinary array or object. Replays spend much of their time on these, so they are copied and compared directly. */
-const isOrdinary = (object: object): boolean =>
+export const isOrdinary = (object: object): boolean =>
   Object.getPrototypeOf(object) === (Array.isArray(object) ? Array.prototype : Object.prototype) &&
   !isWatchedForOrder(object) &&
   !isActor(object)

@@ -6,9 +6,13 @@ import type { Advanced, Recording } from '../../../protocols/model/roles/asyncRu
 import { isPlainObject } from '../../code/objects.js'
 import { isReadOnly } from '../../code/readOnly.js'
 import { getOrMake } from '../../wire/collections.js'
+import type { Note, Substitutions } from '../substitutions.js'
 import { hasItems, partsOf } from '../values/identity/parts.js'
 import { fieldsOf } from '../values/instances/classes.js'
 import { isWatchedForOrder, keysIn, orderReads } from '../values/orders.js'
+import type { SharedReplays } from './sharedReplays.js'
+
+type Replayer = () => { readonly advanced: Advanced; readonly hasPrinted: boolean }
 
 /** A tree of the recordings of one node. Values of states are keys by their identity, and are not kept alive. */
 export class KnownReplays {
@@ -18,17 +22,21 @@ export class KnownReplays {
   #result: Advanced | undefined
 
   /** The second result is kept, so that a step that runs twice still compares two replays. */
-  get(recording: Recording, replay: () => { readonly advanced: Advanced; readonly hasPrinted: boolean }): Advanced {
+  get(recording: Recording, replay: Replayer, node: Substitutions, shared: SharedReplays): Advanced {
     const { id, event, history } = recording
     const leaf = this.#afterAll([id, event, ...history])
     if (!leaf) return replay().advanced
+    if (!leaf.#hasRun) leaf.#result ??= shared.borrow(recording, node)
     if (leaf.#result) return leaf.#result
     const reads = orderReads()
-    const { advanced, hasPrinted } = replay()
+    const notes: Note[] = []
+    const { advanced, hasPrinted } = node.collecting(notes, replay)
     if (hasPrinted || orderReads() !== reads) return advanced
     const added = advanced.history.slice(history.length)
-    if (leaf.#hasRun && added.every((entry) => !('drawn' in entry)) && isData([added, advanced.end]))
+    if (leaf.#hasRun && added.every((entry) => !('drawn' in entry)) && isData([added, advanced.end])) {
       leaf.#result = advanced
+      shared.lend(recording, advanced, notes)
+    }
     leaf.#hasRun = true
     return advanced
   }

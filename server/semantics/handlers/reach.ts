@@ -4,7 +4,7 @@ import { getOrMake, groupBy } from '../../wire/collections.js'
 import { errorMessage } from '../../wire/errors.js'
 import { valueText } from '../../wire/text/values.js'
 import { errorAt } from '../machine/machineError.js'
-import type { Substitutions } from '../substitutions.js'
+import type { Note, Substitutions } from '../substitutions.js'
 
 /** What a run has thrown before its first call. */
 interface EarlyThrow {
@@ -53,13 +53,15 @@ function noteInput(node: Substitutions, event: { readonly type: string }, isReac
 }
 
 /** @param thrown the error with which the run has ended, before it was copied */
-export function noteReach(node: Substitutions, event: unknown, { history, end }: Advanced, thrown: unknown): void {
-  if (end && !returns.get(node)) returns.set(node, 'value' in end)
+export function noteOfReach(event: unknown, { history, end }: Advanced, thrown: unknown): Note {
   const isReached = (end !== undefined && 'value' in end) || history.some((entry) => 'method' in entry)
-  if (end) noteInput(node, event as never, isReached)
-  if (isReached) reaches.set(node, true)
-  else if (end && !reaches.has(node))
-    reaches.set(node, { message: errorMessage(thrown), stack: thrown instanceof Error ? (thrown.stack ?? '') : '' })
+  return (node) => {
+    if (end && !returns.get(node)) returns.set(node, 'value' in end)
+    if (end) noteInput(node, event as never, isReached)
+    if (isReached) reaches.set(node, true)
+    else if (end && !reaches.has(node))
+      reaches.set(node, { message: errorMessage(thrown), stack: thrown instanceof Error ? (thrown.stack ?? '') : '' })
+  }
 }
 
 export function furthest(one: Reach, other: Reach): Reach {

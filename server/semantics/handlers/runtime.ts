@@ -10,6 +10,7 @@ import type {
   UserCode,
 } from '../../../protocols/model/roles/asyncRuntime.js'
 import { runtimeOfEngine } from '../../../protocols/model/roles/runtimeKey.js'
+import { perCheck } from '../../code/perCheck.js'
 import { positionIn, stackAt } from '../../code/scripts.js'
 import { getOrMake } from '../../wire/collections.js'
 import type { OutsideState } from '../outside/outsideState.js'
@@ -26,9 +27,10 @@ import { missingMember } from './knownMembers.js'
 import { KnownReplays } from './knownReplays.js'
 import { Lines } from './lines.js'
 import { requireTasks } from './microtasks.js'
-import { noteReach } from './reach.js'
+import { noteOfReach } from './reach.js'
 import { describe, Replay, Stalled } from './replay.js'
 import { atOnce, inspectState, isInMethod } from './serviceState.js'
+import { SharedReplays } from './sharedReplays.js'
 import { WatchedCode } from './watchedCode.js'
 
 /** By role of a model, because the user may change a variable between two checks. */
@@ -59,6 +61,8 @@ export function stacksOf(handler: Handler, recording: Recording, node: string): 
 
 /** By node of a model, which keeps what the first replay has noted. */
 const knownReplays = new WeakMap<Sources, Map<Handler, KnownReplays>>()
+/** By handler, and then by all that a replay sees apart from its recording: the node, and the kind of time. */
+const sharedReplays = perCheck(() => new WeakMap<Handler, Map<string, SharedReplays>>())
 
 function advance(handler: Handler, recording: Recording, node: string): Advanced {
   const sources = sourcesOfNode()
@@ -67,7 +71,10 @@ function advance(handler: Handler, recording: Recording, node: string): Advanced
   sources?.names.prefixes.add('$call')
   if (!sources || sources.substitutions.isShown) return replay().advanced
   const ofNode = getOrMake(knownReplays, sources, () => new Map<Handler, KnownReplays>())
-  return getOrMake(ofNode, handler, () => new KnownReplays()).get(recording, replay)
+  const ofHandler = getOrMake(sharedReplays(), handler, () => new Map<string, SharedReplays>())
+  const watch = () => watchOutsideState(handler, () => {})
+  const shared = getOrMake(ofHandler, `${node} ${runtime.time()}`, () => new SharedReplays(watch))
+  return getOrMake(ofNode, handler, () => new KnownReplays()).get(recording, replay, sources.substitutions, shared)
 }
 
 function replayed(handler: Handler, recording: Recording, node: string): { advanced: Advanced; hasPrinted: boolean } {
@@ -85,8 +92,8 @@ function replayed(handler: Handler, recording: Recording, node: string): { advan
     const names = constantsIn(Object(recording.history.at(-1)).value)
     if (names.length > 0) sources?.substitutions.note({ kind: 'sharedInstances', names })
     // A handler without services may stand for a system that always fails.
-    if (sources && Object.keys(handler.services).length > 0)
-      noteReach(sources.substitutions, recording.event, advanced, replay?.thrown)
+    if (Object.keys(handler.services).length > 0)
+      sources?.substitutions.record(noteOfReach(recording.event, advanced, replay?.thrown))
     return { advanced, hasPrinted: replay!.host.prints.length > 0 }
   } catch (error) {
     const last = recording.history.at(-1)

@@ -9,6 +9,13 @@ export const handlers = {
     trap: 'test/protocols/library/async/traps.test.ts',
     test: 'others come between two calls, and each result has its own replay',
   },
+  replaysOutliveTheCheck: {
+    file: 'server/semantics/handlers/runtime.ts',
+    replace: 'getOrMake(sharedReplays(), handler,',
+    by: 'getOrMake((globalThis.keptReplays ??= sharedReplays()), handler,',
+    trap: 'test/protocols/library/async/sharedReplays.test.ts',
+    test: 'the next check replays anew, because a variable may have changed',
+  },
   failedCallHasNoEffect: {
     file: 'protocols/library/async/handlerStep.ts',
     replace: "if (choose('request lost', 'reply lost') === 'reply lost') enqueue(send(to, request))",

@@ -1,0 +1,59 @@
+/** The searches of one check lend each other the replays of handlers. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { fromAsync, service } from '../../../../protocols/library/index.js'
+import { type Protocol, protocol } from '../../../../protocols/model/index.js'
+import { check } from '../../../../server/checker/check.js'
+import { SearchDriver } from '../../../../server/search/index.js'
+import { holdingPatches, now, reachOf, substitutionsOf } from '../../../../server/semantics/index.js'
+import { workDone } from '../../../../server/wire/workDone.js'
+
+const counter = service({ n: 0 }, { read: (state) => state.n, write: (state, n: number) => void (state.n = n) })
+
+let increment = 1
+
+const machine = fromAsync(
+  { store: counter },
+  async ({ store }) => {
+    const n = (await store.read()) + increment
+    await store.write(n)
+    return n
+  },
+  { atStart: true },
+)
+
+const counting = protocol({
+  name: 'Counting',
+  nodes: { store: { machine: counter }, api: { machine, count: 3 } },
+  properties: ({ always }) => ({ small: always(({ store }) => store[0].context.n <= 3) }),
+}) as Protocol
+
+async function searched() {
+  const before = workDone.replays
+  const driver = await SearchDriver.begin(counting, { threads: 1 }, undefined, false, now())
+  await driver.run(Number.POSITIVE_INFINITY)
+  const { model, states } = driver.search
+  const found = {
+    states: states.size,
+    contexts: model.localStates.all.map(({ context }) => model.values.of(context).key),
+    assumptions: substitutionsOf(model),
+    reach: reachOf(model.nodes),
+  }
+  driver.close()
+  return { found, replays: workDone.replays - before }
+}
+
+test('a later search replays no handler, and finds what the first has found', async () => {
+  const [first, second] = await holdingPatches(async () => [await searched(), await searched()])
+  assert.deepEqual(second.found, first.found, 'Wrong verdict: the searches differ.')
+  assert.ok(first.found.assumptions.some(({ kind }) => kind === 'reliableCalls'))
+  assert.ok(first.replays > 0)
+  assert.equal(second.replays, 0)
+})
+
+test('the next check replays anew, because a variable may have changed', async (t) => {
+  t.after(() => (increment = 1))
+  assert.equal((await check(counting)).verdict, 'holds')
+  increment = 2
+  assert.equal((await check(counting)).verdict, 'violated', 'Wrong verdict after the change.')
+})
