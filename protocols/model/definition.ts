@@ -149,7 +149,7 @@ export interface Definition<R extends Machines, P extends string, MaxCrashes = n
   }
   /**
    * How often timers may fire in a run, by the name of the timer and counted over all nodes. A check leaves out the runs
-   * in which one fires more often. If there are such runs, a liveness property is `violated` or `unknown`. Simulations
+   * in which one fires more often. If such a run still owes its goal, a liveness property cannot hold. Simulations
    * ignore these budgets. All timers that are not named share the budget `'*'`. Default: any number of times.
    *
    * @example timers: { electionTimeout: { max: 2 } }

@@ -17,7 +17,7 @@ import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedTe
 /**
  * @param unknown reason why nothing is known if no violation was found; `undefined` if all states were explored */
 export function pathVerdict(
-  { search, violations, traps, timelocked }: Liveness,
+  { search, violations, traps, timelocked, debts }: Liveness,
   name: string,
   demand: PathDemand,
   unknown: string | undefined,
@@ -64,13 +64,21 @@ export function pathVerdict(
   }
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
   if (timelocked.includes(name)) return { verdict: 'unknown', text: timeStandsStill, hints: [{ kind: 'zeno' }] }
-  const timer = overdrawnTimer(search)
+  const owed = debts.get(name)
+  const timer = owed ? [...owed.timers].sort()[0] : overdrawnTimer(search)
   if (timer !== undefined) {
     const text = `No violation was found, but there may be one in which timer ${timer} fires more often than \`timers\` allows. Raise its budget, or remove it.`
     return { verdict: 'unknown', text }
   }
-  if (search.outside > 0) return { verdict: 'unknown', text: beyondBound(search), ...hintsBeyondBound(search) }
-  return { verdict: 'holds', text: `${guaranteeText(protocol, name)} ${allVisited(search)}.${assumed}${inTicks}` }
+  // Only `within` excuses runs: the other bounds may not even be the author's.
+  const isExcused = owed?.isOutside === false && !boundsOf(search)
+  if (search.outside > 0 && !isExcused)
+    return { verdict: 'unknown', text: beyondBound(search), ...hintsBeyondBound(search) }
+  const paid = isUncut() ? '' : ', and no run is cut while it still owes the goal'
+  return {
+    verdict: 'holds',
+    text: `${guaranteeText(protocol, name)} ${allVisited(search)}${paid}.${assumed}${inTicks}`,
+  }
 }
 
 /** The sentence that says what a liveness property guarantees if it holds, and under which fairness. */

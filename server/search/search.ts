@@ -63,6 +63,8 @@ export class Search<
   generated = 0
   /** Number of successors outside `within`. */
   outside = 0
+  /** Is an initial state outside `within`? */
+  hasStartOutside = false
   /** Number of states at the depth limit that have successors. */
   cutByDepth = 0
   readonly cuts = { ...noCuts }
@@ -334,6 +336,7 @@ export class Search<
       this.generated++
       if (!(this.admitsConfiguration(successors, configuration) ?? this.admitsNetwork(successors, configuration))) {
         this.outside++
+        this.hasStartOutside = true
         continue
       }
       for (const each of this.reducers) each.noteBound?.(successors, configuration)

@@ -145,6 +145,9 @@ export const bounds: Law = {
     }
     const free = await checked(withInvariants({ ...spec, within: undefined }, within))
     if (free) assertBorderJudged(report, free, within)
+    // If all runs reach the goal inside the bound, it does not matter how they go on.
+    if (free)
+      assertNothingHidden(free, report, 'in the bound', (name) => report.properties[name]!.kind === 'eventually')
     const wider = await checked(withInvariants({ ...spec, within: { ...within, length: undefined } }, within))
     const isLifted = (name: string) => report.properties[name]!.anyMessages === true
     if (wider) assertNothingHidden(wider, report, 'with any number of messages', isLifted)

@@ -7,6 +7,7 @@ import { type Action, type Machines, type Property, type Protocol, ProtocolError
 import { isOverdrawn, isProgress, successors } from './actions.js'
 import { type GlobalState, keyOfState } from './globalState.js'
 import { initialStates } from './initialStates.js'
+import { isCutInDebt } from './judging/debts.js'
 import { violatedOnPaths } from './judging/fairFixpoint.js'
 import { violatingPaths } from './judging/fairPaths.js'
 import { isUnexplained } from './judging/histories.js'
@@ -153,6 +154,8 @@ function findingsOf(
     const verdict = kind === 'reachable' ? 'holds' : 'violated'
     if (length !== undefined) return { verdict, length, ...(!lengths.has(name) && { repeats: true }) }
     if (timelocked.has(name)) return { verdict: 'unknown' }
+    if (kind === 'eventually' || kind === 'leadsTo')
+      return { verdict: complete && !isCutInDebt(protocol, property, explored, after) ? 'holds' : 'unknown' }
     if (isAboutPaths(property) && explored.some((state) => after(state).some(isOverdrawn)))
       return { verdict: 'unknown' }
     if (outside > 0 && (kind === 'reachable' || isAboutPaths(property))) return { verdict: 'unknown' }
@@ -211,6 +214,6 @@ export function decides(property: Property<AnyView>, view: AnyView, stuck: boole
 }
 
 const isAboutPaths = (property: Property<AnyView>): boolean =>
-  ['eventually', 'leadsTo', 'infinitelyOften', 'stabilizes', 'settles', 'converges'].includes(property.kind) ||
+  ['infinitelyOften', 'stabilizes', 'settles', 'converges'].includes(property.kind) ||
   property.kind === 'alwaysPossible' ||
   (property.kind === 'monitor' && mayPend(property.machine))

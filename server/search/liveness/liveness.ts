@@ -3,6 +3,7 @@
 import type { Fairness } from '../../../protocols/model/index.js'
 import {
   fairnessFor,
+  isOwedAtStart,
   type KnownProperty,
   prefixRunsByEnd,
   propertiesOf,
@@ -14,6 +15,7 @@ import { getOrMake } from '../../wire/collections.js'
 import { mayPend } from '../plan.js'
 import type { Search } from '../search.js'
 import { type DeadEnds, findDeadEnds } from './deadEnds.js'
+import { type DebtsAtCuts, debtsAtCuts } from './debtsAtCuts.js'
 import type { StateTest } from './fairGraph.js'
 import { FairPaths } from './fairPaths.js'
 import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'
@@ -57,6 +59,8 @@ export class Liveness {
    * no way out of it, and then the lack of a fair violation proves nothing.
    */
   readonly timelocked: string[] = []
+  /** By property, for those that a bound may leave true: `eventually` and `leadsTo`. Only in a complete search. */
+  readonly debts = new Map<string, DebtsAtCuts>()
   /** Are all liveness properties judged? */
   finished = false
 
@@ -117,7 +121,19 @@ export class Liveness {
         else this.timelocked.push(first.property)
       }
     }
+    for (const [name, forbidden] of open) yield* this.#noteDebts(name, forbidden)
     this.finished = true
+  }
+
+  *#noteDebts(name: string, forbidden: Forbidden): Generator<void, void> {
+    const { search } = this
+    const { model } = search
+    const mayBeCut = search.outside > 0 || model.timerBudgets.slots.size > 0
+    const isViolated = this.violations.some(({ property }) => property === name)
+    if (!forbidden.entered || !search.done || !mayBeCut || isViolated) return
+    const debts = yield* debtsAtCuts(new StateGraph(search, {}, undefined, false), forbidden)
+    if (search.hasStartOutside && isOwedAtStart(model, name)) debts.isOutside = true
+    this.debts.set(name, debts)
   }
 }
 

@@ -25,11 +25,45 @@ export const liveness = {
   },
   livenessHoldsAfterCut: {
     file: 'server/checker/pathVerdict.ts',
-    replace:
-      "if (search.outside > 0) return { verdict: 'unknown', text: beyondBound(search), ...hintsBeyondBound(search) }",
-    by: '',
+    replace: 'if (search.outside > 0 && !isExcused)',
+    by: 'if (false)',
     trap: 'test/server/search/liveness/fairnessTraps.test.ts',
     test: 'a goal is unknown if a bound cuts a run that owes it',
+  },
+  debtEndsWithCondition: {
+    file: 'server/search/liveness/debtsAtCuts.ts',
+    replace: 'owes[target] || !among(target)',
+    by: 'owes[target] || !among(target) || !entered(target)',
+    trap: 'test/server/search/liveness/underBound.test.ts',
+    test: 'a run still owes the goal after it has left the condition',
+  },
+  spentTimerCutsNoDebt: {
+    file: 'server/search/liveness/debtsAtCuts.ts',
+    replace: 'timerBudgets.slots.size > 0',
+    by: 'false',
+    trap: 'test/server/search/liveness/underBound.test.ts',
+    test: 'the budget of a timer leaves a goal true',
+  },
+  everyPropertyHasDebts: {
+    file: 'server/search/liveness/liveness.ts',
+    replace: '!forbidden.entered || !search.done',
+    by: '!search.done',
+    trap: 'test/server/search/liveness/underBound.test.ts',
+    test: 'properties that always owe something',
+  },
+  unjudgedStatesAreTraps: {
+    file: 'server/search/liveness/stateGraph.ts',
+    replace: 'if (targets[edge] >= this.size) targets[edge] = -1',
+    by: 'if (targets[edge] >= this.size) targets[edge] = state',
+    trap: 'test/server/search/liveness/firstLevels.test.ts',
+    test: 'the end of the first levels is no end of a run',
+  },
+  earlyViolationIsLost: {
+    file: 'server/checker/attempts/pathJudging.ts',
+    replace: 'Object.assign(this.#violations, found)',
+    by: '',
+    trap: 'test/server/search/liveness/firstLevels.test.ts',
+    test: 'an early violation outlasts a limit',
   },
   duplicateIsProgress: {
     file: 'server/semantics/nodeActions.ts',

@@ -18,8 +18,8 @@ export const noteMessageBound: Rule = ({ protocol, options, evidence }) => ({
     for (const [name, property] of propertiesOf(protocol)) {
       const known = properties[name]
       if (known.verdict !== 'holds' || known.trace || known.anyMessages || isImplied(property)) continue
-      // Liveness holds only if some search was not cut at all. With time, a finer tick may still reach the bound.
-      const isUncut = report.statistics.outside === 0 || property.decidedBy === 'path'
+      // Liveness without `bounds` is from a search that nothing has cut. With time, a finer tick may still reach the bound.
+      const isUncut = report.statistics.outside === 0 || (property.decidedBy === 'path' && !known.bounds)
       if (isUncut && protocol.timing.kind === 'asynchronous') {
         const text = report.statistics.outside === 0 ? `${known.text} ${alsoHoldsText}` : known.text
         properties[name] = { ...known, text, anyMessages: true }

@@ -1,5 +1,5 @@
 /**
- * Decides liveness properties that are unknown because `within` cut the search. If the network may lose any message,
+ * Decides liveness properties without the `within` that has cut the search. If the network may lose any message,
  * the protocol is checked again with a network that is a set: equal messages are one, and a message stays until it is
  * lost. The set can repeat every fair run of the original network, whatever the number of copies, as long as nothing
  * looks at the messages in flight. So a property that holds with the set holds in the protocol without a bound. A
@@ -24,12 +24,12 @@ export const liftBound: Rule = ({ protocol, options: { reductions } }) =>
     ? { onReport: (report) => decideWithSet(protocol, report) }
     : undefined
 
-/** The report, with verdicts for properties that only the bound left unknown. */
+/** The report, with verdicts for properties that the bound has left unknown, or true only inside it. */
 function* decideWithSet(protocol: Protocol, report: CheckReport): Proposals {
   const { statistics } = report
   // The set has more ways to a goal, too, so it says nothing about what stays possible.
   const open = Object.entries<PropertyReport>(report.properties).flatMap(([name, { kind, verdict }]) =>
-    traitsOf(kind).decidedBy === 'path' && traitsOf(kind).demand !== 'possible' && verdict === 'unknown' ? [name] : [],
+    traitsOf(kind).decidedBy === 'path' && traitsOf(kind).demand !== 'possible' && verdict !== 'violated' ? [name] : [],
   )
   if (open.length === 0 || !statistics.complete || statistics.outside === 0) return report
   const counts = new Set<string>()
@@ -41,7 +41,10 @@ function* decideWithSet(protocol: Protocol, report: CheckReport): Proposals {
   // A machine may fail on a duplicate that the protocol does not have.
   if (unbounded instanceof ProtocolError) return report
   if (!unbounded.statistics.complete || unbounded.statistics.outside > 0) return report
-  const known = open.filter((name) => unbounded.properties[name].verdict === 'holds' && !counts.has(name))
+  const known = open.filter((name) => {
+    const { verdict, bounds } = unbounded.properties[name]
+    return verdict === 'holds' && !bounds && !counts.has(name)
+  })
   const verdicts = known.map((name) => {
     const text = `${guaranteeText(asSet, name)} This is so without \`within\`, too: all ${number(unbounded.statistics.distinct)} states of a network that may repeat messages were visited.`
     return [name, { kind: report.properties[name].kind, verdict: 'holds', text }] as const

@@ -19,7 +19,7 @@ export interface Situation {
   /** `undefined` if the protocol has no properties. */
   readonly name: string | undefined
   readonly property: PropertyReport | undefined
-  /** No bound and no budget of a timer can make a liveness property hold. */
+  /** A bound leaves a liveness property unknown if it cuts a run that owes something, as most bounds do. */
   readonly isLiveness: boolean
   /** The first of these limits that was reached. */
   limit(...kinds: LimitReport['limit'][]): LimitReport | undefined

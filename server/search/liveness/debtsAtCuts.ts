@@ -1,0 +1,50 @@
+/** Does a bound cut a run that still owes the goal of `eventually` or `leadsTo`? If not, it hides nothing from that run. */
+import type { Forbidden } from './forbidden.js'
+import type { StateGraph } from './stateGraph.js'
+
+/** What cuts the runs that owe a goal. */
+export interface DebtsAtCuts {
+  /** Does one leave `within`? */
+  isOutside: boolean
+  /** Keys in `timers` of the budgets that one would exceed. */
+  readonly timers: Set<string>
+}
+
+/** Number of states between two yields. */
+const stride = 512
+
+/**
+ * Visits the states in which some run owes the goal: it has been in a state of `entered`, and has stayed `among` the
+ * states without the goal. Any step that is cut there counts, be it a fault, unfair, or a step to the goal. Yields often.
+ *
+ * @param graph of a complete search, with all its steps
+ */
+export function* debtsAtCuts(graph: StateGraph, { among, entered = among }: Forbidden): Generator<void, DebtsAtCuts> {
+  const { search, size } = graph
+  const { timerBudgets } = search.model
+  const debts: DebtsAtCuts = { isOutside: false, timers: new Set() }
+  const owes = new Uint8Array(size)
+  const open: number[] = []
+  let visits = 0
+  for (let first = 0; first < size; first++) {
+    if (++visits % stride === 0) yield
+    if (owes[first] || !entered(first) || !among(first)) continue
+    owes[first] = 1
+    for (let state: number | undefined = first; state !== undefined; state = open.pop()) {
+      if (++visits % stride === 0) yield
+      if (timerBudgets.slots.size > 0) {
+        search.load(state)
+        for (const { timer } of timerBudgets.overdrawn(search.successors.configuration))
+          debts.timers.add(timerBudgets.keyOf(timer.name)!)
+      }
+      for (let edge = graph.expand(state) - 1; edge >= 0; edge--) {
+        const target = graph.targets[edge]
+        if (target < 0) debts.isOutside = true
+        if (target < 0 || owes[target] || !among(target)) continue
+        owes[target] = 1
+        open.push(target)
+      }
+    }
+  }
+  return debts
+}
