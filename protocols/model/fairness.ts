@@ -45,6 +45,12 @@ export interface Fairness<Type extends string = string> {
    * none. Default: `unbounded`, so a client that keeps retrying may be rejected every time.
    */
   readonly rejections?: 'finite' | 'unbounded'
+  /**
+   * `fair`: a property holds if it holds with probability 1, whatever the scheduler does. Chance decides `toss`, random
+   * numbers and, in a timed model, random delays. It does not decide `choose` or faults. Default: `none`, so chance may
+   * be unlucky forever.
+   */
+  readonly chance?: 'fair' | 'none'
 }
 
 /** In levels by name: the key of the level of all other names. */

@@ -17,6 +17,7 @@ export function fairnessAssumptions(protocol: Protocol, fairness = protocol.fair
   return [
     ...levels.map((level): Assumption => ({ kind: 'fairness', level, actions: byLevel[level] })),
     ...ofRejections(protocol, fairness),
+    ...(fairness.chance === 'fair' ? [{ kind: 'fairChance' } as const] : []),
   ]
 }
 

@@ -1,7 +1,7 @@
 /** Verdict on a liveness property, with its sentence. */
 
 import type { Protocol } from '../../protocols/model/index.js'
-import { fairnessFor, propertyOf } from '../properties/index.js'
+import { fairnessFor, isAlmostSure, propertyOf } from '../properties/index.js'
 import type { Liveness, Search } from '../search/index.js'
 import { isRejection } from '../semantics/index.js'
 import { lassoTraceOf, trapTraceOf } from '../traces/index.js'
@@ -12,6 +12,7 @@ import { listed } from '../wire/text/amounts.js'
 import { distanceText } from '../wire/trace/reason.js'
 import { setNetwork } from './advice/nextSteps.js'
 import { fairnessAssumptions, fairRunsText } from './fairnessText.js'
+import { luckText } from './luckText.js'
 import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedText } from './sentences.js'
 
 /**
@@ -54,12 +55,13 @@ export function pathVerdict(
     const overload = violation.loop.some(({ action }) => isRejection(action))
       ? " A full queue rejects messages for ever; `fairness: { rejections: 'finite' }` assumes that none does."
       : ''
+    const luck = luckText(search.model, fairness, violation, isUncut())
     const trace = lassoTraceOf(search, violation, text, search.shortest && isUncut())
     const length = hasStem ? distanceText(trace) : ''
     return {
       verdict: 'violated',
-      text: `${text}${fair}${length}${overload}${roundingText(search)}${assumed}`,
-      trace,
+      text: `${text}${fair}${length}${luck}${overload}${roundingText(search)}${assumed}`,
+      trace: trace.reason ? { ...trace, reason: `${trace.reason}${luck}` } : trace,
     }
   }
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
@@ -85,7 +87,9 @@ export function pathVerdict(
 export function guaranteeText(protocol: Protocol, name: string): string {
   const property = propertyOf(protocol, name)!
   const fairRuns = property.demand === 'possible' ? '' : fairRunsText(protocol, fairnessFor(protocol, property))
-  return `${promises[property.demand!]}${fairRuns && `, as long as ${fairRuns}`}.`
+  const promise = promises[property.demand!]
+  const almostSure = `With probability 1, ${promise[0].toLowerCase()}${promise.slice(1).replace(' in every run', '')}`
+  return `${isAlmostSure(protocol, property) ? almostSure : promise}${fairRuns && `, as long as ${fairRuns}`}.`
 }
 
 /** Name of the first timer whose budget cuts a run; `undefined` if the budgets cut none. */

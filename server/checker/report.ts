@@ -1,4 +1,11 @@
-import { awaitedNames, isImplied, type KnownProperty, propertiesOf, propertyOf } from '../properties/index.js'
+import {
+  awaitedNames,
+  isAlmostSure,
+  isImplied,
+  type KnownProperty,
+  propertiesOf,
+  propertyOf,
+} from '../properties/index.js'
 import {
   type CheckOptions,
   defaultMemory,
@@ -113,6 +120,8 @@ export function reportOf(
     const expected = options.expect?.[name]
     const never = judged.verdict === 'holds' ? idle.filter(({ property }) => property === name) : []
     const untested = judged.verdict === 'holds' && !judged.trace ? untestedOf(name, property) : []
+    if (judged.verdict === 'holds' && demand && isOfPaths && isAlmostSure(model.protocol, property))
+      untested.unshift({ kind: 'almostSure' })
     properties[name] = {
       kind,
       ...judged,

@@ -14,6 +14,7 @@ export { type Finding, JudgedStates, type ReplayableStates } from './judgedState
 export {
   brokenText,
   fairnessFor,
+  isAlmostSure,
   type KnownProperty,
   propertiesOf,
   propertyOf,

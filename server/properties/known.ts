@@ -34,6 +34,10 @@ export function propertyOf({ properties }: Protocol, name: string): KnownPropert
 export const fairnessFor = ({ fairness }: Protocol, property: KnownProperty): Fairness =>
   overridden(fairness, ('options' in property && property.options?.fairness) || {})
 
+/** If the property is judged on fair paths, does it only have to hold with probability 1? */
+export const isAlmostSure = (protocol: Protocol, property: KnownProperty): boolean =>
+  property.demand !== 'possible' && fairnessFor(protocol, property).chance === 'fair'
+
 const known = (property: Property<never>): KnownProperty =>
   ({ ...property, ...traitsOf(property.kind) }) as unknown as KnownProperty
 

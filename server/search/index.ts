@@ -48,6 +48,7 @@ export { defaultFairness, type FairKind, FairLabels } from './liveness/fairLabel
 export { forbiddenBy, isOneValue } from './liveness/forbidden.js'
 export { type FairViolation, Liveness } from './liveness/liveness.js'
 export { Obligations } from './liveness/obligations.js'
+export { drawsDelays } from './liveness/stateDraws.js'
 export { workOf } from './messageSets/passes.js'
 export { networkGrows, networksPerConfiguration } from './messageSets/signs.js'
 export { CopiesMatter, SetTask } from './messageSets/task.js'

@@ -7,6 +7,8 @@ export type Untested =
   | { readonly kind: 'unknownState' | 'unknownTag'; readonly name: string }
   /** The callback of a method such as `filter` has no `return`. */
   | { readonly kind: 'noResult'; readonly method: string }
+  /** Runs that have the probability 0 may violate the property. */
+  | { readonly kind: 'almostSure' }
   /** What the property demands reads nothing of the state. */
   | { readonly kind: 'constant' }
   /** The condition of an implication was never true. */
@@ -244,6 +246,7 @@ const traits: { readonly [K in Kind]: Traits<Untested & { kind: K }> } = {
   idleNode: { isPartial: true, note: ({ name }) => l10n.t('{0} never runs its machine', name) },
   noNewStorage: { isPartial: true, note: () => l10n.t('no node gets new storage') },
   silentActor: { isPartial: true, note: ({ name }) => l10n.t('“{0}” never sends anything', name) },
+  almostSure: { isPartial: true, note: () => l10n.t('with probability 1') },
   probedGrowth: { isPartial: true, note: () => l10n.t('larger numbers only probed') },
   probedDate: { isPartial: true, note: () => l10n.t('other dates only probed') },
   earlyClocks: { isPartial: true, note: () => l10n.t('clocks are good from the start') },

@@ -91,7 +91,7 @@ const faults: readonly (readonly [definition: unknown, message: string])[] = [
   ],
   [
     { name: 'p', nodes: { server: { machine } }, fairness: { crashes: 'weak' } },
-    'Protocol "p": fairness.crashes is unknown. There are deliveries, timers, inputs, restarts, heals, rejections.',
+    'Protocol "p": fairness.crashes is unknown. There are deliveries, timers, inputs, restarts, heals, rejections, chance.',
   ],
   [
     { name: 'p', nodes: { server: { machine } }, fairness: { heals: { all: 'weak' } } },

@@ -10,8 +10,9 @@ export const chooserOfNode = Symbol.for('protocol-notebook.chooser')
  * Returns one of the options. A Set is passed as it is, because a choice does not depend on its order.
  *
  * @param probability probability of the first of two options. Default: all options are equally likely
+ * @param isChance does chance decide, as with a coin? Otherwise the scheduler does, as with `choose()` or a fault.
  */
-type Chooser = <T>(options: readonly T[] | ReadonlySet<T>, probability?: number) => T
+type Chooser = <T>(options: readonly T[] | ReadonlySet<T>, probability?: number, isChance?: true) => T
 
 /** Index of the option that a random number selects. @param unit at least 0, and less than 1 */
 export const drawnIndex = (unit: number, count: number, probability: number | undefined): number =>
@@ -60,7 +61,8 @@ export function choose(...given: readonly unknown[]): unknown {
 
 /**
  * Returns true with the given probability, and false otherwise. A check tries both outcomes, however unlikely one of
- * them is; `toss(0)` and `toss(1)` have only one. See {@link choose} for where it may be called.
+ * them is; `toss(0)` and `toss(1)` have only one. With `fairness: { chance: 'fair' }`, it is not unlucky forever. See
+ * {@link choose} for where it may be called.
  *
  * @param probability from 0 to 1. Default: 0.5
  * @throws if the probability is not a number from 0 to 1
@@ -71,5 +73,9 @@ export function toss(probability = 0.5): boolean {
     const given = typeof probability === 'object' ? 'an object. As a guard, write () => toss()' : String(probability)
     throw new Error(`toss() takes a probability from 0 to 1, not ${given}.`)
   }
-  return probability === 0 || probability === 1 ? chooser()([probability === 1]) : chooser()([true, false], probability)
+  if (probability === 0 || probability === 1) return chooser()([probability === 1])
+  return chooser()([true, false], probability, true)
 }
+
+/** Like {@link choose}, but chance decides. */
+export const drawOne = <T>(options: readonly T[]): T => chooser()(options, undefined, true)

@@ -336,4 +336,5 @@ const fairness = (events: Names, timers: Names): Fields<Fairness> => ({
   restarts: level,
   heals: level,
   rejections: oneOf('finite', 'unbounded'),
+  chance: oneOf('fair', 'none'),
 })

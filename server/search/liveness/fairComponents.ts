@@ -8,7 +8,7 @@
  */
 
 import { grown } from '../../semantics/index.js'
-import { type FairGraph, isSettled, Level, type StateTest } from './fairGraph.js'
+import { isSettled, type LabelledGraph, Level, type StateTest } from './fairGraph.js'
 
 /** Value in `#part` for a state that is excluded from the search, or whose component is already judged. */
 const out = 0
@@ -20,7 +20,7 @@ const stride = 1024
 export type SetTest = (states: ArrayLike<number> & Iterable<number>) => boolean
 
 /** Finds the fair components of a graph, and gives each a number. */
-export class FairComponents {
+export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   /** Number of fair components. */
   count = 0
   /** Number of visited states whose component is not complete yet. */
@@ -40,7 +40,7 @@ export class FairComponents {
   #parts = 0
   #worked = 0
 
-  constructor(readonly graph: FairGraph) {
+  constructor(readonly graph: Graph) {
     this.of = new Int32Array(graph.size)
     this.#part = new Int32Array(graph.size)
     this.#index = new Int32Array(graph.size)
@@ -214,7 +214,7 @@ class LabelCounts {
   readonly #counts: number[] = []
   readonly #settledIn: number[] = []
 
-  constructor(readonly graph: FairGraph) {}
+  constructor(readonly graph: LabelledGraph) {}
 
   start(): void {
     this.#component++

@@ -23,7 +23,7 @@ export const isSettled = (labels: Labels, label: number, settled: readonly numbe
  * Every state has an implicit edge to itself that settles nothing, because a path may stay in a state for ever. Such a
  * path is fair only if the state owes nothing.
  */
-export interface FairGraph extends Labels {
+export interface LabelledGraph extends Labels {
   readonly size: number
   /** State to which each edge leads; -1 if the search has not stored that state. */
   readonly targets: Int32Array
@@ -35,6 +35,10 @@ export interface FairGraph extends Labels {
   readonly mustLeave?: boolean
   /** Computes the edges and labels of a state, always in the same order. @returns the number of edges */
   expand(state: number): number
+}
+
+/** A graph in which paths can be chosen. */
+export interface FairGraph extends LabelledGraph {
   /**
    * Indexes of the edges that were computed last, in an order that does not depend on the numbers of states or
    * messages.

@@ -6,7 +6,7 @@ import { actionNames, actionTraits } from '../../wire/actionKinds.js'
 import { type Labels, Level } from './fairGraph.js'
 
 /** Kinds of actions that have a level of fairness. */
-export type FairKind = Exclude<keyof Fairness, 'rejections'>
+export type FairKind = Exclude<keyof Fairness, 'rejections' | 'chance'>
 
 /** Default fairness of each kind of action. */
 export const defaultFairness = {

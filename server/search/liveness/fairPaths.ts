@@ -1,16 +1,26 @@
 /** Search for fair paths that a property forbids, in any {@link FairGraph}. */
 
+import { ProtocolError } from '../../../protocols/model/index.js'
 import { pathTo } from '../vectorPairs.js'
+import { type Draws, endComponentsIn, isDrawn, positionsIn } from './endComponents.js'
 import { FairComponents, type SetTest } from './fairComponents.js'
 import type { FairGraph, StateTest } from './fairGraph.js'
 import { type Forbidden, isOneValue } from './forbidden.js'
-import { type Edge, type Lasso, Loops, leastLoop } from './lasso.js'
+import { type Edge, type Lasso, Loops, type Luck, leastLoop } from './lasso.js'
 import type { LeastStem } from './leastStem.js'
 
 /** Chooses one of several shortest stems; see `LeastStems`. */
 interface Stems {
   of(forbidden: Forbidden, isEnd: StateTest, length: number): Generator<void, LeastStem | undefined>
 }
+
+/** What chance decides in a graph, and whether only the violations count that have a positive probability. */
+interface Chance {
+  readonly draws: Draws
+  readonly isFair: boolean
+}
+
+type Components = FairComponents<FairGraph>
 
 const all = () => true
 
@@ -23,10 +33,12 @@ function hasOne(states: Iterable<number>, test: StateTest): boolean {
 const stride = 512
 /** A large component has at least this number of states, and this share of all. */
 const large = { least: 2048, share: 1 / 32 }
+/** Nobody has asked whether a loop needs bad luck, so the answer may cost little. */
+const mostPositionsForAdvice = 500_000
 
 /** Fair paths of a graph. */
 export class FairPaths {
-  #core: FairComponents | 'large' | undefined
+  #core: Components | 'large' | undefined
 
   /**
    * @param stems chooses one of several shortest stems. Default: any of them.
@@ -36,6 +48,7 @@ export class FairPaths {
     readonly graph: FairGraph,
     readonly stems?: Stems,
     readonly whole = graph,
+    readonly chance?: Chance,
   ) {}
 
   /**
@@ -43,15 +56,14 @@ export class FairPaths {
    *
    * @returns `undefined` if there is no such path
    */
-  *lasso({ among, entered, visiting = all, valueIn }: Forbidden): Generator<void, Lasso | undefined> {
-    const components = yield* this.#components(
-      among,
-      (states) => hasOne(states, visiting) || (valueIn !== undefined && !isOneValue(states, valueIn)),
-    )
-    if (components.count === 0) return undefined
-    const shortest = entered
-      ? yield* this.#stemWithin(among, entered, components)
-      : pathTo(this.graph, components.of.findIndex(Boolean))
+  *lasso(forbidden: Forbidden): Generator<void, Lasso | undefined> {
+    const { among, entered, visiting = all, valueIn } = forbidden
+    const isWanted: SetTest = (states) =>
+      hasOne(states, visiting) || (valueIn !== undefined && !isOneValue(states, valueIn))
+    const fair = yield* this.#components(among, isWanted)
+    const { chance } = this
+    const components = chance?.isFair && fair.count > 0 ? yield* endComponentsIn(fair, chance.draws, isWanted) : fair
+    const shortest = yield* this.#stem(forbidden, components)
     if (shortest === undefined) return undefined
     const isEnd = (state: number) => components.of[state] !== 0
     const least = this.stems && (yield* this.stems.of({ among, entered }, isEnd, shortest.length - 1))
@@ -60,14 +72,46 @@ export class FairPaths {
     const component = components.of[start]
     const inside = (state: number) => components.of[state] === component
     const visited = valueIn ? (state: number) => visiting(state) || valueIn(state) !== valueIn(start) : visiting
-    const loop: Edge[] = new Loops(this.graph).from(start, inside, visited)
-    const shorter = yield* leastLoop(this.graph, start, inside, visited, loop.length)
-    const found = shorter === undefined || shorter === 'unknown' ? loop : shorter
-    return { stem, loop: found, isLeastLoop: shorter !== 'unknown', ...(least && { least }) }
+    const first: Edge[] = new Loops(components.graph).from(start, inside, visited)
+    const shorter = yield* leastLoop(components.graph, start, inside, visited, first.length)
+    const loop = shorter === undefined || shorter === 'unknown' ? first : shorter
+    const luck = yield* this.#luckOf(loop, components, forbidden, isWanted)
+    return { stem, loop, isLeastLoop: shorter !== 'unknown', ...(least && { least }), ...(luck && { luck }) }
+  }
+
+  /** A shortest stem of a forbidden path that ends in one of the components. */
+  *#stem({ among, entered }: Forbidden, components: Components): Generator<void, number[] | undefined> {
+    if (components.count === 0) return undefined
+    if (entered) return yield* this.#stemWithin(among, entered, components)
+    return pathTo(this.graph, components.of.findIndex(Boolean))
+  }
+
+  /** @param components those in which the loop was found */
+  *#luckOf(
+    loop: readonly Edge[],
+    components: Components,
+    forbidden: Forbidden,
+    isWanted: SetTest,
+  ): Generator<void, Luck | undefined> {
+    const { chance, graph } = this
+    if (!chance || !loop.some(({ from, edge }) => isDrawn(graph, chance.draws, from, edge))) return undefined
+    const [{ from: start }] = loop
+    const { of } = components
+    if (chance.isFair) return { kind: 'no help', states: of.filter((component) => component === of[start]).length }
+    if (positionsIn(components, chance.draws) > mostPositionsForAdvice) return undefined
+    const ends = yield* endComponentsIn(components, chance.draws, isWanted)
+    if (ends.of[start] !== 0) return undefined
+    try {
+      return { kind: 'bad', isOnlyCause: (yield* this.#stem(forbidden, ends)) === undefined }
+    } catch (error) {
+      // A predicate may fail in a state that the verdict does not need.
+      if (error instanceof ProtocolError) return undefined
+      throw error
+    }
   }
 
   /** Fair components among some states. */
-  *#components(among: StateTest, isWanted: SetTest): Generator<void, FairComponents> {
+  *#components(among: StateTest, isWanted: SetTest): Generator<void, Components> {
     this.#core ??= yield* this.#fairCore(Math.max(large.least, this.graph.size * large.share))
     const core = this.#core
     if (core !== 'large' && core.count === 0) return core
@@ -88,7 +132,7 @@ export class FairPaths {
    *
    * @returns `large` if a component seems to have more than `most` states. Such a core costs more than it saves.
    */
-  *#fairCore(most: number): Generator<void, FairComponents | 'large'> {
+  *#fairCore(most: number): Generator<void, Components | 'large'> {
     const core = new FairComponents(this.graph)
     for (const _ of core.find(all, all)) {
       if (core.open > most) return 'large'
@@ -98,11 +142,7 @@ export class FairPaths {
   }
 
   /** Shortest path to a fair component that enters `among` in a state of `entered`, and then does not leave `among`. */
-  *#stemWithin(
-    among: StateTest,
-    entered: StateTest,
-    components: FairComponents,
-  ): Generator<void, number[] | undefined> {
+  *#stemWithin(among: StateTest, entered: StateTest, components: Components): Generator<void, number[] | undefined> {
     const graph = this.whole
     /**
      * Predecessor of each state on the path inside `among`; its own number if the path enters there; -1 if it is not

@@ -19,7 +19,16 @@ export interface Lasso {
   readonly isLeastLoop: boolean
   /** The stem with its steps. `undefined` if another stem of its length may have fewer faults or nodes. */
   readonly least?: LeastStem
+  /** `undefined` if nothing is drawn in the loop, or if it is not known whether luck could end it. */
+  readonly luck?: Luck | undefined
 }
+
+/** What chance has to do with a loop that has draws. */
+export type Luck =
+  /** Whatever is drawn, the scheduler can stay among this number of states, which include those of the loop. */
+  | { readonly kind: 'no help'; readonly states: number }
+  /** The loop needs bad luck each time. If that is the only cause, all violations in the graph need it. */
+  | { readonly kind: 'bad'; readonly isOnlyCause: boolean }
 
 /** Finds fair loops in a graph. */
 export class Loops {

@@ -19,9 +19,10 @@ import { type DebtsAtCuts, debtsAtCuts } from './debtsAtCuts.js'
 import type { StateTest } from './fairGraph.js'
 import { FairPaths } from './fairPaths.js'
 import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'
-import type { Lasso } from './lasso.js'
+import type { Lasso, Luck } from './lasso.js'
 import { type LeastStem, LeastStems } from './leastStem.js'
 import { Shifts } from './shifts.js'
+import { StateDraws } from './stateDraws.js'
 import { StateGraph } from './stateGraph.js'
 import { findTrap, type RunToTrap } from './traps.js'
 
@@ -42,6 +43,7 @@ export interface FairViolation {
    * number of faults and fewer nodes.
    */
   readonly least?: LeastStem | undefined
+  readonly luck?: Luck | undefined
 }
 
 /**
@@ -108,7 +110,8 @@ export class Liveness {
           const graph = new StateGraph(search, fairness, shifts, owesEveryTimer, size)
           const loops =
             fairness.rejections === 'finite' ? new LoopGraph(search, fairness, shifts, owesEveryTimer, size) : graph
-          return { graph, paths: new FairPaths(loops, stems, graph) }
+          const chance = { draws: new StateDraws(loops), isFair: fairness.chance === 'fair' }
+          return { graph, paths: new FairPaths(loops, stems, graph, chance) }
         })
         const lasso = yield* found.paths.lasso(forbidden)
         return lasso && { property, ...withActions(found.graph, lasso) }
@@ -140,9 +143,10 @@ export class Liveness {
 const takesNoTime = (loop: readonly LoopStep[]): boolean =>
   loop.length > 0 && loop.every(({ action }) => action.kind !== ActionKind.tick)
 
-const withActions = (graph: StateGraph, { stem, loop, least }: Lasso) => ({
+const withActions = (graph: StateGraph, { stem, loop, least, luck }: Lasso) => ({
   stem,
   least,
+  luck,
   loop: loop.map(({ from, edge, to }) => ({ from, action: graph.actionOf(from, edge), to })),
 })
 

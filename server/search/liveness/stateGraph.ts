@@ -124,7 +124,8 @@ export class StateGraph implements FairGraph {
     return this.#order.sorted(edges).map(({ place }) => place)
   }
 
-  protected actionAt(place: number): CodedAction {
+  /** Action of an edge of the state that was expanded last. */
+  actionAt(place: number): CodedAction {
     const actions = this.#actions
     return { kind: actions[3 * place], a: actions[3 * place + 1], b: actions[3 * place + 2] }
   }

@@ -68,7 +68,7 @@ export function* everyOutcome<T>(work: () => T, most = maxOutcomes): Generator<P
     const last = choices.findLastIndex(({ options, index }) => index < options.length - 1)
     if (last < 0) return
     begun = choices.slice(0, last + 1)
-    begun[last] = { options: choices[last].options, index: choices[last].index + 1 }
+    begun[last] = { ...choices[last], index: choices[last].index + 1 }
   }
 }
 

@@ -7,7 +7,7 @@ import { itemsIn } from '../values/items.js'
 
 export interface Chooser {
   /** Returns one of the options. @param probability see `drawnIndex` */
-  choose(options: readonly unknown[], probability: number | undefined): unknown
+  choose(options: readonly unknown[], probability: number | undefined, isChance?: true): unknown
 }
 
 /** The active implementation of `choose()`; `undefined` while no step of a node runs. */
@@ -23,7 +23,11 @@ export function exchangeChooser(chooser: Chooser | undefined): Chooser | undefin
 }
 
 /** The chooser of checks, simulations and running nodes, for `choose()` and `toss()`. */
-export function nodeChooser(options: readonly unknown[] | Set<unknown>, probability?: number): unknown {
+export function nodeChooser(
+  options: readonly unknown[] | Set<unknown>,
+  probability?: number,
+  isChance?: true,
+): unknown {
   if (!current) {
     throw refusal(
       new ProtocolError(
@@ -33,7 +37,7 @@ export function nodeChooser(options: readonly unknown[] | Set<unknown>, probabil
     )
   }
   const list = Array.isArray(options) ? options : [...itemsIn(options as Set<unknown>)]
-  const chosen = current.choose(list, probability)
+  const chosen = current.choose(list, probability, isChance)
   noteDraw(list.findIndex((option) => Object.is(option, chosen)))
   return chosen
 }

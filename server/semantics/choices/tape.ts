@@ -11,6 +11,8 @@ import { type Chooser, currentChooser, exchangeChooser } from './nodeChooser.js'
 export interface Choice {
   readonly options: readonly unknown[]
   readonly index: number
+  /** True for a coin or a random number. The scheduler decides all other choices. */
+  readonly isChance?: true | undefined
 }
 
 /**
@@ -72,12 +74,12 @@ export class Tape implements Chooser {
     this.#runs = 0
   }
 
-  choose(options: readonly unknown[], probability: number | undefined): unknown {
+  choose(options: readonly unknown[], probability: number | undefined, isChance?: true): unknown {
     const place = this.#place++
     this.used = Math.max(this.used, this.#place)
     if (place === this.choices.length && this.#runs <= 1) {
       const index = this.picker(options, probability, place)
-      this.choices.push({ options, index })
+      this.choices.push({ options, index, isChance })
       return options[index]
     }
     const first = this.choices[place] as Choice | undefined

@@ -1,7 +1,7 @@
 /** What a machine gets when it asks for the time, a random number or an id. */
 
+import { drawOne } from '../../../protocols/model/actions/choice.js'
 import type { Role } from '../../../protocols/model/index.js'
-import { choose } from '../../../protocols/model/index.js'
 import type { IdFormat } from '../../wire/idFormat.js'
 import type { Names } from '../actors/names.js'
 import type { Items } from '../effects/storedItems.js'
@@ -70,7 +70,7 @@ export class Sources {
   /** For `randomInt` in a role without `random`: a number from 0 to 1 that picks one of `count` results. */
   share(count: number): number {
     if (count > maxTriedInts) return this.bytes(8).readUIntBE(2, 6) / 2 ** 48
-    return (choose(Array.from({ length: count }, (_, index) => index)) + 0.5) / count
+    return (drawOne(Array.from({ length: count }, (_, index) => index)) + 0.5) / count
   }
 
   /** Should `structuredClone` copy an object that it meets again? Equal objects are one in a state, but not in XState. */
@@ -91,7 +91,7 @@ export class Sources {
   random(): number | undefined {
     const { random } = this.options
     if (random) this.substitutions.note({ kind: 'random', values: random })
-    if (random !== 'distinct') return random && (random.length === 1 ? random[0] : choose(random))
+    if (random !== 'distinct') return random && (random.length === 1 ? random[0] : drawOne(random))
     // Registering a prefix makes the node store its counters in its state.
     this.names.prefixes.add(randomKey)
     const count = noteDraw(this.names.count(randomKey))

@@ -3,7 +3,7 @@
  * cannot do, so each step is tested by replaying the trace without it and its dependents. The step is unnecessary if
  * the rest still ends in a deadlock or a fair loop, and still violates the property.
  */
-import { fairnessFor, type KnownProperty, propertyOf, StateValue } from '../../properties/index.js'
+import { fairnessFor, isAlmostSure, type KnownProperty, propertyOf, StateValue } from '../../properties/index.js'
 import { FairLabels, forbiddenBy, isOneValue, Level, Obligations } from '../../search/index.js'
 import {
   copyInto,
@@ -33,6 +33,8 @@ export function neededSteps(
   const run = new OwnRun(replayed, loop)
   let needed = [...steps.keys()]
   let taken = 0
+  // A fair loop that is left after fewer steps may need bad luck.
+  if (loop !== undefined && loop < steps.length && run.isAlmostSure) return new Set(needed)
   if (!run.shows(needed)) return new Set(needed)
   const leaveOutSteps = () => {
     for (const step of steps.keys()) {
@@ -69,6 +71,10 @@ class OwnRun {
     const labels = new FairLabels(model, fairnessFor(model.protocol, this.#property))
     this.#obligations = new Obligations(this.#successors, labels)
     this.#observer = model.observers.all.findIndex((each) => each.property === property)
+  }
+
+  get isAlmostSure(): boolean {
+    return isAlmostSure(this.replayed.model.protocol, this.#property)
   }
 
   /** True if these steps alone, in this order, are still a counterexample. */

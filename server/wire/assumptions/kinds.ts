@@ -53,6 +53,7 @@ export type Assumption =
   | { kind: 'timerBudget'; name: string; max: number; stopsTime: boolean }
   | { kind: 'fairness'; level: 'weak' | 'strong' | 'none'; actions: string[] }
   | { kind: 'finiteRejections' }
+  | { kind: 'fairChance' }
   | { kind: 'within' }
   | { kind: 'bounds'; names: string[] }
   // Faults.

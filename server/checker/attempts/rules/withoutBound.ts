@@ -47,7 +47,9 @@ function* decideWithSet(protocol: Protocol, report: CheckReport): Proposals {
   })
   const verdicts = known.map((name) => {
     const text = `${guaranteeText(asSet, name)} This is so without \`within\`, too: all ${number(unbounded.statistics.distinct)} states of a network that may repeat messages were visited.`
-    return [name, { kind: report.properties[name].kind, verdict: 'holds', text }] as const
+    const { kind, untested } = unbounded.properties[name]
+    const almostSure = untested?.filter((each) => each.kind === 'almostSure') ?? []
+    return [name, { kind, verdict: 'holds', text, ...(almostSure.length > 0 && { untested: almostSure }) }] as const
   })
   return mergeVerdicts(withAssumptions(report, foundAssumptions(unbounded)), Object.fromEntries(verdicts))
 }
