@@ -163,4 +163,9 @@ export interface Input<E, State = never> {
    * @example when: ({ server }) => server.every((node) => node.matches('follower'))
    */
   when?(state: State): boolean
+  /**
+   * Makes this input fair by itself, at each node and for each event that `anyNode` stands for. Other inputs of its type
+   * cannot stand in for it, as they can under `fairness.inputs`, which applies as well. Default: none.
+   */
+  readonly fairness?: 'weak' | 'strong'
 }

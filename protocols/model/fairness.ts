@@ -15,8 +15,8 @@ type Levels<Name extends string> = FairnessLevel | { readonly [K in Name]?: Fair
  * stays in one state forever because no fair action is enabled there.
  *
  * - Fairness applies to each message and each timer individually: serving a stream of new ones does not excuse starving
- *   one that waits. Inputs are fair by node and type of event, restarts by node. A delivery counts even if it changes
- *   nothing.
+ *   one that waits. Inputs are fair by node and type of event, unless one declares a `fairness` of its own. Restarts are
+ *   fair by node. A delivery counts even if it changes nothing.
  * - A cancelled timer need not fire, and a timer that is set again is a new timer. So a timeout that is reset forever
  *   need not fire, and for timers `strong` is the same as `weak`.
  * - Weak fairness requires nothing of a lost message, even if an equal one is in flight. Under strong fairness, if

@@ -34,6 +34,7 @@ export type {
   DeadEndOptions,
   EnvelopeView,
   ErrorOptions,
+  Instance,
   IsolationLevel,
   MonitorInput,
   NodeView,

@@ -174,9 +174,18 @@ export type WeakPromise =
 /** Isolation levels of transactions, from the weakest to the strongest. */
 export type IsolationLevel = 'readCommitted' | 'snapshotIsolation' | 'serializable' | 'strictlySerializable'
 
+/** What `forEach` demands of one node or value. */
+export interface Instance<S> {
+  /** The node's id, or the value in backticks. */
+  readonly label: string
+  readonly property: Property<S>
+}
+
 /** A property of a protocol with states of type `S`. The functions of {@link PropertyKinds} make properties. */
-export type Property<S> = ReasonOptions<never[]> &
-  (
+export type Property<S> = ReasonOptions<never[]> & {
+  /** The properties that it consists of, if `forEach` has made it. */
+  readonly instances?: readonly Instance<S>[] | undefined
+} & (
     | {
         readonly kind: 'always' | 'reachable' | 'quiescent'
         readonly predicate: (state: S) => boolean
@@ -436,6 +445,27 @@ export interface PropertyKinds<S, Type extends string = string, Observed = Obser
     spec: M & Abstract<V, C>,
     mapping: RefinementMapping<S, NoInfer<V>, NoInfer<C>, EventFrom<NoInfer<M>>> & ReasonOptions<[state: S]>,
   ): Property<S>
+  /**
+   * One property that demands something of each node of a role. Its counterexample names the node. It takes `always`,
+   * `step`, `quiescent`, `alwaysPossible`, the liveness properties of states, and another `forEach`.
+   *
+   * @param make gets the node's index in its role, and its id
+   * @example
+   * forEach('client', (i) => leadsTo(
+   *   ({ client }) => client[i].matches('waiting'),
+   *   ({ client }) => client[i].matches('served'),
+   * ))
+   */
+  forEach(
+    role: Exclude<keyof S, 'messages' | 'stabilised'> & string,
+    make: (index: number, id: NodeId) => Property<S>,
+  ): Property<S>
+  /**
+   * One property that demands something of each value in a list. Its counterexample names the value.
+   *
+   * @example forEach(['a', 'b'], (job) => eventually(({ queue }) => queue[0].context.done.includes(job)))
+   */
+  forEach<const T>(values: readonly T[], make: (value: T) => Property<S>): Property<S>
 }
 
 /** A machine with state values of type `V` and contexts of type `C`. */
@@ -470,7 +500,7 @@ const isEmpty = (options: unknown): boolean =>
   typeof options === 'object' && options !== null && Object.keys(options).length === 0
 
 /** The kinds of properties, without the option `because`. */
-const plainKinds: PropertyKinds<never> = {
+const plainKinds: Omit<PropertyKinds<never>, 'forEach'> = {
   always: (p: (state: never) => boolean, second?: unknown) => {
     // Other options than `because` are taken for `q`, and refused with the property.
     const q = (isEmpty(second) ? undefined : second) as typeof p | undefined
@@ -528,7 +558,7 @@ const withBecause =
     return Object.defineProperty(property, 'because', { value: because })
   }
 
-/** Implementation of {@link PropertyKinds}, for states of any type. */
+/** Implementation of {@link PropertyKinds}, for states of any type. `forEach` needs the protocol's nodes. */
 export const propertyKinds = Object.fromEntries(
-  Object.entries(plainKinds).map(([kind, make]) => [kind, withBecause(make)]),
-) as unknown as PropertyKinds<never>
+  Object.entries(plainKinds).map(([kind, make]) => [kind, withBecause(make as () => Property<never>)]),
+) as unknown as typeof plainKinds

@@ -1,4 +1,5 @@
 /** Validates what user predicates return. Every object is truthy in JavaScript, which would hide mistakes. */
+import { nestedAdvice } from './nesting.js'
 import { refusal } from './refusal.js'
 
 /**
@@ -35,6 +36,6 @@ export function truthOf(result: unknown): boolean {
   if (Array.isArray(result) && !Object.isFrozen(result) && result.every((item) => typeof item === 'boolean'))
     throw new TypeError('it returns a list, which is always true. Use `every` or `some`, or compare its length.')
   if ('kind' in result && 'predicate' in result)
-    throw new TypeError('it returns a property, which is always true. Properties cannot be nested; see `leadsTo`.')
+    throw new TypeError(`it returns a property, which is always true. ${nestedAdvice}`)
   return true
 }

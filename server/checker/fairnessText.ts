@@ -3,7 +3,9 @@ import type { Fairness, FairnessLevel, Protocol } from '../../protocols/model/in
 import { propertiesOf } from '../properties/index.js'
 import { defaultFairness, type FairKind } from '../search/index.js'
 import { type Assumption, assumptionText } from '../wire/assumptions.js'
+import { groupBy } from '../wire/collections.js'
 import { listed } from '../wire/text/amounts.js'
+import { eventText } from '../wire/text/values.js'
 
 /**
  * Fairness assumptions of verdicts on paths. Empty if no property is about paths.
@@ -44,10 +46,17 @@ function kindsByLevel(
   fairness: Fairness,
 ): Record<FairnessLevel, string[]> {
   const byLevel: Record<FairnessLevel, string[]> = { weak: [], strong: [], none: [] }
+  const declaredInputs = Object.values(inputs).flat()
+  const fairInputs = declaredInputs.filter((input) => input.fairness)
+  for (const [type, all] of groupBy(declaredInputs, ({ event }) => event.type)) {
+    const areAlike = all.length > 1 && all.every((input) => input.fairness === all[0].fairness)
+    for (const { event, fairness: level } of areAlike ? [all[0]] : all)
+      if (level) byLevel[level].push(areAlike ? `inputs of ${type} with each payload` : `inputs of ${eventText(event)}`)
+  }
   const exists: Record<FairKind, boolean> = {
     deliveries: true,
     timers: true,
-    inputs: Object.values(inputs).some(({ length }) => length > 0),
+    inputs: declaredInputs.length > (fairness.inputs ? 0 : fairInputs.length),
     restarts: !!faults.crash?.max && faults.crash.restart !== false,
     heals: !!faults.partition?.max,
   }
@@ -59,13 +68,12 @@ function kindsByLevel(
   for (const [kind, usual] of Object.entries(defaultFairness) as [FairKind, FairnessLevel][]) {
     if (!exists[kind]) continue
     const declared = fairness[kind] ?? usual
-    if (typeof declared === 'string') byLevel[inEffect(kind, declared)].push(kind)
-    else {
-      const { [otherNames]: others = usual, ...levels } = declared
-      const named = Object.entries(levels)
-      for (const [name, level] of named) byLevel[inEffect(kind, level ?? others)].push(`${kind} of ${name}`)
-      byLevel[inEffect(kind, others)].push(named.length ? `other ${kind}` : kind)
-    }
+    const { [otherNames]: others = usual, ...levels } =
+      typeof declared === 'string' ? { [otherNames]: declared } : declared
+    const named = Object.entries(levels)
+    for (const [name, level] of named) byLevel[inEffect(kind, level ?? others)].push(`${kind} of ${name}`)
+    const hasOthers = named.length > 0 || (kind === 'inputs' && others === 'none' && fairInputs.length > 0)
+    byLevel[inEffect(kind, others)].push(hasOthers ? `other ${kind}` : kind)
   }
   // Duplicates need never be delivered: a trace may show them in flight for ever.
   if (network.duplication === 'unbounded') byLevel.none.push('duplicates')

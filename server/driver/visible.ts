@@ -4,8 +4,9 @@
  */
 
 import { type AnyStateMachine, assign, setup } from 'xstate'
+import { withEachInstance } from '../../protocols/model/forEach.js'
 import { type Entry, measuredBy, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { propertiesOf } from '../properties/index.js'
+import { type KnownProperty, propertiesOf } from '../properties/index.js'
 import { withNodes } from '../semantics/index.js'
 import type { Options } from '../simulator/index.js'
 import { isWorkload, sparingServices } from './maelstrom.js'
@@ -86,7 +87,7 @@ export class Visible {
     return properties[name]?.partOf ?? name
   }
 
-  #property(name: string, property: ReturnType<typeof propertiesOf>[number][1]): Property<never> | undefined {
+  #property(name: string, property: KnownProperty): Property<never> | undefined {
     const hide = (reason: string) => void this.reasons.set(name, `Not judged: ${reason}`)
     if (property.decidedBy === 'deadlock') return hide('a program can always do something more.')
     // This property covers only the nodes that are machines. A failing program ends the run anyway.
@@ -96,6 +97,10 @@ export class Visible {
       const role = [...this.#roles].find((role) => emits(this.given.nodes[role].machine))
       return role ? hide(`it needs what the machine of ${role} emits, and a program emits nothing.`) : property
     }
+    return withEachInstance(property, (each) => this.#ofMachines(name, each))
+  }
+
+  #ofMachines(name: string, property: KnownProperty): Property<never> {
     // The fallback values are chosen so that they cannot decide the property.
     const neutral = { predicate: !property.isGoal, antecedent: false, values: [], value: 'hidden' }
     const functions = Object.entries(neutral).flatMap(([key, otherwise]) => {

@@ -1,7 +1,7 @@
 /** Inspects a run: the values of expressions and properties in its states, and the actions that were possible there. */
 
 import type { EventObject } from 'xstate'
-import { type Action, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
+import { type Action, type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { faultBudgets, pure, slot, TimedOut, Views, withTimeout } from '../semantics/index.js'
 import { partsAlong, type Replayed } from '../traces/index.js'
 import type {
@@ -113,8 +113,7 @@ export class Inspection {
 
   /** Values of a property's sub-expressions in all states. */
   explain(name: string): ExplainedExpression[] {
-    const property = (this.#replayed.model.protocol.properties as Record<string, Property<never>>)[name]
-    return property ? pure(() => partsAlong(property, this.#replayed)) : []
+    return pure(() => partsAlong(name, this.#replayed))
   }
 
   /** Actions that are possible in a state. @throws ProtocolError if a machine or a property is at fault */

@@ -89,7 +89,7 @@ function prefixRunOf(space: StateSpace, { states, actions }: Branch, debts: Debt
     return copyOf(successors)
   })
   const { start } = successors.initialiseAt(() => isSameState(successors, pairs[0]))
-  return { start, actions, states: pairs, owes: (property) => debts.owes(states, property) }
+  return { start, actions, states: pairs, owes: (property, instance) => debts.owes(states, property, instance) }
 }
 
 interface Scored {

@@ -11,8 +11,9 @@ export const isOwedAtStart = ({ prefixRuns, protocol }: Model, name: string): bo
  * One run of the prefix for each state in which a search begins, by the id of that state.
  *
  * @param name of a property. A run that owes its predicate is preferred, because the others may not violate it.
+ * @param instance see `PrefixRun.owes`
  */
-export function prefixRunsByEnd(space: ReplayableStates, name = ''): Map<number, PrefixRun> {
+export function prefixRunsByEnd(space: ReplayableStates, name = '', instance?: number): Map<number, PrefixRun> {
   const { model, states, configurations, networks } = space
   const found = new Map<number, PrefixRun>()
   for (const run of model.prefixRuns ?? []) {
@@ -20,7 +21,7 @@ export function prefixRunsByEnd(space: ReplayableStates, name = ''): Map<number,
     // The stored state may differ from this one in absolute times, or in numbers that only grow.
     const end = states.find(configurations.intern(configuration), networks.intern(network))
     const known = found.get(end)
-    if (!known || (!known.owes(name) && run.owes(name))) found.set(end, run)
+    if (!known || (!known.owes(name, instance) && run.owes(name, instance))) found.set(end, run)
   }
   return found
 }

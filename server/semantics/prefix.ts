@@ -13,8 +13,12 @@ export interface PrefixRun {
   readonly actions: readonly { readonly kind: number; readonly a: number; readonly b: number }[]
   /** The state before each action, and the last state. */
   readonly states: readonly VectorPair[]
-  /** Does it end before the predicate that an `eventually` or a `leadsTo` asks for has come true? */
-  owes(property: string): boolean
+  /**
+   * Does it end before the predicate that an `eventually` or a `leadsTo` asks for has come true?
+   *
+   * @param instance index of an instance of `forEach`. Default: any
+   */
+  owes(property: string, instance?: number): boolean
 }
 
 /** @typeParam Model each has numbers of its own, so it follows the steps itself */

@@ -1,5 +1,6 @@
 /** Data that all runs of a simulation share: the protocol, the prepared options, and the step cache. */
 
+import { instancesOf } from '../../protocols/model/forEach.js'
 import {
   type Distribution,
   type Entry,
@@ -44,9 +45,9 @@ export class Setting {
   /** Index in `StepCache.conditions` of the condition `available`; `undefined` if the options have none. */
   readonly available: number | undefined
   /**
-   * For each `eventually` property without a deadline, by name: the index of its condition in `StepCache.conditions`.
+   * For each `eventually` property without a deadline, by name: the index in `StepCache.conditions` of each instance.
    */
-  readonly eventually: ReadonlyMap<string, number>
+  readonly eventually: ReadonlyMap<string, readonly number[]>
   /** Names of properties without a deadline that no run can decide, however long it is. */
   readonly unbounded: ReadonlySet<string>
   /** Time at which a partially synchronous network becomes synchronous, in microseconds. 0 for other timings. */
@@ -111,7 +112,9 @@ export class Setting {
     )
     this.eventually = new Map(
       open.flatMap(([name, property]) =>
-        property.demand === 'once' ? [[name, conditions.push({ name, predicate: property.predicate }) - 1]] : [],
+        property.demand === 'once'
+          ? [[name, instancesOf(property).map(({ predicate }) => conditions.push({ name, predicate }) - 1)]]
+          : [],
       ),
     )
     this.unbounded = new Set(open.flatMap(([name, { demand }]) => (demand === 'once' ? [] : [name])))

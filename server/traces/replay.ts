@@ -128,11 +128,12 @@ export function traceOfRun(shown: ShownRun, purpose: Trace['purpose'], text: str
  */
 export function lassoTraceOf(
   search: Search,
-  { property, stem, loop, least }: FairViolation,
+  { property, instance, stem, loop, least }: FairViolation,
   text: string,
   shortest: boolean,
 ): Trace {
   const replay = new Replay(search, property)
+  replay.instance = instance
   return pure(() => {
     const trace = replayStem(replay, { stem, least }, text, shortest)
     const { steps } = trace
@@ -155,10 +156,11 @@ export function lassoTraceOf(
 /** Trace of a run that violates `alwaysPossible`. For the parameters, see {@link lassoTraceOf}. */
 export function trapTraceOf(search: Search, property: string, run: Stem, text: string, shortest: boolean): Trace {
   const replay = new Replay(search, property)
+  replay.instance = run.instance
   return pure(() => explained(replay, { ...replayStem(replay, run, text, shortest), trap: true }))
 }
 
-type Stem = Pick<FairViolation, 'stem' | 'least'>
+type Stem = Pick<FairViolation, 'stem' | 'least'> & Pick<Replayed, 'instance'>
 
 function replayStem(replay: Replay, { stem, least }: Stem, text: string, shortest: boolean) {
   const initial = replay.initial(least?.states[0] ?? stem[0])
@@ -205,6 +207,7 @@ export class Replay implements Replayed {
   readonly messages: MessagesInFlight
   readonly views: Views
   readonly pictures: Pictures
+  instance: number | undefined
   /** The steps of the prefix, which {@link initial} has taken. */
   given: readonly TraceStep[] = []
   /** The index of each node's input; `undefined` if the trace need not say in which initial state it begins. */
@@ -261,7 +264,7 @@ export class Replay implements Replayed {
     const { localStates, prefixRuns } = this.model
     const successors = new Successors(this.model)
     const stored = vectorsOf(this.search, state)
-    const prefix = prefixRunsByEnd(this.search, this.property).get(state)
+    const prefix = prefixRunsByEnd(this.search, this.property, this.instance).get(state)
     const { start, steps } = prefix
       ? { start: prefix.start, steps: successors.initialise(prefixRuns!.indexOf(prefix)) }
       : successors.initialiseAt(

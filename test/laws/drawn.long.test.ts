@@ -72,7 +72,9 @@ test('every option of a protocol is drawn, with each of its words', () => {
 
 test('every kind of property is drawn', () => {
   const drawn = new Set<string>(
-    specs.flatMap((spec, seed) => withSurroundings(seed, spec).properties.map(({ kind }) => kind)),
+    specs.flatMap((spec, seed) =>
+      withSurroundings(seed, spec).properties.map(({ kind, isForEach }) => (isForEach ? 'forEach' : kind)),
+    ),
   )
   const offered = typeNamed('PropertyKinds')
     .getProperties()

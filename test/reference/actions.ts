@@ -262,7 +262,7 @@ function inputs(protocol: Protocol, state: GlobalState): Successor[] {
   const found: Successor[] = []
   for (const [role, entries] of Object.entries(protocol.inputs)) {
     const left = state.budgets.inputs[role]!
-    for (const [index, { event, when }] of entries.entries()) {
+    for (const [index, { event, when, fairness = 'none' as const }] of entries.entries()) {
       if (left[index] === 0 || (when && !when(viewOf(protocol, state) as never))) continue
       const budgets = {
         ...state.budgets,
@@ -278,6 +278,7 @@ function inputs(protocol: Protocol, state: GlobalState): Successor[] {
         for (const taken of all) {
           found.push({
             action: { type: 'input', node: id, event },
+            input: { index, fairness },
             state: afterStep(protocol, { ...state, budgets }, id, taken),
           })
         }

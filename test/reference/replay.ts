@@ -2,6 +2,7 @@
  * Replays a trace of the checker in the reference: the trace must be a run of the protocol, and its end must decide the
  * property.
  */
+
 import assert from 'node:assert/strict'
 import type { Action, Property, Protocol } from '../../protocols/model/index.js'
 import type { JsonValue, NodeState, Trace, TraceAction, TraceMessage } from '../../server/wire/trace/trace.js'
@@ -11,6 +12,7 @@ import { initialStates } from './initialStates.js'
 import { isViolation } from './judging/fairPaths.js'
 import { isUnexplained } from './judging/histories.js'
 import { isViolating } from './judging/monitors.js'
+import { partsOf } from './judging/parts.js'
 import { startsRight } from './judging/refinement.js'
 import { isTrap } from './judging/traps.js'
 import { keyOfLocal } from './localStep.js'
@@ -43,7 +45,9 @@ export function replay(protocol: Protocol, trace: Trace): void {
       const view = viewOf(protocol, state)
       if (action && breaks(property, viewOf(protocol, before), view, action)) return true
       if (property.kind === 'alwaysPossible')
-        return isTrap(protocol, property.predicate, state, (each) => successors(protocol, each))
+        return partsOf(property).some(({ predicate }) =>
+          isTrap(protocol, predicate, state, (each) => successors(protocol, each)),
+        )
       if (property.kind === 'refines') return !action && !startsRight(property, view)
       if (property.kind === 'monitor') return isViolating(state.monitors[trace.property]!)
       if (property.kind === 'linearizable') return isUnexplained(protocol, trace.property, state.histories)

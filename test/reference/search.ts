@@ -2,6 +2,7 @@
  * The reference search: slow and simple, and it shares no code with the checker except the kit. Every state is a plain
  * object in a Map, and a real XState actor computes every successor.
  */
+
 import assert from 'node:assert/strict'
 import { type Action, type Machines, type Property, type Protocol, ProtocolError } from '../../protocols/model/index.js'
 import { isOverdrawn, isProgress, successors } from './actions.js'
@@ -12,6 +13,7 @@ import { violatedOnPaths } from './judging/fairFixpoint.js'
 import { violatingPaths } from './judging/fairPaths.js'
 import { isUnexplained } from './judging/histories.js'
 import { isViolating, mayPend } from './judging/monitors.js'
+import { partsOf } from './judging/parts.js'
 import { refines, startsRight } from './judging/refinement.js'
 import { isTrap } from './judging/traps.js'
 import type { Successor } from './successor.js'
@@ -122,7 +124,9 @@ export function search<R extends Machines, P extends string>(declared: Protocol<
   for (const [name, property] of properties) {
     if (property.kind !== 'alwaysPossible' || cut.states) continue
     const steps = new Map(explored.map((state) => [keyOfState(protocol, state), after(state)]))
-    const trap = explored.find((state) => isTrap(protocol, property.predicate, state, (_, key) => steps.get(key)))
+    const trap = explored.find((state) =>
+      partsOf(property).some(({ predicate }) => isTrap(protocol, predicate, state, (_, key) => steps.get(key))),
+    )
     if (trap) note(name, distances.get(trap)!)
   }
   const findings = findingsOf(protocol, { explored, after, lengths, outside, cut })
@@ -155,7 +159,12 @@ function findingsOf(
     if (length !== undefined) return { verdict, length, ...(!lengths.has(name) && { repeats: true }) }
     if (timelocked.has(name)) return { verdict: 'unknown' }
     if (kind === 'eventually' || kind === 'leadsTo')
-      return { verdict: complete && !isCutInDebt(protocol, property, explored, after) ? 'holds' : 'unknown' }
+      return {
+        verdict:
+          complete && !partsOf(property).some((part) => isCutInDebt(protocol, part, explored, after))
+            ? 'holds'
+            : 'unknown',
+      }
     if (isAboutPaths(property) && explored.some((state) => after(state).some(isOverdrawn)))
       return { verdict: 'unknown' }
     if (outside > 0 && (kind === 'reachable' || isAboutPaths(property))) return { verdict: 'unknown' }
@@ -178,12 +187,14 @@ export function searchLevels(protocol: Protocol, limits: Limits, states: number)
 
 /** Does a transition violate the property? */
 export function breaks(property: Property<AnyView>, before: AnyView, after: AnyView, action: Action): boolean {
+  if (property.instances) return partsOf(property).some((part) => breaks(part, before, after, action))
   if (property.kind === 'refines') return !refines(property, before, after)
   return property.kind === 'step' && !property.predicate(before, after, action)
 }
 
 /** Does the view of a state decide the property, as a violation or as a witness? */
 export function decides(property: Property<AnyView>, view: AnyView, stuck: boolean): boolean {
+  if (property.instances) return partsOf(property).some((part) => decides(part, view, stuck))
   // Histories and refinements are judged along the way.
   if ('spec' in property) return false
   switch (property.kind) {

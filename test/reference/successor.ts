@@ -1,5 +1,5 @@
 /** An action that is possible in a state, and the next state. */
-import type { Action } from '../../protocols/model/index.js'
+import type { Action, FairnessLevel } from '../../protocols/model/index.js'
 import type { Envelope, GlobalState } from './globalState.js'
 import type { Timer } from './localStep.js'
 
@@ -12,6 +12,8 @@ export interface Successor {
   readonly envelope?: Envelope
   /** The timer that fires. */
   readonly timer?: Timer
+  /** The declaration of the input, by its index in its role's list, and the fairness that it declares. */
+  readonly input?: { readonly index: number; readonly fairness: FairnessLevel }
   /** True if only the date changes. Then a state without other successors is stuck. */
   readonly isIdle?: boolean
 }

@@ -1,13 +1,17 @@
 /** Calls the function `properties` of a definition, and refuses what JavaScript would drop of it without a word. */
+
 import type { Definition, Machines } from '../definition.js'
+import { forEachIn } from '../forEach.js'
+import { madeLate } from '../nesting.js'
 import { type Property, propertyKinds } from '../properties.js'
 import { ProtocolError } from '../refusal.js'
+import { idsByRole } from '../roles/nodes.js'
 import { validateProperty } from './validation.js'
 
 type Make = (...given: unknown[]) => Property<never>
 
 /** The kinds that take another number of functions than one. */
-const maxFunctions: Readonly<Record<string, number>> = { always: 2, leadsTo: 2, noDeadlock: 0 }
+const maxFunctions: Readonly<Record<string, number>> = { always: 2, leadsTo: 2, noDeadlock: 0, forEach: 2 }
 
 export function declaredProperties(
   definition: Definition<Machines, string>,
@@ -15,6 +19,7 @@ export function declaredProperties(
   const fail = (message: string): never => {
     throw new ProtocolError(`Protocol "${definition.name}": ${message}`)
   }
+  let isDeclared = false
   const strict =
     (kind: string, make: Make): Make =>
     (...given) => {
@@ -22,11 +27,15 @@ export function declaredProperties(
         fail(
           `${kind}(...) would ignore its last function. Join the conditions in one function, or declare another property.`,
         )
-      return make(...given)
+      return isDeclared ? madeLate(make(...given)) : make(...given)
     }
-  const kinds = Object.entries(propertyKinds).map(([kind, make]) => [kind, strict(kind, make)])
+  const forEach = forEachIn(idsByRole(definition), fail)
+  const kinds = Object.entries({ ...propertyKinds, forEach }).map(([kind, make]) => [kind, strict(kind, make as Make)])
   const properties = (definition.properties?.(Object.fromEntries(kinds)) ?? {}) as Record<string, Property<never>>
-  for (const [name, property] of Object.entries(properties)) validateProperty(definition, name, property)
+  isDeclared = true
+  for (const [name, property] of Object.entries(properties)) {
+    for (const each of property?.instances ?? [{ property }]) validateProperty(definition, name, each.property)
+  }
   const operator = definition.properties && operatorBetweenProperties(codeOf(definition.properties), properties)
   if (operator)
     fail(
@@ -39,7 +48,7 @@ export function declaredProperties(
 const codeOf = (value: object): string =>
   Function.prototype.toString.call(value).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '')
 
-const kindName = `(?:[\\w$]+\\.)?\\b(?:${Object.keys(propertyKinds).join('|')})`
+const kindName = `(?:[\\w$]+\\.)?\\b(?:${Object.keys(propertyKinds).join('|')}|forEach)`
 
 /** A property is an object, so `always(a) && always(b)` is only its second operand, and with `||` only its first. */
 function operatorBetweenProperties(source: string, properties: object): string | undefined {

@@ -314,6 +314,7 @@ const input = (roles: Names) =>
       if (value !== 'unbounded') that('a whole number, or "unbounded"', isCount)(value, path, fail)
     }),
     when: call,
+    fairness: oneOf('weak', 'strong'),
   })
 
 const isCount = (value: unknown) => Number.isSafeInteger(value) && (value as number) >= 0

@@ -39,10 +39,14 @@ export class FairLabels implements Labels {
   readonly #ofTimers: (readonly number[])[] = []
   readonly #ofOthers: (readonly number[])[][] = []
 
-  /** @param fairness assumptions of the property that is judged */
+  /**
+   * @param fairness assumptions of the property that is judged
+   * @param inputLevels the fairness that each of `model.inputs` has by itself
+   */
   constructor(
     readonly model: Model,
     readonly fairness: Fairness,
+    readonly inputLevels: readonly FairnessLevel[] = model.inputs.map(({ declared }) => declared.fairness ?? 'none'),
   ) {}
 
   levelOf(label: number): number {
@@ -60,7 +64,7 @@ export class FairLabels implements Labels {
 
   /** Fairness that is declared for the deliveries of a message. */
   levelOfMessage(envelope: number): FairnessLevel {
-    return this.#level('deliveries', this.model.envelopes.all[envelope].event.type)
+    return this.declaredFor('deliveries', this.model.envelopes.all[envelope].event.type)
   }
 
   /**
@@ -90,7 +94,7 @@ export class FairLabels implements Labels {
     if (known) return known
     const name = `timer ${node} ${timerIdentity({ ...timer, event: unshifted?.event ?? timer.event }, this.model.values)}`
     // A promise settles whatever the fairness of timers is.
-    const isFair = timer.outcome ? isOwed(timer.outcome) : this.#level('timers', timer.name) !== 'none'
+    const isFair = timer.outcome ? isOwed(timer.outcome) : this.declaredFor('timers', timer.name) !== 'none'
     const level = isFair ? 'weak' : 'none'
     const labels = this.#timed(name, level, timer.left?.latest === 0, unshifted)
     if (!unshifted) this.#ofTimers[key] = labels
@@ -118,12 +122,13 @@ export class FairLabels implements Labels {
     if (kind === ActionKind.timer) return this.#labels(`sending ${a}`, 'weak')
     if (kind === ActionKind.input) {
       const { type } = this.model.inputs[b].event
-      return this.#labels(`input ${a} ${type}`, this.#level('inputs', type))
+      const ofType = this.#labels(`input ${a} ${type}`, this.declaredFor('inputs', type))
+      return [...ofType, ...this.#labels(`payload ${a} ${b}`, this.inputLevels[b])]
     }
     const name = actionNames[kind]
     const { subject, fairness } = actionTraits(name)
     if (!fairness) return none
-    const level = fairness === 'weak' || fairness === 'strong' ? fairness : this.#level(fairness)
+    const level = fairness === 'weak' || fairness === 'strong' ? fairness : this.declaredFor(fairness)
     return this.#labels(subject === 'node' ? `${name} ${a}` : name, level)
   }
 
@@ -136,7 +141,8 @@ export class FairLabels implements Labels {
     return [...this.#labels(name, level, group), ...this.#labels(`due ${name}`, isDue ? 'weak' : 'none', group)]
   }
 
-  #level(kind: FairKind, name?: string): FairnessLevel {
+  /** Fairness that is declared for a kind of action, or for a message type, timer or event type of that kind. */
+  declaredFor(kind: FairKind, name?: string): FairnessLevel {
     const declared = this.fairness[kind]
     if (typeof declared !== 'object') return declared ?? defaultFairness[kind]
     return (

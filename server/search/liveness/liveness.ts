@@ -1,5 +1,6 @@
 /** Judges the liveness properties of a protocol in the states of a search, or in the first of them. */
 
+import { instancesOf } from '../../../protocols/model/forEach.js'
 import type { Fairness } from '../../../protocols/model/index.js'
 import {
   fairnessFor,
@@ -36,6 +37,8 @@ export interface LoopStep {
 /** Fair path that violates a property; see {@link Lasso}. */
 export interface FairViolation {
   readonly property: string
+  /** Index of the instance of a `forEach` that the path violates; 0 for any other property. */
+  readonly instance: number
   readonly stem: readonly number[]
   readonly loop: readonly LoopStep[]
   /**
@@ -53,7 +56,7 @@ export interface FairViolation {
 export class Liveness {
   readonly violations: FairViolation[] = []
   /** Violations of `alwaysPossible`, by property. */
-  readonly traps = new Map<string, RunToTrap>()
+  readonly traps = new Map<string, RunToTrap & Pick<FairViolation, 'instance'>>()
   /** Results of `noDeadEnd`, by property. */
   readonly deadEnds = new Map<string, DeadEnds>()
   /**
@@ -93,9 +96,9 @@ export class Liveness {
     const isOpen = ([name]: readonly [string, ...unknown[]]) => undecided.includes(name)
     const open = forbiddenPaths(search).filter(isOpen)
     const stems = this.isNeeded && search.shortest ? new LeastStems(search, size) : undefined
-    for (const [name, isGoal] of goalsOf(search).filter(isOpen)) {
+    for (const [name, isGoal, instance] of goalsOf(search).filter(isOpen)) {
       const run = yield* findTrap(search, isGoal, stems, size)
-      if (run) this.traps.set(name, run)
+      if (run && isShorter(run, this.traps.get(name))) this.traps.set(name, { ...run, instance })
     }
     for (const [name, property] of propertiesOf(search.model.protocol).filter(isOpen))
       if (property.kind === 'noDeadEnd')
@@ -104,7 +107,7 @@ export class Liveness {
       const shifts = yield* Shifts.of(search, size)
       /** One graph per fairness setting, because the fair components depend on it. */
       const known = new Map<string, { graph: StateGraph; paths: FairPaths }>()
-      function* violationOf([property, forbidden, fairness]: ForbiddenPath, owesEveryTimer: boolean) {
+      function* violationOf([property, forbidden, fairness, instance]: ForbiddenPath, owesEveryTimer: boolean) {
         const key = JSON.stringify([fairness, owesEveryTimer])
         const found = getOrMake(known, key, () => {
           const graph = new StateGraph(search, fairness, shifts, owesEveryTimer, size)
@@ -114,13 +117,13 @@ export class Liveness {
           return { graph, paths: new FairPaths(loops, stems, graph, chance) }
         })
         const lasso = yield* found.paths.lasso(forbidden)
-        return lasso && { property, ...withActions(found.graph, lasso) }
+        return lasso && { property, instance, ...withActions(found.graph, lasso) }
       }
       for (const path of open) {
         const first = yield* violationOf(path, false)
         if (!first) continue
         const violation = search.model.clock && takesNoTime(first.loop) ? yield* violationOf(path, true) : first
-        if (violation) this.violations.push(violation)
+        if (violation) this.#note(violation)
         else this.timelocked.push(first.property)
       }
     }
@@ -136,8 +139,26 @@ export class Liveness {
     if (!forbidden.entered || !search.done || !mayBeCut || isViolated) return
     const debts = yield* debtsAtCuts(new StateGraph(search, {}, undefined, false), forbidden)
     if (search.hasStartOutside && isOwedAtStart(model, name)) debts.isOutside = true
-    this.debts.set(name, debts)
+    // A `forEach` is cut in debt if any of its instances is.
+    const { isOutside = false, timers = [] } = this.debts.get(name) ?? {}
+    this.debts.set(name, { isOutside: isOutside || debts.isOutside, timers: new Set([...timers, ...debts.timers]) })
   }
+
+  /** Keeps one violation of each property: the shortest among its instances. */
+  #note(violation: FairViolation): void {
+    const known = this.violations.findIndex(({ property }) => property === violation.property)
+    if (known < 0) this.violations.push(violation)
+    else if (isShorter(violation, this.violations[known])) this.violations[known] = violation
+  }
+}
+
+type Stem = Pick<FairViolation, 'stem' | 'least'>
+
+/** Compares by steps, then by faults, then by nodes. True if there is no other. */
+function isShorter(one: Stem, other: Stem | undefined): boolean {
+  if (!other) return true
+  const [a, b] = [one.least, other.least]
+  return (one.stem.length - other.stem.length || (a && b ? a.faults - b.faults || a.nodes - b.nodes : 0)) < 0
 }
 
 const takesNoTime = (loop: readonly LoopStep[]): boolean =>
@@ -151,14 +172,18 @@ const withActions = (graph: StateGraph, { stem, loop, least, luck }: Lasso) => (
 })
 
 /** The predicates that must stay possible, by property. */
-const goalsOf = (search: Search): [name: string, isGoal: StateTest][] =>
+const goalsOf = (search: Search): [name: string, isGoal: StateTest, instance: number][] =>
   propertiesOf(search.model.protocol).flatMap(([name, property]) =>
     property.kind === 'alwaysPossible'
-      ? [[name, testOf(search, search.judge.predicate(name, property.predicate))]]
+      ? instancesOf(property).map(({ predicate }, instance): [string, StateTest, number] => [
+          name,
+          testOf(search, search.judge.predicate(name, predicate)),
+          instance,
+        ])
       : [],
   )
 
-type ForbiddenPath = [name: string, Forbidden, Fairness]
+type ForbiddenPath = [name: string, Forbidden, Fairness, instance: number]
 
 /** Paths that the properties forbid, and which of them are fair. Empty if no property is about infinite paths. */
 const forbiddenPaths = (search: Search): ForbiddenPath[] =>
@@ -168,16 +193,18 @@ const forbiddenPaths = (search: Search): ForbiddenPath[] =>
     if (property.decidedBy === 'observations' && observer < 0) return []
     const holds = (predicate: (state: never) => boolean) => testOf(search, search.judge.predicate(name, predicate))
     const numberOf = (value: (state: never) => unknown) => numberIn(search, search.judge.value(name, value))
-    const isOwed = owedFromStart(search, name, property)
-    const forbidden = forbiddenBy(property, holds, numberOf, testsOf(search, observer), isOwed)
-    return [[name, forbidden, fairnessFor(search.model.protocol, property)]]
+    return instancesOf(property).map((each, instance) => {
+      const isOwed = owedFromStart(search, name, each, instance)
+      const forbidden = forbiddenBy(each, holds, numberOf, testsOf(search, observer), isOwed)
+      return [name, forbidden, fairnessFor(search.model.protocol, property), instance]
+    })
   })
 
 /** Tests whether a run begins in a state, or its prefix ends there, with the predicate of the property owed. */
-function owedFromStart(search: Search, name: string, { demand }: KnownProperty): StateTest {
+function owedFromStart(search: Search, name: string, { demand }: KnownProperty, instance: number): StateTest {
   if (!search.model.prefixRuns) return (state) => demand === 'once' && search.isInitial(state)
   let runs: ReadonlyMap<number, PrefixRun> | undefined
-  return (state) => (runs ??= prefixRunsByEnd(search, name)).get(state)?.owes(name) ?? false
+  return (state) => (runs ??= prefixRunsByEnd(search, name, instance)).get(state)?.owes(name, instance) ?? false
 }
 
 /** Adapts a function of the state to take a state number. @param known its value, if the configuration decides it */

@@ -1,4 +1,5 @@
 /** The places at which the author's code sees times or growing numbers: steps of machines, and functions of states. */
+import { instancesOf } from '../../../protocols/model/forEach.js'
 import { type Action, type Property, ProtocolError } from '../../../protocols/model/index.js'
 import {
   beyondContext,
@@ -39,7 +40,9 @@ export class Occasions {
     names: readonly string[] = Object.keys(model.protocol.properties),
   ) {
     const { properties, within } = model.protocol
-    const all = names.map((name) => [name, properties[name] as Property<never>] as const)
+    const all = names.flatMap((name) =>
+      instancesOf<Property<never>>(properties[name]).map((each) => [name, each] as const),
+    )
     this.functions = [
       ...(within ? [['within', within as StateFunction] as const] : []),
       ...model.inputs.flatMap(({ when, event }) => (when ? [[event.type, when] as const] : [])),

@@ -1,4 +1,5 @@
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { countLateProperties, refuseNesting } from '../../../protocols/model/nesting.js'
 import { heedingRefusals, propertyError } from '../../../protocols/model/refusal.js'
 import { errorMessage } from '../../wire/errors.js'
 import { withStackOf } from '../machine/machineError.js'
@@ -32,7 +33,9 @@ export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other:
     evaluated = outer
   })
   try {
+    const made = countLateProperties()
     const result = asUserCode(() => heedingRefusals(() => inAnyOrder(run, isSame)))
+    if (countLateProperties() !== made) asUserCode(() => refuseNesting(() => (isSame ?? Object.is)(result, run())))
     checkWrites()
     return result
   } catch (thrown) {

@@ -1,4 +1,5 @@
 /** Bounded liveness: conditions that must come true within a given time. */
+import { instancesOf } from '../../../protocols/model/forEach.js'
 import type { Deadline, Protocol, SimulationOptions } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../properties/index.js'
 import { moment } from '../../wire/text/amounts.js'
@@ -58,13 +59,14 @@ export class Deadlines {
     for (const [name, property] of propertiesOf(protocol)) {
       const bound = limitOf(liveness, name)
       if (bound === undefined || property.decidedBy !== 'path' || property.demand === 'possible') continue
-      const until =
-        property.demand === 'one value' ? place(name, property.value, new Map()) : place(name, property.predicate)
-      this.claims.push({
-        ...{ name, kind: property.kind, time: toMicros(bound), until },
-        whenever: property.demand === 'each' ? place(name, property.antecedent) : undefined,
-        mode: property.demand,
-      })
+      for (const each of instancesOf(property)) {
+        const until = each.demand === 'one value' ? place(name, each.value, new Map()) : place(name, each.predicate)
+        this.claims.push({
+          ...{ name, kind: each.kind, time: toMicros(bound), until },
+          whenever: each.demand === 'each' ? place(name, each.antecedent) : undefined,
+          mode: each.demand,
+        })
+      }
     }
   }
 
@@ -120,7 +122,8 @@ export class Deadlines {
 
   #fail(waiting: Waiting, run: Moments): void {
     const { name, mode, time: limit, since, kept } = waiting
-    this.#open.delete(waiting)
+    // The first instance of a `forEach` that misses its deadline decides the property.
+    for (const each of this.#open) if (each.name === name) this.#open.delete(each)
     const time = (micros: number) => moment(toMillis(micros))
     const text = {
       'for ever': `It had to stay true from ${time(limit)} on, but it was false.`,

@@ -24,6 +24,8 @@ interface JudgedWorld extends World {
 export class Judging {
   /** Time at which each `reachable` property was first satisfied, in microseconds. */
   readonly reached = new Map<string, number>()
+  /** The conditions of `Setting.eventually` that have been true. */
+  readonly #cameTrue = new Set<number>()
   /** Names of the `eventually` properties without a deadline that have come true. */
   readonly fulfilled = new Set<string>()
   /** Periods in which the condition `available` did not hold. */
@@ -108,7 +110,10 @@ export class Judging {
     const holds = (condition: number) => Boolean(valueIn(condition))
     setting.deadlines.judge(run, valueIn)
     if (this.fulfilled.size < setting.eventually.size) {
-      for (const [name, condition] of setting.eventually) if (holds(condition)) this.fulfilled.add(name)
+      for (const [name, conditions] of setting.eventually) {
+        for (const condition of conditions) if (holds(condition)) this.#cameTrue.add(condition)
+        if (conditions.every((condition) => this.#cameTrue.has(condition))) this.fulfilled.add(name)
+      }
       run.settle()
     }
     for (const condition of setting.triggers.values()) {

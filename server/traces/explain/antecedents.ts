@@ -3,10 +3,12 @@
  * on the stored states until one satisfies it.
  */
 
+import { instancesOf } from '../../../protocols/model/forEach.js'
 import type { Property } from '../../../protocols/model/index.js'
 import { isOwedAtStart, type KnownProperty, propertiesOf } from '../../properties/index.js'
 import type { Search } from '../../search/index.js'
 import { now, pure, tryBriefly } from '../../semantics/index.js'
+import { groupBy } from '../../wire/collections.js'
 import type { ExplainedExpression } from '../../wire/trace/explanation.js'
 import { type Instrumented, instrumentedOf, type ValueReporter } from './instrumented.js'
 
@@ -70,6 +72,12 @@ function isNeverTrue(search: Search, property: string, condition: Condition, fro
 }
 
 function conditionsOf(property: KnownProperty): { readonly text: string; readonly condition: Condition }[] {
+  // A condition puts a `forEach` to the test if it is true for some instance.
+  if (property.instances)
+    return [...groupBy(instancesOf(property).flatMap(conditionsOf), ({ text }) => text)].map(([text, all]) => ({
+      text,
+      condition: (state) => all.some(({ condition }) => condition(state)),
+    }))
   if (property.kind === 'converges') {
     const condition: Condition = (state) => {
       const values = property.values(state)
@@ -147,6 +155,7 @@ type AnyFunction = (...given: never[]) => unknown
 
 /** A property's user-written functions, each with its role. Empty if it has none. */
 export function functionsOf(property: Property<never>): [ExplainedExpression['role'], AnyFunction][] {
+  if (property.instances) return instancesOf(property).flatMap(functionsOf)
   if ('relation' in property) return [[undefined, property.relation]]
   if ('value' in property) return [[undefined, property.value]]
   if ('values' in property) return [[undefined, property.values]]

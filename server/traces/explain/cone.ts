@@ -5,7 +5,7 @@
  * `ownRun.ts` finds the unnecessary steps by trial.
  */
 
-import { type KnownProperty, propertyOf } from '../../properties/index.js'
+import type { KnownProperty } from '../../properties/index.js'
 import {
   type InnerNodeView,
   type NodeFact,
@@ -20,6 +20,7 @@ import { actionTraits } from '../../wire/actionKinds.js'
 import { toJson } from '../../wire/text/json.js'
 import type { Trace, TraceCone, TraceStep } from '../../wire/trace/trace.js'
 import { actingNode, directlyBefore } from './happensBefore.js'
+import { decidedIn } from './instance.js'
 import { neededSteps } from './ownRun.js'
 import type { Replayed } from './replayed.js'
 
@@ -29,8 +30,8 @@ export interface Cone extends TraceCone {
 }
 
 export function coneOf(trace: Trace, replayed: Replayed): Cone {
-  const { model, property: name } = replayed
-  const property = propertyOf(model.protocol, name)
+  const { model } = replayed
+  const property = decidedIn(replayed)
   const steps = new Closure(trace, model.mailboxes.discipline === 'fifo')
   const nodes = seed(steps, trace, property!, replayed) ?? steps.addAll()
   return { inside: steps.inside, nodes, messages: steps.messages() }

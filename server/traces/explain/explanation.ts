@@ -2,9 +2,10 @@
  * Explains a trace: the values of the property's sub-expressions in each of its states, and why the
  * property has its value at the end.
  */
+
 import { isDeepStrictEqual } from 'node:util'
 import type { Property } from '../../../protocols/model/index.js'
-import { type KnownProperty, propertyOf } from '../../properties/index.js'
+import type { KnownProperty } from '../../properties/index.js'
 import { Causality, Views } from '../../semantics/index.js'
 import { unlessThrown } from '../../wire/errors.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
@@ -13,6 +14,7 @@ import type { ExplainedExpression, ExplainedValue, Explanation } from '../../wir
 import type { Trace } from '../../wire/trace/trace.js'
 import { functionsOf } from './antecedents.js'
 import { Because } from './because.js'
+import { decidedIn } from './instance.js'
 import { instrumentedOf, isAnyInstrumented, placeOf } from './instrumented.js'
 import { type Frame, Recording, shownValue } from './recording.js'
 import type { Replayed } from './replayed.js'
@@ -31,7 +33,7 @@ interface Judged {
 
 /** @returns `undefined` if the property has no function, or if no code in this process is instrumented */
 export function explanationOf(trace: Trace, replayed: Replayed): Explanation | undefined {
-  const property = propertyOf(replayed.model.protocol, replayed.property)!
+  const property = decidedIn(replayed)!
   const functions = functionsOf(property)
   if (functions.length === 0 || !isAnyInstrumented()) return undefined
   const judged = judgedAlong(property, replayed)
@@ -50,8 +52,10 @@ export function explanationOf(trace: Trace, replayed: Replayed): Explanation | u
 /**
  * Values of the sub-expressions of any property in each state of a run. Empty if its functions are not instrumented.
  */
-export function partsAlong(property: Property<never>, replayed: Replayed): ExplainedExpression[] {
-  const judged = judgedAlong(property, replayed)
+export function partsAlong(name: string, replayed: Replayed): ExplainedExpression[] {
+  const { model, states, actions, coded } = replayed
+  const property = decidedIn(name === replayed.property ? replayed : { model, property: name, states, actions, coded })
+  const judged = property ? judgedAlong(property, replayed) : []
   return allExpressions(
     judged,
     judged.map(({ recording }) => new Because(recording)),

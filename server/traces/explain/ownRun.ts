@@ -3,8 +3,8 @@
  * cannot do, so each step is tested by replaying the trace without it and its dependents. The step is unnecessary if
  * the rest still ends in a deadlock or a fair loop, and still violates the property.
  */
-import { fairnessFor, isAlmostSure, type KnownProperty, propertyOf, StateValue } from '../../properties/index.js'
-import { FairLabels, forbiddenBy, isOneValue, Level, Obligations } from '../../search/index.js'
+import { fairnessFor, isAlmostSure, type KnownProperty } from '../../properties/index.js'
+import { FairLabels, isOneValue, Level, Obligations } from '../../search/index.js'
 import {
   copyInto,
   follow,
@@ -16,6 +16,8 @@ import {
   Views,
 } from '../../semantics/index.js'
 import type { Trace } from '../../wire/trace/trace.js'
+import { forbiddenAmong, isAboutPaths } from './forbiddenAmong.js'
+import { decidedIn } from './instance.js'
 import type { Replayed } from './replayed.js'
 
 /** Budget of replayed steps, over all attempts. */
@@ -57,20 +59,18 @@ class OwnRun {
   readonly #views: Views
   readonly #successors: Successors
   readonly #obligations: Obligations
-  readonly #observer: number
 
   /** @param loop number of steps before the part that repeats */
   constructor(
     readonly replayed: Replayed,
     readonly loop: number | undefined,
   ) {
-    const { model, property } = replayed
-    this.#property = propertyOf(model.protocol, property)!
+    const { model } = replayed
+    this.#property = decidedIn(replayed)!
     this.#views = new Views(model)
     this.#successors = new Successors(model)
     const labels = new FairLabels(model, fairnessFor(model.protocol, this.#property))
     this.#obligations = new Obligations(this.#successors, labels)
-    this.#observer = model.observers.all.findIndex((each) => each.property === property)
   }
 
   get isAlmostSure(): boolean {
@@ -136,26 +136,13 @@ class OwnRun {
   /** @param start index of the state from which the path repeats */
   #violates(path: readonly VectorPair[], start: number): boolean {
     const property = this.#property
-    const holds = (predicate: (state: never) => boolean) => (state: number) =>
-      Boolean(predicate(this.#views.of(path[state].configuration, path[state].network) as never))
-    if (!property.demand || property.demand === 'possible') {
+    if (!isAboutPaths(property)) {
       if (property.decidedBy !== 'deadlock') return false
-      return !property.judges || !holds(property.predicate)(path.length - 1)
+      const { configuration, network } = path.at(-1)!
+      return !property.judges || !property.predicate(this.#views.of(configuration, network) as never)
     }
-    const { replayed } = this
-    const { observers } = replayed.model
-    const observed = {
-      isPending: (state: number) => observers.pending(this.#observer, path[state].configuration),
-      mistake: (state: number) => observers.mistake(this.#observer, path[state].configuration),
-    }
-    const numberOf = (value: (state: never) => unknown) => {
-      const values = new StateValue(replayed.property, this.#views, value)
-      // Configurations are not interned here, so the state's index serves as the cache key.
-      return (state: number) => values.at(state, path[state].configuration, path[state].network)
-    }
-    // The path is whole, with any given steps, so only `eventually` is owed from its start.
-    const isOwed = (state: number) => state === 0 && property.demand === 'once'
-    const { among, entered = any, visiting = any, valueIn } = forbiddenBy(property, holds, numberOf, observed, isOwed)
+    const forbidden = forbiddenAmong(path, this.#views, this.replayed.property, property)
+    const { among, entered = any, visiting = any, valueIn } = forbidden
     const states = [...path.keys()]
     const outside = states.findLastIndex((state) => !among(state))
     const repeated = states.slice(start)

@@ -6,6 +6,8 @@ export interface Replayed {
   readonly model: Model
   /** Name of the property that the trace decides. */
   readonly property: string
+  /** Index of the instance of a `forEach` that a search has judged; `undefined` if the run has to show which. */
+  readonly instance?: number | undefined
   /** All states, beginning with the initial one. */
   readonly states: readonly StateVectors[]
   /** The action between each state and the next, in the form that a `step` property receives. */

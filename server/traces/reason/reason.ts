@@ -1,7 +1,7 @@
 /** Gives a trace its reason: why the property has its value, in the words of the protocol or of its author. */
 
 import { finished } from '../../../protocols/model/results.js'
-import { type KnownProperty, propertyOf } from '../../properties/index.js'
+import type { KnownProperty } from '../../properties/index.js'
 import { Causality, pure, type Seen, watchObject } from '../../semantics/index.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { eventText, stateText, valueText } from '../../wire/text/values.js'
@@ -10,6 +10,7 @@ import { failedCallText } from '../../wire/trace/awaits.js'
 import { payloadLabels } from '../../wire/trace/notes/payloads.js'
 import { sentencesOf } from '../../wire/trace/reason.js'
 import type { Trace } from '../../wire/trace/trace.js'
+import { decidedIn, instanceIn } from '../explain/instance.js'
 import { withCauses } from './causes.js'
 import { clausesOf } from './clauses.js'
 import type { Predicate } from './deciding.js'
@@ -25,9 +26,11 @@ import { code, differingIn, few, groupsOf, placeKey, placeText } from './words.j
  * @param failure sentences about a node that has stopped with an error; `undefined` if none has
  */
 export function withReason(trace: Trace, replayed: Story['replayed'], failure: string | undefined): Trace {
-  const property = propertyOf(replayed.model.protocol, replayed.property)
+  const property = decidedIn(replayed)
   if (!property) return trace
   const story = new Story(trace, replayed)
+  const whole = replayed.model.protocol.properties[replayed.property]
+  const { label, property: declared = whole } = whole.instances?.[instanceIn(replayed)] ?? {}
   const isAboutErrors = property.kind === 'noUnhandledError'
   const { loop } = trace
   const unfair = loop === undefined ? undefined : apart(() => unfairText(story, property, loop))
@@ -38,16 +41,21 @@ export function withReason(trace: Trace, replayed: Story['replayed'], failure: s
   const caption = property.judges === undefined ? sentencesOf(trace.text)[0] : undefined
   const own = told?.text ?? caption
   const withError = own && failure && `${sentencesOf(own)[0]} ${sentencesOf(failure)[0]}`
-  const { reason: written, fault } = authored(story, property, told?.state)
+  const { reason: written, fault } = authored(story, property, declared.because, told?.state)
   const more = [unfair, misreportedText(trace)]
   const lead = withError ?? own ?? failure
-  const reason = written ?? (lead && joined(lead, stuckText(trace), ...more))
+  const plain = written ?? (lead && joined(lead, stuckText(trace), ...more))
+  const reason = label ? naming(label, plain ?? sentencesOf(trace.text)[0]) : plain
   return {
     ...withCauses(trace, story, told?.facts ?? []),
     text: joined(trace.text, fault, ...(written || !lead ? more : [])),
     ...(reason && { reason }),
   }
 }
+
+/** Says which instance of a `forEach` a reason is about, unless it begins with that node. */
+const naming = (label: string, reason: string): string =>
+  reason.startsWith(`${label} `) ? reason : `For ${label}: ${reason}`
 
 const joined = (...sentences: (string | undefined)[]): string => sentences.filter(Boolean).join(' ')
 
@@ -180,9 +188,13 @@ function waitingText({ states, last }: Story): string {
  *
  * @param state number of the state that the derived reason is about
  */
-function authored(story: Story, { judges }: KnownProperty, state = story.last): { reason?: string; fault?: string } {
+function authored(
+  story: Story,
+  { judges }: KnownProperty,
+  because: KnownProperty['because'],
+  state = story.last,
+): { reason?: string; fault?: string } {
   const { states, replayed, last } = story
-  const { because } = replayed.model.protocol.properties[replayed.property]
   if (because === undefined) return {}
   const given = (): readonly unknown[] => {
     if (judges === 'steps') return [states[last - 1], states[last], replayed.actions[last - 1]]

@@ -36,6 +36,7 @@ export class Story {
     this.replayed = {
       model: run.model,
       property: run.property,
+      instance: run.instance,
       states: run.states.slice(hidden),
       actions: run.actions.slice(hidden),
       coded: run.coded.slice(hidden),

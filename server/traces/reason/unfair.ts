@@ -1,96 +1,158 @@
-/** Names a step that could end a violation of liveness, but that no fairness forces. */
-import type { Action, FairnessLevel } from '../../../protocols/model/index.js'
+/**
+ * Names a step that a counterexample of liveness starves, and the fairness that would force it. Almost any fairness
+ * rules out the very same steps, but leaves a run that only takes a detour. So the advice is tried before it is given.
+ */
+import { overridden } from '../../../protocols/model/fairness.js'
+import type { FairnessLevel } from '../../../protocols/model/index.js'
 import { fairnessFor, type KnownProperty } from '../../properties/index.js'
-import { type FairKind, FairLabels, Obligations } from '../../search/index.js'
-import {
-  ActionKind,
-  actionOf,
-  type CodedAction,
-  copyInto,
-  copyOf,
-  indexIn,
-  Successors,
-  type VectorPair,
-} from '../../semantics/index.js'
+import { type FairKind, FairLabels } from '../../search/index.js'
+import { ActionKind, actionOf, copyInto, indexIn, type Model, Successors } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
+import { listed } from '../../wire/text/amounts.js'
+import { eventText } from '../../wire/text/values.js'
+import { isAboutPaths } from '../explain/forbiddenAmong.js'
+import { type Loop, type Move, outlookFrom } from './outlook.js'
 import type { Story } from './story.js'
-import { bestWayOut } from './wayOut.js'
 import { code } from './words.js'
 
-interface Possible {
-  /** Such as "desk1 could get the input `ask`". */
-  readonly text: string
-  readonly kind: FairKind
+/** What fairness can be declared for. `payloads` stands for the inputs of one type, each by itself. */
+interface Subject {
+  readonly kind: FairKind | 'payloads'
   /** Type of the event, or name of the timer. */
   readonly name?: string
 }
 
-/** Those that most often make the difference come first. */
-const kinds: readonly FairKind[] = ['restarts', 'heals', 'deliveries', 'timers', 'inputs']
-
-/** A sentence; `undefined` if the loop takes every step that fairness could force, or if none would help. */
-export function unfairText({ replayed }: Story, property: KnownProperty, loop: number): string | undefined {
-  const { model, states, actions } = replayed
-  const successors = new Successors(model)
-  const obligations = new Obligations(successors, new FairLabels(model, fairnessFor(model.protocol, property)))
-  const taken = actions.slice(loop).map((action) => possibleOf(action)?.text)
-  const found = new Map<
-    string,
-    Possible & { readonly isFair: boolean; readonly states: Set<unknown>; readonly ends: VectorPair[] }
-  >()
-  const repeated = states.slice(loop)
-  for (const state of repeated) {
-    const { locals, network } = state
-    // Fairness knows neither the second delivery of a message nor the outcomes that a promise need not have.
-    const hasOption = ({ kind, a, b }: CodedAction) =>
-      kind === ActionKind.deliver
-        ? !model.envelopes.all[a].arrived
-        : kind !== ActionKind.timer || !model.localStates.all[locals[a]].timers[indexIn(b)].outcome
-    copyInto(successors, { configuration: locals, network })
-    obligations.expand((kind, a, b, labels) => {
-      const step = hasOption({ kind, a, b }) && possibleOf(actionOf(model, { kind, a, b }, locals[a]))
-      if (!step || taken.includes(step.text)) return
-      if (!found.has(step.text))
-        found.set(step.text, { ...step, isFair: labels.length > 0, states: new Set(), ends: [] })
-      found.get(step.text)!.states.add(state)
-      found.get(step.text)!.ends.push(copyOf(successors))
-    })
-  }
-  // For timers, strong fairness is the same as weak.
-  const candidates = [...found.values()]
-    .filter(({ kind, isFair }) => !isFair || kind !== 'timers')
-    .sort((one, other) => kinds.indexOf(one.kind) - kinds.indexOf(other.kind))
-  const step = bestWayOut(model, property, repeated, candidates)
-  if (!step) return undefined
-  const level = step.isFair || (step.kind !== 'timers' && step.states.size < repeated.length) ? 'strong' : 'weak'
-  return `${step.text}, but only ${optionText(step, level)} says that this must happen.`
+interface Possible extends Subject {
+  /** Such as "desk1 could get the input `ask`". */
+  readonly text: string
 }
 
-function possibleOf(action: Action): Possible | undefined {
+/** A starved step, with the weakest fairness that forces it. */
+interface Advice extends Possible {
+  readonly level: 'weak' | 'strong'
+}
+
+/** Those that most often make the difference come first. */
+const kinds: readonly Subject['kind'][] = ['restarts', 'heals', 'deliveries', 'timers', 'inputs', 'payloads']
+const maxTrials = 16
+
+const isAlike = (one: Subject, other: Subject): boolean => one.kind === other.kind && one.name === other.name
+
+/** A sentence; `undefined` if no fairness is known to remove the run. */
+export function unfairText({ replayed }: Story, property: KnownProperty, start: number): string | undefined {
+  if (!isAboutPaths(property)) return undefined
+  const { model, coded } = replayed
+  const states = replayed.states.slice(start).map(({ locals, network }) => ({ configuration: locals, network }))
+  const loop = { states, moves: coded.slice(start).map((action, index) => ({ from: states[index], action })) }
+  const declared = new FairLabels(model, fairnessFor(model.protocol, property))
+  const starved = starvedIn(loop, declared)
+
+  // Breadth-first, so that no advice has a needless part. A loop that remains says what else to try.
+  const trials = new Map<string, readonly Advice[]>()
+  const propose = (all: readonly Advice[]) => getOrMake(trials, all.map(optionText).sort().join(), () => all)
+  for (const advice of starved) propose([advice])
+  let count = 0
+  for (const tried of trials.values()) {
+    if (++count > maxTrials) break
+    const labels = tried.reduce(withAdvice, declared)
+    const { loop: remaining, isComplete, way } = outlookFrom(loop, labels, replayed.property, property)
+    const onWay = way.flatMap((move) => possibleIn(model, move))
+    if (remaining) {
+      for (const more of starvedIn(remaining, labels)) propose(including(tried, more))
+    } else if (isComplete || tried.every((advice) => onWay.some((step) => isAlike(step, advice)))) {
+      // Too many states may lie ahead to rule out every loop. Then the advice must at least open the way to the goal.
+      const [first, ...others] = tried
+      const helping = starved.find((step) => isAlike(step, first) && onWay.some(({ text }) => text === step.text))
+      const also = others.length > 0 ? ` It also takes ${listed(others.map(optionText))}.` : ''
+      return `${(helping ?? first).text}, but only ${optionText(first)} says that this must happen.${also}`
+    }
+  }
+  return undefined
+}
+
+const including = (all: readonly Advice[], more: Advice): Advice[] =>
+  all.some((each) => isAlike(each, more))
+    ? all.map((each) => (isAlike(each, more) ? { ...each, level: more.level } : each))
+    : [...all, more]
+
+function withAdvice({ model, fairness, inputLevels }: FairLabels, { kind, name, level }: Advice): FairLabels {
+  if (kind !== 'payloads')
+    return new FairLabels(
+      model,
+      overridden(fairness, { [kind]: name === undefined ? level : { [name]: level } }),
+      inputLevels,
+    )
+  const levels = inputLevels.map((own, input) =>
+    model.inputs[input].event.type === name && own !== 'strong' ? level : own,
+  )
+  return new FairLabels(model, fairness, levels)
+}
+
+/** The steps that are possible in a loop, but that it never takes, unless they are as fair as they can be. */
+function starvedIn({ states, moves }: Loop, labels: FairLabels): Advice[] {
+  const { model } = labels
+  const taken = new Set(moves.flatMap((move) => possibleIn(model, move)).map(({ text }) => text))
+  const found = new Map<string, { step: Possible; own: FairnessLevel; states: Set<unknown> }>()
+  const successors = new Successors(model)
+  for (const from of states) {
+    const possible: Move[] = []
+    copyInto(successors, from)
+    successors.expand({ successor: (kind, a, b) => possible.push({ from, action: { kind, a, b } }) > 0 })
+    for (const move of possible) {
+      for (const step of possibleIn(model, move).filter(({ text }) => !taken.has(text))) {
+        const { kind, name } = step
+        const own = kind === 'payloads' ? labels.inputLevels[indexIn(move.action.b)] : labels.declaredFor(kind, name)
+        getOrMake(found, step.text, () => ({ step, own, states: new Set() })).states.add(from)
+      }
+    }
+  }
+  return [...found.values()]
+    .flatMap(({ step, own, states: enabling }): Advice[] => {
+      // For timers, strong fairness is the same as weak.
+      if (step.kind === 'timers') return own === 'none' ? [{ ...step, level: 'weak' }] : []
+      const isSteady = own === 'none' && enabling.size === states.length
+      return own === 'strong' ? [] : [{ ...step, level: isSteady ? 'weak' : 'strong' }]
+    })
+    .sort((one, other) => kinds.indexOf(one.kind) - kinds.indexOf(other.kind) || (one.text < other.text ? -1 : 1))
+}
+
+/** The ways in which fairness can name a step. */
+function possibleIn(model: Model, { from, action: coded }: Move): Possible[] {
+  const { kind, a, b } = coded
+  // Fairness knows neither the second delivery of a message nor the outcomes that a promise need not have.
+  if (kind === ActionKind.deliver && model.envelopes.all[a].arrived) return []
+  if (kind === ActionKind.timer && model.localStates.all[from.configuration[a]].timers[indexIn(b)].outcome) return []
+  const action = actionOf(model, coded, from.configuration[a])
   switch (action.type) {
     case 'deliver': {
       const { type } = action.message
-      return { text: `${action.node} could receive ${code(type)}`, kind: 'deliveries', name: type }
+      return [{ text: `${action.node} could receive ${code(type)}`, kind: 'deliveries', name: type }]
     }
     case 'timer':
-      return {
-        text: `The timer ${code(action.timer)} of ${action.node} could fire`,
-        kind: 'timers',
-        name: action.timer,
-      }
+      return [
+        { text: `The timer ${code(action.timer)} of ${action.node} could fire`, kind: 'timers', name: action.timer },
+      ]
     case 'input': {
-      const { type } = action.event
-      return { text: `${action.node} could get the input ${code(type)}`, kind: 'inputs', name: type }
+      const { node, event } = action
+      const possible = (kind: Subject['kind'], what: string) => ({
+        text: `${node} could get the input ${code(what)}`,
+        kind,
+        name: event.type,
+      })
+      const hasPayload = Object.keys(event).length > 1
+      return [possible('inputs', event.type), ...(hasPayload ? [possible('payloads', eventText(event))] : [])]
     }
     case 'restart':
-      return { text: `${action.node} could restart`, kind: 'restarts' }
+      return [{ text: `${action.node} could restart`, kind: 'restarts' }]
     case 'heal':
-      return { text: 'The network could heal', kind: 'heals' }
+      return [{ text: 'The network could heal', kind: 'heals' }]
     default:
-      return undefined
+      return []
   }
 }
 
-function optionText({ kind, name }: Possible, level: FairnessLevel): string {
+function optionText({ kind, name, level }: Advice): string {
+  if (kind === 'payloads') return `\`fairness: '${level}'\` on each ${code(name!)} in \`inputs\``
   const key = name !== undefined && (/^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(name))
   return `\`fairness: { ${kind}: ${key ? `{ ${key}: '${level}' }` : `'${level}'`} }\``
 }

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import type { Action } from '../../../protocols/model/index.js'
 import { sometimes } from '../../reference/random/randomMachine.js'
 import { monitorSpec } from '../../reference/random/randomMonitor.js'
-import { fairness } from '../../reference/random/randomProperties.js'
+import { fairness, kindsOfForEach } from '../../reference/random/randomProperties.js'
 import { type Claim, type Kind, kinds, type PropertySpec, type Question, questions } from './properties.js'
 
 const is = fc.constantFrom<Question>(...questions, 's0', 's1', 's2', 'marked')
@@ -40,4 +40,9 @@ export const propertySpec: fc.Arbitrary<PropertySpec> = fc
       ...(kind === 'monitor' && { monitor: monitorSpec }),
       ...(kinds[kind].about === 'paths' && { fairness: sometimes(15, fairness) }),
     }),
+  )
+  .map((spec) =>
+    spec.other.of === 'two' && [...kindsOfForEach, 'step', 'converges'].includes(spec.kind)
+      ? { ...spec, isForEach: true }
+      : spec,
   )

@@ -34,7 +34,7 @@ export type Claim = {
   | { readonly of: 'summary'; readonly among: readonly string[] }
 )
 
-export type Kind = keyof PropertyKinds<AnyView>
+export type Kind = Exclude<keyof PropertyKinds<AnyView>, 'forEach'>
 
 export interface PropertySpec {
   readonly kind: Kind
@@ -44,6 +44,8 @@ export interface PropertySpec {
   readonly forbidden?: Action['type'] | undefined
   readonly monitor?: MonitorSpec | undefined
   readonly fairness?: Fairness | undefined
+  /** Is it a `forEach` whose second instance has the two claims exchanged? */
+  readonly isForEach?: boolean
 }
 
 /** What decides each kind of property, and how often it is drawn. */
@@ -165,6 +167,10 @@ function reasonOf({ other }: PropertySpec): ReasonOptions<never[]> {
 }
 
 export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, traits: Traits): Property<AnyView> {
+  if (spec.isForEach) {
+    const both = [spec, { ...spec, claim: spec.other, other: spec.claim }]
+    return make.forEach(both, (each) => propertyOf({ ...each, isForEach: false }, make, traits))
+  }
   const [p, q] = [predicateOf(spec.claim, traits), predicateOf(spec.other, traits)]
   const reason = reasonOf(spec) as ReasonOptions<unknown[]>
   const options = { ...reason, ...(spec.fairness && { fairness: spec.fairness }) }

@@ -20,6 +20,7 @@ import {
   protocol,
   type Timing,
 } from '../../../protocols/model/index.js'
+import { fairByItself } from '../../reference/random/randomProperties.js'
 import { budgetsFor } from '../../reference/random/timerBudgets.js'
 import type { AnyView } from '../../reference/view.js'
 import { optionsOfRole } from './actors.js'
@@ -140,7 +141,7 @@ export function definitionOf(spec: ProtocolSpec): Definition<Machines, string> {
       .flatMap(({ type, max, when, names }) => {
         const limits = { max, ...(when && { when: predicateOf(when, traits) }) }
         const events = names ? named[names].map((node) => ({ type, node })) : [{ type }]
-        return events.map((event) => ({ event, ...limits }))
+        return events.map((event) => ({ event, ...limits, ...fairByItself(spec.fairness) }))
       })
   const data = dataOf(spec.data)
   const startAlike = (view: AnyView) =>

@@ -6,6 +6,7 @@
  * A strongly fair action must be taken again and again, or must at some point never be possible again. So the fixpoint
  * is computed for each choice of actions of the second kind, without the states in which one of them is possible.
  */
+
 import type { Fairness, FairnessLevel, Property, Protocol } from '../../../protocols/model/index.js'
 import { type GlobalState, isInitial, keyOfState } from '../globalState.js'
 import type { Successor } from '../successor.js'
@@ -13,6 +14,7 @@ import { type AnyView, viewOf } from '../view.js'
 import { mayRecur, owedBy, settledBy } from './fairness.js'
 import { fairnessFor } from './fairPaths.js'
 import { isPending } from './monitors.js'
+import { partsOf } from './parts.js'
 
 /** A possible move. To stay in the same state is a move without fairness. */
 interface Move {
@@ -63,7 +65,8 @@ export function violatedOnPaths(
     if (strong.size > most) return undefined
   }
   const all = states.map((_, number) => number)
-  const violated = properties.filter(([name, property]) => {
+  const parts = properties.flatMap(([name, whole]) => partsOf(whole).map((part) => [name, part] as const))
+  const violated = parts.filter(([name, property]) => {
     const moves = movesOf.get(name)!
     const is = (p: (view: AnyView) => boolean) => all.filter((number) => p(viewOf(protocol, states[number]!)))
     const not = (p: (view: AnyView) => boolean) => is((view) => !p(view))

@@ -2,6 +2,7 @@
  * Fair paths, found with plain sets: two states are in one set if each is reachable from the other. States that no fair
  * path can visit again and again are removed until nothing changes.
  */
+
 import type { Action, Fairness, FairnessLevel, Property, Protocol } from '../../../protocols/model/index.js'
 import { successors } from '../actions.js'
 import { type GlobalState, isInitial, keyOfState } from '../globalState.js'
@@ -10,6 +11,7 @@ import { areAlike } from '../values.js'
 import { type AnyView, viewOf } from '../view.js'
 import { type Assumed, mayRecur, owedBy, settledBy } from './fairness.js'
 import { isPending } from './monitors.js'
+import { partsOf } from './parts.js'
 
 interface Edge {
   readonly from: number
@@ -68,12 +70,14 @@ export function violatingPaths(
   const properties = Object.entries(protocol.properties) as [string, Property<AnyView>][]
   const views = states.map((state) => viewOf(protocol, state))
   const found = new Map<string, number>()
-  for (const [name, property] of properties) {
+  for (const [name, property] of properties.flatMap(([name, whole]) =>
+    partsOf(whole).map((part) => [name, part] as const),
+  )) {
     const forbidden = forbiddenBy(property, views, states, (state) => isPending(states[state]!.monitors[name]!))
     if (!forbidden) continue
     const assumed = { ...fairnessFor(protocol, name), mayStopTime }
     const length = shortestStem(edgesOf(protocol, states, after, assumed), states, forbidden)
-    if (length !== undefined) found.set(name, length)
+    if (length !== undefined) found.set(name, Math.min(length, found.get(name) ?? length))
   }
   return found
 }
@@ -89,8 +93,10 @@ export function isViolation(
   path: readonly GlobalState[],
   actions: readonly Action[],
   loop: number,
+  property = protocol.properties[name] as unknown as Property<AnyView>,
 ): boolean {
-  const property = protocol.properties[name] as unknown as Property<AnyView>
+  if (property.instances)
+    return partsOf(property).some((part) => isViolation(protocol, name, path, actions, loop, part))
   const views = path.map((state) => viewOf(protocol, state))
   const forbidden = forbiddenBy(property, views, path, (at) => isPending(path[at]!.monitors[name]!))
   if (!forbidden) return false
@@ -181,9 +187,13 @@ export function stemsOf(
   name: string,
   length: number,
   most: number,
+  property = protocol.properties[name] as unknown as Property<AnyView>,
 ): (readonly Action[])[] | undefined {
+  if (property.instances) {
+    const all = partsOf(property).map((part) => stemsOf(protocol, states, after, name, length, most, part))
+    return all.includes(undefined) ? undefined : all.flatMap((stems) => stems!)
+  }
   const views = states.map((state) => viewOf(protocol, state))
-  const property = protocol.properties[name] as unknown as Property<AnyView>
   const forbidden = forbiddenBy(property, views, states, (state) => isPending(states[state]!.monitors[name]!))!
   const { among, entered } = forbidden
   const fair = fairStates(edgesOf(protocol, states, after, fairnessFor(protocol, name)), states.length, forbidden)

@@ -68,14 +68,17 @@ export const mayRecur = ({ rejections }: Fairness, action: Action): boolean =>
 
 const isStrong = ([, level]: Owed) => level === 'strong'
 
-function labelsOf(fairness: Fairness, { action, envelope, timer }: Successor): Owed[] {
+function labelsOf(fairness: Fairness, { action, envelope, timer, input }: Successor): Owed[] {
   switch (action.type) {
     case 'deliver':
       return ofMessage(fairness, envelope!)
     case 'timer':
       return ofTimer(fairness, action.node, timer!)
     case 'input':
-      return [[`input ${action.node} ${action.event.type}`, levelOf(fairness.inputs, action.event.type, 'none')]]
+      return [
+        [`input ${action.node} ${action.event.type}`, levelOf(fairness.inputs, action.event.type, 'none')],
+        [`payload ${action.node} ${input!.index}`, input!.fairness],
+      ]
     case 'restart':
       return [[`restart ${action.node}`, fairness.restarts ?? 'none']]
     case 'heal':

@@ -120,6 +120,10 @@ export const fairness = fc.record(
   { requiredKeys: [] },
 ) as fc.Arbitrary<Fairness>
 
+/** The option of an input that is fair by itself. It borrows the level of heals, which few protocols have. */
+export const fairByItself = ({ heals }: Fairness): { fairness?: 'weak' | 'strong' } =>
+  heals === 'weak' || heals === 'strong' ? { fairness: heals } : {}
+
 export const propertySpec: fc.Arbitrary<PropertySpec> = fc.record({
   kind: fc.constantFrom(...drawnKinds),
   claim: anyClaim,
@@ -130,7 +134,19 @@ export const propertySpec: fc.Arbitrary<PropertySpec> = fc.record({
   own: sometimes(20, fairness),
 })
 
-export function propertyOf(
+/** The kinds that `forEach` takes, except `step` and `converges`, which ask nothing of the claims. */
+export const kindsOfForEach: readonly string[] = [
+  ...['always', 'quiescent', 'alwaysPossible'],
+  ...['eventually', 'leadsTo', 'infinitelyOften', 'stabilizes', 'settles'],
+]
+
+/** These kinds have no other use for `step`, so it decides whether they are demanded of both claims. */
+export function propertyOf(spec: PropertySpec, kinds: PropertyKinds<AnyView>): Property<AnyView> {
+  if (spec.step.step !== 'n grows' || !kindsOfForEach.includes(spec.kind)) return singleOf(spec, kinds)
+  return kinds.forEach([spec, { ...spec, claim: spec.other, other: spec.claim }], (each) => singleOf(each, kinds))
+}
+
+function singleOf(
   { kind, claim, other, step, monitor, refinement, own }: PropertySpec,
   kinds: PropertyKinds<AnyView>,
 ): Property<AnyView> {

@@ -23,6 +23,7 @@ import { type MachineSpec, machineOf, machineSpec, sometimes } from './randomMac
 import {
   anyClaim,
   type Claim,
+  fairByItself,
   fairness,
   holds,
   type PropertySpec,
@@ -277,7 +278,12 @@ export function protocolOf(spec: ProtocolSpec): Protocol {
         name,
         spec.inputs
           .filter(({ role }) => role % names.length === index)
-          .map(({ type, k, max }, place) => ({ event: { type, k }, max, ...(when && place === 0 && { when }) })),
+          .map(({ type, k, max }, place) => ({
+            event: { type, k },
+            max,
+            ...(when && place === 0 && { when }),
+            ...(k === 1 && fairByItself(spec.fairness)),
+          })),
       ]),
     ),
     fairness: spec.fairness,

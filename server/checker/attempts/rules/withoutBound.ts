@@ -6,6 +6,7 @@
  * violation with the set decides nothing, because the set has more runs.
  */
 
+import { withEachInstance } from '../../../../protocols/model/forEach.js'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { idModeOf, watchMessages, withIds } from '../../../semantics/index.js'
 import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
@@ -81,7 +82,10 @@ function watchedAsSet(
   const { inputs, initially, within } = protocol
   const forAll = <F>(condition: F) => watched(condition, () => onRead(names))
   const propertyOf = (name: string) =>
-    mapped<unknown>({ ...protocol.properties[name] }, (part) => watched(part, () => onRead([name]))) as never
+    withEachInstance(
+      protocol.properties[name],
+      (each) => mapped<unknown>({ ...each }, (part) => watched(part, () => onRead([name]))) as never,
+    ) as never
   return {
     ...withIds(
       protocol.with({ network: { duplication: 'unbounded' } }),

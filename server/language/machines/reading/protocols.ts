@@ -148,6 +148,9 @@ function readProperties(reader: Reader, value: Value): Properties {
 function propertyOf(reader: Reader, member: Member): DeclaredProperty {
   const made = reader.follower.follow(member.value)
   const kind = kindOf(reader, made.node)
+  const make = kind === 'forEach' && ts.isCallExpression(made.node) && made.node.arguments.at(1)
+  const [instance] = make ? reader.follower.results(reader.follower.follow({ node: make, frame: made.frame })) : []
+  if (instance) return { ...propertyOf(reader, { ...member, value: instance }), value: reader.code(made.node) }
   const parts: Code[] = ts.isCallExpression(made.node)
     ? made.node.arguments.map((part) => reader.code(reader.follower.follow({ node: part, frame: made.frame }).node))
     : []

@@ -91,6 +91,7 @@ export class KitFlow {
       for (const key of ['nodes', 'inputs', 'capacity']) this.target.join(flow.of(call).member(key).keys)
     } else if (isOurs || /^(?!Object\.)\w+\.(?:assign|raise)$/.test(text)) this.#readAction(name, given)
     else if (/^workload\.\w+$/.test(text)) for (const each of given) this.#readOptions(each, false)
+    else if (/^(?:kinds\.)?forEach$/.test(text) && given.length === 2) this.target.join(flow.of(given[0]))
     else if (text === 'plot.states') this.target.join(flow.of(given[1]))
     else if (/\bsystem\.get$/.test(text)) this.node.join(flow.of(given[0]))
     else if (commands.test(name) && /\b(?:at|every|when|any)\(/.test(`${text}(`)) {

@@ -1,0 +1,32 @@
+import { type KnownProperty, StateValue } from '../../properties/index.js'
+import { type Forbidden, forbiddenBy } from '../../search/index.js'
+import type { VectorPair, Views } from '../../semantics/index.js'
+
+export type PathProperty = Parameters<typeof forbiddenBy>[0]
+
+export const isAboutPaths = (property: KnownProperty): property is PathProperty =>
+  property.demand !== undefined && property.demand !== 'possible'
+
+/** The paths that a property forbids, where a state's number is its index in a list. A run begins in the first. */
+export function forbiddenAmong(
+  states: readonly VectorPair[],
+  views: Views,
+  name: string,
+  property: PathProperty,
+): Forbidden {
+  const { observers } = views.model
+  const observer = observers.all.findIndex((each) => each.property === name)
+  const observed = {
+    isPending: (state: number) => observers.pending(observer, states[state].configuration),
+    mistake: (state: number) => observers.mistake(observer, states[state].configuration),
+  }
+  const holds = (predicate: (state: never) => boolean) => (state: number) =>
+    Boolean(predicate(views.of(states[state].configuration, states[state].network) as never))
+  const numberOf = (value: (state: never) => unknown) => {
+    const values = new StateValue(name, views, value)
+    // Configurations are not interned here, so the state's index serves as the cache key.
+    return (state: number) => values.at(state, states[state].configuration, states[state].network)
+  }
+  // A run is whole, with any given steps, so only `eventually` is owed from its start.
+  return forbiddenBy(property, holds, numberOf, observed, (state) => state === 0 && property.demand === 'once')
+}
