@@ -2,7 +2,7 @@
 import type { Fairness } from '../../protocols/model/index.js'
 import { drawsDelays, type FairViolation } from '../search/index.js'
 import { anyTime, firstRange, type Model } from '../semantics/index.js'
-import { number } from '../wire/text/amounts.js'
+import { number, plural } from '../wire/text/amounts.js'
 
 const option = "`fairness: { chance: 'fair' }`"
 
@@ -25,10 +25,8 @@ export function luckText(
       : `${lead}; ${option} rules that out.`
   }
   if (chance !== 'fair' || loop.length === 0) return ''
-  const set =
-    luck && (luck.states === 1 ? 'this state' : `a set of ${number(luck.states)} states, and this is one loop in it`)
-  const lead = set
-    ? ` No luck helps: whatever is drawn, the run can be kept in ${set}.`
+  const lead = luck
+    ? ` No luck helps: whatever is drawn, the run can be kept in a set of ${plural(luck.states, 'state')}.`
     : ' No luck helps: chance decides nothing in this loop.'
   return `${lead}${delaysText(model, luck !== undefined)}`
 }

@@ -32,6 +32,8 @@ export interface Draws {
   openIn(state: number): number
   /** The draws of the state that the graph has expanded last. @param edges number of its edges */
   at(state: number, edges: number): { readonly forks: readonly Fork[]; readonly passages: readonly Passage[] }
+  /** Names of the results that an edge of that state stands for, such as heads at one node. Empty if it draws nothing. */
+  resultsOf(state: number, edge: number): readonly string[]
 }
 
 /** Number of states between two yields. */
@@ -65,16 +67,6 @@ export function* endComponentsIn(
 /** A measure of the work of {@link endComponentsIn}. */
 export const positionsIn = ({ of }: FairComponents, draws: Draws): number =>
   of.reduce((sum, component, state) => (component === 0 ? sum : sum + 2 ** draws.openIn(state)), 0)
-
-/** Does chance have a say in whether an edge is taken? */
-export function isDrawn(graph: FairGraph, draws: Draws, state: number, edge: number): boolean {
-  const { forks, passages } = draws.at(state, graph.expand(state))
-  const isBelowCoin = (fork: Fork, isBelow: boolean): boolean =>
-    typeof fork === 'number'
-      ? isBelow && fork === edge
-      : fork.branches.some((branch) => isBelowCoin(branch, isBelow || (fork.isChance && fork.branches.length > 1)))
-  return passages[edge].due + passages[edge].notDue > 0 || forks.some((fork) => isBelowCoin(fork, false))
-}
 
 /** Copy of a state of a fair component. */
 interface Copy {

@@ -2,11 +2,11 @@
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { pathTo } from '../vectorPairs.js'
-import { type Draws, endComponentsIn, isDrawn, positionsIn } from './endComponents.js'
+import { type Draws, endComponentsIn, positionsIn } from './endComponents.js'
 import { FairComponents, type SetTest } from './fairComponents.js'
 import type { FairGraph, StateTest } from './fairGraph.js'
 import { type Forbidden, isOneValue } from './forbidden.js'
-import { type Edge, type Lasso, Loops, type Luck, leastLoop } from './lasso.js'
+import { type Edge, type Lasso, Loops, type Luck, leastLoop, type Tour } from './lasso.js'
 import type { LeastStem } from './leastStem.js'
 
 /** Chooses one of several shortest stems; see `LeastStems`. */
@@ -72,10 +72,13 @@ export class FairPaths {
     const component = components.of[start]
     const inside = (state: number) => components.of[state] === component
     const visited = valueIn ? (state: number) => visiting(state) || valueIn(state) !== valueIn(start) : visiting
-    const first: Edge[] = new Loops(components.graph).from(start, inside, visited)
-    const shorter = yield* leastLoop(components.graph, start, inside, visited, first.length)
+    const tour = chance?.isFair ? yield* tourOf(components.graph, inside, chance.draws) : undefined
+    const first: Edge[] = new Loops(components.graph).from(start, inside, visited, tour)
+    const shorter = tour ? 'unknown' : yield* leastLoop(components.graph, start, inside, visited, first.length)
     const loop = shorter === undefined || shorter === 'unknown' ? first : shorter
-    const luck = yield* this.#luckOf(loop, components, forbidden, isWanted)
+    const luck: Luck | undefined = tour
+      ? { kind: 'no help', states: components.of.filter((each) => each === component).length }
+      : yield* this.#badLuckOf(loop, fair, forbidden, isWanted)
     return { stem, loop, isLeastLoop: shorter !== 'unknown', ...(least && { least }), ...(luck && { luck }) }
   }
 
@@ -87,20 +90,22 @@ export class FairPaths {
   }
 
   /** @param components those in which the loop was found */
-  *#luckOf(
+  *#badLuckOf(
     loop: readonly Edge[],
     components: Components,
     forbidden: Forbidden,
     isWanted: SetTest,
   ): Generator<void, Luck | undefined> {
     const { chance, graph } = this
-    if (!chance || !loop.some(({ from, edge }) => isDrawn(graph, chance.draws, from, edge))) return undefined
-    const [{ from: start }] = loop
-    const { of } = components
-    if (chance.isFair) return { kind: 'no help', states: of.filter((component) => component === of[start]).length }
+    if (!chance || chance.isFair) return undefined
+    const isDrawn = ({ from, edge }: Edge) => {
+      graph.expand(from)
+      return chance.draws.resultsOf(from, edge).length > 0
+    }
+    if (!loop.some(isDrawn)) return undefined
     if (positionsIn(components, chance.draws) > mostPositionsForAdvice) return undefined
     const ends = yield* endComponentsIn(components, chance.draws, isWanted)
-    if (ends.of[start] !== 0) return undefined
+    if (ends.of[loop[0].from] !== 0) return undefined
     try {
       return { kind: 'bad', isOnlyCause: (yield* this.#stem(forbidden, ends)) === undefined }
     } catch (error) {
@@ -184,4 +189,23 @@ export class FairPaths {
     }
     return undefined
   }
+}
+
+/**
+ * The results that are drawn in an end component. The shortest loop would look like mere bad luck. One with all results
+ * shows what goes wrong after good luck. Yields often.
+ *
+ * @returns `undefined` if nothing is drawn
+ */
+function* tourOf(graph: FairGraph, inside: StateTest, draws: Draws): Generator<void, Tour | undefined> {
+  const results = new Set<string>()
+  for (let state = 0; state < graph.size; state++) {
+    if (state % stride === 0) yield
+    const count = inside(state) ? graph.expand(state) : 0
+    for (let edge = 0; edge < count; edge++) {
+      if (graph.targets[edge] < 0 || !inside(graph.targets[edge])) continue
+      for (const result of draws.resultsOf(state, edge)) results.add(result)
+    }
+  }
+  return results.size > 0 ? { all: results, shownBy: ({ from, edge }) => draws.resultsOf(from, edge) } : undefined
 }

@@ -25,10 +25,17 @@ export interface Lasso {
 
 /** What chance has to do with a loop that has draws. */
 export type Luck =
-  /** Whatever is drawn, the scheduler can stay among this number of states, which include those of the loop. */
+  /** Whatever is drawn, the scheduler can stay among this number of states. The loop shows each result drawn there. */
   | { readonly kind: 'no help'; readonly states: number }
   /** The loop needs bad luck each time. If that is the only cause, all violations in the graph need it. */
   | { readonly kind: 'bad'; readonly isOnlyCause: boolean }
+
+/** Things that a loop must show, each by one of its edges. */
+export interface Tour {
+  readonly all: Iterable<string>
+  /** What an edge of the state that the graph expanded last shows. */
+  shownBy(edge: Edge): readonly string[]
+}
 
 /** Finds fair loops in a graph. */
 export class Loops {
@@ -48,9 +55,9 @@ export class Loops {
    * @param inside test of the states of its fair component
    * @param visited test of the states of which the loop must visit at least one
    */
-  from(start: number, inside: StateTest, visited: StateTest): Edge[] {
+  from(start: number, inside: StateTest, visited: StateTest, tour?: Tour): Edge[] {
     const { graph } = this
-    const demands = new Demands(graph, start)
+    const demands = new Demands(graph, start, tour)
     let met = visited(start)
     let here = start
     const loop: Edge[] = []
@@ -114,26 +121,30 @@ export class Loops {
   }
 }
 
-/** Labels that a loop still has to settle. */
+/** Labels that a loop still has to settle, and what it still has to show. */
 class Demands {
   readonly #settled: number[] = []
   #open: readonly number[]
+  readonly #unshown: Set<string>
 
   constructor(
     readonly graph: FairGraph,
     start: number,
+    readonly tour: Tour | undefined,
   ) {
+    this.#unshown = new Set(tour?.all)
     graph.expand(start)
     this.#open = [...graph.owed]
   }
 
   get open(): boolean {
-    return this.#open.length > 0
+    return this.#open.length > 0 || this.#unshown.size > 0
   }
 
   /** Does taking the edge settle an open label? Its source must be the state that the graph expanded last. */
-  settledByTaking({ edge }: Edge): boolean {
-    return this.#open.some((label) => isSettled(this.graph, label, this.graph.settled[edge]))
+  settledByTaking(step: Edge): boolean {
+    if (this.tour?.shownBy(step).some((each) => this.#unshown.has(each))) return true
+    return this.#open.some((label) => isSettled(this.graph, label, this.graph.settled[step.edge]))
   }
 
   /** Does visiting the state that the graph expanded last discharge an open label? */
@@ -141,9 +152,11 @@ class Demands {
     return this.#open.some((label) => this.#isInterrupted(label))
   }
 
-  take({ from, edge }: Edge): void {
+  take(step: Edge): void {
     const { graph } = this
+    const { from, edge } = step
     graph.expand(from)
+    for (const shown of this.tour?.shownBy(step) ?? []) this.#unshown.delete(shown)
     this.#settled.push(...graph.settled[edge].filter((label) => !this.#settled.includes(label)))
     this.#open = this.#open.filter((label) => !isSettled(graph, label, graph.settled[edge]))
   }

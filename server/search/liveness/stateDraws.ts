@@ -23,6 +23,7 @@ interface Open {
   readonly node: number
   readonly place: number
   readonly rank: number
+  readonly name: string
 }
 
 /** An edge with the choices of its step. */
@@ -54,6 +55,17 @@ export class StateDraws implements Draws {
     return { forks: this.#forks(state, actions), passages }
   }
 
+  resultsOf(state: number, edge: number): readonly string[] {
+    const action = this.graph.actionAt(edge)
+    const open = this.#openTimers(state)
+    if (action.kind === ActionKind.tick) return open.length > 0 ? ['late'] : []
+    const node = actorOf(this.#model, action.kind, action.a)
+    const choices = (node >= 0 && this.#stepOf(state, action)?.choices) || []
+    const coins = choices.filter(({ isChance, options }) => isChance && options.length > 1)
+    const fired = open.filter((timer) => fires(action, timer))
+    return [...fired.map(({ name }) => `${node} fires ${name}`), ...coins.map(({ index }) => `${node} draws ${index}`)]
+  }
+
   #forks(state: number, actions: readonly CodedAction[]): Fork[] {
     if (actions.every(({ b }) => outcomeIn(b) === 0)) return []
     const ofSteps = groupBy([...actions.entries()], ([, { kind, a, b }]) => `${kind} ${a} ${indexIn(b)} ${b < 0}`)
@@ -65,9 +77,9 @@ export class StateDraws implements Draws {
   }
 
   #passage(state: number, open: readonly Open[], action: CodedAction, target: number): Passage {
-    const { kind, a, b } = action
+    const { kind, a } = action
     if (kind === ActionKind.tick) return { due: 0, notDue: (1 << open.length) - 1, carried: [] }
-    const fired = open.findIndex(({ node, place }) => kind === ActionKind.timer && node === a && place === indexIn(b))
+    const fired = open.findIndex((timer) => fires(action, timer))
     const later = open.length > 0 && target >= 0 ? this.#openTimers(target) : []
     const actor = actorOf(this.#model, kind, a)
     const carried = open.map((timer) => {
@@ -112,6 +124,9 @@ export class StateDraws implements Draws {
   }
 }
 
+const fires = ({ kind, a, b }: CodedAction, { node, place }: Open): boolean =>
+  kind === ActionKind.timer && a === node && indexIn(b) === place
+
 /** @param depth number of the choices that all these outcomes share */
 function forkOf(outcomes: readonly Outcome[], depth: number): Fork {
   const [{ edge, choices }] = outcomes
@@ -134,5 +149,5 @@ function openTimersOf(model: Model, local: number): Open[] {
   return [...timers.entries()]
     .filter(([, { left, outcome }]) => !outcome && left?.earliest === 0 && left.latest > 0 && left.latest !== anyTime)
     .sort(([, a], [, b]) => a.left!.latest - b.left!.latest || Number(a.name > b.name) - Number(a.name < b.name))
-    .map(([place], rank) => ({ node, place, rank }))
+    .map(([place, { name }], rank) => ({ node, place, rank, name }))
 }
