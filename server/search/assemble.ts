@@ -1,6 +1,7 @@
 /** Builds searches from their parts. */
 
 import { type Model, RoleViews, Successors } from '../semantics/index.js'
+import { getOrMake } from '../wire/collections.js'
 import { ContentIndex } from './contentRuns/contentIndex.js'
 import { RunChooser, reducedRunTo } from './contentRuns/runChooser.js'
 import { CoreExpander } from './core/coreExpander.js'
@@ -14,14 +15,16 @@ import { SetStore } from './messageSets/setStore.js'
 import type { SetTask } from './messageSets/task.js'
 
 import type { Schedule } from './parts.js'
-import type { Plan, SearchOptions } from './plan.js'
+import { livenessIn, type Plan, type SearchOptions } from './plan.js'
 import { Prover } from './proofs/prover.js'
 import type { ProofTask } from './proofs/task.js'
 import { Random } from './random.js'
 import { Knowledge } from './reductions/macroSteps/knowledge.js'
 import { MacroLists } from './reductions/macroSteps/macroLists.js'
 import { MacroSteps } from './reductions/macroSteps/macroSteps.js'
+import { SingleSteps, WatchedViews } from './reductions/macroSteps/singleSteps.js'
 import { MacroStepsRefused, type MacroTask } from './reductions/macroSteps/task.js'
+import { mattersToPaths } from './reductions/macroSteps/trials.js'
 import { Assumptions } from './reductions/partialOrder/assumptions.js'
 import { DirectPartialOrder } from './reductions/partialOrder/directPartialOrder.js'
 import { Catalogue } from './reductions/partialOrder/inCore/catalogue.js'
@@ -46,6 +49,7 @@ export type CoreSearch = Search<CoreStore, CoreExpander, Levels>
 export function searchOf(model: Model, options: SearchOptions, plan: Plan): Search {
   if (plan.messageSets) return setSearch(model, options, plan, plan.messageSets)
   if (plan.proofs) return proofSearch(model, options, plan.proofs)
+  if (plan.macroSteps && livenessIn(model) !== undefined) return singleStepSearch(model, options, plan.macroSteps)
   try {
     if (plan.engine === 'core' && plan.macroSteps) return macroSearch(model, options, plan, plan.macroSteps)
     if (plan.engine === 'core') return coreSearch(model, options, plan)
@@ -112,8 +116,7 @@ export function coreSearch(model: Model, options: SearchOptions, plan: Partial<P
 const knowledgeByModel = new WeakMap<Model, Knowledge>()
 
 function macroSearch(model: Model, options: SearchOptions, plan: Plan, task: MacroTask): CoreSearch {
-  const knowledge = knowledgeByModel.get(model) ?? new Knowledge(model, proofsOf(model, plan).symmetry)
-  knowledgeByModel.set(model, knowledge)
+  const knowledge = getOrMake(knowledgeByModel, model, () => new Knowledge(model, proofsOf(model, plan).symmetry))
   const successors = new Successors(model)
   const store = new CoreStore(successors)
   const orbits = knowledge.symmetry && new CoreSymmetry(knowledge.symmetry, store.moves)
@@ -124,6 +127,22 @@ function macroSearch(model: Model, options: SearchOptions, plan: Plan, task: Mac
     views,
     expander: (search) => new CoreExpander(search, store, new CoreJudging(search, store, views, orbits, lists)),
     reductions: (search) => [new MacroSteps(search, lists, task), ...(orbits ? [orbits] : [])],
+    schedule: (search) => new Levels(search),
+    chooseRun: shorterRun,
+  })
+}
+
+/** Of the three reductions of macro steps, only that of dead messages keeps all fair paths. */
+function singleStepSearch(model: Model, options: SearchOptions, task: MacroTask): DirectSearch {
+  const knowledge = getOrMake(knowledgeByModel, model, () => new Knowledge(model, undefined, mattersToPaths))
+  const views = new WatchedViews(model, task)
+  const successors = new Successors(model, views)
+  const store = new TableStore(successors)
+  return new Search(successors, options, options.complete ?? false, {
+    store,
+    views,
+    expander: (search) => new DirectExpander(search, store),
+    reductions: (search) => [new SingleSteps(search, knowledge, knowledge.assume(), task)],
     schedule: (search) => new Levels(search),
     chooseRun: shorterRun,
   })

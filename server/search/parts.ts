@@ -72,6 +72,25 @@ export interface ShownRun {
   readonly finding: Finding
 }
 
+/** Step of a loop: the state before it, the action, and the state after it. */
+export interface LoopStep {
+  readonly from: number
+  readonly action: CodedAction
+  readonly to: number
+}
+
+/** A path from an initial state, by the numbers of its states. */
+export interface StoredPath {
+  readonly stem: readonly number[]
+  /** Repeats for ever. If it is empty, the path stays in its last state. If it is missing, the path ends there. */
+  readonly loop?: readonly LoopStep[]
+}
+
+/** A path whose numbers refer to the store of a run. */
+export interface RealPath extends Required<StoredPath> {
+  readonly run: Run
+}
+
 /** Edges of one stored state at a time, in the order of `Successors`. */
 export interface RecordedEdges {
   /** State to which each edge leads; -1 if it is not stored. */
@@ -102,6 +121,8 @@ export interface Reduction {
   represent?(state: VectorPair): VectorPair
   /** The run to a finding, if a stored state is no successor of its predecessor. */
   runTo?(finding: Finding): ShownRun
+  /** The same for a path that violates a liveness property. `undefined` if it may be no path of the protocol. */
+  realPathOf?(property: string, path: StoredPath): RealPath | undefined
   /** Makes a test for the states that a stored state represents. */
   orbitOf?(state: VectorPair): StateTest
   /** Called before the search relies on the successors of a state that the core does not expand. */

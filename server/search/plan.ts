@@ -38,7 +38,7 @@ export interface SearchOptions extends CheckOptions {
   readonly messageSets?: SetTask
   /** Decides properties from the tables of single nodes, and visits no states. */
   readonly proofs?: ProofTask
-  /** Searches in macro steps, which only the core can do. */
+  /** Searches in macro steps. With a liveness property, they only drop dead messages. */
   readonly macroSteps?: MacroTask
   /** Makes a hunt pause by its work, so that it can take turns with another search. */
   readonly takesTurns?: true
@@ -210,7 +210,7 @@ export function planOf(model: Model, options: SearchOptions): Plan {
 }
 
 /** Name of the first liveness property; `undefined` if there is none. */
-const livenessIn = (model: Model): string | undefined =>
+export const livenessIn = (model: Model): string | undefined =>
   propertiesOf(model.protocol).find(([name, { decidedBy }]) => decidedBy === 'path' || mayPend(model, name))?.[0]
 
 /** Can the monitor of a property be in a state that is tagged pending? */

@@ -16,7 +16,7 @@ import { workDone } from '../wire/workDone.js'
 import { Border } from './bounds/border.js'
 import { runOf, runThroughOrbits } from './contentRuns/runs.js'
 import { type Limits, noCuts } from './limits.js'
-import type { Counts, Expander, Reduction, Schedule, ShownRun, StateStore } from './parts.js'
+import type { Counts, Expander, Reduction, Schedule, ShownRun, StateStore, StoredPath } from './parts.js'
 import { type StepFacts, stepFactsOf } from './stepFacts.js'
 import { fingerprintBits, missProbability } from './storage/fingerprints.js'
 import { pairOf, pathTo } from './vectorPairs.js'
@@ -278,9 +278,9 @@ export class Search<
     return false
   }
 
-  /** The state to store for the one in the vectors of `successors`. */
-  representative(): VectorPair {
-    let state: VectorPair = this.successors
+  /** The state to store for another one. */
+  representative(of: VectorPair = this.successors): VectorPair {
+    let state = of
     for (const each of this.reducers) state = each.represent?.(state) ?? state
     return state
   }
@@ -316,6 +316,14 @@ export class Search<
     if (!symmetry) return runOf(this, states, finding)
     const orbits = states.map((state) => symmetry.orbitOf!(state))
     return runThroughOrbits(this, orbits, finding, this.schedule.deferredError)
+  }
+
+  /** A violating path as it is shown. See {@link Reduction.realPathOf}. */
+  shownPath<Path extends StoredPath>(property: string, path: Path): Path | undefined {
+    const unfolding = this.reducers.find(({ realPathOf }) => realPathOf)
+    if (!unfolding) return path
+    const real = unfolding.realPathOf!(property, path)
+    return real && { ...path, ...real }
   }
 
   /** Chooses the run to show for a finding, after the search. See {@link Parts.chooseRun}. */

@@ -128,11 +128,11 @@ export function traceOfRun(shown: ShownRun, purpose: Trace['purpose'], text: str
  */
 export function lassoTraceOf(
   search: Search,
-  { property, instance, stem, loop, least }: FairViolation,
+  { property, instance, stem, loop, least, run }: FairViolation,
   text: string,
   shortest: boolean,
 ): Trace {
-  const replay = new Replay(search, property)
+  const replay = new Replay(run ?? search, property)
   replay.instance = instance
   return pure(() => {
     const trace = replayStem(replay, { stem, least }, text, shortest)
@@ -155,12 +155,12 @@ export function lassoTraceOf(
 
 /** Trace of a run that violates `alwaysPossible`. For the parameters, see {@link lassoTraceOf}. */
 export function trapTraceOf(search: Search, property: string, run: Stem, text: string, shortest: boolean): Trace {
-  const replay = new Replay(search, property)
+  const replay = new Replay(run.run ?? search, property)
   replay.instance = run.instance
   return pure(() => explained(replay, { ...replayStem(replay, run, text, shortest), trap: true }))
 }
 
-type Stem = Pick<FairViolation, 'stem' | 'least'> & Pick<Replayed, 'instance'>
+type Stem = Pick<FairViolation, 'stem' | 'least' | 'run'> & Pick<Replayed, 'instance'>
 
 function replayStem(replay: Replay, { stem, least }: Stem, text: string, shortest: boolean) {
   const initial = replay.initial(least?.states[0] ?? stem[0])

@@ -1,12 +1,15 @@
-/** Laws 2 and 4 for macro steps: they reach all that properties read, and what they find has a real run. */
+/** Laws 2 and 4 for macro steps: they reach all that properties read, keep all verdicts on liveness, and find real runs. */
+import fc from 'fast-check'
 import type { Protocol } from '../../protocols/model/index.js'
 import { only } from '../../server/checker/attempts/attempt.js'
-import { propertiesOf } from '../../server/properties/index.js'
+import { fairnessFor, propertiesOf, propertyOf } from '../../server/properties/index.js'
 import { fitsMacroSteps, obstacleToMacroSteps } from '../../server/search/index.js'
 import { inTask, OrderMatters, pure } from '../../server/semantics/index.js'
 import { compareMacroSteps } from '../server/search/reductions/macroSearches.js'
-import { protocolSpec } from './random/drawProtocols.js'
-import { protocolOf } from './random/protocols.js'
+import { comparePaths } from '../server/search/reductions/pathSearches.js'
+import { livenessSpec, protocolSpec } from './random/drawProtocols.js'
+import { type ProtocolSpec, protocolOf } from './random/protocols.js'
+import { assertFair } from './support/fairLoops.js'
 import { type Law, unlessRefused } from './support/law.js'
 
 const states = 600
@@ -29,15 +32,24 @@ function compare(declared: Protocol, isSymmetric: boolean, choice: number): stri
   return compareMacroSteps({ protocol, symmetry, valuesIn, patience: 1 + (choice % 5) }, states)
 }
 
+async function compareLiveness(spec: ProtocolSpec, declared: Protocol, choice: number): Promise<string | undefined> {
+  const outcomes = await comparePaths(declared, states, choice, (trace) => {
+    if (trace.loop !== undefined) assertFair(trace, spec, fairnessFor(declared, propertyOf(declared, trace.property)!))
+  })
+  return outcomes && `liveness in ${outcomes[0] ?? 'as many states'}`
+}
+
 export const macroSteps: Law = {
-  protocols: protocolSpec
+  protocols: fc
+    .oneof(protocolSpec, livenessSpec)
     .filter(({ timing, capacity }) => timing.kind === 'asynchronous' && !capacity)
     .map((spec) => ({ ...spec, growing: undefined })),
   verify: ({ spec, choice }) =>
     unlessRefused(async () => {
       const declared = protocolOf(spec)
       const isSymmetric = spec.symmetric && spec.roles[0]!.count > 1
-      return inTask(() => pure(() => compare(declared, isSymmetric, choice)))
+      const ofSafety = await inTask(() => pure(() => compare(declared, isSymmetric, choice)))
+      return ofSafety && ((await compareLiveness(spec, declared, choice)) ?? ofSafety)
     }).catch((error) => {
       if (error instanceof OrderMatters) return undefined
       throw error

@@ -21,7 +21,7 @@ function thresholdsOf(choice: number): Thresholds {
   const large = (choice >> 1) % 3 === 0 ? 8 * unit : limits.states
   const portion = portions[(choice >> 4) % portions.length]
   // Without the strategies that mostly decide first, the others get further.
-  const idle = (choice >> 7) % 3 === 0 ? ['macroSteps', 'hunt'] : []
+  const idle = (choice >> 7) % 3 === 0 ? ['macroSteps', 'deadMessages', 'hunt'] : []
   return { first, few, some, many, large, renamings: 2, weighsSavings: false, idle, portion }
 }
 

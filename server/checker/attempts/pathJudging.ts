@@ -27,8 +27,8 @@ const leastGrowth = 1.5
 const shortSearchPortions = 50
 
 export class PathJudging {
-  /** See {@link Search.pauseAbove}. */
-  pauseAbove: number
+  /** The next early pass waits for more states than this. */
+  #dueAbove: number
   /** Number of the first states that the latest early pass has judged. */
   judgedStates = 0
   /** The same, summed over all early passes. */
@@ -40,22 +40,28 @@ export class PathJudging {
     readonly driver: SearchDriver,
     readonly thresholds: Thresholds,
   ) {
-    this.pauseAbove = this.#mayJudgeEarly ? thresholds.first : Number.POSITIVE_INFINITY
+    this.#dueAbove = this.#mayJudgeEarly ? thresholds.first : Number.POSITIVE_INFINITY
+  }
+
+  /** See {@link Search.pauseAbove}. A search that pauses by its work does so often enough. */
+  get pauseAbove(): number {
+    return this.driver.search.schedule.work === undefined ? this.#dueAbove : Number.POSITIVE_INFINITY
   }
 
   /** Judging may number values, and a checkpoint has to repeat all calls that do. */
   get #mayJudgeEarly(): boolean {
     const { search, options, checkpoint } = this.driver
     const hasRoom = search.store.isIndexed && search.bytes < (options.memory ?? defaultMemory) / 2
-    return search.shortest && hasRoom && !checkpoint && !search.complete && new Liveness(search).isNeeded
+    const hasPaths = search.shortest || search.reductions?.macroSteps !== undefined
+    return hasPaths && hasRoom && !checkpoint && !search.complete && new Liveness(search).isNeeded
   }
 
   /** Makes an early pass if one is due. The search must be paused. @returns the limit that has ended the pass */
   async judgeFirstLevels(): Promise<Ended | undefined> {
     const { search } = this.driver
-    if (search.states.size <= this.pauseAbove) return undefined
+    if (search.states.size <= this.#dueAbove) return undefined
     const mayJudge = this.#mayJudgeEarly
-    this.pauseAbove = mayJudge ? search.states.size * pauseFactor : Number.POSITIVE_INFINITY
+    this.#dueAbove = mayJudge ? search.states.size * pauseFactor : Number.POSITIVE_INFINITY
     if (!mayJudge || workOf(search.countsNow()) < shortSearchPortions * this.thresholds.portion) return undefined
     // Only whole levels are the same for any number of threads. The last one is not expanded yet.
     const affordable = earlyShare * expectedStates(search) - this.#spentStates

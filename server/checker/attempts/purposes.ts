@@ -22,7 +22,7 @@ import { allowAnySendOrder } from './rules/sendOrder.js'
 import { measureSymmetry } from './rules/symmetryGain.js'
 import { verifyReductions } from './rules/verifyReductions.js'
 import { liftBound } from './rules/withoutBound.js'
-import { repeatInOneThread } from './strategies/macroSteps.js'
+import { heedRefusal, repeatInOneThread } from './strategies/macroSteps.js'
 
 /** A strategy takes turns with the search; see `scheduler`. Its place among the rules is where its verdicts join. */
 const beside =
@@ -39,7 +39,7 @@ const inTicks: readonly Rule[] = [
   liftBound, // `within` leaves liveness unknown: search with a network that is a set.
   verifyReductions, // `reductions: 'verify'`: search with each reduction, and compare.
   chooseReductions, // The states are many: pause, and try reductions.
-  ...(['macroSteps', 'symmetry', 'messageSets', 'hunt'] as const).map(beside),
+  ...(['macroSteps', 'deadMessages', 'symmetry', 'messageSets', 'hunt'] as const).map(beside),
   lookBeyondBound, // A property holds, but the bound has cut states: probe for a violation a little beyond it.
   noteMessageBound, // No search: say which verdicts still depend on a bound on messages.
 ]
@@ -80,7 +80,11 @@ export const purposes: Readonly<Record<Purpose, Traits>> = {
   finerTick: { rules: inTicks, inherits: 'finerTick', isSpeculative: true },
   messageSets: { rules: [dropPremise, beside('proofs')], inherits: 'messageSets', isSpeculative: true },
   proofs: { rules: [dropPremise], inherits: 'proofs', isSpeculative: true },
-  macroSteps: { rules: [dropPremise, lookBeyondBound, repeatInOneThread], inherits: 'macroSteps', isSpeculative: true },
+  macroSteps: {
+    rules: [dropPremise, heedRefusal, liftBound, lookBeyondBound, repeatInOneThread],
+    inherits: 'macroSteps',
+    isSpeculative: true,
+  },
   sharedHunt: { rules: [dropPremise], inherits: 'sharedHunt', isSpeculative: true },
   reduction: { rules: [dropPremise, noteRefusal], isSpeculative: true },
   verification: { rules: [dropPremise] },

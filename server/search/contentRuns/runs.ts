@@ -13,17 +13,23 @@ interface Searched extends Pick<Run, 'model' | 'shortest'> {
   readonly limits: Limits
 }
 
-/** The run along some states, each a successor of the one before. If it returns to a state, the loop is left out. */
-export function runOf(
-  { model, shortest }: Searched,
-  path: readonly VectorPair[],
-  { property, last }: Omit<Finding, 'state'>,
-): ShownRun {
+/** A run with a store of its own, which has no states yet. */
+export function emptyRun({ model, shortest }: Searched): { readonly run: Run; readonly store: TableStore } {
   const states = new TableStore(new Successors(model))
   const { configurations, networks, successors } = states
   const load = (state: number) => states.load(state)
   const run = { model, judge: new Judge(model), successors, configurations, networks, states, load, shortest }
-  return { run, finding: { property, state: states.addPath(path), ...(last && { last }) } }
+  return { run, store: states }
+}
+
+/** The run along some states, each a successor of the one before. If it returns to a state, the loop is left out. */
+export function runOf(
+  searched: Searched,
+  path: readonly VectorPair[],
+  { property, last }: Omit<Finding, 'state'>,
+): ShownRun {
+  const { run, store } = emptyRun(searched)
+  return { run, finding: { property, state: store.addPath(path), ...(last && { last }) } }
 }
 
 /**

@@ -11,8 +11,9 @@ import {
   type StatePredicate,
   type StateValue,
 } from '../../properties/index.js'
-import { ActionKind, type CodedAction, copyOf, isRejection, type PrefixRun } from '../../semantics/index.js'
+import { ActionKind, copyOf, isRejection, type PrefixRun } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
+import type { LoopStep, Run } from '../parts.js'
 import { mayPend } from '../plan.js'
 import type { Search } from '../search.js'
 import { type DeadEnds, findDeadEnds } from './deadEnds.js'
@@ -27,13 +28,6 @@ import { StateDraws } from './stateDraws.js'
 import { StateGraph } from './stateGraph.js'
 import { findTrap, type RunToTrap } from './traps.js'
 
-/** Step of a loop: the state before it, the action, and the state after it. */
-export interface LoopStep {
-  readonly from: number
-  readonly action: CodedAction
-  readonly to: number
-}
-
 /** Fair path that violates a property; see {@link Lasso}. */
 export interface FairViolation {
   readonly property: string
@@ -41,6 +35,8 @@ export interface FairViolation {
   readonly instance: number
   readonly stem: readonly number[]
   readonly loop: readonly LoopStep[]
+  /** Has the states, if they are not those of the search. */
+  readonly run?: Run
   /**
    * Steps of the stem. `undefined` if it is not known that no other stem of its length has fewer faults, or the same
    * number of faults and fewer nodes.
@@ -56,7 +52,7 @@ export interface FairViolation {
 export class Liveness {
   readonly violations: FairViolation[] = []
   /** Violations of `alwaysPossible`, by property. */
-  readonly traps = new Map<string, RunToTrap & Pick<FairViolation, 'instance'>>()
+  readonly traps = new Map<string, RunToTrap & Pick<FairViolation, 'instance' | 'run'>>()
   /** Results of `noDeadEnd`, by property. */
   readonly deadEnds = new Map<string, DeadEnds>()
   /**
@@ -98,7 +94,8 @@ export class Liveness {
     const stems = this.isNeeded && search.shortest ? new LeastStems(search, size) : undefined
     for (const [name, isGoal, instance] of goalsOf(search).filter(isOpen)) {
       const run = yield* findTrap(search, isGoal, stems, size)
-      if (run && isShorter(run, this.traps.get(name))) this.traps.set(name, { ...run, instance })
+      const shown = run && search.shownPath(name, run)
+      if (shown && isShorter(shown, this.traps.get(name))) this.traps.set(name, { ...shown, instance })
     }
     for (const [name, property] of propertiesOf(search.model.protocol).filter(isOpen))
       if (property.kind === 'noDeadEnd')
@@ -117,7 +114,7 @@ export class Liveness {
           return { graph, paths: new FairPaths(loops, stems, graph, chance) }
         })
         const lasso = yield* found.paths.lasso(forbidden)
-        return lasso && { property, instance, ...withActions(found.graph, lasso) }
+        return lasso && search.shownPath(property, { property, instance, ...withActions(found.graph, lasso) })
       }
       for (const path of open) {
         const first = yield* violationOf(path, false)

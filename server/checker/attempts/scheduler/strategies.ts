@@ -91,8 +91,11 @@ const macroSteps: Strategy = {
   },
   leads: (_, { coversAll, valuesRise }) => coversAll && !valuesRise,
   gives: 'all',
-  begin: (attempt) => new MacroSteps(attempt),
+  begin: (attempt) => new MacroSteps(attempt, 'safety'),
 }
+
+/** Macro steps for liveness: they only drop dead messages. */
+const deadMessages: Strategy = { ...macroSteps, begin: (attempt) => new MacroSteps(attempt, 'liveness') }
 
 /** It may be refused in any state, so it replaces the search of all states only once it has ended. */
 const symmetry: Strategy = {
@@ -152,4 +155,4 @@ const variants: Strategy = {
   begin: (attempt) => new Variants(attempt),
 }
 
-export const strategies = { messageSets, proofs, macroSteps, symmetry, hunt, variants }
+export const strategies = { messageSets, proofs, macroSteps, deadMessages, symmetry, hunt, variants }

@@ -1,5 +1,5 @@
 /** A search in macro steps, beside a search of all states that is large. */
-import { isImplied, propertiesOf } from '../../../properties/index.js'
+import { isImplied, type KnownProperty, propertiesOf } from '../../../properties/index.js'
 import {
   defaultMemory,
   fitsMacroSteps,
@@ -7,11 +7,12 @@ import {
   MacroStepsRefused,
   MacroTask,
   mayPend,
+  obstacleToPaths,
   ReductionRefused,
   type SearchOptions,
   severalOf,
 } from '../../../search/index.js'
-import { inputsOf } from '../../../semantics/index.js'
+import { inputsOf, type Model } from '../../../semantics/index.js'
 import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
 import type { CheckReport } from '../../../wire/report.js'
 import { type Attempt, only, type Proposal, type Proposals, propose, type Rule } from '../attempt.js'
@@ -63,6 +64,17 @@ export const repeatInOneThread: Rule = ({ protocol, options: { threads, memory, 
   },
 })
 
+/** A function may read the messages at any time, also while paths are judged or the report is written. */
+export const heedRefusal: Rule = ({ options: { macroSteps } }) => ({
+  onError(error) {
+    throw macroSteps!.refusal ?? error
+  },
+  amend(report) {
+    if (macroSteps!.refusal) throw macroSteps!.refusal
+    return report
+  },
+})
+
 export class MacroSteps implements Contender {
   readonly #symmetries: (readonly string[])[]
   /** One for each symmetry and scope that has been tried. */
@@ -70,22 +82,25 @@ export class MacroSteps implements Contender {
   /** The properties that macro steps may still decide; `undefined` before the search has paused. */
   #scope: readonly string[] | undefined
 
-  constructor(readonly attempt: Attempt) {
-    this.#symmetries = symmetriesOf(attempt)
+  /** @param concern liveness has a search of its own, because it allows only one of the three reductions */
+  constructor(
+    readonly attempt: Attempt,
+    readonly concern: 'safety' | 'liveness',
+  ) {
+    this.#symmetries = concern === 'safety' ? symmetriesOf(attempt) : [[]]
   }
 
   /** A complete search has also decided that a goal is out of reach within the bound. */
   get verdicts(): CheckReport['properties'] {
     if (!this.#report) return {}
-    return this.#report.statistics.complete ? this.#report.properties : shownByRun(this.#report)
+    const { statistics, limits, properties } = this.#report
+    return statistics.complete && limits.length === 0 ? properties : shownByRun(this.#report)
   }
 
   scopeIn({ search: { model } }: Standing): readonly string[] {
-    this.#scope ??= propertiesOf(model.protocol).flatMap(([name, property]) => {
-      if (fitsMacroSteps(property) && !mayPend(model, name)) return name
-      this.#note('they keep only invariants, goals, step properties and what nodes emit', [name])
-      return []
-    })
+    this.#scope ??= propertiesOf(model.protocol).flatMap(([name, property]) =>
+      this.#admits(model, name, property) ? name : [],
+    )
     return this.#report ? [] : this.#scope
   }
 
@@ -94,10 +109,11 @@ export class MacroSteps implements Contender {
   }
 
   merge(full: CheckReport, isReplaced: boolean): CheckReport {
-    if (this.#report?.limits.length) this.#note(unfinished)
+    if (this.#report?.limits.length) this.#note(unfinished, this.#scope)
     const isOpen = (name: string) => full.properties[name].verdict === 'unknown'
     const found = Object.fromEntries(Object.entries(this.verdicts).filter(([name]) => isOpen(name)))
-    this.attempt.evidence.decidedByMacroSteps = Object.keys(found)
+    const { evidence } = this.attempt
+    evidence.decidedByMacroSteps = [...(evidence.decidedByMacroSteps ?? []), ...Object.keys(found)]
     if (Object.keys(found).length === 0) return full
     const reduced = this.#report!
     const merged = mergeVerdicts(
@@ -115,12 +131,27 @@ export class MacroSteps implements Contender {
     return this.turns.at(-1)?.report
   }
 
+  #admits(model: Model, name: string, property: KnownProperty): boolean {
+    // Whichever search decides the declared properties has to say whether a node may fail.
+    if (isImplied(property)) return true
+    const isLiveness = property.decidedBy === 'path' || mayPend(model, name)
+    if (isLiveness !== (this.concern === 'liveness')) return false
+    const obstacle = isLiveness
+      ? obstacleToPaths(model.protocol, property)
+      : fitsMacroSteps(property)
+        ? undefined
+        : 'they judge no deadlocks, refinements or pairs of observations'
+    if (obstacle) this.#note(obstacle, [name])
+    return !obstacle
+  }
+
   #begin(names: readonly string[]): Turns {
     const [symmetry] = this.#symmetries
     const options = {
       macroSteps: new MacroTask(!this.attempt.thresholds.weighsSavings),
       memory: (this.attempt.options.memory ?? defaultMemory) / 2,
       ...(symmetry.length > 0 && { reductions: { symmetry } }),
+      ...(this.concern === 'liveness' && { threads: 1 }),
     }
     const protocol = only(this.attempt.protocol, names)
     const proposal: Proposal = { purpose: 'macroSteps', protocol, options, evidence: noEvidence(protocol) }
@@ -140,7 +171,7 @@ export class MacroSteps implements Contender {
     const isAlone = property !== undefined && !isImplied(this.attempt.protocol.properties[property])
     this.#note(
       error instanceof MacroStepsRefused ? error.why : (error as Error).message,
-      isAlone ? [property] : undefined,
+      isAlone ? [property] : this.#scope,
     )
     this.#scope = isAlone ? this.#scope!.filter((name) => name !== property) : []
     return true

@@ -6,7 +6,7 @@ import { PairMemo } from '../../../semantics/index.js'
 import { getOrMake } from '../../../wire/collections.js'
 import { everything } from './localGraph.js'
 import type { LocalMoves, Stance } from './localMoves.js'
-import { hasEffect, isHandled } from './trials.js'
+import { type hasEffect, isHandled } from './trials.js'
 
 /** A message, and whether its receiver may still crash, as one number. */
 export const questionOf = (envelope: number, { mayCrash }: Pick<Stance, 'mayCrash'>): number =>
@@ -34,7 +34,7 @@ export class DeadMessages {
   ) {
     const { order, unhandled } = moves.model.protocol.network
     this.#mayBlock = order === 'fifo' && unhandled === 'keep'
-    this.#counts = order === 'fifo' && round !== everything ? isHandled : hasEffect
+    this.#counts = order === 'fifo' && round !== everything ? isHandled : moves.matters
   }
 
   /** Nothing is dead in a local state that is new in this round. */

@@ -8,6 +8,7 @@ import { LocalMoves } from './localMoves.js'
 import { Looks } from './looks.js'
 import { Pictures } from './pictures.js'
 import { Places } from './places.js'
+import { hasEffect } from './trials.js'
 
 /** What one round takes for granted. */
 export interface Assumed {
@@ -25,12 +26,14 @@ export class Knowledge {
   /** The real runs that decide properties. */
   readonly runs = new Map<string, ShownRun>()
 
+  /** @param matters see {@link LocalMoves} */
   constructor(
     readonly model: Model,
     readonly symmetry: Symmetry | undefined,
+    matters = hasEffect,
   ) {
     this.graph = new LocalGraph(model, symmetry)
-    this.moves = new LocalMoves(model, this.graph, symmetry)
+    this.moves = new LocalMoves(model, this.graph, symmetry, matters)
     this.looks = new Looks(model)
     this.pictures = new Pictures(this.looks, symmetry, (property) => this.runs.has(property))
   }

@@ -56,10 +56,12 @@ export class LocalMoves {
   readonly #isFifo: boolean
   readonly #trials: Trials
 
+  /** @param matters tells a delivery that has an effect from one that ignores its message */
   constructor(
     readonly model: Model,
     readonly graph: LocalGraph,
     readonly symmetry: Symmetry | undefined,
+    readonly matters: typeof hasEffect,
   ) {
     this.#semantics = new OneNode(model)
     this.#trials = new Trials(model)
@@ -94,13 +96,12 @@ export class LocalMoves {
 
   /** The delivery, duplication and loss of a message that is `losable`. */
   ofMessage(stance: Stance, mailbox: number, position: number): readonly LocalMove[] {
-    const { mailboxes, envelopes } = this.model
+    const { mailboxes } = this.model
     const envelope = mailboxes.at(mailbox, position)
     const isFirst = mailboxes.deliverable(mailbox, position)
     const known = this.#messageIds.get(stance.id, 2 * envelope + Number(isFirst))
     if (known >= 0) return this.#ofMessages[known]
-    if (this.#isFifo && envelopes.all[envelope].order)
-      throw new MacroStepsRefused('in a `fifo` network, an ignored message may hold up a `boot` or a `retire`')
+    this.refuseOrder(envelope)
     const moves: LocalMove[] = []
     if (isFirst) this.#verifyDelivery(stance.local, envelope)
     this.#load(stance, mailbox)
@@ -109,15 +110,22 @@ export class LocalMoves {
     return moves
   }
 
+  /** Called for each message in flight. A node that is down takes only orders. */
+  refuseOrder(envelope: number): void {
+    if (this.#isFifo && this.model.envelopes.all[envelope].order)
+      throw new MacroStepsRefused('in a `fifo` network, an ignored message may hold up a `boot` or a `retire`')
+  }
+
   /**
    * Would a message have an effect in a local state? The two may never meet, so a failure only counts as an effect.
    *
    * @param isInFlight is the message on its way while the node is in this local state?
-   * @param counts what counts as an effect; at least {@link hasEffect}
+   * @param counts what counts as an effect; at least what {@link matters}
    */
-  heeds(local: number, envelope: number, isInFlight = false, counts = hasEffect): boolean {
+  heeds(local: number, message: number, isInFlight = false, counts = this.matters): boolean {
     const { localStates, envelopes } = this.model
-    if (envelopes.all[envelope].order) return true
+    const { order, content: envelope } = envelopes.all[message]
+    if (order) return true
     const { isReachable, isSending } = localStates.all[local]
     if (!isReachable || isSending) return false
     const doMeet = (isInFlight && !this.#isFifo) || localStates.hasMet(local, envelope)

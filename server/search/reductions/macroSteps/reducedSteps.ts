@@ -85,8 +85,11 @@ function eagerStepIn({ places, eager }: Assumed, state: VectorPair, node: number
   return step && !state.network.some(mayAnswer) ? step : undefined
 }
 
-/** Has a node a dead message or an eager step? */
-export function hasForcedMove(assumed: Assumed, state: VectorPair, node: number): boolean {
-  const { stance, mailbox } = assumed.places.in(state, node)
-  return assumed.dead.cleaned(stance, mailbox) !== mailbox || eagerStepIn(assumed, state, node) !== undefined
+export function hasDeadMessage({ places, dead }: Assumed, state: VectorPair, node: number): boolean {
+  const { stance, mailbox } = places.in(state, node)
+  return dead.cleaned(stance, mailbox) !== mailbox
 }
+
+/** Has a node a dead message or an eager step? */
+export const hasForcedMove = (assumed: Assumed, state: VectorPair, node: number): boolean =>
+  hasDeadMessage(assumed, state, node) || eagerStepIn(assumed, state, node) !== undefined

@@ -1,6 +1,6 @@
 /** Which protocols and properties a search in macro steps can decide, whatever the machines do. */
-import type { Protocol } from '../../../../protocols/model/index.js'
-import type { KnownProperty } from '../../../properties/index.js'
+import type { Fairness, Protocol } from '../../../../protocols/model/index.js'
+import { fairnessFor, type KnownProperty } from '../../../properties/index.js'
 import { callCarriersOf, prefixOf } from '../../../semantics/index.js'
 
 /** A step must concern one node, and no step of another node may forbid it. @returns the reason, as a clause */
@@ -18,3 +18,18 @@ export function obstacleToMacroSteps(protocol: Protocol): string | undefined {
 /** Can a finite run decide the property by what nodes show and emit? A monitor must not be able to pend, either. */
 export const fitsMacroSteps = ({ decidedBy, judges }: KnownProperty): boolean =>
   decidedBy === 'state' || judges === 'steps' || (decidedBy === 'observations' && judges !== 'pairs')
+
+/** Why dead messages cannot be dropped for a liveness property, as a clause. */
+export function obstacleToPaths(protocol: Protocol, property: KnownProperty): string | undefined {
+  const { kind, demand } = property
+  if (demand === 'possible') return kind === 'alwaysPossible' ? undefined : `\`${kind}\` asks for all states`
+  const levels = levelsOf(fairnessFor(protocol, property).deliveries)
+  if (protocol.network.order === 'fifo' && levels.some((level) => level !== 'weak'))
+    return 'under `fifo`, an ignored message may hold up others for ever, unless all deliveries are weakly fair'
+  if (protocol.faults.crash?.midStep && levels.includes('strong'))
+    return 'with `midStep`, strong fairness owes an ignored message before it is sent'
+  return undefined
+}
+
+const levelsOf = (deliveries: Fairness['deliveries'] = 'weak') =>
+  typeof deliveries === 'object' ? Object.values(deliveries).map((level) => level ?? 'weak') : [deliveries]

@@ -16,13 +16,14 @@ const hastes = [1, 0.3, 0.1, 0.03]
 const maxSamples = 200
 
 export class Scout {
+  /** Some states of the walks, with all their messages. */
+  readonly samples: VectorPair[] = []
   #steps = 0
   readonly #assumed: Assumed
   readonly #successors: Successors
   readonly #bound: Judge
   readonly #configurations: TupleTree
   readonly #random = new Random(1)
-  readonly #samples: VectorPair[] = []
   readonly #starts = new Map<number, VectorPair>()
   readonly #fruitful: VectorPair[] = []
   readonly #unexplored: { readonly state: VectorPair; readonly step: SmallStep }[] = []
@@ -58,17 +59,6 @@ export class Scout {
     this.#idleWalks = graph.size > size ? 0 : this.#idleWalks + 1
   }
 
-  /** The share of the walks' states with a dead message, a lazy step or an eager one. */
-  shareReducedBy({ places, dead, eager }: Assumed): number {
-    const isReduced = (state: VectorPair, node: number) => {
-      const place = places.in(state, node)
-      if (dead.cleaned(place.stance, place.mailbox) !== place.mailbox || eager.stepFrom(place)) return true
-      return places.stepsFrom(place).some(({ isQuiet, move }) => isQuiet && move.sent.length === 0)
-    }
-    const reduced = this.#samples.filter((state) => state.network.some((_, node) => isReduced(state, node)))
-    return reduced.length / Math.max(1, this.#samples.length)
-  }
-
   /** A state with a stance that is not expanded, or else one in which a walk has learnt something, or an initial one. */
   #nextStart(): VectorPair {
     const [successors, random] = [this.#successors, this.#random]
@@ -98,8 +88,8 @@ export class Scout {
       const options = free.length > 0 && this.#random.unit() >= haste ? free : steps
       if (options.length === 0) return
       const index = this.#random.below(++this.#steps)
-      if (this.#samples.length < maxSamples) this.#samples.push(state)
-      else if (index < maxSamples) this.#samples[index] = state
+      if (this.samples.length < maxSamples) this.samples.push(state)
+      else if (index < maxSamples) this.samples[index] = state
       const next = this.#after(state, options[this.#random.below(options.length)])
       if (this.#admits(next)) state = next
     }

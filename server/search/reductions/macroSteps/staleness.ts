@@ -8,7 +8,6 @@ import { ValueHashes } from '../../contentRuns/valueHashes.js'
 import type { Search } from '../../search.js'
 import { pairOf } from '../../vectorPairs.js'
 import type { Assumed, Knowledge } from './knowledge.js'
-import { hasForcedMove } from './reducedSteps.js'
 
 const sampleSize = 200
 
@@ -21,18 +20,17 @@ export class Staleness {
     readonly search: Search,
     readonly knowledge: Knowledge,
     readonly assumed: Assumed,
+    readonly skips: (assumed: Assumed, state: VectorPair, node: number) => boolean,
   ) {
     this.#hashes = new ValueHashes(search.model)
   }
 
   /** The share of the states in the level just expanded that the next round would not keep. */
   measure(): number {
-    const { knowledge, assumed } = this
+    const { knowledge, assumed, skips } = this
     const next = knowledge.assume(knowledge.graph.round + 1)
     const isSkipped = (state: VectorPair) =>
-      state.network.some((_, node) =>
-        unlessFailing(() => hasForcedMove(next, state, node) && !hasForcedMove(assumed, state, node)),
-      )
+      state.network.some((_, node) => unlessFailing(() => skips(next, state, node) && !skips(assumed, state, node)))
     const sample = this.#sample()
     return sample.filter(isSkipped).length / Math.max(1, sample.length)
   }

@@ -2,6 +2,8 @@
 export class MacroTask {
   /** Work of all rounds so far; see `workOf`. It changes only between levels, so it does not depend on threads. */
   work = 0
+  /** Set when a function has read the messages of a state that lacks some. No result of the search counts then. */
+  refusal: MacroStepsRefused | undefined
 
   /**
    * @param isForced `true` to search even if that saves few states

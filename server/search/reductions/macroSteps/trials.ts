@@ -5,6 +5,10 @@ import { unlessFailing } from '../../contentRuns/endings.js'
 export const hasEffect = ({ next, sent, observations }: Step, local: number): boolean =>
   next !== local || sent.length > 0 || observations !== 0
 
+/** A timer that is set again is another timer, so fairness no longer owes the old one. */
+export const mattersToPaths = (step: Step, local: number): boolean =>
+  hasEffect(step, local) || step.timers.put.length > 0
+
 export const isHandled = (step: Step, local: number): boolean => step.handled || hasEffect(step, local)
 
 /**

@@ -71,7 +71,7 @@ longTest('a property that macro steps cannot keep takes its own way, and an unkn
       { search: 'macroSteps', reason: 'the property reads `messages`', properties: ['few'] },
       {
         search: 'macroSteps',
-        reason: 'they keep only invariants, goals, step properties and what nodes emit',
+        reason: 'they judge no deadlocks, refinements or pairs of observations',
         properties: ['ends'],
       },
     ],
