@@ -46,7 +46,8 @@ export function wrongArguments({ checker, node, lines: [first] }: Found): Worded
     ts.isStringLiteralLike(head) &&
     second &&
     isLiteralFunction(second) &&
-    !usages.has(name)
+    !usages.has(name) &&
+    name !== 'forEach'
   )
     return { message: `\`${name}\` takes no name. Make it the key: \`${head.getText()}: ${name}(...)\`.` }
   const isSwapped = name === 'send' && head && ts.isObjectLiteralExpression(head)

@@ -186,7 +186,7 @@ function wrongLibraryValue({ checker, value, given, expected }: Mismatch): strin
   if (ts.isStringLiteralLike(value) && (wanted === 'StateMachine' || wanted === 'Protocol'))
     return `This needs the ${wanted === 'Protocol' ? 'protocol' : 'machine'} itself, not its name. Write its variable, without quotes.`
   if (is === 'Property' && (signatureOf(expected) || wanted === 'boolean'))
-    return 'Properties cannot be nested. Write `infinitelyOften(p)` for "always eventually", `stabilizes(p)` for "eventually always", or `leadsTo(p, q)`.'
+    return 'Properties cannot be nested. Write `infinitelyOften(p)` for "always eventually", `stabilizes(p)` for "eventually always", `leadsTo(p, q)`, or `forEach(role, (i) => ...)`.'
   return undefined
 }
 
