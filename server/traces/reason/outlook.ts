@@ -1,4 +1,7 @@
-/** A small search from the loop of a counterexample: can the run still violate its property under more fairness? */
+/**
+ * A small search from the loop of a counterexample: can the run still violate its property under more fairness? It goes
+ * on with fair steps, and with steps like those of its loop. Any other step would make it another counterexample.
+ */
 import { Judge } from '../../properties/index.js'
 import { ContentOrder, type FairGraph, type FairLabels, FairPaths, Obligations } from '../../search/index.js'
 import {
@@ -36,12 +39,12 @@ export interface Outlook {
   readonly way: readonly Move[]
 }
 
-/** So many states are expanded along fair steps, and as many again along any steps. */
+/** So many states are expanded along fair steps, and as many again along all steps. */
 const maxStates = 300
 
 /** @param name name of the property */
 export function outlookFrom(start: Loop, labels: FairLabels, name: string, property: PathProperty): Outlook {
-  const graph = new LocalGraph(labels)
+  const graph = new LocalGraph(labels, new Set(start.moves.map(({ action }) => habitOf(action))))
   const { among, visiting, valueIn } = forbiddenAmong(graph.states, new Views(labels.model), name, property)
   const isGoal = (state: number) => !among(state) || (!valueIn && visiting?.(state) === false)
 
@@ -76,6 +79,10 @@ export function outlookFrom(start: Loop, labels: FairLabels, name: string, prope
   }
 }
 
+/** The same for steps that are alike: all of one kind, such as losses, but inputs one by one. */
+const habitOf = ({ kind, a, b }: CodedAction): string =>
+  kind === ActionKind.input ? `${kind} ${a} ${indexIn(b)}` : `${kind}`
+
 function resultOf<T>(work: Generator<void, T>): T {
   for (;;) {
     const { done, value } = work.next()
@@ -107,7 +114,11 @@ class LocalGraph implements FairGraph {
   readonly #configurations: TupleTree
   readonly #order: ContentOrder
 
-  constructor(readonly labels: FairLabels) {
+  /** @param habits the steps that are followed although they are not fair */
+  constructor(
+    readonly labels: FairLabels,
+    readonly habits: ReadonlySet<string>,
+  ) {
     const { model } = labels
     this.#obligations = new Obligations(new Successors(model), labels)
     this.#bound = new Judge(model)
@@ -134,12 +145,11 @@ class LocalGraph implements FairGraph {
       this.#obligations.expand((kind, a, b, settled) =>
         found.push({ action: { kind, a, b }, settled, end: copyOf(successors) }),
       )
-      const edges = this.#order.sorted(found).map(({ action, settled, end }) => ({
-        action,
-        settled,
-        target: this.#targetOf(state, action, end),
-        isFair: this.#ownLabelsOf(state, action).length > 0,
-      }))
+      const edges = this.#order.sorted(found).flatMap(({ action, settled, end }) => {
+        const isFair = this.#ownLabelsOf(state, action).length > 0
+        if (!isFair && !this.habits.has(habitOf(action))) return []
+        return { action, settled, isFair, target: this.#targetOf(state, action, end) }
+      })
       return { edges, owed: this.#obligations.owed }
     }).edges
   }

@@ -10,7 +10,7 @@ const client = createMachine({
   initial: 'idle',
   states: {
     idle: { after: { 10: 'waiting' } },
-    waiting: { after: { 10: { guard: ({ context }) => context.tickets > 0, target: 'served' } } },
+    waiting: { after: { 10: { guard: ({ context }) => context.tickets >= 1, target: 'served' } } },
     served: {},
     lost: {},
   },
