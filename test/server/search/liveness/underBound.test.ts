@@ -1,9 +1,12 @@
 /** `eventually` and `leadsTo` hold under a bound unless it cuts a run that owes the goal. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import fc from 'fast-check'
 import { assign } from 'xstate'
 import { type Machines, oneOf, protocol, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
+import { agree } from '../../../reference/agreement.js'
+import { Counts } from '../../../seeded.js'
 import { type Claim, type Condition, events, graph, isIn, node, trap } from '../../../trap.js'
 
 const fairness = { inputs: 'weak' } as const
@@ -125,4 +128,36 @@ test('the verdict names the bound, and does not claim any number of messages', a
   assert.match(text, /no run is cut while it still owes the goal.*any number of messages was not tried/)
   const lossy = (await check(notes.with({ network: { loss: 'unbounded' } }))).properties.ticks
   assert.deepEqual([lossy.verdict, lossy.bounds, lossy.anyMessages], ['holds', undefined, true])
+})
+
+const places = ['s0', 's1', 's2', 's3', 's4']
+const place = fc.constantFrom(...places)
+/** For each place, where the input `go` and the timer lead. */
+const exits = fc.array(fc.record({ go: place, timeout: fc.option(place, { freq: 2 }) }), {
+  minLength: places.length,
+  maxLength: places.length,
+})
+
+test('the checker and the reference agree on random graphs with a bound and a budget', async () => {
+  const counts = new Counts({ 'holds after a cut': 15, 'unknown after a cut': 15 })
+  const agrees = fc.asyncProperty(exits, fc.nat(3), async (all, max) => {
+    const states = all.map(({ go, timeout }, at) => [places[at], { on: { go }, after: timeout ? { 10: timeout } : {} }])
+    const drawn = protocol<Machines, string>({
+      name: 'A graph',
+      nodes: { a: node({ initial: 's0', states: Object.fromEntries(states) }) },
+      inputs: { a: events('unbounded', 'go') },
+      fairness,
+      timers: { '*': { max } },
+      within: not(isIn('s4')),
+      properties: ({ eventually, leadsTo }) => ({
+        once: eventually(isIn('s1')),
+        each: leadsTo(isIn('s0'), isIn('s2')),
+        later: leadsTo(isIn('s1'), isIn('s3')),
+      }),
+    })
+    const { answer } = (await agree(drawn, 1, 100))!
+    if (answer.outside > 0)
+      for (const { verdict } of Object.values(answer.properties)) counts.add(`${verdict} after a cut`)
+  })
+  await counts.draw(agrees, { seed: 1 })
 })
