@@ -129,6 +129,11 @@ function unrefined(
 
 export const moreMessagesText = 'This run was found with any number of messages, whatever number `within` allows.'
 
+export const withoutBoundText = 'This was checked without `within`.'
+
+export const violatedWithoutBoundText =
+  'No run inside the bound violates it, but one that leaves the bound does. Remove `within` to see that run.'
+
 export const alsoHoldsText = 'It also holds with any number of messages.'
 
 export const withoutText = (without: readonly Restriction[]): string =>

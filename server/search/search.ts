@@ -285,9 +285,14 @@ export class Search<
     return state
   }
 
-  /** Id of the state in the vectors of `successors`; -1 if the state is unknown. */
+  /** Id of the state in the vectors of `successors`; -1 if the state is unknown, or if the step to it is cut. */
   find(): number {
-    return this.store.numberOf(this.successors)
+    return this.model.relative?.gaps?.cuts(this.successors) ? -1 : this.store.numberOf(this.successors)
+  }
+
+  override load(state: number): void {
+    super.load(state)
+    this.model.relative?.gaps?.note(this.successors)
   }
 
   override readState(state: number, locals: Int32Array, network: Int32Array): void {

@@ -321,7 +321,8 @@ export class Replay implements Replayed {
     const found: { action: CodedAction }[] = []
     const collect = (kind: number, a: number, b: number) => {
       const configuration = search.configurations.intern(successors.configuration)
-      const same = search.states.find(configuration, search.networks.intern(successors.network)) === after
+      const isCut = model.relative?.gaps?.cuts(successors)
+      const same = !isCut && search.states.find(configuration, search.networks.intern(successors.network)) === after
       if (same) found.push({ action: { kind, a, b } })
       return same
     }

@@ -18,6 +18,8 @@ export type Hint =
   | { readonly kind: 'readIds' }
   /** Timers set themselves again. `code` gives each a budget. */
   | { readonly kind: 'timers'; readonly code: string }
+  /** A run that raises counters for ever violates the property, so it leaves every `within` that bounds them. */
+  | { readonly kind: 'violatedWithoutBound' }
   /** The network may be made a set, which holds each message once. */
   | { readonly kind: 'setNetwork' }
   /** The role with the most nodes, if it has more than two. */

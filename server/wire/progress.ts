@@ -57,6 +57,7 @@ const searchText = (kind: Exclude<SearchKind, 'allStates'>): string =>
     proofs: l10n.t('a proof'),
     messageSets: l10n.t('message sets'),
     macroSteps: l10n.t('macro steps'),
+    growing: l10n.t('relative counters'),
     looserModel: l10n.t('a looser model'),
     finerTick: l10n.t('a finer tick'),
     partialOrder: l10n.t('partial order'),

@@ -8,6 +8,7 @@ const searchKinds: readonly SearchKind[] = [
   'proofs',
   'messageSets',
   'macroSteps',
+  'growing',
   'looserModel',
   'finerTick',
   'partialOrder',
@@ -45,10 +46,11 @@ export class JointProgress {
   }
 }
 
-function kindOf({ purpose, protocol, options: { order, reductions } }: Attempt): SearchKind {
+function kindOf({ purpose, protocol, declared, options: { order, reductions } }: Attempt): SearchKind {
   if (purpose === 'proofs' || purpose === 'messageSets' || purpose === 'macroSteps') return purpose
   if (order === 'hunt') return 'hunt'
   if (order === 'random' || order === 'priority') return 'walks'
+  if (protocol.growing !== declared.growing) return 'growing'
   if (purpose === 'finerTick' || purpose === 'lessRounding') return 'finerTick'
   if (purpose === 'withoutBound' || isLoosened(protocol)) return 'looserModel'
   const { partialOrder, symmetry } = typeof reductions === 'object' ? reductions : {}

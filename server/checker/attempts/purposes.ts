@@ -51,6 +51,7 @@ const ofCheck: readonly Rule[] = [
   ...inRealTime,
   roundLess, // A run may exist only because drift was rounded: search with finer ticks.
   beside('variants'), // Their verdicts come from whole checks, so no finer tick has to confirm them.
+  beside('rising'), // So do these.
   sayWhy, // No search: say what has ruled out each stronger one.
   showEveryFailure, // `everyFailure`: probe for the other places that throw, hang or break an invariant.
   reuseIds, // A node makes ids without end: search with ids that come again.

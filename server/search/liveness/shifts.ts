@@ -9,7 +9,7 @@
  *
  * With a `horizon`, old times may stay while the clocks go on. The numbers then fall into blocks with long gaps between
  * them. The oldest block has the base, and an edge that changes the start of another block settles this block and the
- * newer ones.
+ * newer ones. The same goes for counters that stay behind (`WideGaps`).
  */
 import { blocksOf, mapSteps, type Relative, type VectorPair } from '../../semantics/index.js'
 import type { Search } from '../search.js'
@@ -96,7 +96,7 @@ export class Shifts {
     const numbers = this.relative.parts.ofState(state)
     const least = numbers.length > 0 ? Math.min(...numbers) : 1
     const { times } = this.search.model
-    const gaps = times ? blocksOf(numbers, times.now(state), times.horizon) : []
+    const gaps = times ? blocksOf(numbers, times.now(state), times.horizon) : (this.relative.gaps?.among(numbers) ?? [])
     return [least, ...gaps.map(({ latest, gap }) => latest + gap).reverse()].map(rounded)
   }
 

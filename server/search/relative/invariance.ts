@@ -1,4 +1,4 @@
-import { type Action, ProtocolError } from '../../../protocols/model/index.js'
+import { type Action, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import {
   beyondContext,
   type Cause,
@@ -19,6 +19,7 @@ import {
 } from '../../semantics/index.js'
 import { listed } from '../../wire/text/amounts.js'
 import { eventText, stateText } from '../../wire/text/values.js'
+import { largestByKey } from './numbersByKey.js'
 import { Occasions } from './occasions.js'
 import { OtherNumbers } from './otherNumbers.js'
 import { dependenceOnAge, type ShortHorizon, type Trial } from './shortHorizon.js'
@@ -30,6 +31,41 @@ export class DatesMatter extends Error {
     super()
   }
 }
+
+/** Thrown if a machine or property does more with growing numbers than to raise and compare them. */
+export class GrowingRefused extends ProtocolError {
+  constructor(
+    { name, growing }: Protocol,
+    readonly facts: Misfit,
+  ) {
+    super(
+      `"${name}": \`growing\` does not fit ${listed(growing!.keys)}: ${facts.what}. Numbers that only grow start at 1, are only ` +
+        'compared with one another, and are only raised; 0 stands for none. Fix this, or remove `growing`. ' +
+        'If the code takes them modulo n, as in `round % n`, set `growing.period` to n.',
+    )
+  }
+}
+
+export interface Misfit {
+  /** A clause about the behaviour that depends on the size of the numbers. */
+  readonly what: string
+  /** The property that shows it; or the name of a condition. */
+  readonly property?: string | undefined
+  /** The keys that get one of the numbers in that step. */
+  readonly copiedTo?: readonly string[] | undefined
+  /** Does it only depend on the width of a gap; see `WideGaps`? */
+  readonly isAboutGap?: boolean
+}
+
+/** A step or a function that behaves differently after a displacement. */
+interface Culprit extends Pick<Misfit, 'property' | 'copiedTo'> {
+  readonly subject: string
+  /** A verb phrase. */
+  readonly does: string
+}
+
+/** A number that moves this far with the growing numbers is made of one of them. */
+const far = 2 ** 20
 
 /**
  * Number of displacements tried for a step, or a function of the state, that resembles an earlier one: `some` at first,
@@ -101,41 +137,39 @@ export class Invariance {
     const { lies, inputs, envelopes } = this.model
     const events = [...lies.map(({ envelope }) => envelopes.all[envelope].sent), ...inputs.map(({ event }) => event)]
     for (const event of events) {
-      if (this.#numbers.in(event).length > 0) this.#fail(() => `"${event.type}" comes from outside with one of them`)
+      if (this.#numbers.in(event).length > 0) this.#fail({ what: `"${event.type}" comes from outside with one of them` })
     }
   }
 
-  /** @param what describes the behaviour that depends on the numbers' size @throws DatesMatter, or ProtocolError */
-  #fail(what: () => string): never {
+  #fail(misfit: Misfit): never {
     const { protocol, times } = this.model
-    if (times) throw new DatesMatter()
-    throw new ProtocolError(
-      `"${protocol.name}": \`growing\` does not fit ${listed(protocol.growing!.keys)}: ${what()}. Numbers that only grow start at 1, are only ` +
-        'compared with one another, and are only raised; 0 stands for none. Fix this, or remove `growing`. ' +
-        'If the code takes them modulo n, as in `round % n`, set `growing.period` to n.',
-    )
+    throw times ? new DatesMatter() : new GrowingRefused(protocol, misfit)
   }
 
-  /**
-   * Fails if code behaves differently after one of the displacements.
-   *
-   * @param describe returns the step or the property that does so, and a verb phrase for it
-   */
+  /** Fails if a step makes a number that may lie beyond a wide gap in one state, and inside it in another. */
+  #verifyRises(given: readonly number[], results: readonly number[], property?: string): void {
+    if (this.#relative.gaps?.mayLeap(given, results))
+      this.#fail({ what: 'a step lowers one of them, or raises it by too much', property, isAboutGap: true })
+  }
+
+  /** Fails if code behaves differently after one of the displacements. */
   #verify(
     trial: Trial,
     displacements: Iterable<Displacement>,
-    describe: (by: Displacement) => readonly [subject: string, does: string],
+    describe: (by: Displacement) => Culprit,
   ): void {
     try {
       const by = this.#speculation.find(displacements, trial.differs)
       if (!by) return
-      const [subject, does] = describe(by)
+      const { subject, does, ...more } = describe(by)
       const onAge = this.model.times && this.#speculation.run(() => dependenceOnAge(this.model, trial, by))
       if (onAge) throw new DatesMatter({ ...onAge, subject, states: this.states.size })
-      this.#fail(() => `${subject} ${does} if all of them are ${by(1)} larger`)
+      const isAboutGap = by(Number.NEGATIVE_INFINITY) !== by(Number.POSITIVE_INFINITY)
+      const change = isAboutGap ? 'two of them are further apart' : `all of them are ${by(1)} larger`
+      this.#fail({ what: `${subject} ${does} if ${change}`, isAboutGap, ...more })
     } catch (error) {
       if (!(error instanceof TimedOut && error.isStuck)) throw error
-      this.#fail(() => `${error.message} if all of them are larger`)
+      this.#fail({ what: `${error.message} if all of them are larger` })
     }
   }
 
@@ -168,7 +202,22 @@ export class Invariance {
         run: (numbers, by) => new DisplacedSteps(this.model, numbers).take(local, cause, by),
       },
       unlessBlind(isBlind, displacements),
-      () => [`${this.#occasion(local, cause)}, the machine`, 'does something else'],
+      () => ({
+        subject: `${this.#occasion(local, cause)}, the machine`,
+        does: 'does something else',
+        copiedTo: this.#relative.gaps && this.#keysThatFollow(local, cause, expected),
+      }),
+    )
+    this.#verifyRises(own, this.#numbers.in(expected))
+  }
+
+  /** The keys in the result of a step whose numbers are larger if the growing numbers are. */
+  #keysThatFollow(local: number, cause: Cause, expected: unknown): string[] {
+    const distance = far * (this.model.protocol.growing!.period ?? 1)
+    const moved = this.#speculation.run(() => this.#steps.run(local, cause, () => distance))
+    const before = largestByKey(this.model, expected)
+    return [...largestByKey(this.model, moved)].flatMap(([key, number]) =>
+      number - (before.get(key) ?? number) === distance ? key : [],
     )
   }
 
@@ -221,7 +270,7 @@ export class Invariance {
     const ways = this.#others.waysOf(own, 0)
     const isEarly = this.#tried[of] < mostTries[of]
     // A comparison that fails between 15 and 16 shows only in a step that has two different numbers.
-    const spread = this.model.times ? ways.ages.length : new Set(own).size
+    const spread = this.model.times ? ways.ages.length : `${new Set(own).size} ${ways.ages.length}`
     const kind = isEarly ? `${spread} ${kindOf()}` : ''
     const isNew = isEarly && !this.#kinds.has(kind)
     if (isNew) this.#kinds.add(kind)
@@ -238,7 +287,7 @@ export class Invariance {
    */
   *#triesIfNew(kindOf: () => string, own: readonly number[], now: number): Iterable<Displacement> {
     if (this.#tried.stepsAndCuts >= mostTries.functions) return
-    const kind = kindOf()
+    const kind = `${this.#relative.gaps?.among(own).length} ${kindOf()}`
     if (this.#kinds.has(kind)) return
     this.#kinds.add(kind)
     for (const by of this.#others.every(this.#others.waysOf(own, now))) {
@@ -301,7 +350,10 @@ export class Invariance {
     this.#verify(
       { own, differs: (by) => otherAt(by) >= 0, run: (numbers, by) => valuesAt(by, numbers) },
       displacements,
-      (by) => [`"${functions[Math.max(0, otherAt(by))][0]}"`, 'has another value'],
+      (by) => {
+        const [property] = functions[Math.max(0, otherAt(by))]
+        return { subject: `"${property}"`, does: 'has another value', property }
+      },
     )
   }
 
@@ -357,10 +409,10 @@ export class Invariance {
         const there = observers.after(index, parts.observer(index, state, by), parts.observed(observed, by))
         return parts.observer(index, after, by) !== there || violates(after) !== violates(there)
       }
-      this.#verify({ own, differs }, this.#tries('steps', kind, own), () => [
-        `"${observers.all[index].property}"`,
-        'judges otherwise',
-      ])
+      const { property } = observers.all[index]
+      const culprit = { subject: `"${property}"`, does: 'judges otherwise', property }
+      this.#verify({ own, differs }, this.#tries('steps', kind, own), () => culprit)
+      this.#verifyRises(own, parts.ofObserver(index, after), property)
     }
   }
 

@@ -6,7 +6,7 @@
  */
 import type { Protocol } from '../../../protocols/model/index.js'
 import { numbersIn } from '../../code/digest.js'
-import { blocksOf, type Displacement, type Model } from '../../semantics/index.js'
+import { blocksOf, type Displacement, type Model, type Relative } from '../../semantics/index.js'
 import { clockStart } from '../../wire/text/times.js'
 import { Random } from '../random.js'
 
@@ -36,7 +36,7 @@ type Way = (to: number) => Displacement
 interface Ways {
   /** Ways that shift all numbers by the same amount. */
   readonly together: readonly Way[]
-  /** Ways that make times beyond the horizon older. */
+  /** Ways that make times beyond the horizon older, or a wide gap between counters wider. */
   readonly ages: readonly Way[]
 }
 
@@ -46,9 +46,11 @@ export class OtherNumbers {
   readonly #horizon: number
   /** Unit of displacements, as in the normal forms of the states. */
   readonly #unit: number
+  readonly #gaps: Relative['gaps']
   #turn = 0
 
-  constructor({ protocol, clock, times }: Model) {
+  constructor({ protocol, clock, times, relative }: Model) {
+    this.#gaps = relative?.gaps
     const timing = times && clock?.timing
     this.#unit = timing ? clock!.unit : (protocol.growing?.period ?? 1)
     this.#horizon = timing?.horizon ?? Number.POSITIVE_INFINITY
@@ -81,7 +83,14 @@ export class OtherNumbers {
           },
       ),
     )
-    return { together, ages }
+    const wider = (this.#gaps?.among(numbers) ?? []).map(
+      ({ latest, gap }): Way =>
+        (to) => {
+          const by = Math.max(0, this.#whole(to - gap))
+          return (number) => (number >= latest + gap ? by : 0)
+        },
+    )
+    return { together, ages: [...ages, ...wider] }
   }
 
   /** Displacements to every value, by the first way and by each of `ages`. The other ways take turns. */

@@ -2,6 +2,7 @@ import {
   ActionKind,
   actionOf,
   type CodedAction,
+  type Counters,
   copyInto,
   copyOf,
   type Step,
@@ -43,6 +44,7 @@ export class RelativeReduction implements Reduction, SuccessorSink {
 
   verifyState(state: VectorPair, number: number): void {
     if (this.search.model.observers.all.length > 0) copyInto(this.#before, state)
+    this.normal.relative.gaps?.note(state)
     this.normal.load(state, number)
     this.#invariance.compare(this.normal.loaded, this.normal.loadedConfiguration)
   }
@@ -62,7 +64,8 @@ export class RelativeReduction implements Reduction, SuccessorSink {
 
   expand(_state: number, sink: SuccessorSink): boolean {
     const { model, successors } = this.search
-    if (model.observers.all.length === 0 && model.protocol.growing?.apart === undefined) return false
+    const mayCut = model.protocol.growing?.apart !== undefined || this.normal.relative.gaps
+    if (model.observers.all.length === 0 && !mayCut) return false
     this.#sink = sink
     successors.expand(this)
     return true
@@ -71,10 +74,13 @@ export class RelativeReduction implements Reduction, SuccessorSink {
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
     const { search } = this
     if (step?.observations) this.#invariance.compareObservers(this.#before, step.observations)
-    if (search.model.relative!.isInside(search.successors)) return this.#sink!.successor(kind, a, b, step)
+    const { relative } = this.normal
+    const isInside = relative.isInside(search.successors)
+    if (isInside && !relative.gaps?.cuts(search.successors)) return this.#sink!.successor(kind, a, b, step)
     search.generated++
     search.outside++
-    search.border.isCutByApart = true
+    if (isInside) (search.model.protocol.growing as Counters).gaps!.hasCut = true
+    else search.border.isCutByApart = true
     return true
   }
 }

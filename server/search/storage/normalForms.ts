@@ -13,10 +13,10 @@ import {
 } from '../../semantics/index.js'
 
 /** Look-ups in `Math` are slow while `pure()` replaces `Math.random`. */
-const { min } = Math
+const { min, max } = Math
 
-/** Places in a row of {@link Rows}: the least number, the slowest clock, the last distance, and the vector at it. */
-const [leastAt, clockAt, byAt, movedAt, rowWidth] = [0, 1, 2, 3, 4]
+/** Places in a row of {@link Rows}: the least and largest number, the slowest clock, the last distance, its vector. */
+const [leastAt, mostAt, clockAt, byAt, movedAt, rowWidth] = [0, 1, 2, 3, 4, 5]
 
 /** What is known of the store's configurations, or of its networks: a row for each. */
 class Rows {
@@ -123,7 +123,8 @@ export class NormalForms {
     const inConfiguration = configurations[one + leastAt]
     const inNetwork = networks[other + leastAt]
     const least = min(inConfiguration, inNetwork)
-    const by = this.relative.evenDistanceFor(least, configurations[one + clockAt])
+    const most = max(configurations[one + mostAt], networks[other + mostAt])
+    const by = this.relative.evenDistanceFor(least, configurations[one + clockAt], most)
     if (by === undefined) {
       this.#internWhole(state)
       return
@@ -138,11 +139,13 @@ export class NormalForms {
   #measureConfiguration({ configuration }: VectorPair, row: number): void {
     const { cells } = this.#ofConfigurations
     cells[row + leastAt] = this.relative.shifts.leastInConfiguration(configuration)
+    cells[row + mostAt] = this.relative.shifts.most
     cells[row + clockAt] = this.relative.slowestClock(configuration)
   }
 
   #measureNetwork({ network }: VectorPair, row: number): void {
     this.#ofNetworks.cells[row + leastAt] = this.relative.shifts.leastInNetwork(network)
+    this.#ofNetworks.cells[row + mostAt] = this.relative.shifts.most
   }
 
   #shiftConfiguration(state: VectorPair, row: number, by: number): void {

@@ -1,7 +1,7 @@
-import type { Growing } from '../../../protocols/model/index.js'
 import { EvenShifts } from './evenShifts.js'
 import { type Displacement, MovableNumbers } from './movableNumbers.js'
 import { MovedParts, type Parts, type VectorPair } from './movedParts.js'
+import { type Counters, WideGaps } from './wideGaps.js'
 
 /**
  * Normalises the states of a protocol whose behaviour does not change when all times (or terms) are shifted together.
@@ -9,6 +9,8 @@ import { MovedParts, type Parts, type VectorPair } from './movedParts.js'
  */
 export abstract class Relative {
   abstract readonly parts: MovedParts
+  /** Present if states also count as one that differ in how far some counters stay behind. */
+  readonly gaps: WideGaps | undefined = undefined
   #shifts: EvenShifts | undefined
 
   /** How far the times (or terms) of a state are ahead of those in its normal form. */
@@ -22,8 +24,9 @@ export abstract class Relative {
    *
    * @param least the least of them
    * @param clock see {@link slowestClock}
+   * @param most the largest of them
    */
-  abstract evenDistanceFor(least: number, clock: number): number | undefined
+  abstract evenDistanceFor(least: number, clock: number, most: number): number | undefined
 
   /** Time on the slowest clock; 0 if machines read no clocks. */
   slowestClock(_configuration: Int32Array): number {
@@ -37,7 +40,8 @@ export abstract class Relative {
 
   /** @param room vectors that may be used for the result */
   normal(state: VectorPair, room?: VectorPair): VectorPair {
-    const by = this.evenDistanceFor(this.shifts.measure(state).least, this.slowestClock(state.configuration))
+    const { least, most } = this.shifts.measure(state)
+    const by = this.evenDistanceFor(least, this.slowestClock(state.configuration), most)
     if (by !== undefined && room) return this.shifts.shift(state, by, room)
     return this.parts.state(state, this.toNormal(state), room)
   }
@@ -55,28 +59,31 @@ export abstract class Relative {
  */
 export class RelativeNumbers extends Relative {
   readonly parts: MovedParts
+  override readonly gaps: WideGaps | undefined
 
   constructor(
     readonly model: Parts,
-    readonly growing: Growing,
+    readonly growing: Counters,
   ) {
     super()
-    // A term or ballot of 0 means "none", so it is never shifted.
-    const numbers = new MovableNumbers((value) => value > 0, 0, new Set(growing.keys))
+    // A number that means "none" is never shifted.
+    const none = growing.countsFromZero ? -1 : 0
+    const numbers = new MovableNumbers((value) => value > none, none, new Set(growing.keys))
     this.parts = new MovedParts(model, numbers, false)
+    this.gaps = growing.gaps && new WideGaps(this.parts, growing.gaps.width, growing.period ?? 1)
   }
 
   override now(state: VectorPair): number {
     return aheadBy(this.shifts.measure(state).least, this.growing.period)
   }
 
-  override evenDistanceFor(least: number): number {
-    return 0 - aheadBy(least, this.growing.period)
+  override evenDistanceFor(least: number, _clock: number, most: number): number | undefined {
+    return this.gaps && most - least > this.gaps.width ? undefined : 0 - aheadBy(least, this.growing.period)
   }
 
   override toNormal(state: VectorPair): Displacement {
     const now = this.now(state)
-    return () => -now
+    return this.gaps?.closed(state, -now) ?? (() => -now)
   }
 
   override isInside(state: VectorPair): boolean {

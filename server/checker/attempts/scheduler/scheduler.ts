@@ -8,7 +8,7 @@ import { sumOf } from '../../../wire/collections.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { searchedSteps } from '../../sentences.js'
 import type { Attempt, FollowUp, Proposals, Scheduling, StrategyName } from '../attempt.js'
-import { Standing } from './standing.js'
+import { isFound, Standing } from './standing.js'
 import { strategies } from './strategies.js'
 import type { Contender, Field, Known, Strategy } from './strategy.js'
 import { pauseFactor } from './turns.js'
@@ -148,6 +148,7 @@ export class Scheduler implements Scheduling {
       leader,
       workOfOthers: this.work - workOf(entry),
       valuesRise: this.#valuesRise,
+      progress: entry.contender.scouting?.progress ?? 0,
     }
   }
 
@@ -171,10 +172,8 @@ export class Scheduler implements Scheduling {
   }
 }
 
-const workOf = ({ contender }: Entry): number => sumOf(contender.turns, ({ work }) => work)
-
-const isFound = ({ findings, violatedOnPaths }: Search, name: string): boolean =>
-  violatedOnPaths.has(name) || findings.some(({ property }) => property === name)
+const workOf = ({ contender }: Entry): number =>
+  sumOf(contender.turns, ({ work }) => work) + (contender.scouting?.work ?? 0)
 
 function verdictsOf({ strategy: { gives }, contender }: Entry): Record<string, PropertyReport> {
   const mayGive = ({ verdict, trace }: PropertyReport) =>
@@ -187,6 +186,8 @@ function isLastWord({ verdict, trace }: PropertyReport, standing: Standing, valu
   const { search, size, attempt } = standing
   const { many, large } = attempt.thresholds
   if (!trace || !search.shortest) return true
+  // A loop in which counters rise never closes in this search.
+  if (valuesRise && (trace.loop !== undefined || trace.trap || trace.shortest)) return true
   const levelsLeft = searchedSteps(trace) - search.levelEnds.length
   // Where values rise, nearly every state needs new steps of machines, so that no search is small for long.
   if (standing.sizeAfter(valuesRise ? Math.max(1, levelsLeft) : 1) <= many) return false

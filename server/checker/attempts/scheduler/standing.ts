@@ -69,3 +69,7 @@ export class Standing {
     return this.sizeAfter(levels) > hugeFactor * this.attempt.thresholds.large
   }
 }
+
+/** Has the search itself a run for the property? */
+export const isFound = ({ findings, violatedOnPaths }: Search, name: string): boolean =>
+  violatedOnPaths.has(name) || findings.some(({ property }) => property === name)

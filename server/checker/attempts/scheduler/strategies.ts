@@ -6,6 +6,7 @@ import { Hunts, isHuntRuledOut } from '../strategies/hunt.js'
 import { MacroSteps, obstacleInOptions } from '../strategies/macroSteps.js'
 import { areSetsRuledOut, MessageSets } from '../strategies/messageSets.js'
 import { advanceOfProofs, hasManyNodes, Proofs } from '../strategies/proofs.js'
+import { isRisingRuledOut, Rising } from '../strategies/rising.js'
 import { isSymmetryRuledOut, Symmetry } from '../strategies/symmetry.js'
 import { areVariantsRuledOut, Variants } from '../strategies/variants.js'
 import type { Standing } from './standing.js'
@@ -111,6 +112,20 @@ const symmetry: Strategy = {
   begin: (attempt) => new Symmetry(attempt),
 }
 
+/** Decides liveness where terms or ballots rise without end, so that no other search can. */
+const rising: Strategy = {
+  isRuledOut: isRisingRuledOut,
+  from: ({ thresholds }) => thresholds.first,
+  share({ attempt, work }, { progress }) {
+    if (progress === Number.POSITIVE_INFINITY) return portions(attempt, 50) + 4 * work
+    // Each rise that it sees earns work to look for the next one.
+    return work / 50 + Math.min(work, portions(attempt, 3 * progress))
+  },
+  leads: (_, { progress }) => progress === Number.POSITIVE_INFINITY,
+  gives: 'all',
+  begin: (attempt) => new Rising(attempt),
+}
+
 /** The work of a search in the units of a hunt, whose successors take ten times as long as those of the core. */
 function inHuntUnits({ search, work }: Standing): number {
   return work - 0.9 * search.generated
@@ -126,7 +141,7 @@ const hunt: Strategy = {
     const { few, many } = attempt.thresholds
     const headStart = portions(attempt, 10)
     const all = inHuntUnits(standing) + workOfOthers
-    if (valuesRise) return headStart + 6 * all
+    if (valuesRise) return headStart + (leader === rising ? 1 : 6) * all
     const multiplies = size > few && standing.isHugeAfter(8)
     const ofLarge = size > many && (multiplies || leader === macroSteps) ? headStart + (work + workOfOthers) / 200 : 0
     if (standing.isBounded) return ofLarge
@@ -155,4 +170,4 @@ const variants: Strategy = {
   begin: (attempt) => new Variants(attempt),
 }
 
-export const strategies = { messageSets, proofs, macroSteps, deadMessages, symmetry, hunt, variants }
+export const strategies = { messageSets, proofs, macroSteps, deadMessages, symmetry, rising, hunt, variants }

@@ -33,6 +33,14 @@ export interface Field {
   readonly workOfOthers: number
   /** Has some strategy met a value that rises without end? Then no search can visit all states. */
   readonly valuesRise: boolean
+  /** See {@link Scouting.progress}. */
+  readonly progress: number
+}
+
+export interface Scouting {
+  readonly work: number
+  /** How promising the signs are: from 0, which is not at all, to infinity once it searches. */
+  readonly progress: number
 }
 
 /** What the search and all strategies have found out so far. */
@@ -48,6 +56,8 @@ export interface Contender {
   readonly turns: readonly Turns[]
   readonly verdicts: CheckReport['properties']
   readonly valuesRise?: boolean
+  /** What it has done before its first attempt, to find out whether one is worth while. */
+  readonly scouting?: Scouting
   /** The properties that it may still decide. None once it has ended. */
   scopeIn(standing: Standing): readonly string[]
   /** Searches for about one portion of work. */

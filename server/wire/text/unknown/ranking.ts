@@ -42,6 +42,12 @@ const sample: Rule = ({ report: { statistics }, hint }) => {
   }
 }
 
+const violatedWithoutBound: Rule = ({ hint }) =>
+  hint('violatedWithoutBound') && {
+    cause: l10n.t('It is violated, but only by a run that leaves `within`.'),
+    step: l10n.t('Remove `within`: the check handles rising counters by itself.'),
+  }
+
 /** A higher limit may still find a goal inside the bound, but cannot make a liveness property hold. */
 const bound: Rule = ({ report: { statistics, limits }, property, isLiveness, hint }) => {
   const declared = (property?.bounds ?? []).filter(({ kind }) => kind !== 'depth' && kind !== 'inFlight')
@@ -100,6 +106,7 @@ const ranking: readonly Rule[] = [
   endlessIds,
   growth,
   // Runs or states are left out, however long the search takes.
+  violatedWithoutBound,
   bound,
   askedForFingerprints,
   // The model is too large for the limits.
