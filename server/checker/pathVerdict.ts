@@ -56,7 +56,8 @@ export function pathVerdict(
       ? " A full queue rejects messages for ever; `fairness: { rejections: 'finite' }` assumes that none does."
       : ''
     const luck = luckText(search.model, fairness, violation, isUncut())
-    const trace = lassoTraceOf(search, violation, text, search.shortest && isUncut())
+    const isShortest = search.shortest && isUncut() && !search.model.relative?.gaps?.areMet
+    const trace = lassoTraceOf(search, violation, text, isShortest)
     const length = hasStem ? distanceText(trace) : ''
     return {
       verdict: 'violated',

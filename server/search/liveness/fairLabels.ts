@@ -27,6 +27,21 @@ export interface Unshifted {
 /** Converts the events of one state. @returns `undefined` if the event has no numbers that shift */
 export type Unshift = (event: EventObject) => Unshifted | undefined
 
+/** A cache of labels for each way to unshift, because they depend on it. Many states share one way. */
+export class ByUnshift<Cache> {
+  readonly #plain: Cache
+  readonly #others = new WeakMap<Unshift, Cache>()
+
+  constructor(readonly make: () => Cache) {
+    this.#plain = make()
+  }
+
+  of(unshift: Unshift | undefined): Cache {
+    if (!unshift) return this.#plain
+    return this.#others.get(unshift) ?? this.#others.set(unshift, this.make()).get(unshift)!
+  }
+}
+
 type NamedTimer = Model['localStates']['all'][number]['timers'][number]
 
 /** Gives numbers to the labels of fair actions. `Fairness` in the library says which actions have a label. */
@@ -34,9 +49,9 @@ export class FairLabels implements Labels {
   readonly #levels: number[] = []
   readonly #groups: number[] = []
   readonly #numbers = new Map<string, number>()
-  readonly #ofEnvelopes: (readonly number[])[] = []
+  readonly #ofEnvelopes = new ByUnshift<(readonly number[])[]>(() => [])
   /** Cached labels of timers, at index `timer.number * nodes.length + node`. */
-  readonly #ofTimers: (readonly number[])[] = []
+  readonly #ofTimers = new ByUnshift<(readonly number[])[]>(() => [])
   readonly #ofOthers: (readonly number[])[][] = []
 
   /**
@@ -75,12 +90,12 @@ export class FairLabels implements Labels {
     const { envelopes, values } = this.model
     const { to, event, arrived } = envelopes.all[envelope]
     if (arrived) return none
+    const known = this.#ofEnvelopes.of(unshift)
+    if (known[envelope]) return known[envelope]
     const unshifted = unshift?.(event)
-    const known = unshifted ? undefined : this.#ofEnvelopes[envelope]
-    if (known) return known
     const name = `message ${to} ${values.of(unshifted?.event ?? event).name}`
     const labels = this.#timed(name, this.levelOfMessage(envelope), envelopes.isDue(envelope), unshifted)
-    if (!unshifted) this.#ofEnvelopes[envelope] = labels
+    known[envelope] = labels
     return labels
   }
 
@@ -88,16 +103,17 @@ export class FairLabels implements Labels {
   ofTimer(node: number, timer: NamedTimer, unshift?: Unshift): readonly number[] {
     if (timer.held !== undefined) return this.ofSending(node)
     // A timer that XState remembers is known by its id alone.
-    const unshifted = timer.id === undefined || timer.forgotten ? unshift?.(timer.event) : undefined
+    const own = timer.id === undefined || timer.forgotten ? unshift : undefined
     const key = timer.number * this.model.nodes.length + node
-    const known = unshifted ? undefined : this.#ofTimers[key]
-    if (known) return known
+    const known = this.#ofTimers.of(own)
+    if (known[key]) return known[key]
+    const unshifted = own?.(timer.event)
     const name = `timer ${node} ${timerIdentity({ ...timer, event: unshifted?.event ?? timer.event }, this.model.values)}`
     // A promise settles whatever the fairness of timers is.
     const isFair = timer.outcome ? isOwed(timer.outcome) : this.declaredFor('timers', timer.name) !== 'none'
     const level = isFair ? 'weak' : 'none'
     const labels = this.#timed(name, level, timer.left?.latest === 0, unshifted)
-    if (!unshifted) this.#ofTimers[key] = labels
+    known[key] = labels
     return labels
   }
 

@@ -16,7 +16,7 @@ import {
   type Successors,
 } from '../../semantics/index.js'
 import { Level } from './fairGraph.js'
-import type { FairLabels, Unshift } from './fairLabels.js'
+import { ByUnshift, type FairLabels, type Unshift } from './fairLabels.js'
 
 export class Obligations implements SuccessorSink {
   /** Labels owed by the state that was expanded last, without duplicates. */
@@ -24,8 +24,8 @@ export class Obligations implements SuccessorSink {
   /** Local states and mailboxes of the state that is expanded. */
   readonly #configuration: Int32Array
   readonly #network: Int32Array
-  /** Cache of the labels of the timers that each step ends. Not used if numbers shift; see `Shifts`. */
-  readonly #ended = new Map<Step, readonly number[]>()
+  /** Cache of the labels of the timers that each step ends. */
+  readonly #ended = new ByUnshift(() => new Map<Step, readonly number[]>())
   /** The same by the local state and the code of the action, for {@link label}. */
   readonly #endedByAction: Map<number, readonly number[]>[] = []
   readonly #mayHold: boolean
@@ -188,7 +188,7 @@ export class Obligations implements SuccessorSink {
   #timersEndedBy(step: Step, node: number): readonly number[] {
     // Ended timers need settling only if the step sets a new timer, which could have the same label.
     if (step.timers.put.length === 0) return none
-    const known = this.#unshift ? undefined : this.#ended.get(step)
+    const known = this.#ended.of(this.#unshift).get(step)
     if (known) return known
     const { all } = this.successors.model.localStates
     const [before, after] = [all[this.#configuration[node]].timers, all[step.next].timers]
@@ -198,7 +198,7 @@ export class Obligations implements SuccessorSink {
       const later = after[origins.indexOf(place)]
       return later && later.forgotten === timer.forgotten ? [] : this.labels.ofTimer(node, timer, this.#unshift)
     })
-    if (!this.#unshift) this.#ended.set(step, ended)
+    this.#ended.of(this.#unshift).set(step, ended)
     return ended
   }
 }

@@ -11,7 +11,8 @@
  * them. The oldest block has the base, and an edge that changes the start of another block settles this block and the
  * newer ones. The same goes for counters that stay behind (`WideGaps`).
  */
-import { blocksOf, mapSteps, type Relative, type VectorPair } from '../../semantics/index.js'
+import { mapSteps, type Relative, type VectorPair } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import type { Search } from '../search.js'
 import type { Unshift } from './fairLabels.js'
 
@@ -39,6 +40,9 @@ export class Shifts {
   readonly #bases: Float64Array
   /** Largest number of blocks in a state. */
   #blocks = 1
+  readonly #blocksFrom: (readonly number[])[] = []
+  /** For states with one block, by their shift. */
+  readonly #evenUnshifts = new Map<number, Unshift>()
 
   private constructor(
     readonly search: Search,
@@ -67,37 +71,43 @@ export class Shifts {
 
   /** Frame of a state, which must be in the vectors of the search's `successors`. */
   frameOf(state: number): Frame {
-    const { numbers } = this.relative.parts
     const starts = this.#startsOf(this.search.successors)
     const shift = rounded(this.#bases[state] - starts[0])
-    const blockOf = (number: number) => starts.findLastIndex((start) => start <= number)
-    const by = (number: number) => {
-      const block = blockOf(number)
-      return block > 0 ? block * blockDistance - starts[block] : shift
-    }
+    const make = () => this.#unshiftBy(shift, starts.slice(1))
     return {
-      unshift: (event) => {
-        const own = numbers.in(event)
-        return own.length === 0 ? undefined : { event: numbers.moved(event, by), block: blockOf(Math.max(...own)) }
-      },
+      unshift: starts.length > 1 ? make() : getOrMake(this.#evenUnshifts, shift, make),
       settledBlocks: (after, target) => {
         const later = this.#startsOf(after)
         const isKept = (block: number) =>
           block === 0 ? rounded(later[0] + shift) === this.#bases[target] : later[block] === starts[block]
         let first = 0
         while (first < this.#blocks && isKept(first)) first++
-        return Array.from({ length: this.#blocks - first }, (_, index) => first + index)
+        return (this.#blocksFrom[first] ??= Array.from({ length: this.#blocks - first }, (_, index) => first + index))
       },
+    }
+  }
+
+  /** @param later the starts of all blocks but the oldest */
+  #unshiftBy(shift: number, later: readonly number[]): Unshift {
+    const { numbers } = this.relative.parts
+    const blockOf = (number: number) => 1 + later.findLastIndex((start) => start <= number)
+    const by = (number: number) => {
+      const block = blockOf(number)
+      return block > 0 ? block * blockDistance - later[block - 1] : shift
+    }
+    return (event) => {
+      const own = numbers.in(event)
+      return own.length === 0 ? undefined : { event: numbers.moved(event, by), block: blockOf(Math.max(...own)) }
     }
   }
 
   /** Least number of each block of a state, the oldest first. */
   #startsOf(state: VectorPair): readonly number[] {
-    const numbers = this.relative.parts.ofState(state)
-    const least = numbers.length > 0 ? Math.min(...numbers) : 1
-    const { times } = this.search.model
-    const gaps = times ? blocksOf(numbers, times.now(state), times.horizon) : (this.relative.gaps?.among(numbers) ?? [])
-    return [least, ...gaps.map(({ latest, gap }) => latest + gap).reverse()].map(rounded)
+    const { least } = this.relative.shifts.measure(state)
+    const starts = [least === Number.POSITIVE_INFINITY ? 1 : rounded(least)]
+    const blocks = this.relative.blocksIn(state)
+    for (let at = blocks.length - 1; at >= 0; at--) starts.push(rounded(blocks[at].latest + blocks[at].gap))
+    return starts
   }
 
   /** Lowers the bases until no edge leads below one (Bellman and Ford). */

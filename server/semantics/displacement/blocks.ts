@@ -11,16 +11,16 @@ export interface Block {
  * @param horizon least length of a long gap
  */
 export function blocksOf(times: readonly number[], now: number, horizon: number): readonly Block[] {
-  if (horizon === Number.POSITIVE_INFINITY) return none
+  if (horizon === Number.POSITIVE_INFINITY) return noBlocks
   let blocks: Block[] | undefined
   // A state has few times, so finding each next one is faster than sorting.
   for (let next = now; ; ) {
     let time = Number.NEGATIVE_INFINITY
     for (let at = 0; at < times.length; at++) if (times[at] < next && times[at] > time) time = times[at]
-    if (time === Number.NEGATIVE_INFINITY) return blocks ?? none
+    if (time === Number.NEGATIVE_INFINITY) return blocks ?? noBlocks
     if (next - time >= horizon) (blocks ??= []).push({ latest: time, gap: next - time })
     next = time
   }
 }
 
-const none: readonly never[] = []
+export const noBlocks: readonly Block[] = []

@@ -1,3 +1,4 @@
+import { type Block, noBlocks } from './blocks.js'
 import { EvenShifts } from './evenShifts.js'
 import { type Displacement, MovableNumbers } from './movableNumbers.js'
 import { MovedParts, type Parts, type VectorPair } from './movedParts.js'
@@ -27,6 +28,9 @@ export abstract class Relative {
    * @param most the largest of them
    */
   abstract evenDistanceFor(least: number, clock: number, most: number): number | undefined
+
+  /** The blocks of a state that are followed by a gap whose length does not matter, the newest first. */
+  abstract blocksIn(state: VectorPair): readonly Block[]
 
   /** Time on the slowest clock; 0 if machines read no clocks. */
   slowestClock(_configuration: Int32Array): number {
@@ -70,7 +74,7 @@ export class RelativeNumbers extends Relative {
     const none = growing.countsFromZero ? -1 : 0
     const numbers = new MovableNumbers((value) => value > none, none, new Set(growing.keys))
     this.parts = new MovedParts(model, numbers, false)
-    this.gaps = growing.gaps && new WideGaps(this.parts, growing.gaps.width, growing.period ?? 1)
+    this.gaps = growing.gaps && new WideGaps(this.parts, this.shifts, growing.gaps.width, growing.period ?? 1)
   }
 
   override now(state: VectorPair): number {
@@ -79,6 +83,10 @@ export class RelativeNumbers extends Relative {
 
   override evenDistanceFor(least: number, _clock: number, most: number): number | undefined {
     return this.gaps && most - least > this.gaps.width ? undefined : 0 - aheadBy(least, this.growing.period)
+  }
+
+  override blocksIn(state: VectorPair): readonly Block[] {
+    return this.gaps?.in(state) ?? noBlocks
   }
 
   override toNormal(state: VectorPair): Displacement {

@@ -7,7 +7,8 @@
  * remaining graph is a run from any state that its first one stands for, and each loop can be repeated for ever.
  */
 import type { Growing } from '../../../protocols/model/index.js'
-import { type Block, blocksOf } from './blocks.js'
+import { type Block, blocksOf, noBlocks } from './blocks.js'
+import type { EvenShifts } from './evenShifts.js'
 import type { Displacement } from './movableNumbers.js'
 import type { MovedParts, VectorPair } from './movedParts.js'
 
@@ -21,11 +22,14 @@ export interface Counters extends Growing {
 
 export class WideGaps {
   /** Those of the state whose successors are examined, the highest first. */
-  #noted: readonly Block[] = []
+  #noted = noBlocks
+  /** Has a noted state had a wide gap? Then a loop may begin sooner than the search can see. */
+  areMet = false
 
   /** @param width of the narrowest gap that counts as wide */
   constructor(
     readonly parts: MovedParts,
+    readonly shifts: EvenShifts,
     readonly width: number,
     readonly period: number,
   ) {}
@@ -35,9 +39,14 @@ export class WideGaps {
     return blocksOf(numbers, Math.max(...numbers), this.width)
   }
 
+  in(state: VectorPair): readonly Block[] {
+    const { least, most } = this.shifts.measure(state)
+    return most - least < this.width ? noBlocks : this.among(this.parts.ofState(state))
+  }
+
   /** Adds to an even shift what makes the wide gaps of a state as narrow as they can be. */
   closed(state: VectorPair, even: number): Displacement {
-    const blocks = this.among(this.parts.ofState(state))
+    const blocks = this.in(state)
     const excess = ({ gap }: Block) => Math.floor((gap - this.width) / this.period) * this.period
     return (number) => blocks.reduce((by, block) => (number > block.latest ? by - excess(block) : by), even)
   }
@@ -48,7 +57,8 @@ export class WideGaps {
   }
 
   note(state: VectorPair): void {
-    this.#noted = this.among(this.parts.ofState(state))
+    this.#noted = this.in(state)
+    this.areMet ||= this.#noted.length > 0
   }
 
   /**

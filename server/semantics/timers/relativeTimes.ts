@@ -7,7 +7,7 @@
  * length. Times in the future stay exact, because the clocks will reach them.
  */
 import { clockStart, isTime } from '../../wire/text/times.js'
-import { blocksOf } from '../displacement/blocks.js'
+import { type Block, blocksOf } from '../displacement/blocks.js'
 import { type Displacement, MovableNumbers } from '../displacement/movableNumbers.js'
 import { MovedParts, type Parts, type VectorPair } from '../displacement/movedParts.js'
 import { Relative } from '../displacement/relative.js'
@@ -38,7 +38,7 @@ export class RelativeTimes extends Relative {
   override toNormal(state: VectorPair): Displacement {
     const now = this.now(state)
     const first = -this.#whole(now)
-    const blocks = blocksOf(this.parts.ofState(state), now, this.horizon)
+    const blocks = this.blocksIn(state)
     if (blocks.length === 0) return () => first
     const closed = blocks.map(({ gap }) => this.#whole(gap - this.horizon))
     return (time) => {
@@ -46,6 +46,10 @@ export class RelativeTimes extends Relative {
       for (let at = 0; at < blocks.length && time <= blocks[at].latest; at++) by += closed[at]
       return by
     }
+  }
+
+  override blocksIn(state: VectorPair): readonly Block[] {
+    return blocksOf(this.parts.ofState(state), this.now(state), this.horizon)
   }
 
   override evenDistanceFor(least: number, clock: number): number | undefined {
