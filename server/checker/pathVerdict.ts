@@ -125,8 +125,8 @@ function beyondBound(search: Search): string {
       ? ['`timing: synchronous(...)`, which keeps few messages in flight']
       : []),
   ]
-  if (settings.length === 0) return `${cut}. Make \`within\` larger.`
-  return `${cut}. Make \`within\` larger, or remove it: the number of states may be finite with ${settings.join(', or with ')}.`
+  if (settings.length === 0) return `${cut}. Remove \`within\`, or replace it with a guard in a machine.`
+  return `${cut}. Remove \`within\`: the number of states may be finite with ${settings.join(', or with ')}.`
 }
 
 function hintsBeyondBound(search: Search): Pick<PropertyReport, 'hints'> {

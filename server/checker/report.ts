@@ -15,6 +15,7 @@ import {
   estimateOf,
   type Finding,
   isNetworkCut,
+  isOfPathsIn,
   type Liveness,
   mayPend,
   networkLimits,
@@ -140,7 +141,10 @@ export function reportOf(
     isUncut && limits.length > 0 && !search.done && !ended.growing
       ? estimateOf([0, ...levelEnds], counts.distinct, seconds > 0 ? counts.distinct / seconds : 0)
       : undefined
-  const advised = limits.map((limit) => withBound(limit, ended.growing))
+  const open = Object.keys(properties).filter((name) => properties[name].verdict === 'unknown' && properties[name].text)
+  const hidesLiveness = open.length > 0 && open.every((name) => isOfPathsIn(model, name))
+  const growing = ended.growing && { ...ended.growing, ...(hidesLiveness && { hidesLiveness }) }
+  const advised = limits.map((limit) => (hidesLiveness ? withoutBound(limit, growing) : withBound(limit, growing)))
   const verdicts = Object.values(properties).map(({ verdict }) => verdict)
   const roles = exercisedBy(search)
   // Tables that also have steps which no run takes only tell what never happens.
@@ -182,7 +186,7 @@ export function reportOf(
     limits: withNextSteps(advised, { ...ended, search, options, seconds, properties }),
     ...(estimate && { estimate }),
     ...(ended.large && (limits.length > 0 || complete) && { large: ended.large }),
-    ...(ended.growing && limits.length > 0 && { growing: ended.growing }),
+    ...(growing && limits.length > 0 && { growing }),
     vacuity,
     ...(roles && !hasOtherSteps && { exercised: roles }),
     machines: machinesOf(protocol),
@@ -347,6 +351,15 @@ function withBound(limit: LimitReport, growing: Growing | undefined): LimitRepor
   const guess = 'Add a bound: without one, the search may never finish.'
   if (limit.limit === 'cancelled') return { ...limit, advice: guess }
   return limit.limit === 'seconds' ? { ...limit, advice: `${guess} If the model is finite, raise \`seconds\`.` } : limit
+}
+
+/** For liveness properties: a bound cuts the endless runs that decide them. */
+function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitReport {
+  const { limit: name, value } = limit
+  if (growing?.endless && name !== 'fingerprints')
+    return { ...limit, advice: 'No higher limit lets the search finish.' }
+  if (name === 'memory') return { ...limit, advice: 'To go on, check fewer nodes, or lower the budgets.' }
+  return name === 'states' || name === 'inFlight' ? { ...limit, advice: `Raise \`${name}\` above ${value}.` } : limit
 }
 
 function limitsMet(search: Search, options: CheckOptions, ended: Ended | undefined, isDiskFull = false): LimitReport[] {

@@ -2,7 +2,7 @@
 
 import { ProtocolError } from '../../protocols/model/index.js'
 import { refuseHandlers } from '../../protocols/model/roles/asyncRoles.js'
-import { propertiesOf } from '../properties/index.js'
+import { propertyOf } from '../properties/index.js'
 import { type Model, prefixOf } from '../semantics/index.js'
 import type { SearchOrder } from './limits.js'
 import type { SetTask } from './messageSets/task.js'
@@ -211,7 +211,11 @@ export function planOf(model: Model, options: SearchOptions): Plan {
 
 /** Name of the first liveness property; `undefined` if there is none. */
 export const livenessIn = (model: Model): string | undefined =>
-  propertiesOf(model.protocol).find(([name, { decidedBy }]) => decidedBy === 'path' || mayPend(model, name))?.[0]
+  Object.keys(model.protocol.properties).find((name) => isOfPathsIn(model, name))
+
+/** Do endless runs decide a property? */
+export const isOfPathsIn = (model: Model, name: string): boolean =>
+  propertyOf(model.protocol, name)?.decidedBy === 'path' || mayPend(model, name)
 
 /** Can the monitor of a property be in a state that is tagged pending? */
 export const mayPend = ({ observers }: Model, name: string): boolean =>

@@ -57,6 +57,7 @@ export {
   transitionsOf,
   transitionText,
 } from './coverage.js'
+export { blocksOf } from './displacement/blocks.js'
 export { type Cause, DisplacedSteps } from './displacement/displacedSteps.js'
 export { displacedView } from './displacement/displacedView.js'
 export { type Displacement, MovableNumbers } from './displacement/movableNumbers.js'
@@ -179,7 +180,6 @@ export { coarsestTick, type Fitted, withTick } from './timers/defaultTick.js'
 export { clockTimes, driftOf } from './timers/drift.js'
 export { clockLooks, clockReads, currentSources, needsClocks } from './timers/nodeClock.js'
 export { anyTime, computedRange } from './timers/randomDelays.js'
-export { blocksOf } from './displacement/blocks.js'
 export { withLooseTies } from './timers/ties.js'
 export { budgetedTimers } from './timers/timerBudgets.js'
 export { timerIdentity } from './timers/timerName.js'

@@ -77,6 +77,7 @@ function endlessGrowth(growing: Growing): string {
 /** Says how to bound a growing value, with an example; `undefined` if its kind is not known. */
 export function growthRemedyText(growing: Growing): string | undefined {
   if (growing.isUnread) return unreadText('context')
+  if (growing.hidesLiveness) return 'Stop the growth with a guard in the machine, or with a `max` on an input.'
   const bound = growthBoundText(growing)
   return bound && `Bound it, for example with ${bound}. ${insideOnly}`
 }
@@ -126,6 +127,8 @@ export interface Growing {
   readonly reason?: string
   /** True if nothing reads the value, so that the protocol does the same without it. */
   readonly isUnread?: true
+  /** True if only liveness properties are open. A bound would cut the very runs that decide them. */
+  readonly hidesLiveness?: true
   /** Place in the source where the value grows, such as `raft.protocol.md:44`. */
   readonly place?: string
   /** Source position where the value grows, for links. */

@@ -1,7 +1,14 @@
 /** Why the searches that are stronger than a visit of all states have not decided a check. */
 
 /** `looserModel`: a check without `fifo` or without the timing, which has more runs but often fewer states. */
-export type StrongerSearch = 'proofs' | 'messageSets' | 'symmetry' | 'partialOrder' | 'macroSteps' | 'looserModel' | 'growing'
+export type StrongerSearch =
+  | 'proofs'
+  | 'messageSets'
+  | 'symmetry'
+  | 'partialOrder'
+  | 'macroSteps'
+  | 'looserModel'
+  | 'growing'
 
 /** In the order of the report. */
 export const searchNames: Record<StrongerSearch, string> = {

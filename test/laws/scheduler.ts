@@ -4,7 +4,9 @@ import fc from 'fast-check'
 import type { Thresholds } from '../../server/checker/attempts/scheduler/thresholds.js'
 import { scouting } from '../../server/search/reductions/macroSteps/scout.js'
 import type { CheckReport } from '../../server/wire/report.js'
+import { assertRepeats } from '../reference/judging/risingLoops.js'
 import { checkAt } from '../server/checker/withThresholds.js'
+import { electionSpec } from './random/drawElections.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { kinds } from './random/properties.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
@@ -26,7 +28,7 @@ function thresholdsOf(choice: number): Thresholds {
 }
 
 /** Half of the protocols allow every strategy. */
-const protocols = fc.oneof(
+const usual = fc.oneof(
   protocolSpec,
   protocolSpec
     .filter(({ timing, capacity, network }) => timing.kind === 'asynchronous' && !capacity && !network.connections)
@@ -62,9 +64,23 @@ function deciderOf({ statistics: { reductions = {}, complete }, properties, limi
   return complete || limits.length > 0 ? 'all states' : 'runs'
 }
 
+/** The plain search cannot end. It may still find a run, and the reference repeats each loop. */
+async function verifyRising(spec: ProtocolSpec): Promise<string | undefined> {
+  const protocol = protocolOf(spec)
+  const scheduled = await unlessRefused(() => checkAt({ first: 2 }, protocol, { ...limits, states: 400 }))
+  if (!scheduled?.assumed?.some(({ kind }) => kind === 'probedGrowth')) return undefined
+  const plain = await checked(protocol, { reductions: 'none', states: 3000 })
+  assertSameVerdicts(plain!, scheduled, 'rising counters')
+  for (const { trace, kind } of Object.values(scheduled.properties))
+    if (trace?.loop !== undefined && ['eventually', 'leadsTo', 'infinitelyOften'].includes(kind))
+      assertRepeats(protocol, trace, ['data'])
+  return 'growing'
+}
+
 export const scheduler: Law = {
-  protocols,
+  protocols: fc.oneof({ weight: 5, arbitrary: usual }, { weight: 1, arbitrary: electionSpec }),
   async verify({ spec, choice }) {
+    if (spec.isElection) return verifyRising(spec)
     const aimed = await withLateVerdict(spec, choice)
     const plain = aimed && (await checked(protocolOf(aimed), { reductions: 'none' }))
     if (!plain) return undefined

@@ -73,7 +73,8 @@ export function withPremises(report: CheckReport, { protocol, premises }: Attemp
     notes.push({ kind: 'ordersKept', place: placeOf(orderRead?.stack)?.text, tooMany: orderRead?.areTooMany })
   if (datesMatter)
     notes.push({ kind: 'datesKept', ...(shortHorizon && { reason: shortHorizonText(protocol, shortHorizon) }) })
-  if (isRelative && growing) notes.push({ kind: 'probedGrowth', keys: growing.keys, apart: growing.apart, period: growing.period })
+  if (isRelative && growing)
+    notes.push({ kind: 'probedGrowth', keys: growing.keys, apart: growing.apart, period: growing.period })
   else if (isRelative) notes.push({ kind: 'probedDate', horizon: clockOf(protocol)?.timing.horizon })
   return withAssumptions(shortHorizon ? withHorizonAdvice(report, protocol, shortHorizon) : report, notes)
 }

@@ -102,7 +102,8 @@ export class Climb {
     const { within } = this.model.protocol
     if (within && !within(this.#views.of(next.configuration, next.network) as never)) return undefined
     const place = this.#placeOf(next, records)
-    for (const [key, { rises }] of place.records) if (rises > (records.get(key)?.rises ?? 0)) this.#note(place, key, rises)
+    for (const [key, { rises }] of place.records)
+      if (rises > (records.get(key)?.rises ?? 0)) this.#note(place, key, rises)
     return place
   }
 

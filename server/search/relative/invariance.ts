@@ -137,7 +137,8 @@ export class Invariance {
     const { lies, inputs, envelopes } = this.model
     const events = [...lies.map(({ envelope }) => envelopes.all[envelope].sent), ...inputs.map(({ event }) => event)]
     for (const event of events) {
-      if (this.#numbers.in(event).length > 0) this.#fail({ what: `"${event.type}" comes from outside with one of them` })
+      if (this.#numbers.in(event).length > 0)
+        this.#fail({ what: `"${event.type}" comes from outside with one of them` })
     }
   }
 
@@ -153,11 +154,7 @@ export class Invariance {
   }
 
   /** Fails if code behaves differently after one of the displacements. */
-  #verify(
-    trial: Trial,
-    displacements: Iterable<Displacement>,
-    describe: (by: Displacement) => Culprit,
-  ): void {
+  #verify(trial: Trial, displacements: Iterable<Displacement>, describe: (by: Displacement) => Culprit): void {
     try {
       const by = this.#speculation.find(displacements, trial.differs)
       if (!by) return

@@ -93,4 +93,32 @@ export const liveness = {
     trap: 'test/server/search/liveness/deadlockTraps.test.ts',
     test: 'a duplicate is no way out of a trap',
   },
+  stepIntoGapIsKept: {
+    file: 'server/semantics/displacement/wideGaps.ts',
+    replace: 'if (noted.length === 0) return false',
+    by: 'if (noted) return false',
+    trap: 'test/server/checker/risingCounters.test.ts',
+    test: 'a narrow gap that a node can use up does not stand for wider ones',
+  },
+  leapOverGapIsKept: {
+    file: 'server/search/relative/invariance.ts',
+    replace: 'this.#verifyRises(own, this.#numbers.in(expected))',
+    by: '',
+    trap: 'test/server/checker/risingCounters.test.ts',
+    test: 'a narrow gap that a node can use up does not stand for wider ones',
+  },
+  holdsDespiteCutGap: {
+    file: 'server/checker/attempts/strategies/rising.ts',
+    replace: '(trace !== undefined || !hasCut)',
+    by: 'true',
+    trap: 'test/server/checker/risingCounters.test.ts',
+    test: 'a narrow gap that a node can use up does not stand for wider ones',
+  },
+  gapIsNotProbed: {
+    file: 'server/search/relative/otherNumbers.ts',
+    replace: 'ages: [...ages, ...wider]',
+    by: 'ages',
+    trap: 'test/server/checker/risingCounters.test.ts',
+    test: 'a gap that ends the election once it is wide enough makes no loop',
+  },
 }

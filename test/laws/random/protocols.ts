@@ -66,6 +66,8 @@ export interface ProtocolSpec extends Omit<Traits, 'ids' | 'write'> {
   readonly fairness: Fairness
   readonly within: WithinSpec | undefined
   readonly growing: Growing | undefined
+  /** Is it one of `electionSpec`? */
+  readonly isElection?: boolean
   readonly properties: readonly PropertySpec[]
   /** Other names for the roles, which are then declared in the opposite order. */
   readonly renamed?: boolean

@@ -42,7 +42,7 @@ test('what lies behind a bound is unknown, and the bound is named', async () => 
       'small: holds. All 3 reachable states were visited; `within` stopped the search at 1 place. Only runs with `count < 3` were checked.',
       'two is reached: holds. A state that satisfies it is reached in 2 steps. There is no shorter way to get there.',
       'seven is reached: unknown. None of the 3 reachable states satisfies it, but `within` stopped the search at 1 place, and a state outside of the bound may satisfy it. Only runs with `count < 3` were checked.',
-      'seven comes: unknown. No violation was found, but `within` stopped the search at 1 place, and there may be one outside of the bound. Make `within` larger. Only runs with `count < 3` were checked.',
+      'seven comes: unknown. No violation was found, but `within` stopped the search at 1 place, and there may be one outside of the bound. Remove `within`, or replace it with a guard in a machine. Only runs with `count < 3` were checked.',
     ],
   )
 })

@@ -27,18 +27,16 @@ export const noteRefusal: Rule = ({ evidence, options: { reductions } }) => ({
 function withObstacles(report: CheckReport, attempt: Attempt): CheckReport {
   const { limits, properties, statistics, growing, large } = report
   const open = declaredNames(attempt.protocol).filter((name) => properties[name].verdict === 'unknown')
-  // No search gets to the end of a context that grows for ever, and a single node has no orders of steps to save.
+  // No other search gets to the end of a context that grows for ever, and a single node has no orders of steps to save.
   const isHopeless = (growing?.endless && growing.unit !== 'messages') || isSingleNode(attempt)
   const isHunt = !['breadth-first', 'depth-first', undefined].includes(attempt.options.order)
-  if (!limits.some(isLimitOfSize) || (open.length === 0 && report.verdict !== 'unknown') || isHopeless || isHunt)
-    return report
-  noteDeclared(attempt)
+  if (!limits.some(isLimitOfSize) || (open.length === 0 && report.verdict !== 'unknown') || isHunt) return report
+  if (!isHopeless) noteDeclared(attempt)
   // One role may be symmetric even if not all are.
   const isUsable = (search: StrongerSearch) =>
     (search !== 'proofs' && search in (statistics.reductions ?? {})) || large?.parts.some(({ kind }) => kind === search)
-  const obstacles = (Object.keys(searchNames) as StrongerSearch[]).flatMap((search) =>
-    isUsable(search) ? [] : attempt.evidence.obstacles.to(search, open),
-  )
+  const searches = isHopeless ? (['growing'] as const) : (Object.keys(searchNames) as StrongerSearch[])
+  const obstacles = searches.flatMap((search) => (isUsable(search) ? [] : attempt.evidence.obstacles.to(search, open)))
   return obstacles.length > 0 ? { ...report, obstacles } : report
 }
 

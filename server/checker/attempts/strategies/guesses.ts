@@ -16,7 +16,10 @@ export class Guesses {
     this.#keys = keys
     const zeros = hasZero ? [true, false] : [false]
     // A leader may rotate among the nodes of a role.
-    const periods = new Set([undefined, ...Object.values(protocol.nodes).flatMap(({ count = 1 }) => (count > 1 ? count : []))])
+    const periods = new Set([
+      undefined,
+      ...Object.values(protocol.nodes).flatMap(({ count = 1 }) => (count > 1 ? count : [])),
+    ])
     this.#kinds = protocol.growing
       ? [{ period: protocol.growing.period }]
       : [...periods].flatMap((period) => zeros.map((countsFromZero) => ({ period, countsFromZero })))

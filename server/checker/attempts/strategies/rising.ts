@@ -3,14 +3,14 @@
  * cuts every endless election. So this runs only for liveness properties, and then decides the others, too.
  */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { awaitedNames, propertiesOf, propertyOf } from '../../../properties/index.js'
+import { awaitedNames, propertiesOf } from '../../../properties/index.js'
 import {
   Climb,
   defaultMemory,
   GrowingRefused,
   hasCounters,
   incidentsOf,
-  mayPend,
+  isOfPathsIn,
   NewIncident,
   pairOf,
   prepared,
@@ -46,9 +46,6 @@ export function isRisingRuledOut({ protocol, options, turns, evidence }: Attempt
   return readsClocks
 }
 
-const isOfPaths = (model: Model, name: string): boolean =>
-  propertyOf(model.protocol, name)?.decidedBy === 'path' || mayPend(model, name)
-
 export class Rising implements Contender {
   readonly turns: Turns[] = []
   #climb: Climb | undefined
@@ -71,7 +68,8 @@ export class Rising implements Contender {
   }
 
   get scouting(): Scouting {
-    const progress = this.#guesses || this.attempt.protocol.growing ? Number.POSITIVE_INFINITY : (this.#climb?.rises ?? 0)
+    const progress =
+      this.#guesses || this.attempt.protocol.growing ? Number.POSITIVE_INFINITY : (this.#climb?.rises ?? 0)
     return { work: this.#climbed + (this.#climb?.work ?? 0), progress }
   }
 
@@ -80,7 +78,7 @@ export class Rising implements Contender {
   }
 
   scopeIn({ search }: Standing): readonly string[] {
-    const awaitsPaths = (name: string) => isOfPaths(search.model, name) && !isFound(search, name)
+    const awaitsPaths = (name: string) => isOfPathsIn(search.model, name) && !isFound(search, name)
     const names = this.#scope
     if (!names.some(awaitsPaths)) return []
     this.#hasSign ||= search.store.isIndexed && pure(() => hasSign(search))
@@ -100,16 +98,17 @@ export class Rising implements Contender {
   }
 
   lastTurns(report: CheckReport): LastTurns | undefined {
-    const { evidence, thresholds, protocol } = this.attempt
+    const { evidence, thresholds, protocol, options } = this.attempt
     const { model } = evidence.borders
     const { statistics, limits, bounds = [] } = report
     const isOpen = (name: string) => isUnknownIn(report, name) && !this.verdicts[name]
-    const isWanted = () => this.#scope.some((name) => isOpen(name) && isOfPaths(model!, name))
+    const isWanted = () => this.#scope.some((name) => isOpen(name) && isOfPathsIn(model!, name))
     if (!model || limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')) return undefined
     if (statistics.complete) {
       const isCutBy = (kind: string) => bounds.some((bound) => bound.kind === kind)
-      const isCutByWithin = !protocol.growing && isCutBy('within') && pure(() => hasCounters(model))
-      if (this.turns.length === 0 && isCutByWithin) this.#leaveBound()
+      // Without `within`, no violation can be shown.
+      const mayLeave = this.turns.length === 0 && !protocol.growing && !options.untilViolation
+      if (mayLeave && isCutBy('within') && pure(() => hasCounters(model))) this.#leaveBound()
       else if (!isCutBy('apart')) return undefined
     } else if (!this.#hasSign) return undefined
     const share = this.scouting.work + 25 * thresholds.portion + 2 * workOf(statistics)
@@ -228,7 +227,8 @@ function withVerdictsBeyondBound(
   isUnknown: (name: string) => boolean,
 ): CheckReport {
   const found = all.flatMap(({ names, report: own }) => names.map((name) => [name, own.properties[name]] as const))
-  const isHolding = (name: string) => found.some(([other, { verdict, trace }]) => other === name && verdict === 'holds' && !trace)
+  const isHolding = (name: string) =>
+    found.some(([other, { verdict, trace }]) => other === name && verdict === 'holds' && !trace)
   const merged = withVerdictsOf(report, all, (name) => isUnknown(name) && isHolding(name))
   const told = found.flatMap(([name, { verdict, trace }]): [string, PropertyReport][] => {
     const known = merged.properties[name]

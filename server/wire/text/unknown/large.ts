@@ -25,7 +25,9 @@ export const largeSpace: Rule = (situation) => {
     smallerModel(situation) ??
     higher ?? {
       cause: remainderText(limit, situation),
-      step: l10n.t('Bound the model with `within`, or lower its budgets.'),
+      step: situation.isLiveness
+        ? l10n.t('Check fewer nodes, or lower the budgets.')
+        : l10n.t('Bound the model with `within`, or lower its budgets.'),
     }
   )
 }
