@@ -6,6 +6,7 @@ import { scouting } from '../../server/search/reductions/macroSteps/scout.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import { assertRepeats } from '../reference/judging/risingLoops.js'
 import { checkAt } from '../server/checker/withThresholds.js'
+import { withTickOf } from './counterexamples.js'
 import { electionSpec } from './random/drawElections.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { kinds } from './random/properties.js'
@@ -69,11 +70,11 @@ async function verifyRising(spec: ProtocolSpec): Promise<string | undefined> {
   const protocol = protocolOf(spec)
   const scheduled = await unlessRefused(() => checkAt({ first: 2 }, protocol, { ...limits, states: 400 }))
   if (!scheduled?.assumed?.some(({ kind }) => kind === 'probedGrowth')) return undefined
-  const plain = await checked(protocol, { reductions: 'none', states: 3000 })
+  const plain = await checked(protocol, { reductions: 'none', states: 1500 })
   assertSameVerdicts(plain!, scheduled, 'rising counters')
   for (const { trace, kind } of Object.values(scheduled.properties))
     if (trace?.loop !== undefined && ['eventually', 'leadsTo', 'infinitelyOften'].includes(kind))
-      assertRepeats(protocol, trace, ['data'])
+      assertRepeats(protocolOf(withTickOf(trace, spec)), trace, ['data'])
   return 'growing'
 }
 

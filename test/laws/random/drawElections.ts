@@ -29,7 +29,7 @@ export const electionSpec: fc.Arbitrary<ProtocolSpec> = fc
     ofCandidate: fc.array(fc.oneof(rule('a', [adopt], [answer]), rule('b', [], [adopt], [advance])), { maxLength: 2 }),
     ofVoter: fc.array(rule('a', [adopt, answer], [answer], [adopt], [advance]), { minLength: 1, maxLength: 2 }),
     voterTimeouts: fc.constantFrom([], [], [timeout([advance])], [timeout([advance, ask])]),
-    timing: fc.constantFrom(synchronous({ delta: 10 }), synchronous({ delta: 0 }), asynchronous),
+    timing: fc.constantFrom(synchronous({ delta: 10, tick: 10 }), synchronous({ delta: 0, tick: 10 }), asynchronous),
     network: fc.constantFrom({}, { order: 'fifo' as const }, { loss: 'unbounded' as const }),
     fairness: fc.constantFrom({}, { deliveries: 'strong' as const }),
     faults: fc.constantFrom({}, {}, { crash: { max: 1, restart: false } }),

@@ -196,7 +196,7 @@ test('with random timeouts, tied candidates are elected with probability 1', asy
   const pair = protocol({
     name: 'pair',
     nodes: { server: { machine: member, count: 2 } },
-    timing: synchronous({ delta: 10 }),
+    timing: synchronous({ delta: 10, tick: 10 }),
     delays: { election: uniform(30, 60) },
     properties: ({ eventually }) => ({
       elected: eventually(({ server }) => server.some((node) => node.matches('leader'))),

@@ -148,7 +148,8 @@ const cases: Record<string, Case> = {
     next: () => checked(beats.with({ network: { duplication: 'unbounded' } }), {}),
   },
   'a bound, beside a violation': {
-    report: () => checked(bounded, {}),
+    // With its strategies, the check would show that `stays` holds without the bound.
+    report: () => checked(bounded, { reductions: 'none' }),
     says: [
       /^Not reached in 5 states inside the bound\.\n.*`total ≤ 4`\.\nRaise that bound to 8\.$/,
       /\nThe bound `total ≤ 4` cuts runs short.*\nReplace that bound with a guard/,
