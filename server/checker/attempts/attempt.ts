@@ -83,7 +83,15 @@ export interface FollowUp {
   onReport?(report: CheckReport): Proposals
 }
 
-export type StrategyName = 'messageSets' | 'proofs' | 'macroSteps' | 'deadMessages' | 'symmetry' | 'rising' | 'hunt' | 'variants'
+export type StrategyName =
+  | 'messageSets'
+  | 'proofs'
+  | 'macroSteps'
+  | 'deadMessages'
+  | 'symmetry'
+  | 'rising'
+  | 'hunt'
+  | 'variants'
 
 /** The scheduler of an attempt, as rules see it. */
 export interface Scheduling {
