@@ -58,6 +58,12 @@ export interface Network<Role extends string = string> {
     ])[]
     /** How often a connection between running nodes may break in a run. Default: never. */
     readonly breaks?: Budget
+    /**
+     * Whether a new connection may reach a node before it has learnt that the old one broke, as with real sockets. The
+     * node then sends on the new one. The rest of the old one may arrive at any later time, or never, and its
+     * `disconnected` has `replaced: true`. Connections to a {@link service} never overlap. Default: false.
+     */
+    readonly overlap?: boolean
   }
 }
 

@@ -6,7 +6,9 @@ import { propertiesOf } from '../properties/index.js'
 import type { Search } from '../search/index.js'
 import {
   budgetedTimers,
+  canOverlap,
   clockOf,
+  connectedPairs,
   connectedPeers,
   type Logic,
   type Model,
@@ -115,12 +117,21 @@ function* ofFailedCalls({ nodes }: Protocol): Iterable<Assumption> {
   }
 }
 
-function* ofConnections({ network: { connections } }: Protocol, can: Can): Iterable<Assumption> {
+function* ofConnections(protocol: Protocol, can: Can): Iterable<Assumption> {
+  const { connections } = protocol.network
   if (!connections) return
   const { between, breaks } = connections
   const max = breaks === 'unbounded' ? breaks : breaks?.max
-  yield { kind: 'connections', between }
+  const overlap = overlapOf(protocol, Boolean(max || protocol.faults.crash?.max))
+  yield { kind: 'connections', between, ...(overlap && { overlap }) }
   if (max && can('breaks')) yield { kind: 'breaks', max }
+}
+
+function overlapOf(protocol: Protocol, mayBreak: boolean): AssumptionOf<'connections'>['overlap'] {
+  const overlaps = canOverlap(protocol)
+  const possible = connectedPairs(protocol).map(([a, b]) => overlaps(a, b))
+  if (protocol.network.connections?.overlap) return possible.includes(false) ? 'not of services' : 'all'
+  return mayBreak && possible.includes(true) ? 'none' : undefined
 }
 
 /** Does every message travel on a connection? Then a crash holds none back, and may lose the last ones of a step. */

@@ -66,6 +66,11 @@ function faultsLeftOut(protocol: Protocol): Variation[] {
       'one broken connection',
       { network: withBreaks(network, 1) },
     ],
+    [
+      network.connections && !network.connections.overlap && [network.connections.breaks, faults.crash].some(allows),
+      'overlapping connections',
+      { network: { connections: { ...network.connections, overlap: true } } },
+    ],
     [hasPeers && !allows(faults.partition), 'one partition', { faults: { partition: once } }],
     [!allows(faults.crash), 'one crash', { faults: { crash: once } }],
     [

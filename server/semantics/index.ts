@@ -70,11 +70,18 @@ export { watchLateEvents } from './effects/lateEvents.js'
 export { decidersOf, readBy } from './effects/sharedState.js'
 export { isSkipped } from './effects/skipped.js'
 export { skippedWarnings } from './effects/skippedWarnings.js'
-export { connectedPairs, connectedPeers, type LinkQueues, refuseConnections } from './environment/connections.js'
+export { changeByDelivery, currentStart } from './environment/connectionQueue.js'
+export {
+  canOverlap,
+  connectedPairs,
+  connectedPeers,
+  type LinkQueues,
+  refuseConnections,
+} from './environment/connections.js'
 export { inputsOf } from './environment/inputs.js'
 export { messagesView } from './environment/messagesView.js'
 export { continuesStep, heldIn, isHeldWrite, isNameOfHeld, midStepOf, withMidStep } from './environment/midStep.js'
-export { emptyMailbox, nowhere } from './environment/network.js'
+export { type Envelope, emptyMailbox, nowhere } from './environment/network.js'
 export { faultBudgets, slot } from './environment/surroundings.js'
 export { mayHit, Topology } from './environment/topology.js'
 export {

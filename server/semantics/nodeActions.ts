@@ -55,7 +55,7 @@ export interface SuccessorSink {
 export class NodeActions extends LoadedState {
   /**
    * True if the last expanded state allows a delivery, timer, input, restart, join, heal or tick. Otherwise it is stuck.
-   * A delivery of a message that has arrived before does not count. A timer whose budget is spent does.
+   * An optional delivery, such as a duplicate, does not count. A timer whose budget is spent does.
    */
   progress = false
   /** Bit mask of the nodes whose actions are skipped. */
@@ -213,9 +213,9 @@ export class NodeActions extends LoadedState {
     const recovers = surroundings.downSlot !== undefined && !this.model.localStates.all[local].isReachable
     const delivered = recovers ? surroundings.afterRecovery(now) : now
     for (let i = 0; i < moves.length; i++) {
-      const { envelope, position, operand, isLast, from, without, after, arrived, step } = moves[i]
+      const { envelope, position, operand, isLast, from, without, after, isOptional, step } = moves[i]
       if (step !== undefined && !(keep && step.silent) && !(partition?.blocks(from, node) ?? false)) {
-        if (!arrived) this.progress = true
+        if (!isOptional) this.progress = true
         step.taken = true
         configuration[node] = step.next
         const changed = step.next === local ? 0 : componentBit(node)

@@ -1,4 +1,13 @@
-import { ActionKind, type CodedAction, type LinkQueues, type Model, nowhere, type Step } from '../semantics/index.js'
+import {
+  ActionKind,
+  type CodedAction,
+  changeByDelivery,
+  currentStart,
+  type LinkQueues,
+  type Model,
+  nowhere,
+  type Step,
+} from '../semantics/index.js'
 import { toJson } from '../wire/text/json.js'
 import type { TraceMessage } from '../wire/trace/trace.js'
 
@@ -78,7 +87,7 @@ export class MessagesInFlight {
 
   /** Takes a message out of its mailbox. @param stays whether a copy stays in the network @returns id of the message */
   take(envelope: number, position: number, stays: boolean): string {
-    const { from, to, isNotice } = this.model.envelopes.all[envelope]
+    const { from, to } = this.model.envelopes.all[envelope]
     const mailbox = this.#mailboxes[to]
     const isEqual = (message: InFlight) => message.envelope === envelope
     const { mailboxes, observations } = this.model
@@ -86,17 +95,36 @@ export class MessagesInFlight {
     const found = observations.followsMessages ? mailbox.findLastIndex(isEqual) : mailbox.findIndex(isEqual)
     const index = mailboxes.discipline === 'fifo' ? position : found
     const { id } = mailbox[index]
-    if (!stays) mailbox.splice(index, 1)
+    if (this.model.connections?.carries(envelope)) this.#takeFromConnection(from, to, mailbox[index])
+    else if (!stays) mailbox.splice(index, 1)
     else if (mailboxes.marksArrivals) {
       mailbox[index] = { id, envelope: this.model.envelopes.arrived(envelope) }
       mailbox.splice(0, mailbox.length, ...this.#distinct(mailbox))
     }
-    if (isNotice)
-      this.#lose(
-        to,
-        this.#queue(from, to).filter((message) => mailbox.indexOf(message) < index),
-      )
     return id
+  }
+
+  #takeFromConnection(from: number, to: number, taken: InFlight): void {
+    const { envelopes } = this.model
+    const queue = this.#queue(from, to)
+    const queued = queue.map(({ envelope }) => envelopes.all[envelope])
+    const { lost, replaced = -1 } = changeByDelivery(queued, queue.indexOf(taken))
+    this.#mailboxes[to] = this.#mailboxes[to]
+      .filter((message) => message !== taken)
+      .map((each) => (each === queue[replaced] ? { ...each, envelope: envelopes.replaced(each.envelope) } : each))
+    this.#lose(to, queue.slice(...lost))
+  }
+
+  /** Says on which connection a message arrives, if that is not the one that its receiver uses. Otherwise empty. */
+  connectionText(envelope: number, position: number): string {
+    const { envelopes } = this.model
+    const { from, to, isNotice } = envelopes.all[envelope]
+    if (isNotice || !envelopes.overlaps(from, to)) return ''
+    const queue = this.#queue(from, to)
+    const queued = queue.map((message) => envelopes.all[message.envelope])
+    const index = queue.indexOf(this.#mailboxes[to][position])
+    if (index < currentStart(queued)) return ' on the old connection'
+    return queued[index - 1]?.isReplaced === false ? ' on a new connection, before it learns of the break' : ''
   }
 
   /** Messages in flight, by receiver. */

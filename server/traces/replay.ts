@@ -456,9 +456,10 @@ export class Replay implements Replayed {
       case 'duplicate': {
         // In a network that is a set, a delivered message stays in the network, as it does with a duplicate.
         const type = model.mailboxes.discipline === 'set' ? 'duplicate' : action.type
+        const remark = type === 'duplicate' ? copyStays() : this.messages.connectionText(a, indexIn(b))
         const message = this.messages.take(a, indexIn(b), type === 'duplicate')
         const handled = step !== undefined && !step.isIgnored
-        const text = this.#arrivalText(a, handled, was, became) + (type === 'duplicate' ? copyStays() : '')
+        const text = this.#arrivalText(a, handled, was, became) + remark
         return { action: { type, message, node: action.node, handled }, text }
       }
       case 'lose': {

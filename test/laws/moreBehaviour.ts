@@ -34,6 +34,8 @@ export function moreFaults(spec: ProtocolSpec): Widenings {
       connections &&
       connections.breaks !== 'unbounded' &&
       withNetwork({ connections: { ...connections, breaks: larger(connections.breaks) } }),
+    'overlapping connections':
+      connections && !connections.overlap && withNetwork({ connections: { ...connections, overlap: true } }),
     'more partitions': withFaults({ partition: { ...partition, max: (partition?.max ?? 0) + 1 } }),
     'more shapes of partitions':
       partition && withFaults({ partition: { ...partition, shape: ['halves', 'isolate', 'one-way', 'bridge'] } }),

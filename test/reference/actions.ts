@@ -84,8 +84,10 @@ function compute(protocol: Protocol, state: GlobalState): Successor[] {
 }
 
 /** Does the action let the protocol go on? A fault that merely may happen does not. */
-export const isProgress = ({ action, envelope }: Successor) =>
-  ['deliver', 'timer', 'input', 'restart', 'join', 'heal', 'tick'].includes(action.type) && !envelope?.arrived
+export const isProgress = ({ action, envelope, isOptional }: Successor) =>
+  !isOptional &&
+  ['deliver', 'timer', 'input', 'restart', 'join', 'heal', 'tick'].includes(action.type) &&
+  !envelope?.arrived
 
 /** A message that can be delivered, and the step that its receiver takes. */
 interface Delivery {
@@ -101,7 +103,9 @@ function deliverable(protocol: Protocol, state: GlobalState): Delivery[] {
   for (const [position, envelope] of network.entries()) {
     const { from, to, event } = envelope
     const behind = (other: Envelope) =>
-      fifo ? other.from === from && other.to === to : keyOf(other) === keyOf(envelope)
+      fifo
+        ? other.from === from && other.to === to && waitsFor(protocol, network, envelope, other)
+        : keyOf(other) === keyOf(envelope)
     const isCut = state.blocked.some((link) => link[0] === from && link[1] === to)
     if (!envelope.isNotice && (isCut || network.slice(0, position).some(behind))) continue
     const before = state.nodes[to]!
@@ -124,6 +128,38 @@ function deliverable(protocol: Protocol, state: GlobalState): Delivery[] {
   return found
 }
 
+/** Which connection of its link a message in flight has used, as its receiver sees it. */
+function connectionOf(network: readonly Envelope[], envelope: Envelope): 'old' | 'current' | 'new' {
+  if (envelope.isOld) return 'old'
+  return isUnaware(network.slice(0, network.indexOf(envelope)), envelope.to, envelope.from) ? 'new' : 'current'
+}
+
+/** Must a message wait for an earlier one of its link? */
+const waitsFor = (protocol: Protocol, network: readonly Envelope[], later: Envelope, earlier: Envelope): boolean =>
+  !protocol.network.connections?.overlap || connectionOf(network, later) === connectionOf(network, earlier)
+
+/** The delivery of a message on a connection, with what it does to the other messages of its link. */
+function onConnection(network: readonly Envelope[], envelope: Envelope) {
+  const own = connectionOf(network, envelope)
+  const sentOn = (connection: string) =>
+    network.filter(
+      (other) =>
+        other.from === envelope.from && other.to === envelope.to && connectionOf(network, other) === connection,
+    )
+  const gone = [envelope, ...(envelope.isNotice ? sentOn(own) : []), ...(own === 'new' ? sentOn('old') : [])]
+  const replaced = own === 'new' ? sentOn('current') : []
+  const aged = (other: Envelope): Envelope => ({
+    ...other,
+    event: other.isNotice ? ({ type: 'disconnected', replaced: true } as EventObject) : other.event,
+    isOld: true,
+  })
+  return {
+    rest: network.flatMap((other) => (gone.includes(other) ? [] : replaced.includes(other) ? aged(other) : other)),
+    isOptional: own !== 'current',
+    overtaken: envelope.isNotice && own === 'current' ? sentOn(own) : replaced,
+  }
+}
+
 /** The delivery of a message, and its duplicate (which leaves a copy in flight) if the budget allows one. */
 function delivered(protocol: Protocol, state: GlobalState, { envelope, position, taken }: Delivery): Successor[] {
   const { network, budgets } = state
@@ -135,9 +171,9 @@ function delivered(protocol: Protocol, state: GlobalState, { envelope, position,
     envelope,
   })
   if (isSet(protocol)) return [happens('deliver', { ...state, network: arrivedIn(protocol, network, position) })]
-  if (envelope.isNotice) {
-    const rest = network.filter((other, at) => at > position || other.from !== from || other.to !== to)
-    return [happens('deliver', { ...state, network: rest })]
+  if (isConnected(protocol, from, to)) {
+    const { rest, ...traits } = onConnection(network, envelope)
+    return [{ ...happens('deliver', { ...state, network: rest }), ...traits }]
   }
   const kept = { ...state, budgets: { ...budgets, duplication: budgets.duplication - 1 } }
   return [

@@ -27,6 +27,8 @@ export interface Envelope {
   readonly arrived?: boolean
   /** Does it tell of a broken connection? */
   readonly isNotice?: true
+  /** Does it belong to a connection that a newer one has replaced? */
+  readonly isOld?: true
 }
 
 export type Link = readonly [from: NodeId, to: NodeId]
@@ -235,7 +237,7 @@ export const noticeFor = (node: NodeId, peer: NodeId): Envelope => ({
 
 /** Has a node yet to learn that its connection to a peer has broken? */
 export const isUnaware = (network: readonly Envelope[], node: NodeId, peer: NodeId): boolean =>
-  network.some(({ from, to, isNotice }) => isNotice && to === node && from === peer)
+  network.some(({ from, to, isNotice, isOld }) => isNotice && !isOld && to === node && from === peer)
 
 /** Is the network a set, in which every message that was sent stays? */
 export const isSet = ({ network }: Protocol) => network.order === 'unordered' && network.duplication === 'unbounded'

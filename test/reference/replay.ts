@@ -109,9 +109,12 @@ const decoded = ({ from, to, event }: TraceMessage) => ({
  * Messages in flight: a multiset, or a set if the network is one. Traces do not contain the remaining time of messages.
  */
 function contents(protocol: Protocol, network: readonly Pick<Envelope, 'from' | 'to' | 'event'>[]): unknown {
-  const keys = network.map(({ from, to, event }) => keyOf({ from, to, event })).sort()
+  const keys = network.map(({ from, to, event }) => keyOf({ from, to, event: asSent(event) })).sort()
   return isSet(protocol) ? new Set(keys) : keys
 }
+
+/** A trace has a notice as it was sent, before its connection was replaced. */
+const asSent = (event: object): object => (Object(event).type === 'disconnected' ? { type: 'disconnected' } : event)
 
 /** In a timed set of messages, messages vanish with time, and two can become equal. A trace does not show which. */
 const vanishes = (protocol: Protocol) => isSet(protocol) && protocol.timing.kind !== 'asynchronous'
@@ -164,7 +167,7 @@ function describe(action: Action): unknown {
         type: action.type,
         to: action.node,
         from: action.from,
-        event: unstamped(action.message),
+        event: asSent(unstamped(action.message)),
       }
     case 'lose':
       return {

@@ -10,6 +10,10 @@ export interface Successor {
   readonly before?: GlobalState
   /** The message that is delivered or lost. */
   readonly envelope?: Envelope
+  /** True for a delivery on a connection that its receiver does not use: not yet, or not any more. */
+  readonly isOptional?: boolean
+  /** Messages that a delivery has made void, or that need no longer arrive after it. */
+  readonly overtaken?: readonly Envelope[]
   /** The timer that fires. */
   readonly timer?: Timer
   /** The declaration of the input, by its index in its role's list, and the fairness that it declares. */

@@ -31,7 +31,11 @@ export type NodeId = string
 export type Message<E extends EventObject> = E extends EventObject ? E & { from: NodeId } : never
 
 /** Tells a node that its connection to the node `from` has broken: see `network.connections`. */
-export type Disconnected = Message<{ type: 'disconnected' }>
+export type Disconnected = Message<{
+  type: 'disconnected'
+  /** Set if the node already uses a newer connection to `from`, which only `connections.overlap` allows. */
+  replaced?: true
+}>
 
 /** @param connected the nodes to which the receiver has a connection. From others, this is an ordinary message. */
 export const isDisconnected = (event: EventObject, connected: readonly NodeId[]): event is Disconnected =>

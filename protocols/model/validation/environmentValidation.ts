@@ -155,6 +155,7 @@ const network = (ends: Names): Fields<Network> => ({
       listOf(nameOf(ends))(value, path, fail)
     }),
     breaks: budget,
+    overlap: flag,
   }),
 })
 

@@ -36,7 +36,11 @@ const phrases: { readonly [K in keyof Part]?: (change: Part[K] & {}) => string |
   loss: (budget) => budgetText(budget, 'loss', 'losses'),
   duplication: (budget) => budgetText(budget, 'duplicate', 'duplicates'),
   links: () => 'other links',
-  connections: ({ breaks }) => (breaks ? budgetText(breaks, 'broken connection', 'broken connections') : 'connections'),
+  connections: ({ breaks, overlap }) => {
+    const broken = breaks && budgetText(breaks, 'broken connection', 'broken connections')
+    if (overlap) return broken ? `${broken} with overlap` : 'overlapping connections'
+    return broken ?? 'connections'
+  },
   crash: ({ max, maxDown, nodes, restart, midStep, losesMessages }) =>
     [
       `${max === undefined ? 'crashes' : amount(max, 'crash', 'crashes')}${ofNodes(nodes)}`,

@@ -9,6 +9,7 @@ import {
   actorOf,
   type CodedAction,
   changeTimers,
+  currentStart,
   findStep,
   indexIn,
   type Step,
@@ -136,14 +137,34 @@ export class Obligations implements SuccessorSink {
     if (kind === ActionKind.lose) return this.#lost(a, index)
     if (kind === ActionKind.timer)
       return this.#owe(labels.ofTimer(a, localStates.all[this.#configuration[a]].timers[index], this.#unshift))
+    // Overlapping connections must hide no fair run, so what they add is never owed.
+    if (kind === ActionKind.deliver && this.#isOptional(a, index)) return this.#settledByOptional(a, index)
     if (kind === ActionKind.deliver && mailboxes.discipline === 'fifo' && labels.levelOfMessage(a) !== 'none')
       this.#moving.push(this.#linkOf(a))
     const own = this.#owe(labels.ofAction(kind, a, index, this.#unshift))
     if (kind !== ActionKind.deliver || !envelopes.all[a].isNotice) return own
     // A notice loses the messages that it overtakes. Only the first of them was owed.
     const mailbox = this.#network[envelopes.all[a].to]
-    const [first] = mailboxes.positionsFrom(mailbox, envelopes.all[a].from)
+    const positions = mailboxes.positionsFrom(mailbox, envelopes.all[a].from)
+    const first = positions[currentStart(mailboxes.envelopesAt(mailbox, positions))]
     return first === index ? own : joined(own, this.#lost(mailboxes.at(mailbox, first), first))
+  }
+
+  #isOptional(envelope: number, position: number): boolean {
+    const { mailboxes, envelopes, connections } = this.successors.model
+    return connections !== undefined && mailboxes.isOptional(this.#network[envelopes.all[envelope].to], position)
+  }
+
+  /** A message that opens a new connection also settles the notice of the old one, and what was owed on it. */
+  #settledByOptional(envelope: number, position: number): readonly number[] {
+    const { mailboxes, envelopes } = this.successors.model
+    const mailbox = this.#network[envelopes.all[envelope].to]
+    const positions = mailboxes.positionsFrom(mailbox, envelopes.all[envelope].from)
+    const first = positions[currentStart(mailboxes.envelopesAt(mailbox, positions))]
+    const own = this.labels.ofMessage(envelope, this.#unshift)
+    if (first === undefined || position < first) return own
+    const notice = this.labels.ofMessage(mailboxes.at(mailbox, position - 1), this.#unshift)
+    return joined(joined(own, notice), this.#lost(mailboxes.at(mailbox, first), first))
   }
 
   #owe(labels: readonly number[]): readonly number[] {

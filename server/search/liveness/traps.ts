@@ -112,16 +112,23 @@ export class FaultlessGraph extends StateGraph {
 
   /** A step that a bound or a limit cuts has the target -1. */
   edgesOf(state: number): { action: CodedAction; target: number }[] {
-    const { envelopes } = this.search.model
     const found = []
     for (let edge = this.expand(state) - 1; edge >= 0; edge--) {
       const action = this.actionAt(edge)
-      const { kind, a } = action
-      const isDuplicate = kind === ActionKind.deliver && envelopes.all[a].arrived
-      if (isDuplicate || isFault(kind) || this.#isFailure(state, action) || this.#choosesFault(state, action)) continue
+      if (isFault(action.kind) || this.#isOptional(state, action)) continue
+      if (this.#isFailure(state, action) || this.#choosesFault(state, action)) continue
       found.push({ action, target: this.targets[edge] })
     }
     return found
+  }
+
+  #isOptional(state: number, { kind, a, b }: CodedAction): boolean {
+    if (kind !== ActionKind.deliver) return false
+    const { model, successors } = this.search
+    const { from, to, arrived } = model.envelopes.all[a]
+    if (!model.envelopes.overlaps(from, to)) return arrived
+    this.search.load(state)
+    return model.mailboxes.isOptional(successors.network[to], indexIn(b))
   }
 
   #isFailure(state: number, { kind, a, b }: CodedAction): boolean {

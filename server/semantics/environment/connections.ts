@@ -2,10 +2,11 @@
  * Connections need no state besides the queues of a fifo network. A break puts a *notice*, the event `disconnected`, at
  * the end of the queue to each end. So an end has not learnt of a break exactly while a notice is on its way to it.
  * Messages ahead of a notice belong to the broken connection: the notice may overtake them, and then they are lost.
- * Messages behind it wait for the next connection.
+ * Messages behind it belong to the next connection. They wait, unless connections overlap: see connectionQueue.ts.
  */
 import { nodesOf, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { mayCommunicate } from '../../../protocols/model/roles/asyncRoles.js'
+import { asyncTraitsOf, mayCommunicate } from '../../../protocols/model/roles/asyncRoles.js'
+import { noticeIndex } from './connectionQueue.js'
 import type { Envelopes } from './network.js'
 import { mayHit, Topology } from './topology.js'
 
@@ -45,6 +46,16 @@ export function connectedPeers(protocol: Protocol): ReadonlySet<number>[] {
   return peers
 }
 
+/**
+ * Can two connected nodes have overlapping connections? A service cannot: it keeps calls and transactions by the name
+ * of the caller, so it would confuse those of two connections, which a real database never does.
+ */
+export function canOverlap(protocol: Protocol): (a: number, b: number) => boolean {
+  const peers = connectedPeers(protocol)
+  const isService = nodesOf(protocol).map(({ role }) => asyncTraitsOf(protocol.nodes[role].machine)?.service)
+  return (a, b) => peers[a].has(b) && !isService[a] && !isService[b]
+}
+
 export class Connections {
   readonly pairs: readonly Pair[]
 
@@ -61,9 +72,9 @@ export class Connections {
     return this.envelopes.peers[from].has(to)
   }
 
-  /** Index of the notice in the queue of a link; -1 if there is none. */
+  /** Index of the notice that the current connection of a link has broken; -1 if there is none. */
   noticeIn(links: LinkQueues, from: number, to: number): number {
-    return links.queue(from, to).findIndex((envelope) => this.envelopes.all[envelope].isNotice)
+    return noticeIndex(links.queue(from, to).map((envelope) => this.envelopes.all[envelope]))
   }
 
   /** Loses a message that has just been sent, if its sender still uses a broken connection or its receiver is down. */

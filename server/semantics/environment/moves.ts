@@ -24,8 +24,8 @@ export interface Move {
   readonly after: number
   /** True if the message must be delivered before time passes. */
   readonly due: boolean
-  /** True if a delivery is a duplicate, because the message has arrived before. */
-  readonly arrived: boolean
+  /** See {@link Mailboxes.isOptional}. */
+  readonly isOptional: boolean
   /**
    * Step of the receiver on the message. `undefined` if the message cannot be delivered: the node has crashed or still
    * sends the messages of its last step, or the message is not at the head of its queue.
@@ -76,8 +76,10 @@ export class Moves {
     const { mailboxes, localStates, envelopes } = this
     const { isReachable, isSending } = localStates.all[local]
     const envelope = mailboxes.at(mailbox, position)
-    const { from, content, order, arrived, isNotice } = envelopes.all[envelope]
+    const { from, to, content, order, isNotice } = envelopes.all[envelope]
     const without = mailboxes.without(mailbox, position)
+    const isPlain = mailboxes.discipline !== 'set' && !isNotice && !envelopes.overlaps(from, to)
+    const isDeliverable = mailboxes.deliverable(mailbox, position)
     const move: Move = {
       envelope,
       position,
@@ -85,11 +87,11 @@ export class Moves {
       isLast: true,
       from: isNotice ? localStates.all[local].node : from,
       without,
-      after: mailboxes.discipline === 'set' || isNotice ? mailboxes.afterDelivery(mailbox, position) : without,
+      after: isPlain || !isDeliverable ? without : mailboxes.afterDelivery(mailbox, position),
       due: envelopes.isDue(envelope),
-      arrived,
+      isOptional: mailboxes.isOptional(mailbox, position),
       step:
-        delivers && (isReachable || order) && !isSending && mailboxes.deliverable(mailbox, position)
+        delivers && (isReachable || order) && !isSending && isDeliverable
           ? localStates.onMessage(local, content)
           : undefined,
     }

@@ -9,6 +9,7 @@ import { getOrMake } from '../../wire/collections.js'
 import { PairMemo } from '../interning/pairMemo.js'
 import { SequenceTable } from '../interning/sequenceTable.js'
 import type { CanonicalValues } from '../values/values.js'
+import { changeByDelivery, isCurrent } from './connectionQueue.js'
 
 /** A message from one node to another. `from` and `to` are node indices. */
 export interface Envelope {
@@ -22,6 +23,8 @@ export interface Envelope {
   readonly order: 'boot' | 'retire' | undefined
   /** Does it tell the receiver that its connection to the sender has broken? See connections.ts. */
   readonly isNotice: boolean
+  /** Is it the notice of a connection that a newer one has replaced? See connectionQueue.ts. */
+  readonly isReplaced: boolean
   /** Id of the same envelope without its remaining time. Steps send and receive these untimed envelopes. */
   readonly content: number
   /** Ticks that are left to deliver the message. `undefined` outside the network, and in an asynchronous model. */
@@ -50,6 +53,7 @@ export class Envelopes {
    * @param arrives can a message from one node reach another? If not, it vanishes.
    * @param delta ticks within which a message arrives; `undefined` in an asynchronous model
    * @param peers for each node, the nodes to which it has a connection
+   * @param overlaps may the connections between two nodes overlap?
    */
   constructor(
     readonly values: CanonicalValues,
@@ -57,6 +61,7 @@ export class Envelopes {
     readonly arrives: (from: number, to: number) => boolean,
     readonly delta: number | undefined,
     readonly peers: readonly ReadonlySet<number>[],
+    readonly overlaps: (from: number, to: number) => boolean,
   ) {}
 
   /**
@@ -69,13 +74,15 @@ export class Envelopes {
     let number = byReceiver[to]
     if (number === undefined) {
       number = this.all.length
+      const isNotice = message.type === 'disconnected' && this.peers[from].has(to)
       this.all.push({
         from,
         to,
         event: value as EventObject,
         sent: this.values.of(message).value as EventObject,
         order: orderOf(message),
-        isNotice: message.type === 'disconnected' && this.peers[from].has(to),
+        isNotice,
+        isReplaced: isNotice && 'replaced' in message,
         content: number,
         left: undefined,
         arrived: false,
@@ -112,6 +119,12 @@ export class Envelopes {
   arrived(envelope: number): number {
     const { content, left } = this.all[envelope]
     return this.#variant(content, left, true)
+  }
+
+  /** Id of a notice after a newer connection has replaced the broken one. */
+  replaced(notice: number): number {
+    const { from, to, sent } = this.all[notice]
+    return this.intern(from, to, { ...sent, replaced: true } as EventObject)
   }
 
   /** In a network that is a set: would an equal message that is sent now merge with this one? */
@@ -181,14 +194,31 @@ export class Mailboxes {
   /**
    * Can the message at this position be delivered? In a fifo network, only the first message of each sender can. In
    * other networks, only the first of several equal messages counts, because delivering any of them is the same action.
-   * The notice of a broken connection may overtake.
+   * The notice of a broken connection may overtake. If connections overlap, so may the message behind it.
    */
   deliverable(mailbox: number, position: number): boolean {
     if (position === 0) return true
     const before = this.#contents.at(mailbox, position - 1)
     const here = this.#contents.at(mailbox, position)
     if (this.discipline !== 'fifo') return before !== here
-    return this.#envelopes[before].from !== this.#envelopes[here].from || this.#envelopes[here].isNotice
+    const ahead = this.#envelopes[before]
+    const { from, to, isNotice } = this.#envelopes[here]
+    return ahead.from !== from || isNotice || (ahead.isNotice && this.envelopes.overlaps(from, to))
+  }
+
+  /**
+   * May the delivery of the message at this position fail to happen, like a fault? That is so for a duplicate, and for
+   * a message of another connection than the one that its receiver uses.
+   */
+  isOptional(mailbox: number, position: number): boolean {
+    const { from, to, arrived } = this.#envelopes[this.at(mailbox, position)]
+    if (!this.envelopes.overlaps(from, to)) return arrived
+    const positions = this.positionsFrom(mailbox, from)
+    return !isCurrent(this.envelopesAt(mailbox, positions), positions.indexOf(position))
+  }
+
+  envelopesAt(mailbox: number, positions: readonly number[]): Envelope[] {
+    return positions.map((position) => this.#envelopes[this.at(mailbox, position)])
   }
 
   /**
@@ -235,16 +265,25 @@ export class Mailboxes {
 
   /** The mailbox after the message at the position is delivered. */
   afterDelivery(mailbox: number, position: number): number {
-    const { from, isNotice } = this.#envelopes[this.at(mailbox, position)]
-    if (isNotice) {
-      const upToNotice = this.positionsFrom(mailbox, from).filter((other) => other <= position)
-      return this.withoutAll(mailbox, upToNotice)
-    }
+    const { from, to, isNotice } = this.#envelopes[this.at(mailbox, position)]
+    if (isNotice || this.envelopes.overlaps(from, to)) return this.#afterDeliveryFrom(from, mailbox, position)
     if (this.discipline !== 'set') return this.without(mailbox, position)
     if (!this.marksArrivals) return mailbox
     const envelope = this.at(mailbox, position)
     const arrived = this.envelopes.arrived(envelope)
     return arrived === envelope ? mailbox : this.#insert(this.without(mailbox, position), arrived)
+  }
+
+  #afterDeliveryFrom(peer: number, mailbox: number, position: number): number {
+    const positions = this.positionsFrom(mailbox, peer)
+    const { lost, replaced } = changeByDelivery(this.envelopesAt(mailbox, positions), positions.indexOf(position))
+    const marked = replaced === undefined ? mailbox : this.#withReplaced(mailbox, positions[replaced])
+    return this.withoutAll(marked, [...positions.slice(...lost), position])
+  }
+
+  #withReplaced(mailbox: number, position: number): number {
+    const notice = this.envelopes.replaced(this.at(mailbox, position))
+    return this.#contents.with(this.without(mailbox, position), position, notice)
   }
 
   /** Does the mailbox hold a message with this content, whatever time the message has left? */

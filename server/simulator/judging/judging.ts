@@ -87,9 +87,9 @@ export class Judging {
         // A step with choices must not be cached, so add 2^32: `Judge` does not cache codes that large.
         const code = chooses ? action + 2 ** 32 : action
         if (!judge.knowsStep(before, code)) this.#step(before, code, { kind, a, b })
-        views.taken = none
-        views.put = none
       }
+      views.taken = none
+      views.put = none
       if (!judge.knowsState(configuration) && !isInPrefix) {
         for (const name of judge.state(configuration, state, currentMessages)) this.#decided(name)
       }

@@ -18,6 +18,8 @@ export type Happening = {
       readonly message: EventObject
       /** Marks a loss that `faults.crash.losesMessages` allows, and that therefore needs its crash. */
       readonly byCrash?: true
+      /** Number of broken connections whose notices the message has overtaken. */
+      readonly noticesAhead?: number
     }
   | { readonly type: 'timer'; readonly node: number; readonly timer: string }
   /** `asked`: request of a workload that the input belongs to. */

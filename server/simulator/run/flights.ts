@@ -83,8 +83,11 @@ export class Lanes {
     return lane !== undefined && lane[0] !== slot
   }
 
-  /** @returns slot of the message that has become the first of the link; `undefined` if none has */
-  remove(slot: number): number | undefined {
+  /**
+   * @param mayOvertake whether a message can be delivered from the middle of the link
+   * @returns slot of the message whose turn may have come; `undefined` if there is none
+   */
+  remove(slot: number, mayOvertake = false): number | undefined {
     const lane = this.#bySlot[slot]
     if (!lane) return undefined
     this.#bySlot[slot] = undefined
@@ -92,7 +95,8 @@ export class Lanes {
       lane.shift()
       return lane[0]
     }
-    lane.splice(lane.lastIndexOf(slot), 1)
-    return undefined
+    const index = lane.lastIndexOf(slot)
+    lane.splice(index, 1)
+    return mayOvertake ? lane[index] : undefined
   }
 }

@@ -413,7 +413,7 @@ export class Run {
     const { memory, setting } = this
     if (failure) this.judging.failures[node] = failure
     setting.watchers.causalities?.observed(node, observed, this.violate)
-    if (memory.judge.judgesSteps) memory.views.put = sent
+    if (memory.judge.judgesSteps) memory.views.put = [...memory.views.put, ...sent]
     for (let i = 0; i < sent.length; i++) this.traffic.send(sent[i])
     for (const event of observed) {
       this.meter?.observed(event, node)

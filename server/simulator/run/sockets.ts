@@ -1,5 +1,12 @@
 /** Connections in virtual time. The rules are those of a check; a connection breaks where its link loses a message. */
-import { ActionKind, type LinkQueues, type Model } from '../../semantics/index.js'
+import {
+  ActionKind,
+  changeByDelivery,
+  currentStart,
+  type Envelope,
+  type LinkQueues,
+  type Model,
+} from '../../semantics/index.js'
 import type { EventLog } from '../record/eventLog.js'
 import type { Flights } from './flights.js'
 import type { World } from './world.js'
@@ -16,6 +23,8 @@ interface Carrier {
   slotsOf(from: number, to: number): readonly number[]
   notify(notice: number): void
   discard(slot: number): void
+  /** Marks a notice as that of a replaced connection. */
+  replace(slot: number): void
 }
 
 export class Sockets implements LinkQueues {
@@ -43,11 +52,12 @@ export class Sockets implements LinkQueues {
   /** Stops a message, and with it those behind it. Its connection breaks as soon as the current step is over. */
   breakAt(slot: number): void {
     const { run, carrier } = this
-    const { from, to } = run.memory.model.envelopes.all[carrier.flights.envelope[slot]]
+    const { from, to } = this.#envelopeOf(slot)
     const version = ++carrier.flights.version[slot]
     run.later(run.now, () => {
       const isGone = carrier.flights.version[slot] !== version
-      if (isGone || carrier.slotsOf(from, to).indexOf(slot) < this.#rules.noticeIn(this, from, to)) return
+      const firstUnbroken = Math.max(currentStart(this.#queued(from, to)), this.#rules.noticeIn(this, from, to))
+      if (isGone || carrier.slotsOf(from, to).indexOf(slot) < firstUnbroken) return
       this.disconnect(Math.min(from, to), Math.max(from, to))
     })
   }
@@ -61,11 +71,50 @@ export class Sockets implements LinkQueues {
     run.judging.judge(ActionKind.disconnect, node, peer)
   }
 
-  /** Loses the messages ahead of a notice that arrives. */
-  overtake(slot: number): void {
-    const { from, to } = this.run.memory.model.envelopes.all[this.carrier.flights.envelope[slot]]
+  /** May the connections of a message's link overlap? */
+  overlaps(slot: number): boolean {
+    const { from, to } = this.#envelopeOf(slot)
+    return this.#rules.envelopes.overlaps(from, to)
+  }
+
+  /** May a message be delivered although it is not the first of its link? */
+  mayOvertake(slot: number): boolean {
+    const { from, to, isNotice } = this.#envelopeOf(slot)
+    if (isNotice || !this.overlaps(slot)) return isNotice
+    return this.#queued(from, to)[this.carrier.slotsOf(from, to).indexOf(slot) - 1].isNotice
+  }
+
+  /**
+   * Applies a delivery to the messages ahead of it.
+   *
+   * @returns number of notices that were ahead of it, which tells equal messages of two connections apart
+   */
+  beforeDelivery(slot: number): number {
+    const { from, to } = this.#envelopeOf(slot)
     const slots = this.carrier.slotsOf(from, to)
-    this.#discard(slots.slice(0, slots.indexOf(slot)))
+    const index = slots.indexOf(slot)
+    if (index === 0) return 0
+    const queued = this.#queued(from, to)
+    const { lost, replaced } = changeByDelivery(queued, index)
+    if (replaced !== undefined) this.#replace(slots[replaced])
+    this.#discard(slots.slice(...lost))
+    return queued.slice(0, index).filter(({ isNotice }) => isNotice).length
+  }
+
+  #replace(slot: number): void {
+    const { judge, views } = this.run.memory
+    const { envelope } = this.carrier.flights
+    if (judge.judgesSteps) views.taken = [...views.taken, envelope[slot]]
+    this.carrier.replace(slot)
+    if (judge.judgesSteps) views.put = [...views.put, envelope[slot]]
+  }
+
+  #envelopeOf(slot: number): Envelope {
+    return this.#rules.envelopes.all[this.carrier.flights.envelope[slot]]
+  }
+
+  #queued(from: number, to: number): Envelope[] {
+    return this.carrier.slotsOf(from, to).map((slot) => this.#envelopeOf(slot))
   }
 
   isUp(node: number): boolean {

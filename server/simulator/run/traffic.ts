@@ -35,6 +35,9 @@ interface ConnectedWorld extends SocketWorld {
   nextReading(node: number): number
 }
 
+/** If connections overlap, an end takes up to this many latencies to learn of a break, so its peer may be faster. */
+const maxLatenciesToLearn = 10
+
 export class Traffic {
   readonly flights = new Flights()
   readonly links: Links
@@ -81,6 +84,7 @@ export class Traffic {
         slotsOf: (from, to) => this.#lanes!.of(from * nodes.length + to),
         notify: (notice) => this.#notify(notice),
         discard: (slot) => this.#discard(slot),
+        replace: (slot) => this.#replace(slot),
       })
     this.#keeps = protocol.network.unhandled === 'keep'
     this.#parked = nodes.map(() => new Set())
@@ -139,7 +143,17 @@ export class Traffic {
     meter?.messages?.sent(memory.typeOf[notice], 0, from, to)
     this.run.setting.watchers.causalities?.sent(slot, from)
     this.#lanes!.add(slot, from * this.stations.length + to)
-    this.#schedule(this.arrive, this.#plainArrival(from, to), slot)
+    const latencies = this.sockets!.overlaps(slot) ? 1 + (maxLatenciesToLearn - 1) * this.#latency[from].unit() : 1
+    this.#schedule(this.arrive, now + Math.round(latencies * (this.#plainArrival(from, to) - now)), slot)
+  }
+
+  /** Marks a notice as replaced. Nothing is written to that connection any more, so half of these never arrive. */
+  #replace(slot: number): void {
+    const { memory } = this.run
+    const notice = memory.model.envelopes.replaced(this.flights.envelope[slot])
+    if (memory.typeOf[notice] === undefined) memory.register(notice)
+    this.flights.envelope[slot] = notice
+    if (this.#latency[memory.model.envelopes.all[notice].from].unit() < 0.5) this.flights.version[slot]++
   }
 
   #plainArrival(from: number, to: number): number {
@@ -164,10 +178,8 @@ export class Traffic {
     const { memory, now } = this.run
     const { from, to, order, isNotice } = memory.model.envelopes.all[this.flights.envelope[slot]]
     const passage = this.links.passage(from, to, now)
-    if (isNotice) {
-      this.sockets!.overtake(slot)
-      this.#deliver(slot)
-    } else if (passage === 'lose' || this.#isLostToCrash(this.flights.envelope[slot])) this.lose(slot)
+    if (isNotice) this.#deliver(slot)
+    else if (passage === 'lose' || this.#isLostToCrash(this.flights.envelope[slot])) this.lose(slot)
     else if (passage === 'wait') this.#hold(slot, this.#waits())
     else if (order) this.run.presence.obey(to, () => this.#deliver(slot))
     else if (!this.run.isUp(to)) this.#hold(slot, this.#waitsFor(to))
@@ -195,7 +207,7 @@ export class Traffic {
     }
     const envelope = flights.envelope[slot]
     if (envelope >= 0) {
-      if (this.#lanes?.isBlocked(slot)) this.#handled.add(slot)
+      if (this.#isBlocked(slot)) this.#handled.add(slot)
       this.#deliver(slot)
     } else {
       flights.remove(slot)
@@ -403,12 +415,16 @@ export class Traffic {
     return (envelope < 0 ? inputs[~envelope] : model.envelopes.all[envelope].sent).type
   }
 
+  #isBlocked(slot: number): boolean {
+    return Boolean(this.#lanes?.isBlocked(slot)) && !this.sockets?.mayOvertake(slot)
+  }
+
   #deliver(slot: number): void {
     const { flights, run } = this
     const { memory, meter, log } = run
     const envelope = flights.envelope[slot]
     const to = flights.to[slot]
-    if (this.#lanes?.isBlocked(slot)) {
+    if (this.#isBlocked(slot)) {
       this.#park(slot)
       return
     }
@@ -421,6 +437,7 @@ export class Traffic {
     const otherCopy = flights.otherCopy[slot]
     const kind = otherCopy === noCopy ? ActionKind.deliver : ActionKind.duplicate
     if (otherCopy !== noCopy) flights.otherCopy[otherCopy] = noCopy
+    const noticesAhead = this.sockets?.beforeDelivery(slot)
     this.#remove(slot)
     if (meter) {
       meter.deliveries?.delivered(!step.isIgnored, slot)
@@ -429,7 +446,7 @@ export class Traffic {
     run.setting.watchers.causalities?.received(slot, to)
     run.film?.message(0, memory.typeOf[envelope], memory.model.envelopes.all[envelope].from, to, slot)
     log.note(kind, run.now, to, memory.hashOf[envelope])
-    this.#record(kind === ActionKind.deliver ? 'deliver' : 'duplicate', envelope)
+    this.#record(kind === ActionKind.deliver ? 'deliver' : 'duplicate', envelope, noticesAhead)
     if (memory.judge.judgesSteps && otherCopy === noCopy) memory.views.taken = [...memory.views.taken, envelope]
     run.apply(to, step, kind, envelope, 0)
   }
@@ -439,17 +456,25 @@ export class Traffic {
     this.flights.remove(slot)
     if (!this.#lanes) return
     this.#handled.delete(slot)
-    const next = this.#lanes.remove(slot)
+    const next = this.#lanes.remove(slot, this.flights.envelope[slot] >= 0 && this.sockets?.overlaps(slot))
     if (next === undefined || !this.#parked[this.flights.to[next]].delete(next)) return
     this.#schedule(this.arrive, this.run.now, next)
   }
 
-  #record(type: 'deliver' | 'duplicate' | 'lose', envelope: number): void {
+  #record(type: 'deliver' | 'duplicate' | 'lose', envelope: number, noticesAhead = 0): void {
     const { log, memory, now } = this.run
     if (!log.recorded) return
     const { from, to, sent } = memory.model.envelopes.all[envelope]
     const byCrash = type === 'lose' && this.#isLostToCrash(envelope)
-    log.recorded.push({ at: now, type, from, to, message: sent, ...(byCrash && { byCrash }) })
+    log.recorded.push({
+      at: now,
+      type,
+      from,
+      to,
+      message: sent,
+      ...(byCrash && { byCrash }),
+      ...(noticesAhead > 0 && { noticesAhead }),
+    })
   }
 
   #isLostToCrash(envelope: number): boolean {

@@ -249,17 +249,22 @@ export class Schedule {
     message,
     picks,
     byCrash,
+    noticesAhead = 0,
   }: Happening & { readonly type: 'deliver' | 'duplicate' | 'lose' }) {
     const { mailboxes, envelopes, localStates, protocol } = this.model
     const { configuration, network } = this.successors
     const mailbox = network[to]
     let position = -1
+    let notices = 0
     for (let at = 0; at < mailboxes.count(mailbox); at++) {
       if (!mailboxes.deliverable(mailbox, at)) continue
-      const { from: sender, sent } = envelopes.all[mailboxes.at(mailbox, at)]
-      if (sender !== from || sent.type !== message.type) continue
+      const { from: sender, sent, isNotice } = envelopes.all[mailboxes.at(mailbox, at)]
+      if (sender !== from) continue
+      const isSameConnection = notices === noticesAhead
+      if (isNotice) notices++
+      if (sent.type !== message.type) continue
       if (position < 0) position = at
-      if (same(sent, message)) {
+      if (isSameConnection && same(sent, message)) {
         position = at
         break
       }

@@ -63,7 +63,12 @@ export type Assumption =
   | { kind: 'unboundedCrashes'; nodes?: readonly string[]; restart: boolean }
   | { kind: 'failedCalls'; role: string; max: number | 'unbounded' }
   | { kind: 'maxDown'; max: number }
-  | { kind: 'connections'; between?: readonly (readonly [string, string])[] }
+  | {
+      kind: 'connections'
+      between?: readonly (readonly [string, string])[]
+      /** Which connections may overlap. `undefined` if the option is off, and would make no difference. */
+      overlap?: 'all' | 'none' | 'not of services'
+    }
   | { kind: 'breaks'; max: number | 'unbounded' }
   | { kind: 'heldMessages'; until: 'restart' | 'heal'; mayBeLost: boolean }
   | { kind: 'losesMessages' }

@@ -33,6 +33,15 @@ interface Wording<Of> {
   readonly isStandIn?: true
 }
 
+const oneAtATime = 'both ends learn of a break or crash before the next connection opens'
+const overlapping = 'the next connection may open before an end has learnt of a break or crash'
+const overlapTexts = {
+  irrelevant: oneAtATime,
+  none: `${oneAtATime} (real sockets need not: set \`overlap: true\`)`,
+  all: overlapping,
+  'not of services': `${overlapping}, unless one end is a service`,
+}
+
 const probed = '(tested on samples, not proved)'
 
 /** In the order of a report: the nodes, then the most surprising. */
@@ -353,8 +362,10 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   maxDown: { text: ({ max }) => `${atMost(max, 'node')} down at once`, brief: ({ max }) => `≤ ${max} down at once` },
   breaks: { text: ({ max }) => atMost(max, 'broken connection'), brief: ({ max }) => upTo(max, 'broken connection') },
   connections: {
-    text: ({ between }) =>
-      `connections (${between?.map((pair) => pair.join(' ↔ ')).join(', ') ?? 'all nodes'}): both ends learn of a break or crash before the next connection opens`,
+    text: ({ between, overlap }) =>
+      `connections (${between?.map((pair) => pair.join(' ↔ ')).join(', ') ?? 'all nodes'}): ${overlapTexts[overlap ?? 'irrelevant']}`,
+    brief: ({ overlap }) =>
+      overlap === 'none' ? 'no overlapping connections' : overlap === 'not of services' && 'no overlap at services',
   },
   partition: {
     text: (cut) => `at most ${partitionsText(cut)}`,

@@ -72,4 +72,25 @@ export const semantics = {
     trap: 'test/server/semantics/traps/crashes.test.ts',
     test: 'tears between the synced value',
   },
+  replacedNoticeLosesAnswers: {
+    file: 'server/semantics/environment/connectionQueue.ts',
+    replace: 'isNotice && !isReplaced',
+    by: 'isNotice',
+    trap: 'test/server/semantics/traps/overlap.test.ts',
+    test: 'answers on the connection that has replaced',
+  },
+  replacedNoticeIsOwed: {
+    file: 'server/semantics/environment/connectionQueue.ts',
+    replace: 'index >= currentStart(queue) && (notice < 0 || index <= notice)',
+    by: 'notice < 0 || index <= notice',
+    trap: 'test/server/semantics/traps/overlap.test.ts',
+    test: 'need not arrive',
+  },
+  overtakingLosesOldMessages: {
+    file: 'server/semantics/environment/connectionQueue.ts',
+    replace: 'lost: [0, start], replaced',
+    by: 'lost: [0, index - 1], replaced',
+    trap: 'test/server/semantics/traps/overlap.test.ts',
+    test: 'each stays in order',
+  },
 }

@@ -69,8 +69,14 @@ export function assertFair(trace: Trace, spec: ProtocolSpec, fairness: Fairness)
     // The copy that a duplicate leaves is not owed, but it keeps its place at the head of the queue.
     const mayBeBehindCopy =
       spec.network.order === 'fifo' && steps.some(({ action }) => action.type === 'duplicate' && action.node === to)
+    // What is left of a replaced connection is not owed.
+    const mayBeReplaced = steps.some(({ text }) => new RegExp(`^${to} .* from ${from} on a new connection`).test(text))
     const mayWait =
-      mayBeBehindCopy || spec.network.unhandled === 'keep' || isBehind || !isFair(fairness.deliveries, message.type)
+      mayBeReplaced ||
+      mayBeBehindCopy ||
+      spec.network.unhandled === 'keep' ||
+      isBehind ||
+      !isFair(fairness.deliveries, message.type)
     assert.ok(
       isTaken || mayWait || !isOpen || !isUp(to),
       `the loop never delivers ${message.type} from ${from} to ${to}:${story}`,

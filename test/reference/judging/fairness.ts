@@ -35,21 +35,23 @@ export function owedBy(
   const pending = Object.entries(possible[0]?.before?.nodes ?? {}).flatMap(([node, local]) =>
     local.up && !fairness.mayStopTime ? local.timers.flatMap((timer) => ofTimer(fairness, node, timer)) : [],
   )
-  const all = [...pending, ...possible.flatMap((each) => labelsOf(fairness, each)), ...waiting.filter(isStrong)]
+  const all = [
+    ...pending,
+    ...possible.flatMap((each) => (each.isOptional ? [] : labelsOf(fairness, each))),
+    ...waiting.filter(isStrong),
+  ]
   return new Map(all.filter(([, level]) => level !== 'none'))
 }
 
 /** Labels of the action itself, of a message that it loses, and of the timers that it ends. */
 export function settledBy(protocol: Protocol, fairness: Fairness, successor: Successor): string[] {
-  const { action, envelope, before, state } = successor
+  const { action, envelope, before, state, overtaken = [] } = successor
   const isFirst = (lost: Envelope) =>
     protocol.network.order !== 'fifo' ||
     before!.network.find(({ from, to }) => from === lost.from && to === lost.to) === lost
   const lost = action.type === 'lose' && isFirst(envelope!) ? ofMessage(fairness, envelope!) : []
-  if (envelope?.isNotice) {
-    const overtaken = before!.network.find(({ from, to }) => from === envelope.from && to === envelope.to)!
-    lost.push(...ofMessage(fairness, overtaken))
-  }
+  if (overtaken.length > 0) lost.push(...ofMessage(fairness, overtaken[0]!))
+  const notices = overtaken.flatMap((each) => (each.isNotice ? ofMessage(fairness, each) : []))
   const ended = Object.entries(before!.nodes).flatMap(([node, local]) => {
     const after = state.nodes[node]!
     // Each timer has an event object of its own.
@@ -59,7 +61,9 @@ export function settledBy(protocol: Protocol, fairness: Fairness, successor: Suc
       ? local.timers.filter((timer) => !stays(timer)).flatMap((timer) => ofTimer(fairness, node, timer))
       : []
   })
-  return [...labelsOf(fairness, successor), ...lost.filter((each) => !isStrong(each)), ...ended].map(([label]) => label)
+  return [...labelsOf(fairness, successor), ...lost.filter((each) => !isStrong(each)), ...notices, ...ended].map(
+    ([label]) => label,
+  )
 }
 
 /** May a fair path take the action again and again? */

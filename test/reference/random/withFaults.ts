@@ -26,7 +26,7 @@ const breakLimits = [{ max: 1 }, 'unbounded', { max: 2 }, 'unbounded', undefined
 export function connected<S extends Spec>(spec: S, choice: number): S {
   const { crash } = spec.faults
   const between = choice % 4 === 0 ? [['p', spec.roles.length > 1 ? 'q' : 'p1']] : undefined
-  const connections = { between, breaks: breakLimits[choice % breakLimits.length] }
+  const connections = { between, breaks: breakLimits[choice % breakLimits.length], overlap: choice % 3 === 1 }
   return {
     ...spec,
     network: { ...spec.network, order: 'fifo', loss: undefined, duplication: undefined, connections },
